@@ -36,6 +36,10 @@
       <groupId>tools.jackson.core</groupId>
       <artifactId>jackson-databind</artifactId>
     </dependency>
+    <dependency>
+      <groupId>tools.jackson.dataformat</groupId>
+      <artifactId>jackson-dataformat-toml</artifactId>
+    </dependency>
 
     <dependency>
       <groupId>io.agentsync</groupId>
@@ -233,6 +237,13 @@
                   </excludes>
                 </filter>
                 <filter>
+                  <!-- Its text differs, and is added below under another name. -->
+                  <artifact>tools.jackson.dataformat:jackson-dataformat-toml</artifact>
+                  <excludes>
+                    <exclude>META-INF/LICENSE</exclude>
+                  </excludes>
+                </filter>
+                <filter>
                   <artifact>org.slf4j:slf4j-simple</artifact>
                   <excludes>
                     <exclude>META-INF/LICENSE.txt</exclude>
@@ -241,6 +252,10 @@
               </filters>
               <transformers>
                 <transformer implementation="org.apache.maven.plugins.shade.resource.ServicesResourceTransformer"/>
+                <transformer implementation="org.apache.maven.plugins.shade.resource.IncludeResourceTransformer">
+                  <resource>META-INF/Jackson-TOML-LICENSE</resource>
+                  <file>${project.basedir}/licenses/Jackson-TOML-LICENSE</file>
+                </transformer>
                 <!-- Its jars come without it. -->
                 <transformer implementation="org.apache.maven.plugins.shade.resource.IncludeResourceTransformer">
                   <resource>META-INF/JLine-LICENSE</resource>

@@ -21,7 +21,7 @@ _sync_diag_options() {
     monitor) echo "--color --count --help --interval --json --monitor-duration --no-input --notify --outfile --output --quiet --run --store --verbose --version" ;;
     register) echo "--capability --color --help --json --meta --no-input --outfile --output --quiet --role --run --store --verbose --version" ;;
     registry) echo "--capability --color --help --json --no-input --outfile --output --quiet --run --stale-after --status --store --verbose --version" ;;
-    setup) echo "--color --dry-run --help --json --no-input --outfile --output --quiet --remove --run --store --user --verbose --version" ;;
+    setup) echo "--allow --color --dry-run --help --json --no-input --outfile --output --quiet --remove --run --store --user --verbose --version" ;;
     stats) echo "--changes --check --color --fail-after --help --json --no-input --outfile --output --quiet --run --store --verbose --version --warn-after" ;;
     status) echo "--action --color --help --json --no-input --outfile --output --quiet --run --store --verbose --version" ;;
     sync) echo "--agent --at-least --color --fail-fast --help --json --loss-grace --no-input --outfile --output --payload --quiet --quorum --round --run --status --store --timeout --verbose --version --with" ;;

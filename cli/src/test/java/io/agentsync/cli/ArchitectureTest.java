@@ -109,12 +109,14 @@ class ArchitectureTest {
           .areAssignableTo(Clock.class);
 
   @ArchTest
-  static final ArchRule ONE_CLASS_KNOWS_THE_JSON_LIBRARY =
+  static final ArchRule ONLY_JSON_TEXT_AND_SETUP_KNOW_THE_JSON_LIBRARY =
       noClasses()
           .that()
           .resideInAPackage("io.agentsync.cli..")
           .and()
           .doNotHaveSimpleName("JsonText")
+          .and()
+          .resideOutsideOfPackage("io.agentsync.cli.setup")
           .should()
           .dependOnClassesThat()
           .resideInAPackage("tools.jackson..");

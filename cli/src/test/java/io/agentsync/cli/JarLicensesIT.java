@@ -33,6 +33,7 @@ class JarLicensesIT {
               Set.of(
                   APACHE,
                   "META-INF/NOTICE: Jackson",
+                  "META-INF/Jackson-TOML-LICENSE: Tom Preston-Werner",
                   "META-INF/FastDoubleParser-LICENSE: MIT License",
                   "META-INF/Schubfach-LICENSE: Raffaello Giulietti")),
           entry("com/fasterxml/jackson/", Set.of(APACHE, "META-INF/NOTICE: Jackson")),

@@ -3,6 +3,7 @@ package io.agentsync.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.agentsync.cli.Tool.Ran;
+import io.agentsync.cli.setup.Client;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,6 +15,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What {@code setup} adds for each client, and that it can be removed. */
@@ -50,10 +52,7 @@ class SetupTest {
               }
             }
             """);
-    assertThat(read(".claude/settings.json"))
-        .contains("\"PermissionRequest\": [", "\"SessionEnd\": [")
-        .contains(
-            "\"sh \\\"$CLAUDE_PROJECT_DIR\\\"/.claude/skills/agent-sync/agent-sync-hook.sh PermissionRequest\"");
+    assertThat(read(".claude/settings.json")).contains(hooks(Client.CLAUDE, "3}"));
     assertThat(read(".claude/skills/agent-sync/SKILL.md")).startsWith("---\nname: agent-sync\n");
   }
 
@@ -63,9 +62,12 @@ class SetupTest {
 
     assertThat(read(".codex/config.toml"))
         .startsWith("[mcp_servers.agent-sync]\ncommand = \"/opt/agent-sync/sync-diag\"\n")
-        .contains("args = [\"mcp\"]\n", "\"AGENT_SYNC_STORE\"", "tool_timeout_sec = 3600\n");
-    assertThat(read(".codex/hooks.json"))
-        .contains("$(git rev-parse --show-toplevel)", "agent-sync-hook.sh PermissionRequest\"");
+        .contains(
+            "args = [\"mcp\"]\n",
+            "\"AGENT_SYNC_STORE\"",
+            "\"AGENT_SYNC_AGENT\"",
+            "tool_timeout_sec = 3600\n");
+    assertThat(read(".codex/hooks.json")).contains(hooks(Client.CODEX, "3}"));
     assertThat(project.resolve(".agents/skills/agent-sync/SKILL.md")).exists();
   }
 
@@ -74,8 +76,8 @@ class SetupTest {
     setup("gemini");
 
     assertThat(read(".gemini/settings.json"))
-        .contains("\"mcpServers\": {", "\"timeout\": 3600000", "\"BeforeTool\": [")
-        .contains("$GEMINI_PROJECT_DIR/.agents/skills/agent-sync/agent-sync-hook.sh Notification");
+        .contains("\"mcpServers\": {", "\"timeout\": 3600000")
+        .contains(hooks(Client.GEMINI, "3000, \"name\": \"agent-sync\"}"));
     assertThat(project.resolve(".agents/skills/agent-sync/SKILL.md")).exists();
   }
 
@@ -117,7 +119,7 @@ class SetupTest {
     for (String client : CLIENTS) {
       assertThat(setup(client, option).out()).contains("changed  ");
       Map<String, String> once = files();
-      assertThat(setup(client, option).err()).isEqualTo("Nothing to change.\n");
+      assertThat(setup(client, option).err()).endsWith("Nothing to change.\n");
       assertThat(files()).isEqualTo(once);
     }
     for (String client : CLIENTS) {
@@ -157,8 +159,8 @@ class SetupTest {
 
     assertThat(ran.out())
         .contains("changed  " + project.resolve(".mcp.json") + "\n")
-        .contains("+     \"args\": [\"mcp\"],\n", "+ name: agent-sync\n");
-    assertThat(ran.err()).isEqualTo("Nothing was changed.\n");
+        .contains("+ mcpServers.agent-sync: {\"command\": ", "+ name: agent-sync\n");
+    assertThat(ran.err()).endsWith("Nothing was changed.\n");
     assertThat(files()).isEqualTo(before);
   }
 
@@ -172,12 +174,6 @@ class SetupTest {
     assertThat(claude.code()).isEqualTo(1);
     assertThat(claude.err())
         .contains(project.resolve(".claude/settings.json") + " is damaged (line 3: expected");
-    write(".gemini/settings.json", "{\"hooks\": []}\n");
-    assertThat(setup("gemini").err()).contains("(expected { in place of [])");
-    write(".gemini/settings.json", "");
-    assertThat(setup("gemini").err()).contains("line 1: expected a value");
-    Files.delete(project.resolve(".gemini/settings.json"));
-    Files.delete(project.resolve(".gemini"));
     assertThat(setup("codex", "--remove").err()).contains(".codex/config.toml is damaged (line 1");
     assertThat(files()).isEqualTo(before);
   }
@@ -191,6 +187,64 @@ class SetupTest {
         .run("setup", "claude", "--no-input");
 
     assertThat(read(".mcp.json")).contains("\"command\": \"sync-diag\"");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "claude, CLAUDE_CONFIG_DIR, .claude.json",
+    "codex, CODEX_HOME, config.toml",
+    "gemini, GEMINI_CLI_HOME, .gemini/settings.json"
+  })
+  void theVariableOfAClientNamesItsDirectory(String client, String variable, String servers) {
+    Path other = directory.resolve("other");
+    Tool.in(Map.of("HOME", home.toString(), variable, other.toString()))
+        .run("setup", client, "--user");
+
+    assertThat(other.resolve(servers)).content().contains("agent-sync");
+    assertThat(home).isEmptyDirectory();
+  }
+
+  @Test
+  void withoutATerminalANoteOffersThePermission() throws IOException {
+    assertThat(setup("claude").err()).contains("--allow lets Claude Code call the tools");
+    assertThat(read(".claude/settings.json")).doesNotContain("mcp__agent-sync");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"y, true", "'', false"})
+  void onATerminalTheAnswerDecidesOnThePermission(String answer, boolean granted)
+      throws IOException {
+    assertThat(tool().onTerminal().answering(answer, "setup", "gemini").err())
+        .contains("without asking? [y/N]");
+    assertThat(read(".gemini/settings.json").contains("\"trust\": true")).isEqualTo(granted);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"claude", "gemini"})
+  void thePermissionSurvivesARunWithoutTheOption(String client) {
+    setup(client, "--allow");
+
+    assertThat(setup(client).err()).isEqualTo("Nothing to change.\n");
+  }
+
+  @Test
+  void aReadOnlyFileStopsAllChanges() throws IOException {
+    write(".mcp.json", "{}");
+    assertThat(project.resolve(".mcp.json").toFile().setReadOnly()).isTrue();
+    Map<String, String> before = files();
+
+    assertThat(setup("claude").err()).contains(".mcp.json (it is read-only)");
+    assertThat(files()).isEqualTo(before);
+  }
+
+  /** Returns the end of each hook of a client. */
+  private static List<String> hooks(Client client, String timeout) {
+    return client.events().stream()
+        .map(
+            event ->
+                "agent-sync-hook.sh %s 2>/dev/null || :\", \"timeout\": %s"
+                    .formatted(event, timeout))
+        .toList();
   }
 
   private Ran setup(String client, String... options) {

@@ -3,11 +3,14 @@ package io.agentsync.cli.command;
 import io.agentsync.StoreLocation;
 import io.agentsync.cli.live.UserEnvironment;
 import io.agentsync.cli.setup.Client;
+import io.agentsync.cli.setup.ClientFiles;
 import io.agentsync.cli.setup.ClientSetup;
 import io.agentsync.cli.setup.FileChange;
+import io.agentsync.cli.setup.SetupException;
+import io.agentsync.cli.setup.SetupPlan;
 import java.io.IOException;
-import java.nio.file.FileSystemException;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
@@ -26,9 +29,13 @@ import picocli.CommandLine.Parameters;
     footer = {
       "",
       "Changes the project of the working directory, and creates the store of its Git",
-      "repository. Everything else in the files stays as it is."
+      "repository. Everything else in the files stays as it is, and so do your edits.",
+      "--user follows CLAUDE_CONFIG_DIR, CODEX_HOME and GEMINI_CLI_HOME."
     })
 final class SetupCommand extends Mode<ExitCode> {
+
+  private static final String PERMITTED =
+      "call the tools of agent-sync, which read and change only its store, without asking";
 
   @Parameters(paramLabel = "CLIENT", description = "Client: ${COMPLETION-CANDIDATES}.")
   Client client = Client.CLAUDE;
@@ -36,7 +43,12 @@ final class SetupCommand extends Mode<ExitCode> {
   @Option(names = "--user", description = "Change all projects of this user instead.")
   boolean user;
 
-  @Option(names = "--remove", description = "Restore the files as they were before.")
+  @Option(
+      names = "--allow",
+      description = "Let the client call the tools of agent-sync without asking.")
+  boolean allow;
+
+  @Option(names = "--remove", description = "Remove what setup has written.")
   boolean remove;
 
   @Option(names = "--dry-run", description = "Print the changes without making them.")
@@ -53,29 +65,52 @@ final class SetupCommand extends Mode<ExitCode> {
           "setup takes no --store. Agents use the store of the repository, or %s."
               .formatted(StoreLocation.VARIABLE));
     }
+    if (allow && remove) {
+      throw CommandException.usage("--remove takes the permission back, too. Leave out --allow.");
+    }
     // Java would write into another directory.
     TypedArguments.refuseLost(
         List.of(user ? home().toString() : System.getProperty("user.dir", "")));
     try {
-      Path directory = call.directory().toAbsolutePath();
-      Optional<Path> store = user ? Optional.empty() : StoreLocation.ofRepository(directory);
-      Path root = user ? home() : store.isPresent() ? workTree(directory) : directory;
-      ClientSetup setup = new ClientSetup(root, user, store.isPresent(), launcher());
-      List<FileChange> changes = remove ? setup.remove(client) : setup.install(client);
-      for (FileChange change : changes) {
-        make(change);
-      }
-      if (store.isPresent() && !dryRun) {
-        changeStore(store.get(), setup);
-      }
-      call.printNote(changes.isEmpty() ? "Nothing to change." : nextStep());
+      run(new ClientSetup(this::files, store().isPresent(), launcher()));
       return ExitCode.DONE;
-    } catch (FileSystemException e) {
-      throw new CommandException(
-          ExitCode.FINDINGS,
-          "cannot change %s: %s".formatted(e.getFile(), e.getClass().getSimpleName()));
-    } catch (IOException e) {
+    } catch (SetupException e) {
       throw new CommandException(ExitCode.FINDINGS, String.valueOf(e.getMessage()));
+    }
+  }
+
+  private void run(ClientSetup setup) {
+    boolean offer = !remove && setup.canOfferPermission(client);
+    boolean ask = offer && !allow && !dryRun && call.canAsk();
+    boolean allowed =
+        allow || (ask && call.agrees("Let %s %s?".formatted(client.title(), PERMITTED)));
+    SetupPlan plan = remove ? setup.remove(client) : setup.install(client, allowed);
+    boolean newStore =
+        !dryRun && !remove && store().filter(path -> !Files.isDirectory(path)).isPresent();
+    if (newStore) {
+      applyWithStore(plan, store().orElseThrow());
+    } else if (!dryRun) {
+      plan.apply();
+    }
+    plan.changes().forEach(this::printChange);
+    if (remove && !dryRun && !setup.isUsed()) {
+      store().filter(SetupCommand::deleteIfEmpty).ifPresent(store -> print("deleted", store));
+    }
+    plan.notes().forEach(call::printNote);
+    notePermission(offer, allowed);
+    call.printNote(plan.changes().isEmpty() ? "Nothing to change." : nextStep());
+  }
+
+  private void notePermission(boolean offered, boolean allowed) {
+    if (offered && allowed) {
+      call.printNote("The permission lets %s %s.".formatted(client.title(), PERMITTED));
+    } else if (offered) {
+      call.printNote(
+          "The first meet needs your approval. --allow lets %s %s."
+              .formatted(client.title(), PERMITTED));
+    } else if (allowed && !client.needsPermission()) {
+      call.printNote(
+          "%s needs no permission for the tools of agent-sync.".formatted(client.title()));
     }
   }
 
@@ -87,35 +122,33 @@ final class SetupCommand extends Mode<ExitCode> {
     return remove ? restart : restart + " If it asks, trust the project, its server and its hooks.";
   }
 
-  private void make(FileChange change) throws IOException {
-    if (!dryRun) {
-      change.apply();
-    }
-    print(change.action(), change.path());
-    if (dryRun) {
-      change.lines().forEach(call::printLine);
-    }
-  }
-
-  /** Creates the store, or removes it if no client is left that could use it. */
-  private void changeStore(Path store, ClientSetup setup) throws IOException {
-    if (!remove && !Files.isDirectory(store)) {
+  private void applyWithStore(SetupPlan plan, Path store) {
+    try {
       Files.createDirectory(
           store,
           PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+      plan.apply();
       print("created", store);
-    } else if (remove && !setup.isUsed() && isEmpty(store)) {
-      Files.delete(store);
-      print("deleted", store);
+    } catch (IOException e) {
+      throw SetupException.of(store, e);
+    } catch (SetupException e) {
+      deleteIfEmpty(store);
+      throw e;
     }
   }
 
-  private static boolean isEmpty(Path store) throws IOException {
-    if (!Files.isDirectory(store)) {
+  private static boolean deleteIfEmpty(Path store) {
+    try {
+      return Files.isDirectory(store, LinkOption.NOFOLLOW_LINKS) && Files.deleteIfExists(store);
+    } catch (IOException e) {
       return false;
     }
-    try (Stream<Path> files = Files.list(store)) {
-      return files.findAny().isEmpty();
+  }
+
+  private void printChange(FileChange change) {
+    print(change.action(), change.path());
+    if (dryRun) {
+      change.lines().forEach(call::printLine);
     }
   }
 
@@ -133,6 +166,23 @@ final class SetupCommand extends Mode<ExitCode> {
             .filter(directory -> !directory.isEmpty())
             .anyMatch(directory -> Files.isExecutable(Path.of(directory, name)));
     return onPath ? name : call.variable(UserEnvironment.LAUNCHER).orElse(name);
+  }
+
+  private Optional<Path> store() {
+    return user ? Optional.empty() : StoreLocation.ofRepository(call.directory().toAbsolutePath());
+  }
+
+  private ClientFiles files(Client of) {
+    Path directory = call.directory().toAbsolutePath();
+    return user
+        ? ClientFiles.ofUser(of, home(), this::directoryIn)
+        : ClientFiles.ofProject(of, store().isPresent() ? workTree(directory) : directory);
+  }
+
+  private Optional<Path> directoryIn(String variable) {
+    Optional<String> name = call.variable(variable).filter(value -> !value.isEmpty());
+    TypedArguments.refuseLost(name.stream().toList());
+    return name.map(call.directory().toAbsolutePath()::resolve);
   }
 
   private Path home() {

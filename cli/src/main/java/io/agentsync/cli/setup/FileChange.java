@@ -1,95 +1,115 @@
 package io.agentsync.cli.setup;
 
 import java.io.IOException;
-import java.nio.file.DirectoryNotEmptyException;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 
-/**
- * A change of one file.
- *
- * @param root the directory that stays in any case
- * @param file its path below the root
- * @param before its text; empty if there is no file
- * @param after its new text; empty if it is to be deleted
- */
-public record FileChange(Path root, Path file, Optional<String> before, Optional<String> after) {
+/** Holds the text of one file while it is edited. {@link SetupPlan} writes it. */
+public final class FileChange {
 
-  /** Makes the change. Directories are created with their first file, and go with the last one. */
-  public void apply() throws IOException {
-    Path path = path();
-    Path directory = Objects.requireNonNull(path.getParent());
-    if (after.isPresent()) {
-      Files.createDirectories(directory);
-      write(path, after.get());
-      return;
-    }
-    Files.delete(path);
-    try {
-      Path at = directory;
-      while (!at.equals(root) && !Files.isSymbolicLink(at)) {
-        Files.delete(at);
-        at = Objects.requireNonNull(at.getParent());
-      }
-    } catch (DirectoryNotEmptyException e) {
-      // It holds something else.
-    }
+  private final Path path;
+  private final Optional<String> before;
+  private final List<String> lines = new ArrayList<>();
+  private final List<String> notes = new ArrayList<>();
+  private Optional<String> after;
+
+  FileChange(Path path, Optional<String> before) {
+    this.path = path;
+    this.before = before;
+    this.after = before;
   }
 
-  /** Replaces a file as a whole, so that a full disk does not cost its content. */
-  private static void write(Path path, String text) throws IOException {
-    if (!Files.exists(path)) {
-      Files.writeString(path, text);
-      return;
-    }
-    Path target = path.toRealPath();
-    Path copy = target.resolveSibling(target.getFileName() + ".agent-sync");
+  static FileChange read(Path path) {
     try {
-      Files.copy(target, copy, StandardCopyOption.COPY_ATTRIBUTES);
-      Files.writeString(copy, text);
-      Files.move(copy, target, StandardCopyOption.ATOMIC_MOVE);
-    } finally {
-      Files.deleteIfExists(copy);
+      return new FileChange(path, Optional.of(Files.readString(path)));
+    } catch (NoSuchFileException e) {
+      return new FileChange(path, Optional.empty());
+    } catch (IOException e) {
+      throw SetupException.of(path, e);
     }
   }
 
   /** Returns the path of the file. */
   public Path path() {
-    return root.resolve(file);
+    return path;
   }
 
-  /** Returns what was done to the file. */
+  /** Returns what is done to the file. */
   public String action() {
     return before.isEmpty() ? "created" : after.isEmpty() ? "deleted" : "changed";
   }
 
-  /** Returns the lines that are added ({@code +}) and removed ({@code -}). */
+  /** Returns what is set ({@code +}) and removed ({@code -}), without any value of the user. */
   public List<String> lines() {
-    List<String> old = before.orElse("").lines().toList();
-    List<String> now = after.orElse("").lines().toList();
-    return old.size() < now.size()
-        ? difference(old, now, "+", "-")
-        : difference(now, old, "-", "+");
+    return List.copyOf(lines);
   }
 
-  /** Compares texts of which the longer one contains nearly all lines of the other, in order. */
-  private static List<String> difference(
-      List<String> less, List<String> more, String onlyMore, String onlyLess) {
-    List<String> lines = new ArrayList<>();
-    int same = 0;
-    for (String line : more) {
-      if (same < less.size() && less.get(same).equals(line)) {
-        same++;
-      } else {
-        lines.add(onlyMore + " " + line);
-      }
-    }
-    less.subList(same, less.size()).forEach(line -> lines.add(onlyLess + " " + line));
-    return lines;
+  List<String> notes() {
+    return List.copyOf(notes);
+  }
+
+  Optional<String> before() {
+    return before;
+  }
+
+  Optional<String> after() {
+    return after;
+  }
+
+  String text() {
+    return after.orElse("");
+  }
+
+  /** Returns the text with a blank for its byte order mark, which parsers refuse. */
+  String parsable() {
+    return text().replaceFirst("^\uFEFF", " ");
+  }
+
+  String newline() {
+    return text().contains("\r\n") ? "\r\n" : "\n";
+  }
+
+  long lineAt(int offset) {
+    return text().chars().limit(offset).filter(c -> c == '\n').count() + 1;
+  }
+
+  void write(String text) {
+    after = Optional.of(text);
+  }
+
+  void replace(int start, int end, String text) {
+    write(text().substring(0, start) + text + text().substring(end));
+  }
+
+  /** Appends lines. The line end before them shows that there was a file, even an empty one. */
+  void append(String text) {
+    write(after.map(old -> old + newline()).orElse("") + text.replace("\n", newline()));
+  }
+
+  /**
+   * Deletes the file. A link is the work of the user, so its target gets the given text instead.
+   */
+  void delete(String ifLinked) {
+    after = Files.isSymbolicLink(path) ? Optional.of(ifLinked) : Optional.empty();
+  }
+
+  void describe(String line) {
+    lines.add(line);
+  }
+
+  void note(String text) {
+    notes.add("%s: %s".formatted(path, text));
+  }
+
+  void note(int offset, String text) {
+    notes.add("%s, line %d: %s".formatted(path, lineAt(offset), text));
+  }
+
+  SetupException damaged(int offset, String fault) {
+    return SetupException.damaged(path, lineAt(offset), fault);
   }
 }

@@ -1,197 +1,190 @@
 package io.agentsync.cli.setup;
 
-import io.agentsync.cli.setup.JsonOutline.Item;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.function.BiPredicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
+import tools.jackson.databind.JsonNode;
 
 /**
- * Adds values to the text of a JSON file, and removes them, without changing anything else in it.
+ * Edits a JSON file.
  *
  * <p>A value becomes the first one in its container, so its removal restores the text exactly. In a
  * container that was empty, it follows the bracket at once: such a container stays when the value
  * is removed, while one that was created for the value goes with it.
  */
-final class JsonEditor {
+final class JsonEditor implements SettingsEditor {
 
   private static final Pattern INDENTED = Pattern.compile("\\n([ \\t]+)\"");
+  private static final Pattern STRING = Pattern.compile("\"(?:[^\"\\\\]++|\\\\.)*+\"");
+  private static final Pattern COMMA =
+      Pattern.compile("(?:\\s++|//[^\\r\\n]*+|/\\*(?s:.*?)\\*/)*+,");
 
-  private JsonEditor() {}
+  private final FileChange file;
+  private String parsed = "";
+  private Optional<JsonOutline> root = Optional.empty();
 
-  /**
-   * Adds a member, or an element if the key is empty.
-   *
-   * @param file the text; empty if there is no file
-   * @param path names of the containers around the value; missing ones are created
-   * @throws IllegalArgumentException if the text is not JSON, or has another value at the path
-   */
-  static Optional<String> add(Optional<String> file, List<String> path, String key, Object value) {
-    if (file.isEmpty()) {
-      return Optional.of(print(wrapped(path, key, value), "\n", "  ") + "\n");
-    }
-    String text = file.get();
-    JsonOutline container = JsonOutline.of(text);
-    for (int depth = 0; depth < path.size(); depth++) {
-      String name = path.get(depth);
-      requireBracket('{', text, container);
-      Optional<Item> next = container.member(name);
-      if (next.isEmpty()) {
-        Object rest = wrapped(path.subList(depth + 1, path.size()), key, value);
-        return Optional.of(insert(text, container, name, rest));
-      }
-      container = next.get().value();
-    }
-    requireBracket(key.isEmpty() ? '[' : '{', text, container);
-    return Optional.of(insert(text, container, key, value));
+  JsonEditor(FileChange file) {
+    this.file = file;
   }
 
-  private static void requireBracket(char expected, String text, JsonOutline container) {
-    if (text.charAt(container.start()) != expected) {
-      String found = text.substring(container.start(), container.end());
-      throw new IllegalArgumentException("expected %s in place of %s".formatted(expected, found));
+  @Override
+  public JsonNode get(KeyPath path) {
+    return JsonOutline.JSON.readTree(
+        find(path).map(value -> text(value.start(), value.end())).orElse(""));
+  }
+
+  @Override
+  public int offset(KeyPath path) {
+    return find(path).orElseThrow().keyStart();
+  }
+
+  @Override
+  public boolean isHandwritten(KeyPath path) {
+    JsonOutline value = find(path).orElseThrow();
+    return STRING.matcher(text(value.keyStart(), value.end())).replaceAll("").contains("/");
+  }
+
+  @Override
+  public void put(KeyPath path, JsonNode value) {
+    find(path)
+        .ifPresentOrElse(
+            old -> file.replace(old.start(), old.end(), ValueLayout.inline(value)),
+            () -> insert(path, value));
+    finish("+ " + path + ": " + ValueLayout.inline(value));
+  }
+
+  /** Adds an element to an array. */
+  void prepend(KeyPath array, JsonNode value) {
+    insert(array.then(0), value);
+    finish("+ " + array.then(0) + ": " + ValueLayout.inline(value));
+  }
+
+  @Override
+  public void remove(KeyPath path) {
+    delete(path);
+    finish("- " + path);
+  }
+
+  /** Parses the result of an edit, so that no invalid text is ever written. */
+  private void finish(String description) {
+    parse();
+    file.describe(description);
+  }
+
+  private void parse() {
+    if (!parsed.equals(file.text())) {
+      root = file.parsable().isBlank() ? Optional.empty() : Optional.of(JsonOutline.of(file));
+      parsed = file.text();
     }
   }
 
-  /**
-   * Removes values, and the containers that were created for them.
-   *
-   * @param section name of the member of the root that holds them
-   * @param ours tells by key and text whether to remove a value
-   * @return empty if the file was created for them
-   * @throws IllegalArgumentException if the text is not JSON
-   */
-  static Optional<String> remove(
-      Optional<String> file, String section, BiPredicate<String, String> ours) {
-    Optional<String> text = file;
-    while (text.isPresent()) {
-      String now = text.get();
-      JsonOutline root = JsonOutline.of(now);
-      Optional<Item> found =
-          root.member(section).flatMap(member -> find(now, member.value(), ours));
-      if (found.isEmpty()) {
-        return text;
-      }
-      text = delete(now, root, found.get());
+  private Optional<JsonOutline> find(KeyPath path) {
+    if (path.isRoot()) {
+      parse();
+      return root;
     }
-    return text;
+    List<JsonOutline> found =
+        containerOf(path).stream()
+            .flatMap(container -> container.items().stream())
+            .filter(item -> item.key().equals(path.last()))
+            .toList();
+    if (found.size() > 1) {
+      throw file.damaged(found.get(1).keyStart(), path + " is defined twice");
+    }
+    return found.stream().findFirst();
   }
 
-  private static Optional<Item> find(
-      String text, JsonOutline container, BiPredicate<String, String> ours) {
-    for (Item item : container.items()) {
-      Optional<Item> found =
-          ours.test(item.key(), text.substring(item.start(), item.value().end()))
-              ? Optional.of(item)
-              : find(text, item.value(), ours);
-      if (found.isPresent()) {
-        return found;
-      }
+  private Optional<JsonOutline> containerOf(KeyPath path) {
+    Optional<JsonOutline> container = find(path.parent());
+    boolean array = path.last() instanceof Integer;
+    if (container.isPresent()
+        && file.text().charAt(container.get().start()) != (array ? '[' : '{')) {
+      throw file.damaged(
+          container.get().keyStart(),
+          path.parent() + " must be an " + (array ? "array" : "object"));
     }
-    return Optional.empty();
+    return container;
   }
 
-  /** Deletes a value, or the outermost container that was created for it. */
-  private static Optional<String> delete(String text, JsonOutline root, Item item) {
-    JsonOutline container = root;
-    Optional<Item> around = Optional.empty();
-    while (!container.items().contains(item)) {
-      Item next =
-          container.items().stream()
-              .filter(other -> other.value().end() >= item.value().end())
-              .findFirst()
-              .orElseThrow();
-      around = Optional.of(next);
-      container = next.value();
+  private void insert(KeyPath path, JsonNode value) {
+    if (find(KeyPath.of()).isEmpty()) {
+      file.append("{\n  " + new ValueLayout("\n  ", "  ").item(path.steps(), value) + "\n}\n");
+      return;
     }
-    int gap = gapBefore(text, item.start());
-    if (container.items().size() == 1 && gap < item.start()) {
-      return around.flatMap(created -> delete(text, root, created));
+    KeyPath outermost = path;
+    while (containerOf(outermost).isEmpty()) {
+      outermost = outermost.parent();
     }
-    if (item.comma() >= 0) {
-      return Optional.of(text.substring(0, gap) + text.substring(item.comma() + 1));
-    }
-    int index = container.items().indexOf(item);
-    String before = text.substring(0, gap);
-    if (index > 0) {
-      int comma = container.items().get(index - 1).comma();
-      before = text.substring(0, comma) + text.substring(comma + 1, gap);
-    }
-    return Optional.of(before + text.substring(item.value().end()));
-  }
-
-  private static String insert(String text, JsonOutline container, String key, Object value) {
+    JsonOutline container = containerOf(outermost).orElseThrow();
     int at = container.start() + 1;
-    String gap = "";
-    String comma = "";
-    if (!container.items().isEmpty()) {
-      int first = container.items().get(0).start();
-      gap = text.substring(gapBefore(text, first), first);
-      comma = ",";
-    }
-    String line = gap.contains("\n") ? gap : text.substring(0, at);
-    String indent = line.substring(line.lastIndexOf('\n') + 1).replaceFirst("[^ \\t].*", "");
-    Matcher indented = INDENTED.matcher(text);
-    String item =
-        (key.isEmpty() ? "" : quote(key) + ": ")
-            + print(
-                value,
-                key.isEmpty() ? "" : (text.contains("\r\n") ? "\r\n" : "\n") + indent,
-                indented.find() ? indented.group(1) : "  ");
-    return text.substring(0, at) + gap + item + comma + text.substring(at);
+    String gap = container.items().stream().findFirst().map(this::gapBefore).orElse("");
+    List<Object> steps = path.steps().subList(outermost.steps().size() - 1, path.steps().size());
+    String item = layoutAfter(text(0, at) + gap).item(steps, value);
+    file.replace(at, at, gap + item + (container.items().isEmpty() ? "" : ","));
   }
 
-  private static int gapBefore(String text, int end) {
-    int start = end;
-    while (Character.isWhitespace(text.charAt(start - 1))) {
-      start--;
-    }
-    return start;
+  private ValueLayout layoutAfter(String text) {
+    String indent = text.substring(text.lastIndexOf('\n') + 1).replaceFirst("(?s)[^ \\t].*", "");
+    Matcher indented = INDENTED.matcher(file.text());
+    return new ValueLayout(file.newline() + indent, indented.find() ? indented.group(1) : "  ");
   }
 
-  private static Object wrapped(List<String> path, String key, Object value) {
-    Object all = key.isEmpty() ? List.of(value) : Map.of(key, value);
-    for (int depth = path.size() - 1; depth >= 0; depth--) {
-      all = Map.of(path.get(depth), all);
+  private void delete(KeyPath path) {
+    JsonOutline item = find(path).orElseThrow();
+    if (path.isRoot()) {
+      deleteRoot(item);
+      return;
     }
-    return all;
+    JsonOutline container = containerOf(path).orElseThrow();
+    List<JsonOutline> items = container.items();
+    int index = items.indexOf(item);
+    int endOfPrevious = index > 0 ? items.get(index - 1).end() : container.start();
+    if (items.size() == 1 && !gapBefore(item).isEmpty() && !isHandwritten(path.parent())) {
+      delete(path.parent());
+    } else if (index < items.size() - 1) {
+      cutCommaAfter(item);
+      cut(item, endOfPrevious);
+    } else {
+      cut(item, endOfPrevious);
+      if (index > 0) {
+        cutCommaAfter(items.get(index - 1));
+      }
+    }
   }
 
-  /**
-   * Returns the text of a value. Elements of arrays are in one line.
-   *
-   * @param newline a line feed and the indentation of the value; empty for one line
-   * @param unit the indentation of one level
-   */
-  private static String print(Object value, String newline, String unit) {
-    String inner = newline.isEmpty() ? "" : newline + unit;
-    String comma = newline.isEmpty() ? ", " : ",";
-    if (value instanceof Map<?, ?> members) {
-      return members.entrySet().stream()
-          .map(e -> inner + quote(e.getKey()) + ": " + print(e.getValue(), inner, unit))
-          .collect(Collectors.joining(comma, "{", newline + "}"));
-    } else if (value instanceof List<?> words && words.get(0) instanceof String) {
-      return words.stream().map(JsonEditor::quote).collect(Collectors.joining(", ", "[", "]"));
-    } else if (value instanceof List<?> elements) {
-      return elements.stream()
-          .map(element -> inner + print(element, "", unit))
-          .collect(Collectors.joining(comma, "[", newline + "]"));
+  private void deleteRoot(JsonOutline value) {
+    String before = file.parsable().substring(0, value.start());
+    if (!(before + file.text().substring(value.end())).isBlank()) {
+      file.replace(value.start(), value.end(), "{}");
+    } else if (before.endsWith("\n")) {
+      file.write(text(0, value.start()).replaceFirst("\\r?\\n\\z", ""));
+    } else {
+      file.delete("{}\n");
     }
-    return value instanceof String ? quote(value) : value.toString();
   }
 
-  /** Returns a string as JSON, which is also a string of TOML. */
-  static String quote(Object text) {
-    return text.toString()
-        .chars()
-        .mapToObj(
-            c ->
-                c == '"' || c == '\\'
-                    ? "\\" + (char) c
-                    : c < ' ' || c == 0x7f ? "\\u%04x".formatted(c) : Character.toString((char) c))
-        .collect(Collectors.joining("", "\"", "\""));
+  /** Cuts an item and the blanks before it, unless a comment needs them as its end. */
+  private void cut(JsonOutline item, int endOfPrevious) {
+    boolean afterComment = text(endOfPrevious, item.keyStart()).contains("//");
+    boolean endsLine = file.text().startsWith(file.newline(), item.end());
+    int blanks = afterComment && !endsLine ? 0 : gapBefore(item).length();
+    file.replace(item.keyStart() - blanks, item.end(), "");
+  }
+
+  private void cutCommaAfter(JsonOutline item) {
+    Matcher comma = COMMA.matcher(file.text());
+    if (comma.find(item.end())) {
+      file.replace(comma.end() - 1, comma.end(), "");
+    }
+  }
+
+  private String gapBefore(JsonOutline item) {
+    String before = text(0, item.keyStart());
+    return before.substring(before.stripTrailing().length());
+  }
+
+  private String text(int start, int end) {
+    return file.text().substring(start, end);
   }
 }

@@ -2,149 +2,78 @@ package io.agentsync.cli.setup;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
+import java.util.Objects;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
+import tools.jackson.core.exc.StreamConstraintsException;
+import tools.jackson.core.json.JsonReadFeature;
+import tools.jackson.databind.json.JsonMapper;
 
 /**
- * A value in a JSON text, by its place there. The text may have comments.
+ * Locates a value in a JSON text. The text may have comments.
  *
+ * @param key its name in an object, or its index in an array
+ * @param keyStart where it begins, with its name
  * @param start where the value begins
  * @param end where it ends
  * @param items members of an object, or elements of an array
  */
-record JsonOutline(int start, int end, List<Item> items) {
+record JsonOutline(Object key, int keyStart, int start, int end, List<JsonOutline> items) {
+
+  static final JsonMapper JSON =
+      JsonMapper.builder().enable(JsonReadFeature.ALLOW_JAVA_COMMENTS).build();
 
   /**
-   * A member or an element.
+   * Reads a file that holds one value.
    *
-   * @param key name of a member; empty for an element
-   * @param start where it begins, with its key
-   * @param comma place of the comma after it; -1 for the last one
+   * @throws SetupException if it is not JSON
    */
-  record Item(String key, int start, JsonOutline value, int comma) {}
-
-  /** Returns the member of that name, if there is one. */
-  Optional<Item> member(String key) {
-    return items.stream().filter(item -> item.key().equals(key)).findFirst();
+  static JsonOutline of(FileChange file) {
+    try (JsonParser parser = JSON.createParser(file.parsable().toCharArray())) {
+      // The messages of the parser quote the text, so they are not passed on.
+      try {
+        if (parser.nextToken() == null) {
+          throw file.damaged(0, "expected a value");
+        }
+        JsonOutline root = read(parser, 0);
+        if (parser.nextToken() != null) {
+          throw file.damaged(tokenStart(parser), "expected the end");
+        }
+        return root;
+      } catch (StreamConstraintsException e) {
+        throw file.damaged(position(parser), "a value is too deep or too long");
+      } catch (JacksonException e) {
+        int line =
+            Objects.requireNonNullElse(e.getLocation(), parser.currentLocation()).getLineNr();
+        throw SetupException.damaged(file.path(), line, "expected valid JSON");
+      }
+    }
   }
 
-  /**
-   * Reads a text that holds one value.
-   *
-   * @throws IllegalArgumentException if it is not JSON; the message names the line
-   */
-  static JsonOutline of(String text) {
-    Reader reader = new Reader(text);
-    JsonOutline value = reader.value();
-    reader.skipGap();
-    if (reader.at < text.length()) {
-      throw reader.error("the end");
+  private static JsonOutline read(JsonParser parser, int index) {
+    int keyStart = tokenStart(parser);
+    Object key = index;
+    if (parser.hasToken(JsonToken.PROPERTY_NAME)) {
+      key = parser.currentName();
+      parser.nextToken();
     }
-    return value;
+    int start = tokenStart(parser);
+    List<JsonOutline> items = new ArrayList<>();
+    if (parser.currentToken().isStructStart()) {
+      while (!parser.nextToken().isStructEnd()) {
+        items.add(read(parser, items.size()));
+      }
+    }
+    parser.finishToken();
+    return new JsonOutline(key, keyStart, start, position(parser), items);
   }
 
-  /** Reads values one after the other. */
-  private static final class Reader {
+  private static int tokenStart(JsonParser parser) {
+    return (int) parser.currentTokenLocation().getCharOffset();
+  }
 
-    private static final Pattern GAP =
-        Pattern.compile("(?:[ \\t\\r\\n\\uFEFF]++|//[^\\n]*|/\\*(?s:.*?)\\*/)*+");
-    private static final Pattern OTHER =
-        Pattern.compile("true|false|null|-?(?:0|[1-9][0-9]*)(?:\\.[0-9]+)?(?:[eE][+-]?[0-9]+)?");
-
-    private final String text;
-    private int at;
-
-    Reader(String text) {
-      this.text = text;
-    }
-
-    JsonOutline value() {
-      skipGap();
-      int start = at;
-      List<Item> items = List.of();
-      if (next('{')) {
-        items = items('}');
-      } else if (next('[')) {
-        items = items(']');
-      } else if (next('"')) {
-        skipString();
-      } else if (match(OTHER).isEmpty()) {
-        throw error("a value");
-      }
-      return new JsonOutline(start, at, items);
-    }
-
-    private List<Item> items(char close) {
-      List<Item> items = new ArrayList<>();
-      skipGap();
-      if (next(close)) {
-        return items;
-      }
-      while (true) {
-        skipGap();
-        int start = at;
-        String key = close == '}' ? key() : "";
-        JsonOutline value = value();
-        skipGap();
-        int comma = at;
-        if (next(',')) {
-          items.add(new Item(key, start, value, comma));
-        } else if (next(close)) {
-          items.add(new Item(key, start, value, -1));
-          return items;
-        } else {
-          throw error("a comma or " + close);
-        }
-      }
-    }
-
-    private String key() {
-      if (!next('"')) {
-        throw error("a name in quotes");
-      }
-      int start = at;
-      skipString();
-      String key = text.substring(start, at - 1);
-      skipGap();
-      if (!next(':')) {
-        throw error("a colon");
-      }
-      return key;
-    }
-
-    private void skipString() {
-      for (; at < text.length() && text.charAt(at) >= ' '; at++) {
-        if (next('"')) {
-          return;
-        }
-        at += text.charAt(at) == '\\' ? 1 : 0;
-      }
-      throw error("the end of a string");
-    }
-
-    void skipGap() {
-      Optional<String> unused = match(GAP);
-    }
-
-    private boolean next(char c) {
-      boolean there = at < text.length() && text.charAt(at) == c;
-      at += there ? 1 : 0;
-      return there;
-    }
-
-    private Optional<String> match(Pattern pattern) {
-      Matcher matcher = pattern.matcher(text).region(at, text.length());
-      if (!matcher.lookingAt()) {
-        return Optional.empty();
-      }
-      at = matcher.end();
-      return Optional.of(matcher.group());
-    }
-
-    IllegalArgumentException error(String expected) {
-      long line = text.chars().limit(at).filter(c -> c == '\n').count() + 1;
-      return new IllegalArgumentException("line %d: expected %s".formatted(line, expected));
-    }
+  private static int position(JsonParser parser) {
+    return (int) parser.currentLocation().getCharOffset();
   }
 }

@@ -1,91 +1,115 @@
 package io.agentsync.cli.setup;
 
+import io.agentsync.cli.setup.TomlOutline.Statement;
+import java.util.List;
 import java.util.Optional;
-import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import tools.jackson.databind.JsonNode;
 
-/** Appends a table to the text of a TOML file, and removes it, without changing anything else. */
-final class TomlEditor {
+/** Edits a TOML file: appends a table, replaces values in it, and removes it. */
+final class TomlEditor implements SettingsEditor {
 
-  /** Strings and comments, in which brackets and line feeds mean nothing. */
-  private static final Pattern QUOTED =
-      Pattern.compile(
-          "\"\"\"(?s:.*?)(?<!\\\\)\"{3,5}|'''(?s:.*?)'{3,5}"
-              + "|\"[^\"\\\\\\n]*+(?:\\\\.[^\"\\\\\\n]*+)*+\"|'[^'\\n]*'|#[^\\n]*");
+  private final FileChange file;
+  private TomlOutline outline;
 
-  private static final Pattern STATEMENT =
-      Pattern.compile(
-          "\\s*(\\[[^\\[\\]=]+]|\\[\\[[^\\[\\]=]+]]|[^=\\[\\]\"']+=\\s*[^\\s\"'][^\"']*)?\\s*");
-
-  private TomlEditor() {}
-
-  /**
-   * Appends a table. The line feed before it shows that there was a file.
-   *
-   * @param table the table with its header, and a line feed at the end
-   */
-  static Optional<String> add(Optional<String> file, String table) {
-    return Optional.of(file.map(text -> text + "\n").orElse("") + table);
+  TomlEditor(FileChange file) {
+    this.file = file;
+    this.outline = TomlOutline.of(file);
   }
 
-  /**
-   * Removes a table and those below it, which the client may have added.
-   *
-   * @return empty if the file was created for the table
-   * @throws IllegalArgumentException if the text is not TOML
-   */
-  static Optional<String> remove(Optional<String> file, String table) {
-    String text = file.orElse("");
-    int start = -1;
-    int end = -1;
-    int at = 0;
-    for (String statement : statements(text).split("\n", -1)) {
-      int next = Math.min(at + statement.length() + 1, text.length());
-      if (!STATEMENT.matcher(statement).matches()) {
-        long line = text.chars().limit(at).filter(c -> c == '\n').count() + 1;
-        throw new IllegalArgumentException("line %d: expected a key and a value".formatted(line));
-      }
-      if (statement.stripLeading().startsWith("[")) {
-        String name = text.substring(at, next).replaceAll("#.*|[\\s\\[\\]\"']", "");
-        boolean ours = name.equals(table) || name.startsWith(table + ".");
-        if (start >= 0 && !ours) {
-          break;
-        }
-        start = ours && start < 0 ? at : start;
-      }
-      end = start >= 0 && !statement.isBlank() ? next : end;
-      at = next;
+  @Override
+  public JsonNode get(KeyPath path) {
+    if (path.isRoot()) {
+      return outline.root();
     }
-    if (start < 0) {
-      return file;
+    JsonNode table = get(path.parent());
+    if (!table.isMissingNode() && !table.isObject()) {
+      throw file.damaged(offset(path.parent()), path.parent() + " must be a table");
     }
-    String rest = text.substring(0, Math.max(start - 1, 0)) + text.substring(end);
-    return start == 0 && rest.isBlank() ? Optional.empty() : remove(Optional.of(rest), table);
+    return table.path(path.last().toString());
   }
 
-  /** Returns the text with one statement per line, of the same length. */
-  private static String statements(String text) {
-    StringBuilder plain =
-        new StringBuilder(
-            QUOTED
-                .matcher(text)
-                .replaceAll(
-                    found ->
-                        (found.group().startsWith("#") ? " " : "x")
-                            .repeat(found.group().length())));
-    int depth = 0;
-    int outermost = 0;
-    for (int i = 0; i < plain.length(); i++) {
-      char c = plain.charAt(i);
-      outermost = depth == 0 ? i : outermost;
-      depth += c == '[' || c == '{' ? 1 : c == ']' || c == '}' ? -1 : 0;
-      if (c == '\n' && depth > 0) {
-        plain.setCharAt(i, ' ');
-      }
+  @Override
+  public int offset(KeyPath path) {
+    List<Statement> statements = within(path);
+    return statements.isEmpty() ? offset(path.parent()) : statements.get(0).start();
+  }
+
+  @Override
+  public boolean isHandwritten(KeyPath path) {
+    if (!get(path).isObject()) {
+      return !hasHeader(path.parent())
+          || assignment(path)
+              .filter(key -> !hasComment(key.valueStart(), key.valueEnd()))
+              .isEmpty();
     }
-    if (depth != 0) {
-      // A bracket without its counterpart is as wrong as a quote that is left.
-      plain.setCharAt(outermost, '"');
+    return !hasHeader(path) || hasComment(offset(path), end(path));
+  }
+
+  @Override
+  public void put(KeyPath path, JsonNode value) {
+    if (get(path).isMissingNode()) {
+      appendTable(path, value);
+    } else {
+      Statement old = assignment(path).orElseThrow();
+      file.replace(old.valueStart(), old.valueEnd(), ValueLayout.inline(value));
     }
-    return plain.toString();
+    finish("+ " + path + ": " + ValueLayout.inline(value));
+  }
+
+  private void appendTable(KeyPath path, JsonNode table) {
+    if (assignment(path.parent()).isPresent()) {
+      throw SetupException.refused(
+          file.path(),
+          "line %d: %s is an inline table, and must be written as [%s]"
+              .formatted(file.lineAt(offset(path.parent())), path.parent(), path.parent()));
+    }
+    file.append(
+        table
+            .propertyStream()
+            .map(key -> key.getKey() + " = " + ValueLayout.inline(key.getValue()) + "\n")
+            .collect(Collectors.joining("", "[" + path + "]\n", "")));
+  }
+
+  /** Removes a table that has no tables below it. */
+  @Override
+  public void remove(KeyPath path) {
+    String before = file.text().substring(0, offset(path));
+    String after = file.text().substring(end(path));
+    String original = before.replaceFirst("\\r?\\n\\z", "");
+    if (before.isEmpty() && after.isBlank()) {
+      file.delete("");
+    } else {
+      file.write((after.isEmpty() || original.endsWith("\n") ? original : before) + after);
+    }
+    finish("- " + path);
+  }
+
+  /** Parses the result of an edit, so that no invalid text is ever written. */
+  private void finish(String description) {
+    outline = TomlOutline.of(file);
+    file.describe(description);
+  }
+
+  private boolean hasComment(int start, int end) {
+    return TomlOutline.hasComment(file.text().substring(start, end));
+  }
+
+  private boolean hasHeader(KeyPath path) {
+    return within(path).stream().anyMatch(line -> line.isHeader() && line.path().equals(path));
+  }
+
+  private Optional<Statement> assignment(KeyPath path) {
+    return within(path).stream()
+        .filter(line -> !line.isHeader() && line.path().equals(path))
+        .findFirst();
+  }
+
+  private int end(KeyPath path) {
+    return within(path).stream().mapToInt(Statement::end).max().orElseThrow();
+  }
+
+  private List<Statement> within(KeyPath path) {
+    return outline.statements().stream().filter(line -> line.path().startsWith(path)).toList();
   }
 }

@@ -3,22 +3,29 @@ package io.agentsync.cli.setup;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
 
 /** Editors of configuration files change nothing but their own part, and remove it exactly. */
 class ConfigEditorsTest {
 
-  private static final String TABLE = "[mcp_servers.agent-sync]\ncommand = \"sync-diag\"\n";
+  private static final KeyPath SERVER = KeyPath.of("mcpServers", "ours");
+  private static final KeyPath TABLE = KeyPath.of("mcp_servers", "agent-sync");
+  private static final JsonNode ENTRY = JsonOutline.JSON.readTree("{\"command\": \"a\"}");
 
   @ParameterizedTest
   @ValueSource(
       strings = {
+        "",
+        " \r\n",
+        "\uFEFF",
         "{}",
+        "{ // mine\n}",
         "{ }\n",
         "{\n}\n",
         "\uFEFF{\"a\":1}",
@@ -31,99 +38,118 @@ class ConfigEditorsTest {
         "{\n  \"hooks\": {\n    \"Stop\": [],\n    \"Start\": [\n      {\"hooks\": []}\n    ]\n  }\n}\n"
       })
   void jsonIsRestoredExactly(String text) {
-    Optional<String> changed = Optional.of(text);
-    for (String event : List.of("Stop", "Start", "End")) {
-      changed = JsonEditor.add(changed, List.of("hooks", event), "", Map.of("run", "ours"));
-    }
-    changed = JsonEditor.add(changed, List.of("mcpServers"), "ours", Map.of("args", List.of("a")));
+    FileChange file = file("a.json", text);
+    JsonEditor editor = new JsonEditor(file);
+    List<String> events = List.of("Stop", "Start", "End");
+    events.forEach(event -> editor.prepend(KeyPath.of("hooks", event), ENTRY));
+    editor.put(SERVER, ENTRY);
+    events.forEach(event -> editor.remove(KeyPath.of("hooks", event, 0)));
+    editor.remove(SERVER);
 
-    assertThat(changed.orElseThrow()).contains("\"run\": \"ours\"", "\"args\": [\"a\"]");
-    assertThat(withoutOurs(changed)).contains(text);
+    assertThat(file.after()).contains(text);
   }
 
-  @Test
-  void jsonThatWasCreatedVanishes() {
-    Optional<String> created =
-        JsonEditor.add(Optional.empty(), List.of("mcpServers"), "ours", Map.of("command", "a"));
+  @ParameterizedTest
+  @ValueSource(strings = {"a.json", "a.toml"})
+  void aFileThatWasCreatedVanishes(String name) {
+    FileChange file = new FileChange(Path.of(name), Optional.empty());
+    SettingsEditor.of(file).put(TABLE, ENTRY);
+    SettingsEditor.of(file).remove(TABLE);
 
-    assertThat(created)
-        .contains(
-            """
-            {
-              "mcpServers": {
-                "ours": {
-                  "command": "a"
-                }
-              }
-            }
-            """);
-    assertThat(withoutOurs(created)).isEmpty();
-  }
-
-  @Test
-  void jsonThatTheClientHasAddedStays() {
-    String text = "{\n  \"mcpServers\": {\n    \"x\": 1,\n    \"ours\": 2,\n    \"y\": 3\n  }\n}\n";
-
-    assertThat(withoutOurs(Optional.of(text))).contains(text.replace("\n    \"ours\": 2,", ""));
-    String last = "{\"mcpServers\": {\"x\": 1, \"ours\": 2}}";
-    assertThat(withoutOurs(Optional.of(last))).contains("{\"mcpServers\": {\"x\": 1}}");
+    assertThat(file.after()).isEmpty();
   }
 
   @ParameterizedTest
   @ValueSource(
-      strings = {"", "{", "{\"a\": 1,}", "{\"a\" 1}", "{\"a\": \"b}", "[1 2]", "{} {}", "{a: 1}"})
-  void damagedJsonIsRefused(String text) {
-    assertThatThrownBy(() -> JsonOutline.of(text))
-        .isInstanceOf(IllegalArgumentException.class)
-        .hasMessageStartingWith("line 1: expected ");
+      strings = {
+        "// mine\n\"ours\": 2",
+        "\"ours\": 2 /* mine, */, \"x\": 1",
+        "\"x\": 1, // mine\n\"ours\": true"
+      })
+  void aCommentBesideARemovedValueStays(String members) {
+    FileChange file = file("a.json", "{\"mcpServers\": {" + members + "}}");
+    new JsonEditor(file).remove(SERVER);
+
+    assertThat(file.text()).contains("mine").doesNotContain("ours");
   }
 
-  @Test
-  void otherValuesInPlaceOfContainersAreRefused() {
-    assertThatThrownBy(
-            () -> JsonEditor.add(Optional.of("{\n\"a\": []}"), List.of("a"), "ours", "text"))
-        .hasMessage("expected { in place of []");
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "{",
+        "{\"a\": 1,}",
+        "{\"a\" 1}",
+        "{\"a\": \"secret}",
+        "{\"a\": secret}",
+        "{} {}",
+        "{a: 1}"
+      })
+  void damagedJsonIsRefused(String text) {
+    assertRefused(file("a.json", "\n" + text), "line 2: expected ");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "model",
+        "model =",
+        "[table",
+        "a = \"secret",
+        "a = secret",
+        "a = [1",
+        "a = 1]",
+        "[a] b = 1"
+      })
+  void damagedTomlIsRefused(String text) {
+    assertRefused(file("a.toml", "\n" + text), "line 2: expected ");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "a.json | {\"mcp_servers\": [\"secret\"]} | must be an object",
+        "a.json | {\"mcp_servers\": {}, \"mcp_servers\": {}} | is defined twice",
+        "a.toml | mcp_servers = \"secret\" | must be a table",
+        "a.toml | mcp_servers = {x = {command = \"secret\"}} | is an inline table"
+      })
+  void anUnfitContainerIsNamedByKeyAndLine(String name, String text, String fault) {
+    assertRefused(file(name, "\n" + text), "line 2: mcp_servers " + fault);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"a.json, ''", "a.toml, a ="})
+  void tenThousandBracketsAreRefused(String name, String key) {
+    assertRefused(file(name, key + "[".repeat(10_000) + "]".repeat(10_000)), "too deep");
   }
 
   @ParameterizedTest
   @ValueSource(
       strings = {
         "",
+        "\uFEFF",
+        "mcp_servers.other.command = 'x'\n",
         "model = \"a\"",
         "model = \"a\" # [mine]\n\n",
         "a.b = [\n  1, # one\n  {c = ']'},\n]\n[t]\n\"x y\" = '''\n[mcp_servers.agent-sync]\n'''\n[[u]]\n",
         "[mcp_servers.other]\r\ncommand = \"\"\"a\r\n= \\\"\"\"\" \r\n"
       })
   void tomlIsRestoredExactly(String text) {
-    Optional<String> changed = TomlEditor.add(Optional.of(text), TABLE);
+    FileChange file = file("a.toml", text);
+    new TomlEditor(file).put(TABLE, ENTRY);
+    new TomlEditor(file).remove(TABLE);
 
-    assertThat(changed).contains(text + "\n" + TABLE);
-    assertThat(TomlEditor.remove(changed, "mcp_servers.agent-sync")).contains(text);
+    assertThat(file.after()).contains(text);
   }
 
-  @Test
-  void tomlThatTheClientHasAddedStays_butNotBelowOurTable() {
-    String later = "\n# trusted\n[projects.\"/x\"]\ntrust_level = \"trusted\"\n";
-    String below = "\n[mcp_servers.agent-sync.tools.meet]\napproval_mode = \"approve\"\n";
-
-    assertThat(TomlEditor.remove(Optional.of(TABLE), "mcp_servers.agent-sync")).isEmpty();
-    assertThat(TomlEditor.remove(Optional.of(TABLE + below + later), "mcp_servers.agent-sync"))
-        .contains(later);
-    assertThat(TomlEditor.remove(Optional.of(TABLE + later + below), "mcp_servers.agent-sync"))
-        .contains(later);
+  private static void assertRefused(FileChange file, String message) {
+    assertThatThrownBy(() -> SettingsEditor.of(file).put(TABLE, ENTRY))
+        .isInstanceOf(SetupException.class)
+        .hasMessageContaining(message)
+        .hasMessageNotContaining("secret");
   }
 
-  @ParameterizedTest
-  @ValueSource(strings = {"model", "model =", "[table", "a = \"b", "a = [1", "a = 1]", "[a] b = 1"})
-  void damagedTomlIsRefused(String text) {
-    assertThatThrownBy(() -> TomlEditor.remove(Optional.of("\n" + text + "\n"), "ours"))
-        .isInstanceOf(IllegalArgumentException.class)
-        .hasMessageStartingWith("line 2: ");
-  }
-
-  private static Optional<String> withoutOurs(Optional<String> text) {
-    Optional<String> without =
-        JsonEditor.remove(text, "mcpServers", (key, v) -> key.equals("ours"));
-    return JsonEditor.remove(without, "hooks", (key, v) -> key.isEmpty() && v.contains("ours"));
+  private static FileChange file(String name, String text) {
+    return new FileChange(Path.of(name), Optional.of(text));
   }
 }

@@ -1,0 +1,143 @@
+package io.agentsync.cli.setup;
+
+import io.agentsync.cli.live.UserEnvironment;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * Adds, updates and removes the entry that starts our server.
+ *
+ * <p>A value is ours if this or an earlier version writes it. An entry with anything else is never
+ * removed, not even in part: clients refuse an entry without a command.
+ */
+final class ServerEntry {
+
+  static final String NAME = "agent-sync";
+
+  private static final String PROGRAM = "sync-diag";
+
+  /** The longest call. An agent may wait that long for others. */
+  private static final int TIMEOUT_SECONDS = 3600;
+
+  private static final JsonNode EARLIER_VARIABLES =
+      JsonOutline.JSON.valueToTree(
+          List.of("AGENT_SYNC_STORE", "AGENT_SYNC_RUN", "XDG_STATE_HOME", "JAVA_HOME"));
+
+  private final FileChange file;
+  private final SettingsEditor editor;
+  private final KeyPath path;
+  private final ObjectNode wanted = JsonOutline.JSON.createObjectNode();
+
+  ServerEntry(Client client, FileChange file, String launcher) {
+    this.file = file;
+    this.editor = SettingsEditor.of(file);
+    this.path = path(client);
+    wanted.put("command", launcher).putArray("args").add("mcp");
+    if (client == Client.CODEX) {
+      // Codex passes on no other variables than those that are listed.
+      List.of(
+              "AGENT_SYNC_STORE",
+              "AGENT_SYNC_RUN",
+              "AGENT_SYNC_AGENT",
+              "XDG_STATE_HOME",
+              "JAVA_HOME")
+          .forEach(wanted.putArray("env_vars")::add);
+      wanted.put("tool_timeout_sec", TIMEOUT_SECONDS);
+    } else {
+      wanted.put("timeout", TIMEOUT_SECONDS * 1000);
+    }
+  }
+
+  static KeyPath path(Client client) {
+    return KeyPath.of(client == Client.CODEX ? "mcp_servers" : "mcpServers", NAME);
+  }
+
+  boolean exists() {
+    return !editor.get(path).isMissingNode();
+  }
+
+  void install() {
+    if (!exists()) {
+      editor.put(path, wanted);
+      return;
+    }
+    if (Stream.of("command", "url", "httpUrl").allMatch(key -> value(key).isMissingNode())) {
+      throw file.damaged(editor.offset(path), path + " has no command");
+    }
+    boolean fromSetup = wanted.propertyNames().stream().allMatch(editor.get(path)::has);
+    for (String key : wanted.propertyNames()) {
+      if (fromSetup && !isCurrent(key) && isEarlier(key) && !editor.isHandwritten(path.then(key))) {
+        editor.put(path.then(key), wanted.get(key));
+      }
+    }
+    for (String key : wanted.propertyNames()) {
+      if (!isCurrent(key)) {
+        file.note(
+            editor.offset(value(key).isMissingNode() ? path : path.then(key)),
+            "%s stays as you have it. Setup would write %s."
+                .formatted(path.then(key), ValueLayout.inline(wanted.get(key))));
+      }
+    }
+  }
+
+  void remove() {
+    if (!exists()) {
+      return;
+    }
+    Set<String> edited = new TreeSet<>(editor.get(path).propertyNames());
+    edited.addAll(wanted.propertyNames());
+    edited.removeIf(key -> isCurrent(key) || isEarlier(key));
+    if (edited.isEmpty() && !editor.isHandwritten(path)) {
+      editor.remove(path);
+    } else {
+      file.note(
+          editor.offset(path),
+          "%s stays, since it has your changes (%s). Delete it there to remove the server."
+              .formatted(
+                  path, edited.isEmpty() ? "comments or notation" : String.join(", ", edited)));
+    }
+  }
+
+  private JsonNode value(String key) {
+    return editor.get(path.then(key));
+  }
+
+  private boolean isCurrent(String key) {
+    JsonNode value = value(key);
+    JsonNode ours = wanted.path(key);
+    // Codex turns 3600 into 3600.0 when it adds another server.
+    return (value.isNumber() && ours.isNumber())
+        ? value.asDouble(0) == ours.asDouble()
+        : value.equals(ours);
+  }
+
+  private boolean isEarlier(String key) {
+    return switch (key) {
+      case "command" -> isLauncher(value(key).stringValueOpt().orElse(""));
+      case "env_vars" -> value(key).equals(EARLIER_VARIABLES);
+      default -> false;
+    };
+  }
+
+  /**
+   * Tells another installation, which may be gone, from a wrapper of the user with the same name.
+   */
+  private static boolean isLauncher(String command) {
+    if (!command.matches("(/[^\\p{Cntrl}$]*)?/" + PROGRAM)) {
+      return command.equals(PROGRAM);
+    }
+    try {
+      return Files.readString(Path.of(command)).contains(UserEnvironment.LAUNCHER + "=");
+    } catch (IOException e) {
+      return e instanceof NoSuchFileException;
+    }
+  }
+}

@@ -1,0 +1,49 @@
+package io.agentsync.cli.setup;
+
+import java.io.IOException;
+import java.nio.charset.CharacterCodingException;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.FileSystemException;
+import java.nio.file.Path;
+
+/**
+ * Says why a file cannot be changed, and what to do. It never quotes a value: that may be a secret.
+ */
+public final class SetupException extends RuntimeException {
+
+  private static final long serialVersionUID = 1L;
+
+  SetupException(String message) {
+    super(message);
+  }
+
+  /** Returns the error for a file that the system refuses to read or write. */
+  public static SetupException of(Path file, IOException cause) {
+    return refused(file, reason(cause));
+  }
+
+  static SetupException refused(Path file, String reason) {
+    return new SetupException(
+        "cannot change %s (%s). Nothing was changed; correct that first.".formatted(file, reason));
+  }
+
+  static SetupException damaged(Path file, long line, String fault) {
+    return new SetupException(
+        "%s is damaged (line %d: %s). Nothing was changed; correct it first."
+            .formatted(file, line, fault));
+  }
+
+  private static String reason(IOException cause) {
+    if (cause instanceof CharacterCodingException) {
+      return "it is not in UTF-8";
+    } else if (cause instanceof AccessDeniedException) {
+      return "permission denied";
+    } else if (cause instanceof FileAlreadyExistsException other) {
+      return other.getFile() + " is in the way";
+    }
+    String reason =
+        cause instanceof FileSystemException named ? named.getReason() : cause.getMessage();
+    return reason == null ? cause.getClass().getSimpleName() : reason;
+  }
+}

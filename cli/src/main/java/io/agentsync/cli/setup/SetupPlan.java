@@ -1,0 +1,91 @@
+package io.agentsync.cli.setup;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Collects the changes of one run, and makes all of them or none.
+ *
+ * <ol>
+ *   <li>Each new text is written beside its file. A full disk or a missing right shows here.
+ *   <li>The texts are renamed into place. If that fails, the earlier files get their texts back.
+ *   <li>Directories go with their last file.
+ * </ol>
+ *
+ * <p>A process that is killed leaves each file whole, and the next run completes its work.
+ */
+public final class SetupPlan {
+
+  private final Path root;
+  private final Map<Path, FileChange> files = new LinkedHashMap<>();
+
+  SetupPlan(Path root) {
+    this.root = root;
+  }
+
+  /** Returns a file to edit. Files are written in the order of their first use. */
+  FileChange file(Path path) {
+    return files.computeIfAbsent(StagedFile.target(path), target -> FileChange.read(path));
+  }
+
+  /** Returns the files that change. */
+  public List<FileChange> changes() {
+    return files.values().stream().filter(file -> !file.before().equals(file.after())).toList();
+  }
+
+  /** Returns what stays because the user has written it, each with the way out. */
+  public List<String> notes() {
+    return files.values().stream().flatMap(file -> file.notes().stream()).toList();
+  }
+
+  /**
+   * Makes the changes.
+   *
+   * @throws SetupException if one of them fails
+   */
+  public void apply() {
+    files.keySet().forEach(StagedFile::deleteLeftovers);
+    List<StagedFile> staged = changes().stream().map(StagedFile::new).toList();
+    try {
+      staged.forEach(StagedFile::prepare);
+      staged.forEach(StagedFile::commit);
+    } catch (SetupException e) {
+      rollBack(staged);
+      throw e;
+    }
+    changes().stream().filter(file -> file.after().isEmpty()).forEach(this::deleteEmptyParents);
+  }
+
+  private static void rollBack(List<StagedFile> staged) {
+    List<String> failed = new ArrayList<>();
+    for (int i = staged.size() - 1; i >= 0; i--) {
+      try {
+        staged.get(i).rollBack();
+      } catch (IOException e) {
+        failed.add(staged.get(i).toString());
+      }
+    }
+    if (!failed.isEmpty()) {
+      throw new SetupException(
+          "setup failed, and cannot restore %s. Check the disk, then run it again."
+              .formatted(String.join(", ", failed)));
+    }
+  }
+
+  private void deleteEmptyParents(FileChange file) {
+    try {
+      Path at = file.path().getParent();
+      while (at != null && !at.equals(root) && !Files.isSymbolicLink(at)) {
+        Files.delete(at);
+        at = at.getParent();
+      }
+    } catch (IOException e) {
+      // The directory holds something else, or has gone with another file.
+    }
+  }
+}
