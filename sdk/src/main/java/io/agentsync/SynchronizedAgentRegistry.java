@@ -177,8 +177,8 @@ public final class SynchronizedAgentRegistry implements AutoCloseable {
   }
 
   /**
-   * Registers an agent that lives as long as a running process, such as the client of a coding
-   * agent. No session holds it: that process, and those that it has started, may register it anew.
+   * Registers an agent that lives as long as a running process. No session holds it: that process,
+   * and those that it has started, may register it anew.
    *
    * @throws AgentConflictException if another process that may live is this agent
    * @throws InvalidRequestException if an argument is invalid, blank or too long
@@ -194,6 +194,30 @@ public final class SynchronizedAgentRegistry implements AutoCloseable {
     Profile profile = profile(role, capabilities, metadata);
     long pid = Arguments.require("process", process).pid();
     agentsOfSession().register(agentId, ProcessTable.describe(pid), any -> profile);
+    return registered(agentId);
+  }
+
+  /**
+   * Registers an agent that is a conversation in a coding client. It keeps its role, capabilities
+   * and metadata. With an id, it needs heartbeats, and no other conversation gets its name until it
+   * is {@code INACTIVE}, {@code SUSPECT} or {@code DEAD}. Without an id, the client's process
+   * decides, as for {@link #registerProcess}. An agent that is {@code INACTIVE} when its client
+   * ends counts as deregistered.
+   *
+   * @param conversation the id that the client has given to the conversation
+   * @param clientName the name of the client, for people
+   * @param client the process in which the conversation runs
+   * @throws AgentConflictException if another conversation or process that may live is this agent
+   * @throws InvalidRequestException if an argument is invalid or too long
+   * @throws StoreException if the store fails
+   */
+  public AgentInfo registerConversation(
+      String agentId, Optional<String> conversation, String clientName, ProcessHandle client) {
+    Names.require("agent id", agentId);
+    Arguments.require("conversation", conversation);
+    Arguments.require("clientName", clientName);
+    Arguments.require("client", client);
+    agentsOfSession().registerConversation(agentId, conversation, clientName, client);
     return registered(agentId);
   }
 

@@ -41,6 +41,9 @@ public record AgentInfo(
     Optional<Instant> needsSince,
     Optional<Proposal> proposal) {
 
+  /** The key of the metadata with the id of a coding agent's conversation. */
+  public static final String CONVERSATION = "agent-sync.conversation";
+
   /** Creates an entry of an agent that needs nothing from people. */
   public AgentInfo(
       String agentId,

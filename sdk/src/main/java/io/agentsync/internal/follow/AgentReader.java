@@ -53,11 +53,12 @@ public final class AgentReader {
     }
     return reading
         .flatMap(read -> read.state().registration())
-        .map(standing -> info(agent, standing, new SessionStatusReader(store)));
+        .flatMap(standing -> info(agent, standing, new SessionStatusReader(store)));
   }
 
   /**
-   * Returns when the last registration of an agent ended, by itself or by a cleanup.
+   * Returns when the last registration of an agent ended, by itself, with its client, or by a
+   * cleanup.
    *
    * @return empty if it is registered, or if nothing is known of it
    * @throws StoreException if it cannot be read
@@ -70,7 +71,17 @@ public final class AgentReader {
     Optional<Instant> departed = Optional.empty();
     for (AgentState state : states) {
       Optional<Moment> closed = state.removed().map(Removed::at);
-      Optional<Moment> end = state.deregistered().map(Deregister::at).or(() -> closed);
+      Optional<Moment> end =
+          state
+              .deregistered()
+              .map(Deregister::at)
+              .or(() -> closed)
+              .or(
+                  () ->
+                      state
+                          .registration()
+                          .filter(held -> held.endedWithClient(sessions().of(agent, held)))
+                          .map(Registration::lastSeen));
       if (state.newest().isPresent()) {
         departed = end.map(Moment::wall);
       }
@@ -136,14 +147,18 @@ public final class AgentReader {
     }
     SessionStatusReader statuses = new SessionStatusReader(store);
     List<AgentInfo> agents = new ArrayList<>();
-    standing.forEach((agent, held) -> agents.add(info(agent, held, statuses)));
+    standing.forEach((agent, held) -> info(agent, held, statuses).ifPresent(agents::add));
     return new RegistrySurvey(agents, problems);
   }
 
-  private AgentInfo info(String agent, Registration standing, SessionStatusReader statuses) {
+  private Optional<AgentInfo> info(
+      String agent, Registration standing, SessionStatusReader statuses) {
     SessionStatus status = statuses.of(agent, standing);
+    if (standing.endedWithClient(status)) {
+      return Optional.empty();
+    }
     Registration known =
-        PermittedCommand.runs(standing, status) ? standing.withoutNeed() : standing;
-    return known.info(agent, status, time.now());
+        ClientProcesses.runsPermittedCommand(standing, status) ? standing.withoutNeed() : standing;
+    return Optional.of(known.info(agent, status, time.now()));
   }
 }

@@ -9,6 +9,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -73,6 +74,29 @@ public final class ProcessTable {
     } catch (IOException e) {
       // No permission, or it ends at this very moment.
       return ProcessLife.UNKNOWN;
+    }
+  }
+
+  /** Returns the command and the arguments of a process; none if they cannot be read. */
+  static List<String> arguments(long pid) {
+    return texts(pid, "cmdline");
+  }
+
+  /** Returns the variables that a process was started with, as {@code NAME=VALUE}. */
+  static List<String> environment(long pid) {
+    return texts(pid, "environ");
+  }
+
+  private static List<String> texts(long pid, String file) {
+    try {
+      Path path = PROC.resolve(Long.toString(pid)).resolve(file);
+      // Read as UTF-8, a single invalid byte would fail it.
+      byte[] bytes =
+          Files.readString(path, StandardCharsets.ISO_8859_1).getBytes(StandardCharsets.ISO_8859_1);
+      return List.of(new String(bytes, StandardCharsets.UTF_8).split("\0", -1));
+    } catch (IOException e) {
+      // It belongs to another user, or has ended.
+      return List.of();
     }
   }
 

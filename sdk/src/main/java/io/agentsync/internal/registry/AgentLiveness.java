@@ -26,6 +26,11 @@ public record AgentLiveness(Liveness liveness, String evidence) {
   public static AgentLiveness of(Registration registration, SessionStatus session, Moment now) {
     Moment lastSeen = session.lastSeen(registration);
     if (session.life().isEmpty()) {
+      if (registration.profile().conversation().isPresent() && session.provenAlive()) {
+        // One process may serve many conversations, and outlive each of them.
+        String client = "its client (%s) runs".formatted(session.process().orElseThrow());
+        return byHeartbeatAlone(client, lastSeen, now);
+      }
       return registration
           .process()
           .map(process -> byProcess(process, session.named(), lastSeen, now))

@@ -1,9 +1,11 @@
 package io.agentsync.internal.registry;
 
+import io.agentsync.model.AgentInfo;
 import io.agentsync.model.InvalidRequestException;
 import io.agentsync.model.Names;
 import java.util.Collections;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 
@@ -18,6 +20,9 @@ public record Profile(String role, Set<String> capabilities, Map<String, String>
 
   static final Profile NONE = new Profile("", Set.of(), Map.of());
 
+  /** The key of the metadata that names the client of a coding agent. */
+  static final String CLIENT = "client";
+
   public Profile {
     capabilities = Names.sorted(capabilities);
     metadata = Collections.unmodifiableSortedMap(new TreeMap<>(metadata));
@@ -28,11 +33,35 @@ public record Profile(String role, Set<String> capabilities, Map<String, String>
     }
   }
 
-  /** Returns this profile, completed by an earlier one where it says nothing. */
+  /** Returns the id of the conversation that the agent is, if it is one. */
+  public Optional<String> conversation() {
+    return Optional.ofNullable(metadata.get(AgentInfo.CONVERSATION));
+  }
+
+  /** Returns this profile for another conversation, or for none. */
+  public Profile inConversation(Optional<String> id) {
+    return with(AgentInfo.CONVERSATION, id);
+  }
+
+  /** Returns this profile for the agent of a coding client. */
+  public Profile inClient(String name) {
+    return with(CLIENT, Optional.of(name));
+  }
+
+  private Profile with(String key, Optional<String> value) {
+    Map<String, String> next = new TreeMap<>(metadata);
+    value.ifPresentOrElse(text -> next.put(key, text), () -> next.remove(key));
+    return new Profile(role, capabilities, next);
+  }
+
+  /**
+   * Returns this profile, completed by an earlier one where it says nothing. The earlier
+   * conversation is not handed down.
+   */
   public Profile or(Profile earlier) {
     return new Profile(
         role.isEmpty() ? earlier.role : role,
         capabilities.isEmpty() ? earlier.capabilities : capabilities,
-        metadata.isEmpty() ? earlier.metadata : metadata);
+        metadata.isEmpty() ? earlier.inConversation(Optional.empty()).metadata : metadata);
   }
 }

@@ -9,8 +9,8 @@ import java.util.Optional;
 import java.util.function.UnaryOperator;
 
 /**
- * Registers an agent, and returns the registration. Fails if another session or process holds the
- * agent and is not proven dead.
+ * Registers an agent, and returns the registration. Fails if another session, process or
+ * conversation holds the agent (R-1).
  *
  * @param store the location of the store, for messages
  * @param holder the session that will hold the agent; empty if none will
@@ -37,8 +37,9 @@ public record RegisterAgent(
    *
    * @param op its operation id
    * @param process the process that the next registration names
+   * @param profile the profile of the next registration
    */
-  record Replaceable(String op, Optional<AgentProcess> process) {}
+  record Replaceable(String op, Optional<AgentProcess> process, Profile profile) {}
 
   /** Registers an agent that a session will hold, or none. */
   public static RegisterAgent of(
@@ -69,14 +70,15 @@ public record RegisterAgent(
     }
     Registration held = agent.registration().orElse(null);
     if (held == null) {
-      return register(agent, process, now, freshOp);
+      return register(agent, process, profile.apply(Profile.NONE), now, freshOp);
     }
     Optional<Replaceable> replaceable = judged.filter(it -> it.op().equals(held.op()));
     if (replaceable.isPresent()) {
-      return register(agent, replaceable.get().process(), now, freshOp);
+      return register(
+          agent, replaceable.get().process(), replaceable.get().profile(), now, freshOp);
     }
-    return isMine(held) && held.process().isEmpty()
-        ? register(agent, process, now, freshOp)
+    return isMine(held) && held.process().isEmpty() && held.openConversation().isEmpty()
+        ? register(agent, process, profile.apply(held.profile()), now, freshOp)
         : new Step.Look<>(held, session -> judge(held, session, now));
   }
 
@@ -99,7 +101,7 @@ public record RegisterAgent(
   }
 
   private Step<Registration> register(
-      AgentState agent, Optional<AgentProcess> named, Moment now, String op) {
+      AgentState agent, Optional<AgentProcess> named, Profile next, Moment now, String op) {
     Optional<Registration> current = agent.registration();
     Optional<Integer> slot =
         current.filter(this::isMine).flatMap(Registration::slot).or(() -> holder.map(Holder::slot));
@@ -111,7 +113,7 @@ public record RegisterAgent(
             holder.map(Holder::session),
             slot,
             named,
-            profile.apply(current.map(Registration::profile).orElse(Profile.NONE)),
+            next,
             now);
     return new Step.Append<>(
         record,
@@ -124,25 +126,35 @@ public record RegisterAgent(
     boolean gone =
         liveness.liveness() == Liveness.DEAD
             || (held.session().isEmpty() && liveness.liveness() == Liveness.SUSPECT);
-    if (!gone && isMine(held) && process.isEmpty()) {
-      return replacing(held, held.process());
+    Profile next = profile.apply(held.profile());
+    if (!gone && isMine(held) && process.isEmpty() && next.conversation().isEmpty()) {
+      return replacing(held, held.process(), next.inConversation(held.profile().conversation()));
     }
-    // A process may register itself anew, and what it has started may register in its place.
-    if (gone || session.named() == ProcessLife.OWN) {
-      return replacing(held, process);
+    if (gone || isSameAgent(held, session, next)) {
+      return replacing(held, process, next);
     }
     throw new AgentConflictException(
         agentId, store, session.process(), held.since().wall(), liveness.evidence());
   }
 
-  private RegisterAgent replacing(Registration held, Optional<AgentProcess> named) {
+  private boolean isSameAgent(Registration held, SessionStatus session, Profile next) {
+    if (held.openConversation().isPresent()) {
+      return held.openConversation().equals(next.conversation());
+    }
+    boolean inItsTerminal =
+        next.conversation().isPresent() && process.isPresent() && process.equals(held.process());
+    // A process may register itself anew, and what it has started may register in its place.
+    return inItsTerminal || session.named() == ProcessLife.OWN;
+  }
+
+  private RegisterAgent replacing(Registration held, Optional<AgentProcess> named, Profile next) {
     return new RegisterAgent(
         agentId,
         store,
         holder,
         process,
         profile,
-        Optional.of(new Replaceable(held.op(), named)),
+        Optional.of(new Replaceable(held.op(), named, next)),
         Optional.empty());
   }
 }

@@ -58,6 +58,18 @@ public record Registration(
         proposal);
   }
 
+  /** Returns the conversation that holds the agent: none once its client has closed it. */
+  Optional<String> openConversation() {
+    return profile.conversation().filter(id -> status != AgentStatus.INACTIVE);
+  }
+
+  /** Returns whether a coding client has closed the agent's conversation and then ended. */
+  public boolean endedWithClient(SessionStatus session) {
+    return status == AgentStatus.INACTIVE
+        && session.named() == ProcessLife.GONE
+        && profile.metadata().containsKey(Profile.CLIENT);
+  }
+
   /** Returns this registration after a change of its status. */
   Registration after(StatusChange change) {
     return new Registration(

@@ -1,7 +1,9 @@
 package io.agentsync.internal.session;
 
 import io.agentsync.internal.follow.AgentJournals;
+import io.agentsync.internal.follow.ClientProcesses;
 import io.agentsync.internal.follow.JournalReader;
+import io.agentsync.internal.follow.ProcessTable;
 import io.agentsync.internal.follow.SessionStatusReader;
 import io.agentsync.internal.registry.AgentOperation;
 import io.agentsync.internal.registry.AgentProcess;
@@ -144,6 +146,21 @@ public final class RegisteredAgents {
       String agent, Optional<AgentProcess> process, UnaryOperator<Profile> profile) {
     return run(
         agent, RegisterAgent.of(agent, store.location(), Optional.empty(), process, profile));
+  }
+
+  /**
+   * Registers an agent that is a conversation in a coding client. If it was started as a terminal
+   * of that client, it stays that process, and ends with it.
+   */
+  public void registerConversation(
+      String agent, Optional<String> conversation, String clientName, ProcessHandle client) {
+    Optional<AgentProcess> process =
+        conversation
+            .flatMap(id -> registration(agent))
+            .flatMap(Registration::process)
+            .filter(started -> ClientProcesses.isTerminal(agent, started, client))
+            .or(() -> ProcessTable.describe(client.pid()));
+    register(agent, process, known -> known.inClient(clientName).inConversation(conversation));
   }
 
   /**

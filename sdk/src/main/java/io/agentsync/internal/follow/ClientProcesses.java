@@ -1,0 +1,94 @@
+package io.agentsync.internal.follow;
+
+import io.agentsync.internal.registry.AgentProcess;
+import io.agentsync.internal.registry.Need;
+import io.agentsync.internal.registry.ProcessLife;
+import io.agentsync.internal.registry.Registration;
+import io.agentsync.internal.registry.SessionStatus;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** Finds out from the processes of a coding client what the client itself does not report. */
+public final class ClientProcesses {
+
+  private static final String REQUEST = "permission to run ";
+
+  /** Records of shells and starts of processes are known to the second. */
+  private static final Duration PRECISION = Duration.ofSeconds(2);
+
+  /** Clients add quotes to a command, and shells remove them. */
+  private static final Pattern QUOTING = Pattern.compile("['\"\\\\\\s]");
+
+  private static final Pattern BEFORE_LAST_PROGRAM =
+      Pattern.compile("^(?:.*[;&|])?\\s*(?:\\w+=\\S*\\s+)*");
+
+  private ClientProcesses() {}
+
+  /**
+   * Returns whether {@code sync-diag exec} has started a terminal of a client as an agent. Its
+   * conversations may run in a server that the terminals share.
+   *
+   * @param started the process that the agent is
+   * @param client the process in which a conversation runs
+   */
+  public static boolean isTerminal(String agent, AgentProcess started, ProcessHandle client) {
+    ProcessLife life = ProcessTable.life(started);
+    Optional<Path> program = program(client);
+    return (life == ProcessLife.RUNNING || life == ProcessLife.OWN)
+        && program.isPresent()
+        && ProcessTable.environment(started.pid()).contains("AGENT_SYNC_AGENT=" + agent)
+        && ProcessHandle.of(started.pid()).stream()
+            .flatMap(process -> Stream.concat(Stream.of(process), process.descendants()))
+            .anyMatch(process -> program(process).equals(program));
+  }
+
+  private static Optional<Path> program(ProcessHandle process) {
+    return process.info().command().map(Path::of).map(Path::getFileName);
+  }
+
+  /**
+   * Returns whether the command runs that an agent has asked a person to permit. Its client reports
+   * the permission only when the command has ended.
+   */
+  static boolean runsPermittedCommand(Registration agent, SessionStatus status) {
+    boolean seen = status.named() == ProcessLife.RUNNING || status.named() == ProcessLife.OWN;
+    Need need = agent.need().filter(it -> it.what().startsWith(REQUEST)).orElse(null);
+    if (!seen || need == null) {
+      return false;
+    }
+    String command = need.what().substring(REQUEST.length()).replaceFirst("\\.\\.\\.$", "");
+    Instant asked = need.since().wall().minus(PRECISION);
+    Optional<String> conversation = agent.profile().conversation();
+    Stream<ProcessHandle> candidates =
+        conversation.isPresent()
+            ? ProcessHandle.allProcesses()
+            : agent.process().flatMap(client -> ProcessHandle.of(client.pid())).stream()
+                .flatMap(ProcessHandle::descendants);
+    return candidates
+        .filter(process -> process.info().startInstant().filter(asked::isBefore).isPresent())
+        .filter(process -> runs(process, command))
+        .anyMatch(process -> conversation.map(id -> belongsTo(process, id)).orElse(true));
+  }
+
+  private static boolean runs(ProcessHandle process, String command) {
+    String line = unquoted(String.join("", ProcessTable.arguments(process.pid())));
+    String whole = unquoted(command);
+    // A shell replaces itself by the last program of its command.
+    String last = unquoted(BEFORE_LAST_PROGRAM.matcher(command).replaceFirst(""));
+    return (!whole.isEmpty() && line.contains(whole)) || (!last.isEmpty() && line.endsWith(last));
+  }
+
+  /** A client passes the id of a conversation to its commands. */
+  private static boolean belongsTo(ProcessHandle process, String conversation) {
+    return ProcessTable.environment(process.pid()).stream()
+        .anyMatch(variable -> variable.endsWith("=" + conversation));
+  }
+
+  private static String unquoted(String command) {
+    return QUOTING.matcher(command).replaceAll("");
+  }
+}
