@@ -73,7 +73,7 @@ class ArchitectureTest {
           .resideInAPackage("io.agentsync.cli..")
           .and()
           .haveNameNotMatching(
-              ".*\\.(live\\.(FullScreen|TerminalScreen|Keyboard|SignalForwarder)|render\\.TextWidth)")
+              ".*\\.(live\\.(FullScreen|TerminalScreen|Keyboard|SignalHandlers)|render\\.TextWidth)")
           .should()
           .dependOnClassesThat()
           .resideInAPackage("org.jline..");

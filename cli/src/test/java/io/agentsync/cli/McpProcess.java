@@ -55,6 +55,12 @@ final class McpProcess implements AutoCloseable {
     return String.join("\n", output.lines().toList());
   }
 
+  /** Sends SIGTERM, and returns the exit code. */
+  int terminate() throws InterruptedException {
+    process.toHandle().destroy();
+    return process.waitFor();
+  }
+
   @Override
   public void close() {
     process.destroyForcibly();

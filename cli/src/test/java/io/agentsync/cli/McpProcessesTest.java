@@ -41,6 +41,17 @@ class McpProcessesTest {
     }
   }
 
+  @Test
+  void r02_aServerThatItsClientTerminatesLeavesItsAgentsInactive() throws Exception {
+    try (McpProcess server = new McpProcess(directory)) {
+      server.begin("meet", build("a", 0, 0));
+      server.facts();
+
+      assertThat(server.terminate()).isEqualTo(143);
+      assertThat(Tool.on(directory).run("registry").out()).contains("INACTIVE");
+    }
+  }
+
   @Tag("slow")
   @Test
   void sp18_threeClientsMeet_althoughOneComesLate() throws Exception {

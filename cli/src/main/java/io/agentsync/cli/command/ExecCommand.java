@@ -2,7 +2,7 @@ package io.agentsync.cli.command;
 
 import io.agentsync.AgentSynchronizer;
 import io.agentsync.SynchronizedAgentRegistry;
-import io.agentsync.cli.live.SignalForwarder;
+import io.agentsync.cli.live.SignalHandlers;
 import io.agentsync.model.AgentInfo;
 import io.agentsync.model.AgentStatus;
 import io.agentsync.model.AgentSyncException;
@@ -50,7 +50,7 @@ final class ExecCommand extends Mode<Integer> {
   public Integer call() throws InterruptedException {
     CompletableFuture<Process> started = new CompletableFuture<>();
     try (AgentSynchronizer synchronizer = call.openOrCreate();
-        SignalForwarder unused = new SignalForwarder(started)) {
+        SignalHandlers unused = SignalHandlers.forwardingTo(started)) {
       SynchronizedAgentRegistry registry = synchronizer.registry();
       Process process = registry.startAgent(agent, role, builder());
       started.complete(process);

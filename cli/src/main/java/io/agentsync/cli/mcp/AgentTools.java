@@ -16,7 +16,6 @@ import io.agentsync.model.AgentSyncException;
 import io.agentsync.model.InvalidRequestException;
 import io.agentsync.model.Liveness;
 import io.agentsync.model.Problem;
-import io.agentsync.model.Proposal;
 import io.agentsync.model.RegistrySurvey;
 import io.agentsync.model.StoreDiagnosis;
 import io.agentsync.model.StoreSurvey;
@@ -30,6 +29,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
@@ -42,9 +42,9 @@ final class AgentTools implements AutoCloseable {
 
   private final AgentSynchronizer synchronizer;
   private final TimeSource time;
-  private final UnaryOperator<String> commands;
   private final ClientAgents agents;
   private final MeetTool meet;
+  private final ProposeTool propose;
 
   /**
    * Creates the tools.
@@ -59,9 +59,10 @@ final class AgentTools implements AutoCloseable {
       Duration progressInterval) {
     this.synchronizer = synchronizer;
     this.time = time;
-    this.commands = commands;
     this.agents = new ClientAgents(synchronizer.registry());
-    this.meet = new MeetTool(synchronizer, agents, time, progressInterval);
+    this.meet =
+        new MeetTool(synchronizer, agents, time, progressInterval, ConcurrentHashMap.newKeySet());
+    this.propose = new ProposeTool(synchronizer, agents, commands);
   }
 
   /**
@@ -78,14 +79,18 @@ final class AgentTools implements AutoCloseable {
             ToolAnswer.of(
                 call.arguments().has("sync_point") ? diagnose(call.arguments()) : diagnoseAll());
         case "extend" -> extend(call.arguments());
-        case "propose" -> propose(call);
+        case "propose" -> propose.call(call);
         default ->
             throw McpException.invalidParameters(call.request(), "There is no tool " + call.tool());
       };
     } catch (AgentConflictException e) {
+      String advice =
+          agents.mayBecomeFree(e.agentId(), call)
+              ? "If that was you before /clear or a restart, call again: the name is free a minute later. Otherwise use"
+              : "Use";
       return ToolAnswer.failure(
-          "Nothing was done: %s is another agent, %s. Use another name, and tell the agents that wait for you."
-              .formatted(e.agentId(), e.process().orElse("which may be alive")));
+          "Nothing was done: %s is another agent, %s. %s another name, and tell the agents that wait for you."
+              .formatted(e.agentId(), e.process().orElse("which may be alive"), advice));
     } catch (AgentSyncException e) {
       return ToolAnswer.failure(call.arguments().notes() + e.getMessage());
     }
@@ -117,6 +122,11 @@ final class AgentTools implements AutoCloseable {
     } catch (AgentSyncException e) {
       throw McpException.invalidParameters(request, String.valueOf(e.getMessage()));
     }
+  }
+
+  /** Notes that the client has closed the connection of one conversation. */
+  void release(String lease) {
+    agents.release(lease);
   }
 
   private String status() {
@@ -177,43 +187,6 @@ final class AgentTools implements AutoCloseable {
             now());
     return new ToolAnswer(
         arguments.notes() + summary.sentence(), Optional.empty(), !summary.report().effective());
-  }
-
-  /** Asks people to let the others go on without a missing agent. Changes no sync point. */
-  private ToolAnswer propose(ToolCall call) {
-    ToolArguments arguments = call.arguments();
-    String agent = arguments.name("agent");
-    String without = arguments.name("without");
-    SyncStatus point = synchronizer.getSyncStatus(arguments.syncPoint());
-    String generation = point.syncId() + "#" + point.generation();
-    if (!point.open() || !point.missing().contains(without)) {
-      return ToolAnswer.failure(
-          "%sNothing was done: %s waits for %s, not for %s."
-              .formatted(
-                  arguments.notes(),
-                  generation,
-                  point.missing().isEmpty() || !point.open()
-                      ? "no agent"
-                      : String.join(", ", point.missing()),
-                  without));
-    }
-    agents.register(agent, call.client());
-    synchronizer
-        .registry()
-        .propose(
-            agent,
-            new Proposal(
-                point.syncId(),
-                point.run(),
-                point.generation(),
-                without,
-                arguments.text("reason")));
-    String run = point.run().map(name -> " --run " + name).orElse("");
-    return ToolAnswer.of(
-        arguments.notes()
-            + commands.apply(
-                "Proposed. %s still waits for %s, unless a person agrees by: sync-diag excuse '%s' %s%s"
-                    .formatted(generation, without, generation, without, run)));
   }
 
   private static String text(String ifEmpty, List<Problem> problems, Report... reports) {

@@ -3,95 +3,164 @@ package io.agentsync.cli.mcp;
 import io.agentsync.SynchronizedAgentRegistry;
 import io.agentsync.model.AgentConflictException;
 import io.agentsync.model.AgentInfo;
+import io.agentsync.model.AgentStatus;
 import io.agentsync.model.AgentSyncException;
+import java.time.Duration;
 import java.time.Instant;
+import java.util.HashSet;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 
 /**
- * Registers the agents of a client. They live as long as the client, which has started this
- * process: it may restart this one while its agents go on.
+ * Keeps the agents of a client registered: from their first call until the client closes their
+ * connection. They are then {@code INACTIVE}, not deregistered, since the client may connect again.
  */
 final class ClientAgents implements AutoCloseable {
 
-  /** Heartbeats count where the process of the client cannot be seen. */
+  /** Codex ends a conversation a minute after its terminal has left it. */
+  private static final Duration HANDOVER = Duration.ofSeconds(70);
+
   private static final long HEARTBEAT_SECONDS = 20;
 
+  /** A client that was killed closes its pipes a moment before it is gone. */
+  private static final long TIME_TO_DIE_MILLIS = 50;
+
   private final SynchronizedAgentRegistry registry;
-  private final Map<String, Instant> registered = new ConcurrentHashMap<>();
+  private final ProcessHandle client =
+      ProcessHandle.current().parent().orElse(ProcessHandle.current());
+  private final Map<String, Held> agents = new ConcurrentHashMap<>();
   private final ScheduledExecutorService heartbeats =
       Executors.newSingleThreadScheduledExecutor(ClientAgents::thread);
+
+  /**
+   * A registration that this server has made.
+   *
+   * @param leases the connections over which the agent has called, if the client names them
+   */
+  private record Held(Instant since, Optional<String> conversation, Set<String> leases) {
+    boolean is(AgentInfo agent) {
+      return since.equals(agent.registeredAt()) && conversation.equals(conversationOf(agent));
+    }
+  }
 
   ClientAgents(SynchronizedAgentRegistry registry) {
     this.registry = registry;
     ScheduledFuture<?> unused =
         heartbeats.scheduleWithFixedDelay(
-            () -> registered.forEach(this::sendHeartbeat),
+            () -> agents.keySet().forEach(agent -> ifHeld(agent, registry::heartbeat)),
             HEARTBEAT_SECONDS,
             HEARTBEAT_SECONDS,
             TimeUnit.SECONDS);
   }
 
   /**
-   * Registers an agent, unless it is registered for this client. Keeps what others know about it.
+   * Registers the caller as an agent. If another conversation has the name, waits for its end: it
+   * may be the caller's own, from before {@code /clear} or a restart.
    *
-   * @throws AgentConflictException if another process that may live is this agent
+   * @return how long it has waited
+   * @throws AgentConflictException if another conversation or process that may live is this agent
    */
-  void register(String agent, Optional<String> client) {
-    Optional<AgentInfo> known = registry.getAgent(agent);
-    if (isRegistered(agent, known)) {
-      return;
-    }
-    Map<String, String> metadata = new TreeMap<>();
-    known.map(AgentInfo::metadata).ifPresent(metadata::putAll);
-    client.ifPresent(name -> metadata.put("client", name));
-    try {
-      registered.put(agent, register(agent, known, metadata).registeredAt());
-    } catch (AgentConflictException e) {
-      if (e.process().isPresent()) {
-        throw e;
+  Duration register(String agent, ToolCall call, Duration patience) {
+    for (Duration waited = Duration.ZERO; ; waited = waited.plusSeconds(1)) {
+      try {
+        register(agent, call);
+        return waited;
+      } catch (AgentConflictException e) {
+        boolean patient = waited.compareTo(patience) < 0 && waited.compareTo(HANDOVER) < 0;
+        if (!patient || !mayBecomeFree(agent, call) || !pause(1_000)) {
+          throw e;
+        }
       }
-      // A shell has registered it a moment ago, and may be a part of this agent.
     }
   }
 
-  private AgentInfo register(
-      String agent, Optional<AgentInfo> known, Map<String, String> metadata) {
-    String role = known.map(AgentInfo::role).orElse("");
-    Set<String> capabilities = known.map(AgentInfo::syncCapabilities).orElse(Set.of());
-    return ProcessHandle.current()
-        .parent()
-        .map(parent -> registry.registerProcess(agent, role, capabilities, metadata, parent))
-        .orElseGet(() -> registry.registerUnattended(agent, role, capabilities, metadata));
-  }
-
-  private boolean isRegistered(String agent, Optional<AgentInfo> known) {
-    return known
-        .map(AgentInfo::registeredAt)
-        .filter(since -> since.equals(registered.get(agent)))
-        .isPresent();
-  }
-
-  private void sendHeartbeat(String agent, Instant since) {
-    try {
-      if (isRegistered(agent, registry.getAgent(agent))) {
-        registry.heartbeat(agent);
-      }
-    } catch (AgentSyncException e) {
-      // The next heartbeat may succeed. If the store stays away, the next call of a tool says so.
+  /** Registers the caller as an agent, unless it is registered, and notes that it is at work. */
+  synchronized void register(String agent, ToolCall call) {
+    Optional<String> conversation = call.request().conversation();
+    AgentInfo known =
+        held(agent).filter(it -> conversationOf(it).equals(conversation)).orElse(null);
+    // A subagent may call while the request for a command is open.
+    boolean asks = known != null && known.needs().orElse("").startsWith("permission to run ");
+    if (known == null) {
+      known =
+          registry.registerConversation(
+              agent, conversation, call.client().orElse("unknown"), client);
+      agents.put(agent, new Held(known.registeredAt(), conversationOf(known), new HashSet<>()));
+    }
+    call.request().lease().ifPresent(Objects.requireNonNull(agents.get(agent)).leases()::add);
+    // No hook reports that a person has permitted this call until it has ended.
+    if ((known.needs().isPresent() && !asks) || known.status() == AgentStatus.INACTIVE) {
+      registry.updateAgentStatus(agent, AgentStatus.ACTIVE);
     }
   }
 
+  /** Returns whether the holder of a name may be an earlier conversation of the caller. */
+  boolean mayBecomeFree(String agent, ToolCall call) {
+    return call.request().conversation().isPresent()
+        && registry.getAgent(agent).flatMap(ClientAgents::conversationOf).isPresent();
+  }
+
+  /** Notes that the client has closed the connection of one conversation. */
+  synchronized void release(String lease) {
+    agents.forEach(
+        (agent, held) -> {
+          if (held.leases().remove(lease) && held.leases().isEmpty()) {
+            disconnect(agent);
+          }
+        });
+  }
+
+  /** Notes that the client has closed all connections, unless it has died. */
   @Override
-  public void close() {
+  public synchronized void close() {
     heartbeats.shutdownNow();
+    if (!agents.isEmpty()
+        && pause(TIME_TO_DIE_MILLIS)
+        && ProcessHandle.current().parent().equals(Optional.of(client))) {
+      agents.keySet().forEach(this::disconnect);
+    }
+  }
+
+  private void disconnect(String agent) {
+    ifHeld(agent, name -> registry.updateAgentStatus(name, AgentStatus.INACTIVE));
+    agents.remove(agent);
+  }
+
+  private void ifHeld(String agent, Consumer<String> update) {
+    try {
+      held(agent).map(AgentInfo::agentId).ifPresent(update);
+    } catch (AgentSyncException e) {
+      // No caller waits for this. If the store stays away, the next call of a tool says so.
+    }
+  }
+
+  /** Returns an agent if its registration is still the one that this server has made. */
+  private Optional<AgentInfo> held(String agent) {
+    return Optional.ofNullable(agents.get(agent))
+        .flatMap(held -> registry.getAgent(agent).filter(held::is));
+  }
+
+  private static Optional<String> conversationOf(AgentInfo agent) {
+    return Optional.ofNullable(agent.metadata().get(AgentInfo.CONVERSATION));
+  }
+
+  /** Returns false if the call was cancelled meanwhile. */
+  private static boolean pause(long millis) {
+    try {
+      TimeUnit.MILLISECONDS.sleep(millis);
+      return true;
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      return false;
+    }
   }
 
   private static Thread thread(Runnable work) {

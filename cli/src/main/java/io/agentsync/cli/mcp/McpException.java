@@ -50,7 +50,8 @@ final class McpException extends Exception {
 
   static McpException tasksNotDeclared(McpMessage request) {
     JsonFields data =
-        new JsonFields().put("requiredCapabilities", McpProtocol.extensions(new JsonFields()));
+        new JsonFields()
+            .put("requiredCapabilities", new JsonFields().put("extensions", McpProtocol.tasks()));
     String reason = request.method() + " needs the extension " + MeetTask.EXTENSION + " in _meta";
     return new McpException(request.id(), -32021, reason, Optional.of(data));
   }

@@ -3,29 +3,34 @@ package io.agentsync.cli.mcp;
 import io.agentsync.cli.render.JsonFields;
 import io.agentsync.cli.render.JsonText;
 import java.math.BigInteger;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
- * A request or a notification of a client.
+ * A request, a notification or a response of a client.
  *
  * @param id the id of the request, a text or a whole number; empty for a notification
- * @param method empty for a response, which this server never asks for
+ * @param method empty for a response
+ * @param params the result, if it is a response
  */
 record McpMessage(Optional<Object> id, String method, Map<?, ?> params) {
 
   private static final String PREFIX = "io.modelcontextprotocol/";
 
-  /** Parses one line. */
-  static McpMessage parse(String line) throws McpException {
-    Object value;
+  /** Parses one line: a message, or a list of messages. */
+  static Object json(String line) throws McpException {
     try {
-      value = JsonText.read(line);
+      return JsonText.read(line);
     } catch (IllegalArgumentException e) {
       throw McpException.notJson(String.valueOf(e.getMessage()));
     }
+  }
+
+  static McpMessage of(@Nullable Object value) throws McpException {
     if (!(value instanceof Map<?, ?> fields)) {
       throw McpException.invalidRequest(Optional.empty(), "A message is one JSON object per line");
     }
@@ -37,7 +42,8 @@ record McpMessage(Optional<Object> id, String method, Map<?, ?> params) {
     if (method.isEmpty() && !fields.containsKey("result") && !fields.containsKey("error")) {
       throw McpException.invalidRequest(id, "A message needs a method");
     }
-    return new McpMessage(id, method.orElse(""), object(fields, "params"));
+    return new McpMessage(
+        id, method.orElse(""), object(fields, method.isEmpty() ? "result" : "params"));
   }
 
   /**
@@ -74,8 +80,40 @@ record McpMessage(Optional<Object> id, String method, Map<?, ?> params) {
 
   /** Returns whether this request declares that its client knows tasks. */
   boolean knowsTasks() {
-    Map<?, ?> capabilities = object(meta(), PREFIX + "clientCapabilities");
-    return object(capabilities, "extensions").containsKey(MeetTask.EXTENSION);
+    return declares(MeetTask.EXTENSION);
+  }
+
+  boolean declares(String extension) {
+    return object(capabilities(), "extensions").containsKey(extension);
+  }
+
+  /** Returns whether this message declares that its client shows forms to a person. */
+  boolean showsForms() {
+    return capabilities().get("elicitation") instanceof Map<?, ?> modes
+        && (modes.isEmpty() || modes.containsKey("form"));
+  }
+
+  /** Returns the answer to a form, if this request repeats one that led to the form. */
+  Optional<Map<?, ?>> inputResponse(String key) {
+    Map<?, ?> responses = object(params, "inputResponses");
+    return responses.containsKey(key) ? Optional.of(object(responses, key)) : Optional.empty();
+  }
+
+  /** Returns this request as a modern client repeats it after a form. */
+  McpMessage withInputResponse(String key, Map<?, ?> response) {
+    Map<Object, Object> more = new HashMap<>(params);
+    more.put("inputResponses", Map.of(key, response));
+    return new McpMessage(id, method, more);
+  }
+
+  /** Returns the id of the calling conversation, which Codex also tells its hooks. */
+  Optional<String> conversation() {
+    return text(meta(), "sessionId").or(() -> text(meta(), "threadId")).filter(id -> !id.isBlank());
+  }
+
+  /** Returns the connection of the caller, if the client shares this server among several. */
+  Optional<String> lease() {
+    return text(meta(), "codex/connectionLease");
   }
 
   /** Returns the token for messages about the progress of this request, if it asks for them. */
@@ -98,6 +136,12 @@ record McpMessage(Optional<Object> id, String method, Map<?, ?> params) {
 
   static Map<?, ?> object(Map<?, ?> fields, String name) {
     return fields.get(name) instanceof Map<?, ?> object ? object : Map.of();
+  }
+
+  private Map<?, ?> capabilities() {
+    return method.equals("initialize")
+        ? object(params, "capabilities")
+        : object(meta(), PREFIX + "clientCapabilities");
   }
 
   private Map<?, ?> meta() {

@@ -27,10 +27,14 @@ record McpProtocol(String version, Object tools) {
 
   private static final String INSTRUCTIONS =
       "Call `meet` when your work depends on agents in other sessions, or theirs on yours."
-          + " It waits for them, so do not poll.";
+          + " It waits for them, so do not poll. If the call moves to the background or becomes a"
+          + " task, end your turn, even if you are told that you can keep working. Go on only when"
+          + " its result says \"Go on\".";
 
-  private static final String TASK_INSTRUCTIONS =
-      " If it becomes a task, go on only when its result says so.";
+  /** The extension by which Codex tells a shared server that a conversation has ended. */
+  private static final String LEASES = "codex/connection-lease";
+
+  static final String RELEASE = "codex/connection/release";
 
   private static final int CACHED_MILLIS = 3_600_000;
 
@@ -52,7 +56,7 @@ record McpProtocol(String version, Object tools) {
           case "initialize" -> initialize(request);
           case "server/discover" -> discover(request);
           case "tools/list" -> new JsonFields().put("tools", tools);
-          case "ping" -> new JsonFields();
+          case "ping", "codex/connection/open", RELEASE -> new JsonFields();
           default -> throw McpException.unknownMethod(request);
         };
     return modern
@@ -81,16 +85,34 @@ record McpProtocol(String version, Object tools) {
     if (!request.modern()) {
       throw McpException.invalidParameters(request, "server/discover needs the version in _meta");
     }
+    JsonFields extensions = tasks();
+    if (request.declares(LEASES)) {
+      extensions.put(LEASES, new JsonFields());
+    }
     return new JsonFields()
         .put("supportedVersions", List.of(MODERN))
-        .put("capabilities", extensions(capabilities()))
-        .put("instructions", INSTRUCTIONS + (request.knowsTasks() ? TASK_INSTRUCTIONS : ""));
+        .put("capabilities", capabilities().put("extensions", extensions))
+        .put("instructions", INSTRUCTIONS);
   }
 
-  /** Adds the extensions that this server has. */
-  static JsonFields extensions(JsonFields capabilities) {
-    return capabilities.put(
-        "extensions", new JsonFields().put(MeetTask.EXTENSION, new JsonFields()));
+  /** Returns a list of extensions with that of tasks. */
+  static JsonFields tasks() {
+    return new JsonFields().put(MeetTask.EXTENSION, new JsonFields());
+  }
+
+  /** Accepts a subscription. It stays open and empty: the list of tools never changes. */
+  static JsonFields acknowledge(Object subscription) {
+    return notification(
+        "notifications/subscriptions/acknowledged",
+        new JsonFields()
+            .put(
+                "_meta",
+                new JsonFields().put("io.modelcontextprotocol/subscriptionId", subscription))
+            .put("notifications", new JsonFields()));
+  }
+
+  static JsonFields notification(String method, JsonFields params) {
+    return new JsonFields().put("jsonrpc", "2.0").put("method", method).put("params", params);
   }
 
   private static JsonFields capabilities() {

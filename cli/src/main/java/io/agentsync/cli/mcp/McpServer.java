@@ -10,15 +10,22 @@ import java.io.InputStream;
 import java.io.InputStreamReader;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
+import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Serves one client: reads one message per line, and calls tools on threads of their own. Each
@@ -34,9 +41,20 @@ public final class McpServer {
   private final McpProtocol protocol;
   private final AgentTools tools;
   private final Consumer<String> output;
-  private final Map<Object, FutureTask<Boolean>> calls = new ConcurrentHashMap<>();
+  private final Map<Object, Call> calls = new ConcurrentHashMap<>();
+  private final Map<Object, BlockingQueue<Map<?, ?>>> forms = new ConcurrentHashMap<>();
+  private final AtomicLong formsShown = new AtomicLong();
   private final ExecutorService threads = Executors.newCachedThreadPool(McpServer::thread);
   private volatile Optional<String> client = Optional.empty();
+  private volatile boolean showsForms;
+
+  /** A request that is being worked on. */
+  private record Call(Future<?> work, CompletableFuture<Optional<JsonFields>> response) {
+    void cancel() {
+      response.complete(Optional.empty());
+      work.cancel(true);
+    }
+  }
 
   /**
    * Creates a server.
@@ -73,41 +91,98 @@ public final class McpServer {
     }
   }
 
+  /** Tells the registry that the client has ended this server. */
+  public void disconnect() {
+    tools.close();
+  }
+
   private void receive(String line) {
     try {
-      McpMessage message = McpMessage.parse(line);
-      if (message.id().isEmpty()) {
-        receiveNotification(message);
-      } else if (message.method().equals("tools/call") || message.method().startsWith("tasks/")) {
-        begin(message);
-      } else if (!message.method().isEmpty()) {
-        client = message.client().or(() -> client);
-        send(message.response(protocol.answer(message)));
+      Object json = McpMessage.json(line);
+      if (json instanceof List<?> batch && !batch.isEmpty()) {
+        receiveBatch(batch);
+      } else {
+        CompletableFuture<Optional<JsonFields>> response = respond(json);
+        if (response.isDone()) {
+          // Here, a closed output ends the server.
+          response.join().ifPresent(this::send);
+        } else {
+          CompletableFuture<?> unused = response.thenAccept(it -> it.ifPresent(this::send));
+        }
       }
     } catch (McpException e) {
       send(e.response());
     }
   }
 
-  private void receiveNotification(McpMessage message) {
-    if (message.method().equals("notifications/cancelled")) {
-      McpMessage.field(message.params(), "requestId")
-          .map(calls::remove)
-          .ifPresent(call -> call.cancel(true));
+  /** Answers a list of messages with one list, as version 2025-03-26 requires. */
+  private void receiveBatch(List<?> batch) {
+    List<CompletableFuture<Optional<JsonFields>>> responses =
+        batch.stream().map(this::respond).toList();
+    CompletableFuture<?> unused =
+        CompletableFuture.allOf(responses.toArray(CompletableFuture<?>[]::new))
+            .thenRun(
+                () -> {
+                  List<JsonFields> all =
+                      responses.stream().flatMap(each -> each.join().stream()).toList();
+                  if (!all.isEmpty()) {
+                    send(all);
+                  }
+                });
+  }
+
+  /** Returns the response to a message, if it gets one. */
+  private CompletableFuture<Optional<JsonFields>> respond(@Nullable Object json) {
+    try {
+      McpMessage message = McpMessage.of(json);
+      boolean takesTime =
+          message.method().equals("tools/call") || message.method().startsWith("tasks/");
+      return message.id().isPresent() && takesTime
+          ? begin(message)
+          : CompletableFuture.completedFuture(respondAtOnce(message));
+    } catch (McpException e) {
+      return CompletableFuture.completedFuture(Optional.of(e.response()));
     }
   }
 
-  private void begin(McpMessage request) {
+  private Optional<JsonFields> respondAtOnce(McpMessage message) throws McpException {
+    switch (message.method()) {
+      case "" -> {
+        message.id().map(forms::get).ifPresent(answer -> answer.offer(message.params()));
+        return Optional.empty();
+      }
+      case "subscriptions/listen" -> {
+        message.id().map(McpProtocol::acknowledge).ifPresent(this::send);
+        return Optional.empty();
+      }
+      case "notifications/cancelled" ->
+          McpMessage.field(message.params(), "requestId")
+              .map(calls::remove)
+              .ifPresent(Call::cancel);
+      case McpProtocol.RELEASE ->
+          McpMessage.text(message.params(), "leaseId").ifPresent(tools::release);
+      case "initialize" -> showsForms = message.showsForms();
+      default -> {}
+    }
+    client = message.client().or(() -> client);
+    return message.id().isEmpty()
+        ? Optional.empty()
+        : Optional.of(message.response(protocol.answer(message)));
+  }
+
+  private CompletableFuture<Optional<JsonFields>> begin(McpMessage request) {
     Object id = request.id().orElseThrow();
-    FutureTask<Boolean> call =
+    CompletableFuture<Optional<JsonFields>> response = new CompletableFuture<>();
+    FutureTask<Boolean> work =
         new FutureTask<>(
             () -> {
-              JsonFields response = call(request);
-              // A cancelled call is not there any more, and gets no response.
-              return Optional.ofNullable(calls.remove(id)).map(it -> send(response)).isPresent();
+              JsonFields result = call(request);
+              calls.remove(id);
+              return response.complete(Optional.of(result));
             });
-    calls.put(id, call);
-    threads.execute(call);
+    calls.put(id, new Call(work, response));
+    threads.execute(work);
+    return response;
   }
 
   private JsonFields call(McpMessage request) {
@@ -117,12 +192,36 @@ public final class McpServer {
           request.method().equals("tools/call")
               ? tools.call(toolCall(request))
               : new ToolAnswer("complete", tools.answerAboutTask(request));
-      return request.response(
-          modern ? protocol.modern(answer.type(), answer.json()) : answer.json());
+      if (modern) {
+        return request.response(protocol.modern(answer.type(), answer.json()));
+      }
+      return answer
+          .question()
+          .map(question -> call(request.withInputResponse(question.key(), ask(question))))
+          .orElseGet(() -> request.response(answer.json()));
     } catch (McpException e) {
       return e.response();
     } catch (RuntimeException e) {
       return McpException.internal(request, e).response();
+    }
+  }
+
+  /** Shows a form in a client that began with {@code initialize}, and waits for the answer. */
+  private Map<?, ?> ask(ToolAnswer.Question question) {
+    String id = "form-" + formsShown.incrementAndGet();
+    BlockingQueue<Map<?, ?>> answer = new LinkedBlockingQueue<>();
+    forms.put(id, answer);
+    try {
+      send(question.request().put("jsonrpc", "2.0").put("id", id));
+      return answer.take();
+    } catch (InterruptedException e) {
+      // The client has cancelled the call, or closes this process.
+      send(
+          McpProtocol.notification(
+              "notifications/cancelled", new JsonFields().put("requestId", id)));
+      return Map.of();
+    } finally {
+      forms.remove(id);
     }
   }
 
@@ -131,31 +230,25 @@ public final class McpServer {
         request,
         new ToolArguments(McpMessage.object(request.params(), "arguments")),
         request.client().or(() -> client),
+        showsForms || request.showsForms(),
         (waited, message) -> sendProgress(request, waited, message));
   }
 
   private void sendProgress(McpMessage request, Duration waited, String message) {
-    if (calls.containsKey(request.id().orElseThrow())) {
-      request
-          .progressToken()
-          .ifPresent(
-              token ->
-                  send(
-                      new JsonFields()
-                          .put("jsonrpc", "2.0")
-                          .put("method", "notifications/progress")
-                          .put(
-                              "params",
-                              new JsonFields()
-                                  .put("progressToken", token)
-                                  .put("progress", waited.toSeconds())
-                                  .put("message", message))));
+    Optional<Object> token = request.progressToken();
+    if (token.isPresent() && calls.containsKey(request.id().orElseThrow())) {
+      send(
+          McpProtocol.notification(
+              "notifications/progress",
+              new JsonFields()
+                  .put("progressToken", token.get())
+                  .put("progress", waited.toSeconds())
+                  .put("message", message)));
     }
   }
 
-  private synchronized boolean send(JsonFields message) {
-    output.accept(JsonText.of(message));
-    return true;
+  private synchronized void send(Object message) {
+    output.accept(JsonText.write(message));
   }
 
   /** Lets short calls end, then interrupts those that wait, which get their answer, too. */

@@ -4,7 +4,9 @@ import io.agentsync.AgentSynchronizer;
 import io.agentsync.cli.render.CauseLines;
 import io.agentsync.cli.render.JsonFields;
 import io.agentsync.cli.render.MeetAnswer;
+import io.agentsync.model.CauseKind;
 import io.agentsync.model.InvalidRequestException;
+import io.agentsync.model.Severity;
 import io.agentsync.model.SyncDiagnosis;
 import io.agentsync.model.SyncOptions;
 import io.agentsync.model.SyncResult;
@@ -14,19 +16,23 @@ import io.agentsync.model.UnknownSyncPointException;
 import io.agentsync.model.WhichGenerationException;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
 /**
- * Lets an agent arrive, and waits for the others for a while. The arrival stays when the wait ends.
+ * Lets an agent arrive, and waits for the others for a while, or until there is a cause that the
+ * agent should act on. The arrival stays when the wait ends.
  *
  * @param progressInterval time between two messages about the progress
+ * @param told the causes with which calls have been answered early
  */
 record MeetTool(
     AgentSynchronizer synchronizer,
     ClientAgents agents,
     TimeSource time,
-    Duration progressInterval) {
+    Duration progressInterval,
+    Set<List<?>> told) {
 
   /** Several clients end a call after 60 s. */
   private static final Duration PATIENCE = Duration.ofSeconds(50);
@@ -46,7 +52,7 @@ record MeetTool(
     Optional<Duration> asked = arguments.seconds("wait_seconds");
     Duration patience = asked.orElse(PATIENCE);
     try {
-      agents.register(agent, call.client());
+      patience = patience.minus(agents.register(agent, call, patience));
       SyncStatus point =
           synchronizer.arrive(syncId, agent, arguments.names("with"), options.build());
       long limit = asked.map(Duration::toSeconds).orElse(0L);
@@ -58,7 +64,7 @@ record MeetTool(
           && task.hasValidId()) {
         return new ToolAnswer("task", working(task, point));
       }
-      MeetAnswer answer = answer(point, await(point, patience, call.progress()), call.progress());
+      MeetAnswer answer = answer(point, await(point, agent, patience, call.progress()));
       return complete(arguments.notes(), answer);
     } catch (WhichGenerationException e) {
       return ToolAnswer.of(arguments.notes() + MeetAnswer.question(syncId, e, now()));
@@ -71,19 +77,19 @@ record MeetTool(
 
   /** Returns the state of a task, with the answer of the tool if its generation has ended. */
   JsonFields state(MeetTask task) {
-    Optional<SyncResult> result = await(task, SHORTEST_WAIT);
+    Optional<SyncResult> result = await(task.syncId(), task.generation(), SHORTEST_WAIT);
     if (result.isEmpty()) {
       SyncStatus newest = synchronizer.getSyncStatus(task.syncId());
       if (newest.open() && newest.generation() == task.generation()) {
         if (!newest.arrived().contains(task.agent())) {
           return withdrawn(task);
         }
-        return task.hasWaited(now())
-            ? completed(task, answer(newest, result, (waited, message) -> {}))
+        return task.hasWaited(now()) || hasNews(newest, task.agent())
+            ? completed(task, answer(newest, result))
             : working(task, newest);
       }
       // It has ended since the wait.
-      result = await(task, TIME_TO_READ);
+      result = await(task.syncId(), task.generation(), TIME_TO_READ);
     }
     SyncResult end =
         result.orElseThrow(
@@ -105,7 +111,10 @@ record MeetTool(
   }
 
   private JsonFields working(MeetTask task, SyncStatus point) {
-    return task.json("working", now()).put("statusMessage", MeetAnswer.waiting(point));
+    return task.json("working", now())
+        .put(
+            "statusMessage",
+            MeetAnswer.waiting(point) + ". End your turn; the result says whether you may go on.");
   }
 
   private JsonFields completed(MeetTask task, MeetAnswer answer) {
@@ -123,9 +132,9 @@ record MeetTool(
     return new ToolAnswer(notes + answer.text(), Optional.of(answer.json(notes)), false);
   }
 
-  private Optional<SyncResult> await(MeetTask task, Duration patience) {
+  private Optional<SyncResult> await(String syncId, long generation, Duration patience) {
     try {
-      return synchronizer.awaitSyncPoint(task.syncId(), task.generation(), patience);
+      return synchronizer.awaitSyncPoint(syncId, generation, patience);
     } catch (InterruptedException e) {
       // The client closes this process. It can ask the next one.
       return Optional.empty();
@@ -134,7 +143,7 @@ record MeetTool(
 
   /** Waits for the end of a generation; returns empty after an interrupt, too. */
   private Optional<SyncResult> await(
-      SyncStatus point, Duration patience, ToolCall.Progress progress) {
+      SyncStatus point, String agent, Duration patience, ToolCall.Progress progress) {
     long start = System.nanoTime();
     Duration waited = Duration.ZERO;
     try {
@@ -147,7 +156,7 @@ record MeetTool(
                 point.generation(),
                 next.compareTo(SHORTEST_WAIT) < 0 ? SHORTEST_WAIT : next);
         waited = Duration.ofNanos(System.nanoTime() - start);
-        if (result.isPresent() || waited.compareTo(patience) >= 0) {
+        if (result.isPresent() || waited.compareTo(patience) >= 0 || hasNews(point, agent)) {
           return result;
         }
         progress.report(waited, MeetAnswer.waiting(synchronizer.getSyncStatus(point.syncId())));
@@ -158,8 +167,19 @@ record MeetTool(
     }
   }
 
-  private MeetAnswer answer(
-      SyncStatus arrived, Optional<SyncResult> result, ToolCall.Progress progress) {
+  /** Returns true once for each cause that does not pass by itself, as a prompt does. */
+  private boolean hasNews(SyncStatus point, String agent) {
+    return synchronizer.diagnoseSyncIssues(point.syncId()).causes().stream()
+        .filter(
+            cause -> cause.severity() == Severity.ERROR && cause.kind() != CauseKind.NEEDS_PERSON)
+        .anyMatch(
+            cause ->
+                told.add(
+                    List.of(
+                        agent, point.syncId(), point.generation(), cause.kind(), cause.agents())));
+  }
+
+  private MeetAnswer answer(SyncStatus arrived, Optional<SyncResult> result) {
     if (result.isPresent()) {
       return new MeetAnswer(arrived, result, Optional.empty(), now());
     }
@@ -169,7 +189,11 @@ record MeetTool(
       return new MeetAnswer(newest, result, CauseLines.reason(diagnosis), now());
     }
     // It has ended since the wait.
-    return new MeetAnswer(arrived, await(arrived, TIME_TO_READ, progress), Optional.empty(), now());
+    return new MeetAnswer(
+        arrived,
+        await(arrived.syncId(), arrived.generation(), TIME_TO_READ),
+        Optional.empty(),
+        now());
   }
 
   private Instant now() {

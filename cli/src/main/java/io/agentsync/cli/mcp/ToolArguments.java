@@ -56,13 +56,11 @@ final class ToolArguments {
   /** Returns the names of agents; empty if there are none. */
   Set<String> names(String field) {
     Object list = value(field).orElse(List.of());
-    Stream<?> names =
-        list instanceof Collection<?> all
-            ? all.stream()
-            : Stream.of(list.toString().split(",", -1));
+    Stream<?> names = list instanceof Collection<?> all ? all.stream() : Stream.of(list);
     Set<String> valid = new LinkedHashSet<>();
     names
-        .map(String::valueOf)
+        .flatMap(each -> Stream.of(String.valueOf(each).split(",", -1)))
+        .map(String::strip)
         .filter(each -> !each.isBlank())
         .forEach(each -> valid.add(name(field, each)));
     return valid;

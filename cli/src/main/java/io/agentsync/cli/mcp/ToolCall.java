@@ -7,10 +7,15 @@ import java.util.Optional;
  * One call of a tool.
  *
  * @param client the name and the version of the client, if it has told them
+ * @param canAsk whether the client can show a form to a person
  * @param progress receives how long the call has waited, and for what
  */
 record ToolCall(
-    McpMessage request, ToolArguments arguments, Optional<String> client, Progress progress) {
+    McpMessage request,
+    ToolArguments arguments,
+    Optional<String> client,
+    boolean canAsk,
+    Progress progress) {
 
   /** Receives messages while a call waits. */
   interface Progress {

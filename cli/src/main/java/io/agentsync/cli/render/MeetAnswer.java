@@ -69,7 +69,7 @@ public record MeetAnswer(
 
   private String message() {
     if (result.isEmpty()) {
-      return "Still %s%s.%s Call meet again with after=%d."
+      return "Still %s%s.%s Do not go on yet. Call meet again with after=%d."
           .formatted(
               waiting(point).replaceFirst("W", "w"),
               point.deadline().map(this::deadline).orElse(""),
@@ -85,7 +85,7 @@ public record MeetAnswer(
                 SentenceParts.list(end.arrived()),
                 without(end),
                 after())
-        : "%s %s%s. The others do not go on either. To try again: after=%d."
+        : "%s %s%s. Do not go on; the others do not either. To try again: after=%d."
             .formatted(generation(point), ending(end), without(end), after());
   }
 

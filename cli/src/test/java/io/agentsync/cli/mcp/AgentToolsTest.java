@@ -152,6 +152,13 @@ class AgentToolsTest {
   }
 
   @Test
+  void severalNamesInOneElementAreSeveralAgents() {
+    meet("a", "with", List.of("Web, Docs", "c"));
+
+    assertThat(build().missing()).containsExactlyInAnyOrder("Web", "Docs", "c");
+  }
+
+  @Test
   void aNameWithoutLatinLettersIsRefused_andTheRuleQuoted() {
     JsonNode answer = client.call("meet", Map.of("sync_point", "会议 1", "agent", "a"));
 

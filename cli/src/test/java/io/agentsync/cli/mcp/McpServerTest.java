@@ -2,6 +2,7 @@ package io.agentsync.cli.mcp;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.agentsync.model.AgentStatus;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -111,6 +112,48 @@ class McpServerTest {
     assertThat(answer.get("error").get("code").asInt()).isEqualTo(code);
     assertThat(answer.has("id") ? answer.get("id").asString() : null).isEqualTo(id);
     assertThat(client.request("ping", "{}").has("result")).isTrue();
+  }
+
+  @Test
+  void aBatchGetsOneListOfResponses() {
+    client.send(
+        """
+        [{"id":1,"method":"tools/call","params":{"name":"status"}},\
+        {"method":"notifications/initialized"},{"id":2,"method":"ping"},null]""");
+
+    assertThat(client.next().valueStream().map(it -> it.path("id") + " " + it.has("result")))
+        .containsExactly("1 true", "2 true", " false");
+  }
+
+  @Test
+  void aSubscriptionIsAcknowledged_andStaysOpen() {
+    JsonNode first = client.modernRequest("subscriptions/listen");
+
+    assertThat(first.get("method").asString())
+        .isEqualTo("notifications/subscriptions/acknowledged");
+    assertThat(first.at("/params/_meta/io.modelcontextprotocol~1subscriptionId").asInt()).isOne();
+    assertThat(client.request("ping", "{}").get("id").asInt()).isEqualTo(2);
+  }
+
+  @Test
+  void instructionsAndToolsSayWhatToDoWhenACallMovesToTheBackground() {
+    assertThat(
+            List.of(
+                client.request("initialize", "{}").at("/result/instructions"),
+                client.modernRequest("server/discover").at("/result/instructions"),
+                client.request("tools/list", "{}").at("/result/tools/0/description")))
+        .allSatisfy(text -> assertThat(text.asString()).contains("background", "end your turn"));
+  }
+
+  @Test
+  void aLongWaitEndsEarly_whenAMissingAgentHasFailed() {
+    client.synchronizer().registry().registerUnattended("b", "", List.of());
+    client.synchronizer().registry().updateAgentStatus("b", AgentStatus.ERROR);
+
+    assertThat(
+            client.ask(
+                "meet", Map.of("sync_point", "p", "agent", "a", "with", "b", "wait_seconds", 900)))
+        .contains("b has failed");
   }
 
   @Test

@@ -77,9 +77,6 @@ class MeetTaskTest {
     JsonNode found = request("server/discover", Map.of()).get("result");
 
     assertThat(found.get("capabilities").get("extensions").get(EXTENSION)).isEmpty();
-    assertThat(found.get("instructions").asString()).contains("task");
-    assertThat(client.modernRequest("server/discover").get("result").get("instructions").asString())
-        .doesNotContain("task");
   }
 
   @Test
@@ -92,7 +89,8 @@ class MeetTaskTest {
     assertThat(working.get("resultType").asString()).isEqualTo("complete");
     for (JsonNode state : List.of(created, working)) {
       assertThat(state.get("status").asString()).isEqualTo("working");
-      assertThat(state.get("statusMessage").asString()).isEqualTo("Waiting for b in p#1");
+      assertThat(state.get("statusMessage").asString())
+          .startsWith("Waiting for b in p#1. End your turn");
       assertThat(state.get("createdAt")).isEqualTo(created.get("createdAt"));
       assertThat(state.get("lastUpdatedAt").asString()).endsWith("Z");
       assertThat(state.get("ttlMs").isNull()).isTrue();

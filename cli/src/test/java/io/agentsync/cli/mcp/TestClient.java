@@ -12,6 +12,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
@@ -111,14 +112,24 @@ final class TestClient implements AutoCloseable {
   }
 
   int beginCall(String tool, Map<String, ?> arguments) {
-    return begin(
-        "tools/call",
-        JsonMapper.shared().writeValueAsString(Map.of("name", tool, "arguments", arguments)));
+    return beginCall(tool, arguments, Map.of());
+  }
+
+  int beginCall(String tool, Map<String, ?> arguments, Map<String, ?> more) {
+    Map<String, Object> parameters = new HashMap<>(more);
+    parameters.putAll(Map.of("name", tool, "arguments", arguments));
+    return begin("tools/call", JsonMapper.shared().writeValueAsString(parameters));
   }
 
   /** Calls a tool, and returns the result. */
   JsonNode call(String tool, Map<String, ?> arguments) {
     beginCall(tool, arguments);
+    return next().get("result");
+  }
+
+  /** Calls a tool with further parameters, such as {@code _meta}. */
+  JsonNode call(String tool, Map<String, ?> arguments, Map<String, ?> more) {
+    beginCall(tool, arguments, more);
     return next().get("result");
   }
 

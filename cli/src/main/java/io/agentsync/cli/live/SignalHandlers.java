@@ -7,28 +7,31 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import org.jline.utils.Signals;
 
-/** Passes signals on to a command, instead of ending this process. */
-public final class SignalForwarder implements AutoCloseable {
+/** Handles the signals that would end this process, until it is closed. */
+public final class SignalHandlers implements AutoCloseable {
 
-  private final Map<String, Object> handlersBefore = new LinkedHashMap<>();
+  private final Map<String, Object> before = new LinkedHashMap<>();
 
   /**
-   * Begins to forward signals.
+   * Begins to handle signals.
    *
-   * @param command the process that receives them; signals from before its start reach it then
+   * @param handler receives the name of a signal, on a thread of its own
    */
-  public SignalForwarder(CompletableFuture<Process> command) {
-    for (String signal : List.of("TERM", "INT", "HUP")) {
-      // A handler has a thread of its own, and may wait.
-      handlersBefore.put(signal, Signals.register(signal, () -> send(signal, command.join())));
-    }
+  public SignalHandlers(List<String> signals, Consumer<String> handler) {
+    signals.forEach(name -> before.put(name, Signals.register(name, () -> handler.accept(name))));
+  }
+
+  /** Passes signals on to a command; those from before its start reach it then. */
+  public static SignalHandlers forwardingTo(CompletableFuture<Process> command) {
+    return new SignalHandlers(List.of("TERM", "INT", "HUP"), name -> send(name, command.join()));
   }
 
   @Override
   public void close() {
-    handlersBefore.forEach(Signals::unregister);
+    before.forEach(Signals::unregister);
   }
 
   private static void send(String signal, Process process) {

@@ -1,0 +1,114 @@
+package io.agentsync.cli.mcp;
+
+import io.agentsync.AgentSynchronizer;
+import io.agentsync.cli.render.JsonFields;
+import io.agentsync.model.Proposal;
+import io.agentsync.model.SyncRepair;
+import io.agentsync.model.SyncStatus;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+
+/**
+ * Asks a person whether the others may go on without a missing agent: in the client if that can
+ * ask, else by naming the command. Only the person's choice excuses the agent.
+ *
+ * @param commands adds the store to the commands in a text
+ */
+record ProposeTool(
+    AgentSynchronizer synchronizer, ClientAgents agents, UnaryOperator<String> commands) {
+
+  private static final String FIELD = "choice";
+  private static final String WAIT = "Keep waiting";
+
+  ToolAnswer call(ToolCall call) {
+    ToolArguments arguments = call.arguments();
+    String agent = arguments.name("agent");
+    String without = arguments.name("without");
+    SyncStatus point = synchronizer.getSyncStatus(arguments.syncPoint());
+    Proposal proposal =
+        new Proposal(
+            point.syncId(), point.run(), point.generation(), without, arguments.text("reason"));
+    if (!point.open() || !point.missing().contains(without)) {
+      return ToolAnswer.failure(
+          "%sNothing was done: %s waits for %s, not for %s. Call meet again."
+              .formatted(
+                  arguments.notes(),
+                  generation(proposal),
+                  point.missing().isEmpty() || !point.open()
+                      ? "no agent"
+                      : String.join(", ", point.missing()),
+                  without));
+    }
+    agents.register(agent, call);
+    synchronizer.registry().propose(agent, proposal);
+
+    // The key keeps a late answer from counting for the next generation.
+    String key = generation(proposal) + " without " + without;
+    Optional<Map<?, ?>> answer = call.request().inputResponse(key);
+    if (answer.isEmpty() && call.canAsk()) {
+      return ToolAnswer.question(key, form(agent, proposal));
+    }
+    // Some clients accept by themselves, with an empty form.
+    String choice =
+        answer
+            .filter(given -> "accept".equals(given.get("action")))
+            .flatMap(given -> McpMessage.text(McpMessage.object(given, "content"), FIELD))
+            .orElse("");
+    return ToolAnswer.of(arguments.notes() + follow(choice, agent, proposal));
+  }
+
+  /** Carries out the choice of the person, and returns what the agent has to know. */
+  private String follow(String choice, String agent, Proposal proposal) {
+    String without = proposal.without();
+    if (choice.equals(WAIT)) {
+      return "Your user wants to wait for %s. Do not go on: call meet again.".formatted(without);
+    }
+    if (choice.equals(goOn(proposal))) {
+      SyncRepair excuse =
+          new SyncRepair.Excuse(
+              without, Optional.of("proposed by %s: %s".formatted(agent, proposal.reason())));
+      boolean excused =
+          synchronizer.admin().repair(proposal.syncId(), proposal.generation(), excuse).effective();
+      return (excused ? "Your user has excused %s in %s." : "%s is no longer missing in %s.")
+              .formatted(without, generation(proposal))
+          + " Call meet again: its answer says whether you may go on.";
+    }
+    return commands.apply(
+        ("Proposed. Tell your user, and call meet again. %1$s still waits for %2$s, unless a person"
+                + " (never you) agrees by: sync-diag excuse '%1$s' %2$s%3$s")
+            .formatted(
+                generation(proposal),
+                without,
+                proposal.run().map(name -> " --run " + name).orElse("")));
+  }
+
+  /** Returns the question. It has no default, and its harmless answer comes first. */
+  private static JsonFields form(String agent, Proposal proposal) {
+    JsonFields choice =
+        new JsonFields()
+            .put("type", "string")
+            .put("title", "What should the agents do?")
+            .put("enum", List.of(WAIT, goOn(proposal)));
+    return new JsonFields()
+        .put(
+            "message",
+            "%s proposes to go on without %s at %s: %s"
+                .formatted(agent, proposal.without(), proposal.syncId(), proposal.reason()))
+        .put(
+            "requestedSchema",
+            new JsonFields()
+                .put("type", "object")
+                .put("properties", new JsonFields().put(FIELD, choice))
+                .put("required", List.of(FIELD)));
+  }
+
+  private static String goOn(Proposal proposal) {
+    return "Go on without " + proposal.without();
+  }
+
+  private static String generation(Proposal proposal) {
+    return proposal.syncId() + "#" + proposal.generation();
+  }
+}
