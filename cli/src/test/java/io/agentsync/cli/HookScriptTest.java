@@ -2,8 +2,11 @@ package io.agentsync.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.agentsync.model.AgentInfo;
 import io.agentsync.model.Proposal;
 import io.agentsync.model.SyncResult;
+import io.agentsync.model.SyncStatus;
+import io.agentsync.model.text.ShellWord;
 import java.io.BufferedWriter;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -11,8 +14,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
@@ -25,6 +30,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /** The hook for clients of coding agents, called by a shell that is agent c as a client is. */
 @EnabledOnOs(OS.LINUX)
@@ -46,7 +52,10 @@ class HookScriptTest {
     store = directory.resolve(".git").resolve("agent-sync");
     points = new TestStore(store);
     tool = Tool.on(store);
-    ProcessBuilder shell = new ProcessBuilder("sh").redirectErrorStream(true);
+    Path program = Files.createSymbolicLink(directory.resolve("client"), Path.of("/bin/sh"));
+    ProcessBuilder shell = new ProcessBuilder(program.toString()).redirectErrorStream(true);
+    shell.environment().put("CLIENT", program.toString());
+    shell.environment().put("CLAUDE_CONFIG_DIR", directory.toString());
     shell.environment().put("AGENT_SYNC_STORE", store.toString());
     shell.environment().put("HOOK", SCRIPT.toString());
     client = points.synchronizer().registry().startAgent("c", "", shell);
@@ -65,12 +74,40 @@ class HookScriptTest {
     BufferedWriter in = client.outputWriter();
     in.write("{ %s\n} <%s; echo \" exit $?\"\n".formatted(command, input));
     in.flush();
-    return client.inputReader().readLine();
+    String line = client.inputReader().readLine();
+    return line.startsWith(" exit") ? line : line + client.inputReader().readLine();
   }
 
-  private void report(String event, String json) throws IOException {
-    assertThat(call("sh \"$HOOK\" " + event, json.getBytes(StandardCharsets.UTF_8)))
-        .isEqualTo(" exit 0");
+  /** Calls the hook, and returns its line for the person. */
+  private String report(String event, String json) throws IOException {
+    String output = call("sh \"$HOOK\" " + event, json.getBytes(StandardCharsets.UTF_8));
+    assertThat(output).endsWith(" exit 0");
+    return JsonMapper.shared()
+        .readTree(output.replace(" exit 0", ""))
+        .path("systemMessage")
+        .asString("");
+  }
+
+  private void converse(String agent, Optional<String> id) {
+    points.synchronizer().registry().registerConversation(agent, id, "client", client.toHandle());
+  }
+
+  private List<String> needing() {
+    return points.synchronizer().registry().agents().stream()
+        .filter(agent -> agent.needs().isPresent())
+        .map(AgentInfo::agentId)
+        .toList();
+  }
+
+  private void awaitNeeds(String text) {
+    long patience = System.nanoTime() + Duration.ofSeconds(30).toNanos();
+    while (!agent().get("needs").asString("").equals(text)) {
+      assertThat(System.nanoTime()).as("seen in time").isLessThan(patience);
+    }
+  }
+
+  private static String with(String name, Object value, String event) {
+    return "{\"%s\":\"%s\",%s".formatted(name, value, event.substring(1));
   }
 
   private JsonNode agent() {
@@ -97,7 +134,7 @@ class HookScriptTest {
     waitForC();
     points.timedOut("late");
     byte[] event = NPM_TEST.getBytes(StandardCharsets.UTF_8);
-    assertThat(call(shell + " \"$HOOK\" PermissionRequest", event)).isEqualTo(" exit 0");
+    assertThat(call(shell + " \"$HOOK\" PermissionRequest", event)).endsWith(" exit 0");
 
     String request = "c needs a person (permission to run npm test): 1 agent has waited";
     assertThat(firstFinding(tool.run("diagnose", "p"))).contains(request);
@@ -109,16 +146,142 @@ class HookScriptTest {
     assertThat(agent().get("needs").isNull()).isTrue();
   }
 
-  @Test
-  void aPermittedCommandThatRunsShowsThatThePermissionWasGiven() throws IOException {
-    report("PermissionRequest", NPM_TEST.replace("npm test", "sleep 600; true"));
-    assertThat(agent().get("needs").asString()).isEqualTo("permission to run sleep 600; true");
+  @ParameterizedTest
+  @ValueSource(strings = {"sleep 600; true", "sleep '600'; true", "cd / && A=1 sleep '600'"})
+  void aPermittedCommandThatRunsShowsThatThePermissionWasGiven(String command) throws IOException {
+    report("PermissionRequest", NPM_TEST.replace("npm test", command));
+    assertThat(agent().get("needs").asString()).isEqualTo("permission to run " + command);
 
-    assertThat(call("sh -c 'sleep 600; true' & ( exit 0 )", new byte[0])).isEqualTo(" exit 0");
-    long patience = System.nanoTime() + Duration.ofSeconds(30).toNanos();
-    while (!agent().get("needs").isNull()) {
-      assertThat(System.nanoTime()).as("seen in time").isLessThan(patience);
+    call("bash -c %s &".formatted(ShellWord.of("eval " + ShellWord.of(command))), new byte[0]);
+    awaitNeeds("");
+  }
+
+  @Test
+  void aPermissionCountsOnlyForTheConversationThatRunsTheCommand() throws IOException {
+    for (String agent : List.of("api", "web")) {
+      converse(agent, Optional.of("of-" + agent));
+      report(
+          "PermissionRequest",
+          with("session_id", "of-" + agent, NPM_TEST.replace("npm test", "sleep 600")));
     }
+    call("CODEX_SESSION_ID=of-api sleep 600 &", new byte[0]);
+
+    awaitNeeds("");
+    assertThat(needing()).containsExactly("web");
+  }
+
+  @Test
+  void r02_anEventConcernsOnlyItsConversation() throws IOException {
+    converse("api", Optional.of("one"));
+    converse("web", Optional.of("two"));
+    report("PermissionRequest", with("session_id", "one", NPM_TEST));
+    report("SessionEnd", "{\"session_id\":\"two\"}");
+
+    assertThat(needing()).containsExactly("api");
+    assertThat(points.synchronizer().registry().getActiveAgents()).containsExactly("api", "c");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"clear", "resume"})
+  void r02_anAgentOutlivesClearAndResume(String reason) throws IOException {
+    report("SessionEnd", "{\"reason\":\"%s\"}".formatted(reason));
+
+    assertThat(points.synchronizer().registry().getActiveAgents()).containsExactly("c");
+  }
+
+  @Test
+  void r02_aClientThatAnAgentHasStartedDoesNotEndThatAgent() throws IOException {
+    converse("api", Optional.empty());
+    call("\"$CLIENT\" -c 'sh \"$HOOK\" SessionEnd; :'", new byte[0]);
+
+    assertThat(points.synchronizer().registry().getActiveAgents()).containsExactly("api", "c");
+  }
+
+  @Test
+  void aRefusalThatOnlyTheTranscriptShowsLeadsToTheNextTask() throws IOException {
+    Path transcript = Files.createFile(directory.resolve("transcript"));
+    report("PermissionRequest", with("transcript_path", transcript, NPM_TEST));
+    Files.writeString(transcript, "{\"content\":\"Request cancelled.\"}\n");
+
+    awaitNeeds("an answer or the next task");
+  }
+
+  @Test
+  void toolsOfASubagentLeaveAnOpenPromptAsItIs() throws IOException {
+    Path sessions = Files.createDirectory(directory.resolve("sessions"));
+    Files.writeString(sessions.resolve(client.pid() + ".json"), "{\"status\":\"waiting\"}");
+    report("PermissionRequest", NPM_TEST);
+    report("PreToolUse", "{}");
+
+    assertThat(needing()).containsExactly("c");
+  }
+
+  @Test
+  void theEndOfAnotherToolLeavesAnOpenPromptAsItIs() throws IOException {
+    report("PermissionRequest", NPM_TEST);
+    report("PostToolUse", NPM_TEST.replace("npm test", "ls"));
+
+    assertThat(needing()).containsExactly("c");
+  }
+
+  @Test
+  void anIdleAgentThatWaitsAtASyncPointNeedsNoPerson() throws IOException {
+    tool.run("arrive", "p", "--agent", "c", "--with", "a");
+    report("Notification", "{\"notification_type\":\"idle_prompt\"}");
+
+    assertThat(needing()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"4, agent-sync: a has waited for c at Team/merge for 4 min.", "31, ''"})
+  void aPromptSaysWhichAgentWaits_untilTheDeadline(int minutes, String line) throws IOException {
+    // An open session would keep its own clock.
+    points.close();
+    tool.at(Instant.now().minus(Duration.ofMinutes(minutes)))
+        .run(
+            "arrive",
+            "Team/merge",
+            "--agent",
+            "a",
+            "--with",
+            "c",
+            "--timeout",
+            "30m",
+            "--run",
+            "r");
+
+    assertThat(report("PermissionRequest", NPM_TEST)).isEqualTo(line);
+  }
+
+  @Test
+  void theScriptAndTheLibraryAgreeOnWhetherAgentsWait() throws IOException {
+    List<String> commands =
+        List.of(
+            "arrive p --agent a --with b,c --after N --payload {\"kind\":\"ended\",\"at\":1}",
+            "arrive p --agent b --with a,c --after N",
+            "arrive p --agent c --with a,b --after N",
+            "arrive p --agent a --with b --after N",
+            "withdraw p --agent a",
+            "withdraw p --agent c",
+            "excuse p c",
+            "extend p 1m",
+            "abort p");
+    Random random = new Random(33);
+    Set<Boolean> seen = new HashSet<>();
+    SyncStatus point = points.completed("p").synchronizer().getSyncStatus("p");
+    for (int step = 0; step < 80; step++) {
+      String after = Long.toString(point.generation() - (point.open() ? 1 : 0));
+      String command = commands.get(random.nextInt(commands.size())).replace("N", after);
+      tool.run(command.split(" ", -1));
+      point = points.synchronizer().getSyncStatus("p");
+      boolean awaited = point.open() && point.missing().contains("c");
+      seen.add(awaited);
+
+      assertThat(!report("UserPromptSubmit", "{}").isEmpty())
+          .as("step %d: %s", step, command)
+          .isEqualTo(awaited);
+    }
+    assertThat(seen).hasSize(2);
   }
 
   @Test
@@ -143,6 +306,14 @@ class HookScriptTest {
         "Notification | {\"notification_type\":\"idle_prompt\",\"message\":\"m\"} | an answer or the next task",
         "Notification | {\"notification_type\":\"ToolPermission\",\"details\":{\"type\":\"exec\",\"command\":\"ls\"}} | permission to run ls",
         "Notification | {\"notification_type\":\"auth_success\",\"message\":\"m\"} | null",
+        "Notification | {\"notification_type\":\"agent_needs_input\"} | an answer",
+        "Notification | {\"notification_type\":\"elicitation_url_dialog\"} | an answer",
+        "StopFailure | {\"error\":\"rate_limit\"} | help: it has reached a usage limit",
+        "StopFailure | {\"error\":\"server_error\"} | help: its model has failed with server_error",
+        "Interrupt | {} | an answer or the next task",
+        "Stop | {\"last_assistant_message\":\"Done.\\nUse \\\"red\\\"?\"} | an answer",
+        "Stop | {\"last_assistant_message\":\"Red? Yes.\"} | null",
+        "PostToolUse | {\"tool_name\":\"AskUserQuestion\"} | null",
         "Stop | {\"message\":\"m\"} | null",
       })
   void eachClientSaysWhatItNeeds(String event, String json, String needs) throws IOException {

@@ -242,8 +242,8 @@ class SetupTest {
     return client.events().stream()
         .map(
             event ->
-                "agent-sync-hook.sh %s 2>/dev/null || :\", \"timeout\": %s"
-                    .formatted(event, timeout))
+                "agent-sync-hook.sh %s 2>/dev/null || :%s\", \"timeout\": %s"
+                    .formatted(event, client == Client.GEMINI ? ")\\\"" : "", timeout))
         .toList();
   }
 

@@ -99,7 +99,7 @@ final class SituationMaker implements AutoCloseable {
     client
         .outputWriter()
         .append("echo '{\"tool_name\":\"Bash\",\"tool_input\":{\"command\":\"npm test\"}}' |")
-        .append(" sh " + HOOK + " PermissionRequest; echo done\n")
+        .append(" sh " + HOOK + " PermissionRequest >/dev/null; echo done\n")
         .flush();
     client.inputReader().readLine();
   }

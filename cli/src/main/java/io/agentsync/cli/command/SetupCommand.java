@@ -34,8 +34,7 @@ import picocli.CommandLine.Parameters;
     })
 final class SetupCommand extends Mode<ExitCode> {
 
-  private static final String PERMITTED =
-      "call the tools of agent-sync, which read and change only its store, without asking";
+  private static final String PERMITTED = "call the tools of agent-sync without asking";
 
   @Parameters(paramLabel = "CLIENT", description = "Client: ${COMPLETION-CANDIDATES}.")
   Client client = Client.CLAUDE;
@@ -82,6 +81,9 @@ final class SetupCommand extends Mode<ExitCode> {
   private void run(ClientSetup setup) {
     boolean offer = !remove && setup.canOfferPermission(client);
     boolean ask = offer && !allow && !dryRun && call.canAsk();
+    if (offer) {
+      call.printNote("The tools of agent-sync read and change only its store.");
+    }
     boolean allowed =
         allow || (ask && call.agrees("Let %s %s?".formatted(client.title(), PERMITTED)));
     SetupPlan plan = remove ? setup.remove(client) : setup.install(client, allowed);
@@ -105,9 +107,8 @@ final class SetupCommand extends Mode<ExitCode> {
     if (offered && allowed) {
       call.printNote("The permission lets %s %s.".formatted(client.title(), PERMITTED));
     } else if (offered) {
-      call.printNote(
-          "The first meet needs your approval. --allow lets %s %s."
-              .formatted(client.title(), PERMITTED));
+      call.printNote("The first meet needs your approval.");
+      call.printNote("--allow lets %s %s.".formatted(client.title(), PERMITTED));
     } else if (allowed && !client.needsPermission()) {
       call.printNote(
           "%s needs no permission for the tools of agent-sync.".formatted(client.title()));

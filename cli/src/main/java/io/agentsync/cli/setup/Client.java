@@ -7,8 +7,11 @@ import java.util.Locale;
 public enum Client {
   CLAUDE(
       "Claude Code",
-      "PermissionRequest Notification PreToolUse PostToolUse UserPromptSubmit Stop SessionEnd"),
-  CODEX("Codex", "PermissionRequest PreToolUse PostToolUse UserPromptSubmit Stop SessionEnd"),
+      "PermissionRequest Notification PreToolUse PostToolUse PostToolUseFailure Elicitation"
+          + " ElicitationResult UserPromptSubmit Stop StopFailure SessionEnd"),
+  CODEX(
+      "Codex",
+      "PermissionRequest PreToolUse PostToolUse UserPromptSubmit Stop Interrupt SessionEnd"),
   GEMINI("Gemini CLI", "Notification BeforeTool AfterTool BeforeAgent AfterAgent SessionEnd");
 
   private final String title;

@@ -42,7 +42,9 @@ record HookCommand(Client client, ClientFiles files, boolean portable) {
   boolean isOurs(String command, String event) {
     return command.equals(of(event))
         || command.equals(firstOf(inProject(), event))
-        || command.matches("sh (?:%s) %s".formatted(ABSOLUTE, Pattern.quote(event + SILENT + ":")))
+        || command
+            .replaceFirst("sh (?:%s) ".formatted(ABSOLUTE), "sh PATH ")
+            .equals(firstOf(List.of("PATH"), event))
         || isEarlier(command, event);
   }
 
@@ -53,10 +55,13 @@ record HookCommand(Client client, ClientFiles files, boolean portable) {
             "sh (?:%s|%s) %s".formatted(ABSOLUTE, EARLIER_PORTABLE, Pattern.quote(event)));
   }
 
-  private static String firstOf(List<String> scripts, String event) {
-    return scripts.stream()
-        .map(script -> "sh " + script + " " + event + SILENT)
-        .collect(Collectors.joining("", "", ":"));
+  private String firstOf(List<String> scripts, String event) {
+    String command =
+        scripts.stream()
+            .map(script -> "sh " + script + " " + event + SILENT)
+            .collect(Collectors.joining("", "", ":"));
+    // At the time limit Gemini CLI kills only its shell, then waits for all that hold its pipes.
+    return client == Client.GEMINI ? "exec 2>/dev/null; printf %s \"$(" + command + ")\"" : command;
   }
 
   private List<String> inProject() {

@@ -3,6 +3,7 @@ package io.agentsync.cli.setup;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -35,7 +36,16 @@ final class HookEntries {
     for (String event : events) {
       List<KeyPath> hooks = ours(event);
       hooks.forEach(hook -> update(hook, event));
-      if (hooks.isEmpty()) {
+      Optional<KeyPath> edited =
+          all(event).stream()
+              .filter(hook -> command(hook).contains(HookCommand.SCRIPT + " " + event))
+              .findFirst();
+      if (hooks.isEmpty() && edited.isPresent()) {
+        file.note(
+            editor.offset(edited.get()),
+            "your hook %s stays in place of ours. To get ours, delete it and run this command again."
+                .formatted(edited.get()));
+      } else if (hooks.isEmpty()) {
         ObjectNode group = JsonOutline.JSON.createObjectNode();
         group.putArray("hooks").add(hook(commands.of(event), event));
         editor.prepend(HOOKS.then(event), group);

@@ -5,10 +5,14 @@
 #
 #   agent-sync-hook.sh EVENT
 #
-# The agent is the one that is registered with the process of that client. The script appends one
-# record to its journal. It prints nothing and always exits with 0, so it never disturbs the client.
+# The agent is the one that is registered with the session id of the event, or else with the process
+# of the client. The script appends one record to its journal. When a prompt begins while others wait
+# for the agent, it prints one line for the person. It needs no Java, and always exits with 0.
 
-exec >/dev/null 2>&1
+exec 3>&1 >/dev/null 2>&1
+
+# Bytes, not characters: awk has to cut texts so that they stay valid.
+export LC_ALL=C
 
 # Sets store as sync-diag does.
 find_store() {
@@ -44,7 +48,7 @@ find_store() {
 
 # Prints the path in a URI.
 decode() {
-  printf %s "$1" | LC_ALL=C awk '{
+  printf %s "$1" | awk '{
     sub(/^\/\/(localhost)?/, "")
     while (match($0, /%[0-9A-Fa-f][0-9A-Fa-f]/)) {
       high = index("123456789ABCDEF", toupper(substr($0, RSTART + 1, 1)))
@@ -56,15 +60,9 @@ decode() {
   }'
 }
 
-case ${1-} in
-  PermissionRequest | Notification) change=needs ;;
-  SessionEnd) change=ends ;;
-  *) change=goes-on ;;
-esac
-find_store
+# The rest is one program for awk, in five parts.
 
-# Bytes, not characters: awk has to cut texts so that they stay valid.
-LC_ALL=C awk -v change="$change" -v event="${1-}" -v parent="$PPID" -v self="$$" '
+json='
   BEGIN {
     # One character in a JSON text: ASCII, an escape, or valid UTF-8. Anything else would damage the
     # journal.
@@ -72,104 +70,315 @@ LC_ALL=C awk -v change="$change" -v event="${1-}" -v parent="$PPID" -v self="$$"
     character = "^([]-~ !#-[]|\\\\[\"\\\\/t]|[\302-\337]" more \
       "|\340[\240-\277]" more "|[\341-\354\356\357]" more more "|\355[\200-\237]" more \
       "|\360[\220-\277]" more more "|[\361-\363]" more more more ")"
-
-    # The client may fail if its event is not read to the end.
-    journals = ARGC
-    ARGC = 1
-    while ((getline line) > 0) if (change == "needs") input = input line " "
-    if (change == "needs" && (needs = needed()) == "") exit
-
-    find_ancestors()
-    nearest = ancestors + 1
-    for (i = 1; i < journals; i++) read_journal(ARGV[i])
-    for (i = 1; i < journals; i++) if (distance[ARGV[i]] == nearest) update(ARGV[i])
-    exit
   }
 
-  # Returns what the client needs from a person, as the inside of a JSON text.
-  function needed(  type, tool, object) {
-    type = text(input, "notification_type")
-    if (type == "idle_prompt") return "an answer or the next task"
-    if (type == "elicitation_dialog") return "an answer"
-    if (event == "Notification" && type !~ /^(permission_prompt|ToolPermission)$/) return ""
+  # Returns the beginning of the first field of that name, as far as it fits a pattern.
+  function field(json, name, pattern) {
+    if (!match(json, "\"" name "\"[ \t]*:[ \t]*" pattern)) return ""
+    json = substr(json, RSTART, RLENGTH)
+    sub(/^[^:]*:[ \t]*/, "", json)
+    return json
+  }
+
+  # Returns an id, a name or a path.
+  function word(json, name) {
+    return substr(field(json, name, "\"[^\"]*"), 2)
+  }
+
+  # Returns the first line of a text, at most 200 characters, as it is written in JSON.
+  function text(json, name,  found, count) {
+    if (!match(json, "\"" name "\"[ \t]*:[ \t]*\"")) return ""
+    json = substr(json, RSTART + RLENGTH, 2000)
+    for (count = 0; count < 200 && match(json, character); count++) {
+      found = found substr(json, 1, RLENGTH)
+      json = substr(json, RLENGTH + 1)
+    }
+    return found (json ~ /^"/ ? "" : "...")
+  }
+'
+
+events='
+  # Returns what the client needs from a person; nothing if it works.
+  function needed(  tool, object) {
+    if (event == "Interrupt" || notice == "idle_prompt") return NEXT_TASK
+    if (event == "Elicitation" || notice ~ /^(elicitation(_url)?_dialog|agent_needs_input)$/) return "an answer"
+    if (event == "StopFailure") {
+      object = text(input, "error")
+      if (object ~ /limit|billing/) return "help: it has reached a usage limit"
+      return "help: its model has failed" (object == "" ? "" : " with " object)
+    }
+    if (event ~ /^(Stop|AfterAgent)$/) return ends_with_question() ? "an answer" : ""
+
     tool = text(input, "tool_name")
-    if (tool == "AskUserQuestion") return "an answer: " text(input, "question")
+    if (tool ~ /^(AskUserQuestion|ask_user)$|request_user_input$/ && event !~ /^(Post|After)/) {
+      return "an answer: " text(input, "question")
+    }
+    if (event != "PermissionRequest" && notice !~ /^(permission_prompt|ToolPermission)$/) return ""
     if (tool == "ExitPlanMode") return "approval of its plan"
+    if (tool == "apply_patch") return "permission to change files"
     if ((object = text(input, "command")) != "") return "permission to run " object
     if (tool == "") return (object = text(input, "message")) == "" ? "permission" : object
     if ((object = text(input, "file_path")) == "") object = text(input, "url")
     return "permission to use " tool (object == "" ? "" : " on " object)
   }
 
-  # Returns the first line of a text in a JSON object, at most 200 characters, as it is written there.
-  function text(json, name,  found) {
-    if (!match(json, "\"" name "\"[ \t]*:[ \t]*\"")) return ""
-    json = substr(json, RSTART + RLENGTH, 2000)
-    for (name = 0; name < 200 && match(json, character); name++) {
-      found = found substr(json, 1, RLENGTH)
-      json = substr(json, RLENGTH + 1)
-    }
-    return found (json ~ /^"/ ? "" : "...")
+  function ends_with_question() {
+    return field(input, "(last_assistant_message|prompt_response)", "\"([^\"\\\\]|\\\\.)*\"") ~ /\?[*_ ]*(\\n)*"$/
   }
 
-  # Numbers the processes above this one. On Linux, the start distinguishes those with the same id.
-  function find_ancestors(  pid, stat, line, fields, above) {
+  # Returns whether the event is of a tool that runs beside an open prompt, as those of subagents do.
+  function is_beside(request,  state) {
+    if (event !~ /Tool/) return 0
+    if (request ~ /^permission to run / && request != "permission to run " text(input, "command")) {
+      if (event ~ /^(Post|After)/ || word(input, "agent_id") != "") return 1
+    }
+    getline state < (ENVIRON["CLAUDE_SESSIONS"] "/" client ".json")
+    return word(state, "status") == "waiting"
+  }
+'
+
+agents='
+  # Numbers the processes above this one. The client is the first that is no shell.
+  function find_ancestors(  pid, stat, line, fields, ancestors) {
     for (pid = parent; pid > 0; pid = fields[2]) {
       stat = ""
       while ((getline line < ("/proc/" pid "/stat")) > 0) stat = stat line
       close("/proc/" pid "/stat")
-      if (stat == "") break
+      if (stat == "") return
+      if (!client) client_rank = ancestors + 1
+      if (!client && stat !~ /^[0-9]+ \(((ba|da|a|k|mk|z|fi|tc)?sh|busybox)\)/) client = pid
       sub(/.*\) /, "", stat)
       split(stat, fields, " ")
+      # The start distinguishes processes with the same id.
       rank[pid "," fields[20]] = ++ancestors
     }
-    if (ancestors) return
-    while (("ps -A -o pid= -o ppid=" | getline line) > 0) {
-      split(line, fields, " ")
-      above[fields[1]] = fields[2]
-    }
-    for (pid = parent; pid in above; pid = above[pid]) rank[pid] = ++ancestors
   }
 
-  # Reads the current registration of an agent, and how far above this process its process is.
-  function read_journal(file,  line, op, process) {
+  # Reads the current registration of an agent.
+  function read_agent(file,  line, before, starter, last) {
     while ((getline line < file) > 0) {
       if (line ~ /^\{"kind":"(journal|register)"/) {
-        if (text(line, "replaces") != registration[file]) continue
-        registration[file] = text(line, "op")
-        process = ""
-        if (match(line, /"process":\{"pid":[0-9]+,"started":[0-9]+/)) {
-          process = substr(line, RSTART + 17, RLENGTH - 17)
-          sub(/"started":/, "", process)
+        if (word(line, "replaces") != registration[file]) continue
+        registration[file] = word(line, "op")
+        conversation[file] = word(line, "agent-sync\\.conversation")
+        before = process[file]
+        process[file] = field(line, "pid", "[0-9]+") "," field(line, "started", "[0-9]+")
+        if (process[file] != before) {
+          last = ""
+          # exec registers itself as the starter first; a server of tools names its client.
+          by_exec[file] = starter || word(line, "client") == ""
         }
+        starter = line ~ /"starter":true/
+      } else if (!index(line, "\"registration\":\"" registration[file] "\"")) {
+        continue
       }
-      if (line ~ /^\{"kind":"deregister"/) registration[file] = process = ""
-      if (line ~ /^\{"kind":"(journal|status)"/) {
-        needing[file] = text(line, "needs")
-        proposal[file] = match(line, /"proposal":\{("([^"\\]|\\.)*"|[^"{}])*\}/) \
-          ? substr(line, RSTART, RLENGTH) "," : ""
-      }
+      if (line ~ /^\{"kind":"deregister"/) registration[file] = process[file] = conversation[file] = ""
+      if (line ~ /^\{"kind":"(journal|status)"/) last = line
     }
     close(file)
-    if (!(process in rank)) sub(/,.*/, "", process)
-    if (process in rank) distance[file] = rank[process]
-    if (distance[file] && distance[file] < nearest) nearest = distance[file]
+    status[file] = word(last, "status")
+    needing[file] = text(last, "needs")
+    proposal[file] = field(last, "proposal", "\\{(\"([^\"\\\\]|\\\\.)*\"|[^\"{}])*\\}")
   }
 
-  function update(file,  fields) {
-    # A notification repeats a request that is known, in fewer words.
-    if (change == "needs" && needing[file] != "" && event == "Notification") return
-    if (change == "goes-on" && needing[file] == "") return
-    if (now == "") "date -u +%Y-%m-%dT%H:%M:%S.000Z" | getline now
-    if (now == "") exit
-    fields = "\"op\":\"hook-" self "-" now "\",\"registration\":\"" registration[file] "\","
-    if (change == "ends") fields = "\"kind\":\"deregister\"," fields
-    else fields = "\"kind\":\"status\"," fields "\"status\":\"ACTIVE\"," \
-      (change == "needs" ? "\"needs\":\"" needs "\"," : "") proposal[file]
-    # One write, which other writers cannot interrupt: awk would split one of more than 4096 bytes.
-    printf "\n{%s\"at\":\"%s\"}\n", fields, now >> file
+  # Returns how far an agent is from the event: 0 for its conversation, NONE if it is another one.
+  function distance(file) {
+    if (conversation[file] != "" && session != "") return conversation[file] == session ? 0 : NONE
+    if (!(process[file] in rank)) return NONE
+    if (rank[process[file]] <= client_rank) return rank[process[file]]
+    # Above a client there may be another one, and above a shared server any of its terminals.
+    return by_exec[file] && !is_shared_server() ? rank[process[file]] : NONE
+  }
+
+  function is_shared_server() {
+    return system("tr \"\\0\" \"\\n\" </proc/" client "/cmdline | grep -qx app-server") == 0
+  }
+
+  # Returns the id in the name of a journal.
+  function id_of(file) {
+    sub(/.*\//, "", file)
+    sub(/(~[0-9a-f]+)?\.jsonl$/, "", file)
+    gsub(/,/, "/", file)
+    gsub(/;/, ":", file)
+    return file
+  }
+'
+
+waits='
+  # Sets longest_wait to a sentence about agents that wait for this one, and arrived if it waits itself.
+  function find_waits(agent,  journals, file) {
+    journals = "cd \"$STORE\" && find syncpoints runs/*/syncpoints -name \"*.jsonl\" -mtime -7"
+    while ((journals | getline file) > 0) read_sync_point(ENVIRON["STORE"] "/" file, agent)
+    close(journals)
+  }
+
+  # Reads the newest generation. It only gives a hint, so it goes by the wall clock.
+  function read_sync_point(file, agent,  line, kind, newest, lines, count, spec, i, op, arrivals, since, limit, first, others, seen) {
+    while ((getline line < file) > 0) {
+      if (line == "") continue
+      sub(/"payload".*"at"/, "\"at\"", line)
+      if (line ~ /"kind": *"(ended|removed)"/) {
+        if (field(line, "generation", "[0-9]+") + 0 >= newest) count = 0
+        continue
+      }
+      i = field(line, "generation", "[0-9]+") + 0
+      if (i > newest + 0) count = 0
+      if (line ~ /"required"/ && (i > newest + 0 || spec == "")) spec = line
+      if (i > newest + 0 || (count && i == newest)) lines[++count] = line
+      if (i > newest + 0) newest = i
+    }
+    close(file)
+    if (!count || !index(field(spec, "required", "[^]]*"), "\"" agent "\"")) return
+
+    limit = field(spec, "timeoutMillis", "[0-9]+") / 1000
+    for (i = 1; i <= count; i++) {
+      kind = word(lines[i], "kind")
+      if (kind == "arrive") arrivals[word(lines[i], "op")] = lines[i]
+      if (kind == "withdraw") delete arrivals[word(lines[i], "claim")]
+      if (kind == "extend") limit += field(lines[i], "byMillis", "[0-9]+") / 1000
+      if (kind == "excuse" && word(lines[i], "agent") == agent) return
+    }
+    for (i = 1; i <= count; i++) {
+      if (!((op = word(lines[i], "op")) in arrivals) || seen[text(lines[i], "agent")]++) continue
+      if (first == "") since = seconds(now()) - seconds(word(lines[i], "at"))
+      if (first == "") first = text(lines[i], "agent")
+      else others++
+    }
+    if (first == "" || since > limit) return
+    if (agent in seen) arrived = 1
+    else if (since >= longest) {
+      longest = since
+      longest_wait = first (others ? " and " others " more have" : " has") " waited for " agent " at " \
+        id_of(file) " for " (since < 120 ? since " s" : int(since / 60) " min")
+    }
+  }
+
+  # Converts a time in UTC to seconds since a day long ago. Years begin in March, after the leap day.
+  function seconds(time,  part, year, days) {
+    split(time, part, /[-T:.Z]/)
+    year = part[1] - (part[2] + 0 < 3)
+    days = 365 * year + int(year / 4) + int((153 * ((part[2] + 9) % 12) + 2) / 5) + part[3]
+    return ((days * 24 + part[4]) * 60 + part[5]) * 60 + part[6]
+  }
+
+  function now() {
+    if (clock == "") "date -u +%Y-%m-%dT%H:%M:%S.000Z" | getline clock
+    if (clock == "") exit
+    return clock
+  }
+'
+
+# Prints three lines: the answer of the hook; then, if a prompt is open, client and transcript.
+main='
+  BEGIN {
+    NONE = 1000000
+    NEXT_TASK = "an answer or the next task"
+
+    # The client may fail if its event is not read to the end.
+    journals = ARGC
+    ARGC = 1
+    while ((getline line) > 0) if (length(input) < 100000) input = input line " "
+    session = word(input, "session_id")
+    if (event == "Notification") notice = word(input, "notification_type")
+    needs = needed()
+    if (event == "Notification" && needs == "") exit
+
+    find_ancestors()
+    nearest = NONE
+    for (i = 1; i < journals; i++) {
+      read_agent(ARGV[i])
+      if ((away[i] = distance(ARGV[i])) < nearest) nearest = away[i]
+    }
+    for (i = 1; i < journals; i++) if (away[i] == nearest && nearest < NONE) report(ARGV[i])
+    print answer()
+    if (asking) print client "\n" word(input, "transcript_path")
+    exit
+  }
+
+  function answer() {
+    if (longest_wait != "") return "{\"systemMessage\":\"agent-sync: " longest_wait ".\"}"
+    # Claude Code has just told its model to keep working, and shows it nothing that the server said.
+    if (event == "PostToolUse" && input ~ /"MCP tool \\"agent-sync\/meet\\"[^"]* moved to the background/) {
+      return "{\"hookSpecificOutput\":{\"hookEventName\":\"PostToolUse\",\"additionalContext\":" \
+        "\"The other agents have not arrived yet. End your turn; the result of meet says whether you may go on.\"}}"
+    }
+    return ""
+  }
+
+  function report(file) {
+    if (event == "SessionEnd") return end_conversation(file)
+    if (event == "Watch") {
+      if (needing[file] != "" && needing[file] != NEXT_TASK) asking = 1
+      return
+    }
+    if (notice == "idle_prompt") {
+      # An agent is right to be idle while its call of meet is in the background.
+      find_waits(id_of(file))
+      if ((!arrived || longest_wait != "") && needing[file] !~ /^(help|an answer)/) set_status(file, "ACTIVE", needs)
+      return
+    }
+    if (needs != "") {
+      # A notification repeats a request that is known, in fewer words.
+      if (event == "Notification" && needing[file] != "" && notice != "ToolPermission") return
+      if (needing[file] !~ /^an answer: / || event != "Notification") set_status(file, "ACTIVE", needs)
+      asking = conversation[file] == "" && event ~ /^(PermissionRequest|Notification|Elicitation)$/
+    } else if (needing[file] != "" || status[file] == "INACTIVE") {
+      if (!is_beside(needing[file])) set_status(file, "ACTIVE")
+    }
+    if (event ~ /^(PermissionRequest|Notification|UserPromptSubmit|BeforeAgent)$/) find_waits(id_of(file))
+  }
+
+  # The agent outlives /clear and /resume, and lives as long as the command of exec.
+  function end_conversation(file,  goes_on) {
+    goes_on = word(input, "reason") ~ /^(clear|resume)$/
+    if (conversation[file] != "" && (goes_on || by_exec[file])) set_status(file, "INACTIVE")
+    else if (goes_on || nearest > client_rank) set_status(file, "ACTIVE")
+    else append(file, "deregister")
+  }
+
+  function set_status(file, value, needs) {
+    append(file, "status", "\"status\":\"" value "\"," (needs == "" ? "" : "\"needs\":\"" needs "\",") \
+      (proposal[file] == "" ? "" : "\"proposal\":" proposal[file] ","))
+  }
+
+  # One write, which other writers cannot interrupt: awk would split one of more than 4096 bytes.
+  function append(file, kind, fields) {
+    printf "\n{\"kind\":\"%s\",\"op\":\"hook-%s-%s\",\"registration\":\"%s\",%s\"at\":\"%s\"}\n", \
+      kind, self, now(), registration[file], fields, now() >> file
     close(file)
   }
-' "$store"/agents/*.jsonl
+'
+
+# report EVENT PARENT: updates the agent of the event on stdin.
+report() {
+  STORE=$store awk -v event="$1" -v parent="$2" -v self="$$" "$json$events$agents$waits$main" "$store"/agents/*.jsonl
+}
+
+# Follows an open prompt until it or its client has gone. Claude Code and Gemini CLI call no hook
+# when a person refuses, but note it in their transcripts.
+watch_prompt() {
+  while sleep 1 && [ -n "$(report Watch "$client")" ]; do
+    if tail -c "+$((size + 1))" "$transcript" | grep -qF -e '"[Request interrupted by user' -e '"Request cancelled."'; then
+      report Interrupt "$client"
+      return
+    elif grep -q '"kind":"interactive".*"status":"busy"' "$CLAUDE_SESSIONS/$client.json"; then
+      report Answered "$client"
+      return
+    fi
+  done
+}
+
+find_store
+export CLAUDE_SESSIONS="${CLAUDE_CONFIG_DIR:-${HOME-}/.claude}/sessions"
+report "${1-}" "$PPID" | {
+  read -r answer
+  [ -z "$answer" ] || printf '%s\n' "$answer" >&3
+  # The client waits for all processes that hold its pipe.
+  exec 3>&-
+  if read -r client && read -r transcript && [ -f "$transcript" ]; then
+    size=$(wc -c <"$transcript")
+    watch_prompt </dev/null &
+  fi
+}
 
 exit 0

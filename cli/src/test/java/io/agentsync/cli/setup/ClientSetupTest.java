@@ -87,6 +87,16 @@ class ClientSetupTest {
   }
 
   @Test
+  void aHookWithAnEditedCommandGetsNoSecondOne() throws IOException {
+    codex.install(false);
+    String edited = Files.readString(files.hooks()).replace("|| :", "|| true");
+    write(files.hooks(), edited);
+    codex.install(false);
+
+    assertThat(files.hooks()).hasContent(edited);
+  }
+
+  @Test
   void aHookOfTheUserKeepsTheScriptThatItCalls() throws IOException {
     write(files.hooks(), EARLIER_HOOKS.replace("Stop", "Other"));
     codex.install(false);

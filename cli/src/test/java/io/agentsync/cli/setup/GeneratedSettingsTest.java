@@ -110,7 +110,7 @@ class GeneratedSettingsTest {
     }
     maybeInsert(files.hooks(), "\\{\"hooks\": \\[", "{\"command\": \"@ agent-sync-hook.sh\"}, ");
     maybeInsert(files.hooks(), "\\{(?=\"hooks\": \\[)", "\"matcher\": \"@\", ");
-    maybeInsert(files.hooks(), "\\|\\| :\"", ", \"statusMessage\": \"@\"");
+    maybeInsert(files.hooks(), "\"type\": \"command\"", ", \"statusMessage\": \"@\"");
     maybeInsert(files.hooks(), "\\|\\| :", "; echo @");
     for (int i = 0; i < 5; i++) {
       maybeInsert(files.hooks(), "[\\[\\]{},]", any(" // @\n", "/* @ */"));

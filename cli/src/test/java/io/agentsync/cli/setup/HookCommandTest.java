@@ -2,14 +2,15 @@ package io.agentsync.cli.setup;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The commands of hooks find their script, and disturb no client without it. */
 class HookCommandTest {
@@ -17,12 +18,34 @@ class HookCommandTest {
   @TempDir private Path root;
 
   @ParameterizedTest
-  @EnumSource(Client.class)
-  void withoutScriptAndGitACommandSucceedsSilently(Client client) throws Exception {
-    Files.createSymbolicLink(root.resolve("sh"), Path.of("/bin/sh"));
-    HookCommand command = new HookCommand(client, ClientFiles.ofProject(client, root), true);
+  @ValueSource(
+      strings = {
+        "rm .[ac]*/skills/*/*.sh",
+        "for script in .[ac]*/skills/*/*.sh; do echo 'if (' >$script; done",
+        "export AGENT_SYNC_STORE=/nowhere",
+        "ulimit -f 0",
+        "ln -sf /bin/sh sh; PATH=$PWD",
+      })
+  void everyCommandOfEveryClientSucceedsSilently_whateverIsGone(String trouble) throws Exception {
+    for (Client client : Client.values()) {
+      ClientFiles files = ClientFiles.ofProject(client, root);
+      try (InputStream script = HookCommand.class.getResourceAsStream(HookCommand.SCRIPT)) {
+        TestProject.write(
+            files.script(), new String(script.readAllBytes(), StandardCharsets.UTF_8));
+      }
+      TestProject.write(
+          root.resolve(".git/agent-sync/agents/a.jsonl"),
+          "{\"kind\":\"register\",\"op\":\"1\",\"metadata\":{\"agent-sync.conversation\":\"s\"}}\n");
+      String commands =
+          client.events().stream()
+              .map(new HookCommand(client, files, true)::of)
+              .map(command -> "{ %s; } <event || exit".formatted(command))
+              .collect(Collectors.joining("\n"));
+      TestProject.write(root.resolve("event"), "{\"session_id\":\"s\"}");
+      String project = "git init -q; export CLAUDE_PROJECT_DIR=$PWD GEMINI_PROJECT_DIR=$PWD";
 
-    assertThat(run("PATH=$PWD; " + command.of("Stop"))).isEmpty();
+      assertThat(run(String.join("\n", project, trouble, commands))).isEmpty();
+    }
   }
 
   @Test
