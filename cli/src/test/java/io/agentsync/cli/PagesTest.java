@@ -109,6 +109,8 @@ class PagesTest {
   @MethodSource("forUsers")
   void optionsExist(Page page) throws IOException {
     Set<String> known = new HashSet<>(optionsOfTheBenchmark());
+    // An option of Codex.
+    known.add("--no-daemon");
     CommandSpec root = tree(new GlobalOptions()).getCommandSpec();
     known.addAll(names(root));
     for (CommandLine mode : root.subcommands().values()) {

@@ -1,0 +1,89 @@
+package io.agentsync.cli.clients;
+
+import static io.agentsync.cli.clients.RealClient.CODEX;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.agentsync.cli.clients.ScriptedModel.Job;
+import io.agentsync.model.AgentInfo;
+import io.agentsync.model.Liveness;
+import java.time.Duration;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+/** Terminals of Codex are different agents, although they share one server. */
+@EnabledIfSystemProperty(named = LiveProject.PROGRAMS, matches = ".+")
+class CodexTerminalsLiveTest {
+
+  @RegisterExtension final LiveProject project = new LiveProject();
+
+  @Test
+  void aPromptIsShownForOne_andQuitEndsOnlyOne() {
+    Terminal api = project.open(CODEX, "api");
+    Terminal web = project.open(CODEX, "web");
+    assertThat(process("web")).as("the shared server").isEqualTo(process("api"));
+    Job waiting = api.begin(CODEX.meet("p", "api", "web", 900));
+
+    web.askToRun("touch x");
+    assertThat(project.needs("web")).isEqualTo("permission to run touch x");
+    assertThat(project.needs("api")).isEmpty();
+
+    web.press("Escape");
+    web.quit();
+    LiveProject.pause(Duration.ofMinutes(2));
+    assertThat(project.agent("web")).isEmpty();
+    assertThat(project.agent("api").map(AgentInfo::liveness)).hasValue(Liveness.ALIVE);
+    assertThat(api.screen()).doesNotContain(waiting.lastWords());
+
+    project.start(CODEX, "codex").finish(CODEX.meet("p", "web", "api", 10));
+    api.awaitText(waiting.lastWords());
+    assertThat(waiting.read()).contains("Go on.", "branch of web");
+  }
+
+  @Test
+  void aNameIsRefusedToAnotherTerminal_butKeptAfterClear() {
+    Terminal api = project.open(CODEX, "api");
+
+    assertThat(project.start(CODEX, "codex").finish(CODEX.meet("p", "api", "web", 2)))
+        .contains("api is another agent");
+    api.type("/clear");
+    api.becomes("api");
+  }
+
+  @Test
+  void anAgentOfExecEndsWithItsTerminal_andIsBackWithResume() {
+    project.setUp(CODEX);
+    Terminal api = project.start(CODEX, "sync-diag exec api -- codex");
+    Terminal web = project.start(CODEX, "sync-diag exec web -- codex");
+    web.askToRun("touch x");
+    assertThat(project.needs("api")).as("api, which has started the server").isEmpty();
+    web.press("Escape");
+    api.becomes("api");
+    web.becomes("web");
+
+    web.quit();
+    assertThat(project.store().registry().getActiveAgents()).containsExactly("api");
+    project.start(CODEX, "sync-diag exec web -- codex resume --last").becomes("web");
+  }
+
+  @Test
+  void withoutTheSharedServer_anAgentOfExecIsKnownBeforeItsFirstCall() {
+    project.setUp(CODEX);
+    project.start(CODEX, "sync-diag exec api -- codex --no-daemon").askToRun("touch x");
+
+    assertThat(project.needs("api")).isEqualTo("permission to run touch x");
+  }
+
+  @Test
+  void aWorktreeWithoutTheFilesOfSetupWorks() {
+    project.setUp(CODEX);
+    project.shell("git worktree add -q ../tree && cp -r .codex ../tree");
+    Terminal api = project.start(CODEX, "cd ../tree && codex");
+
+    api.becomes("api");
+  }
+
+  private String process(String agent) {
+    return project.agent(agent).flatMap(AgentInfo::process).orElseThrow();
+  }
+}

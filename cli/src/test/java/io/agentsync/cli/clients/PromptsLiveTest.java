@@ -1,0 +1,116 @@
+package io.agentsync.cli.clients;
+
+import static io.agentsync.cli.clients.RealClient.CLAUDE;
+import static io.agentsync.cli.clients.RealClient.CODEX;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.agentsync.cli.clients.ScriptedModel.Job;
+import io.agentsync.cli.clients.ScriptedModel.Step;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** What a real client asks a person, and what others learn of it. */
+@EnabledIfSystemProperty(named = LiveProject.PROGRAMS, matches = ".+")
+class PromptsLiveTest {
+
+  @RegisterExtension final LiveProject project = new LiveProject();
+
+  private void awaitNeeds(String text) {
+    project.await(
+        "api needs \"%s\"".formatted(text),
+        Duration.ofSeconds(2),
+        () -> project.needs("api").equals(text));
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void needsYouFollowsThePromptWithinTwoSeconds(RealClient client) {
+    Terminal api = project.open(client, "api");
+    String command = "touch 'a b' && timeout 5 tail -f 'a b'";
+    Job failing = api.askToRun(command);
+    awaitNeeds("permission to run " + command);
+    LiveProject.pause(Duration.ofSeconds(3));
+    assertThat(project.needs("api")).as("while the prompt is open").isNotEmpty();
+    api.press("Enter");
+    awaitNeeds("");
+    api.awaitText(failing.lastWords());
+    awaitNeeds("");
+
+    api.askToRun("touch refused");
+    awaitNeeds("permission to run touch refused");
+    api.press("Escape");
+    awaitNeeds("an answer or the next task");
+
+    if (client == CODEX) {
+      // Only there it asks questions.
+      api.type("/plan");
+    }
+    api.begin(client.ask("Which paint?"));
+    api.awaitText("Blue");
+    awaitNeeds("an answer: Which paint?");
+    api.press("Enter");
+    awaitNeeds("");
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void aPromptSaysWhichAgentWaits(RealClient client) {
+    Terminal api = project.open(client, "api");
+    project.shell("sync-diag arrive merge --agent web --with api");
+    api.askToRun("touch x");
+
+    assertThat(api.screen())
+        .containsPattern("agent-sync: web has waited for api at merge for \\d+ s");
+  }
+
+  @Test
+  void aUsageLimitNeedsAPerson() {
+    Terminal api = project.open(CLAUDE, "api");
+    api.begin(List.of(Step.USAGE_LIMIT));
+    api.awaitText("429");
+
+    awaitNeeds("help: it has reached a usage limit");
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"CLAUDE", "CODEX"})
+  void theChoiceOfThePersonExcusesAnAgent(RealClient client) {
+    Terminal api = project.open(client, "api");
+    Job job = api.begin(proposal(client));
+    api.awaitText("api proposes to go on without docs");
+    assertThat(project.store().getSyncStatus("merge").open()).isTrue();
+
+    if (client == CLAUDE) {
+      api.press("Right", "Down", "Space", "Enter", "Enter");
+    } else {
+      api.press("Down", "Enter");
+    }
+    api.awaitText(job.lastWords());
+    assertThat(job.read()).contains("Your user has excused docs");
+    assertThat(project.store().getSyncStatus("merge").open()).isFalse();
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void aClientWithoutAPersonExcusesNoAgent(RealClient client) {
+    project.setUp(client);
+    Job job = project.job(proposal(client));
+    project.shell("%s '%s'".formatted(client.withoutTerminal, job.prompt()));
+
+    assertThat(job.read()).contains("Proposed.", "excuse 'merge#1' docs");
+    assertThat(project.store().getSyncStatus("merge").missing()).containsExactly("docs");
+  }
+
+  private List<Step> proposal(RealClient client) {
+    project.shell("sync-diag arrive merge --agent api --with docs");
+    return client.call(
+        "propose",
+        Map.of("sync_point", "merge", "agent", "api", "without", "docs", "reason", "late"));
+  }
+}
