@@ -149,6 +149,7 @@ class LongJournalTest {
               Duration.ZERO,
               Optional.empty(),
               Optional.empty(),
+              Optional.empty(),
               at));
     }
     return records.stream().map(SyncRecordCodec::encode).toList();

@@ -12,6 +12,7 @@ import io.agentsync.journal.JournalName;
 import io.agentsync.journal.JournalStore;
 import io.agentsync.journal.Space;
 import io.agentsync.model.Arguments;
+import io.agentsync.model.Cause;
 import io.agentsync.model.Check;
 import io.agentsync.model.CleanupOptions;
 import io.agentsync.model.CleanupReport;
@@ -35,7 +36,9 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /**
  * Inspects, repairs and cleans up the sync points of a store, for operators and tools.
@@ -236,6 +239,15 @@ public final class StoreAdmin {
     JournalName point = point(syncId);
     return inspector.hasEnded(point)
         && session.session().remove(point, generation -> true, REMOVAL_PATIENCE);
+  }
+
+  /**
+   * Runs code that waits at a sync point, and passes each new urgent cause of that wait on.
+   *
+   * @param listener is called by a thread of the library, and must not block it
+   */
+  public <T> T tellingCauses(String syncId, Consumer<Cause> listener, Supplier<T> waiting) {
+    return session.session().tellingCauses(point(syncId), listener, waiting);
   }
 
   private StoreCheck check() {

@@ -62,6 +62,14 @@ public interface JournalStore extends AutoCloseable {
     return new long[0];
   }
 
+  /**
+   * Returns some journals of a space, the one that has changed last first. Leaves their order as it
+   * is if finding out would cost as much as reading them.
+   */
+  default List<JournalName> newestFirst(Space space, List<JournalName> names) {
+    return names;
+  }
+
   /** Opens the journal of a name, and creates it if there is none. */
   Journal create(JournalName name);
 

@@ -40,7 +40,12 @@ public record Cause(
 
   private static final Set<CauseKind> CAREFUL =
       EnumSet.of(
-          CauseKind.NEEDS_PERSON, CauseKind.SILENT, CauseKind.DIFFERENT_SETS, CauseKind.DAMAGED);
+          CauseKind.NEEDS_PERSON,
+          CauseKind.SILENT,
+          CauseKind.DIFFERENT_SETS,
+          CauseKind.DAMAGED,
+          CauseKind.OTHER_RUN,
+          CauseKind.STOPPED);
 
   public Cause {
     agents = Names.sorted(agents);
@@ -55,6 +60,14 @@ public record Cause(
     return new Cause(
         kind, severity, run, agents, blocked, syncIds, syncId, since, over, message, evidence,
         waits, others);
+  }
+
+  /** Returns two lines for a log: the cause with its evidence, and the next step. */
+  public List<String> summary() {
+    String chain = waits.size() > 1 ? "; " + String.join("; ", waits) : "";
+    String next =
+        remedies.stream().findFirst().map(best -> best.advice() + " " + best.line()).orElse("");
+    return List.of("%s: %s%s.".formatted(message, evidence, chain), next.strip());
   }
 
   /** Returns whether it needs attention. */

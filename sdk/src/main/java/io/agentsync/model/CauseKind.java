@@ -37,5 +37,17 @@ public enum CauseKind {
   /** An operator or an agent ended a generation as failed. */
   ABORTED,
   /** Records of a sync point cannot be read. */
-  DAMAGED
+  DAMAGED,
+  /** An agent waits at the same sync point in another run, or in none. */
+  OTHER_RUN,
+  /** A call has got the outcome that its agent had completed earlier in the same run. */
+  RUN_USED_AGAIN,
+  /** An agent has waited, and has gone on without the agents that now wait for it. */
+  GONE_ON,
+  /** The process of an agent is stopped, as by Ctrl-Z. */
+  STOPPED,
+  /** Several processes have arrived as one agent. */
+  DUPLICATE_AGENT,
+  /** An agent waits for another spelling of its own name. */
+  WAITS_FOR_ITSELF
 }

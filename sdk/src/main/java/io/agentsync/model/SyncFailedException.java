@@ -29,12 +29,17 @@ public class SyncFailedException extends AgentSyncException {
 
   private static String message(SyncResult result) {
     Set<String> missing = result.missing();
-    return "%s (generation %d) ended with %s%s%s."
+    return "%s (generation %d) ended with %s%s%s.%s"
         .formatted(
             result.syncId(),
             result.generation(),
             result.outcome(),
             missing.isEmpty() ? "" : " without " + String.join(", ", missing),
-            result.reason().map(reason -> ": " + reason).orElse(""));
+            result
+                .reason()
+                .filter(reason -> result.cause().isEmpty())
+                .map(reason -> ": " + reason)
+                .orElse(""),
+            result.cause().map(cause -> "\n" + String.join("\n", cause.summary())).orElse(""));
   }
 }

@@ -24,6 +24,8 @@ import java.util.Set;
  * @param reason the reason for the outcome, if there is one
  * @param actor the operator or agent that ended it, if it did not end by itself
  * @param waited the duration of this call
+ * @param cause why it failed, or went on at its deadline without some agents; after another success
+ *     a warning, if the outcome may not be the one that the caller means
  */
 public record SyncResult(
     String syncId,
@@ -37,7 +39,38 @@ public record SyncResult(
     Map<String, Object> payloads,
     Optional<String> reason,
     Optional<String> actor,
-    Duration waited) {
+    Duration waited,
+    Optional<Cause> cause) {
+
+  /** Creates a result without a cause. */
+  public SyncResult(
+      String syncId,
+      long generation,
+      SyncOutcome outcome,
+      boolean late,
+      Set<String> required,
+      Set<String> arrived,
+      Set<String> missing,
+      Set<String> excused,
+      Map<String, Object> payloads,
+      Optional<String> reason,
+      Optional<String> actor,
+      Duration waited) {
+    this(
+        syncId,
+        generation,
+        outcome,
+        late,
+        required,
+        arrived,
+        missing,
+        excused,
+        payloads,
+        reason,
+        actor,
+        waited,
+        Optional.empty());
+  }
 
   public SyncResult {
     payloads = Collections.unmodifiableMap(new LinkedHashMap<>(payloads));
@@ -77,6 +110,15 @@ public record SyncResult(
 
   /** Returns the same result with another duration. */
   public SyncResult withWaited(Duration time) {
+    return with(time, cause);
+  }
+
+  /** Returns the same result with a cause. */
+  public SyncResult withCause(Cause why) {
+    return with(waited, Optional.of(why));
+  }
+
+  private SyncResult with(Duration time, Optional<Cause> why) {
     return new SyncResult(
         syncId,
         generation,
@@ -89,6 +131,7 @@ public record SyncResult(
         payloads,
         reason,
         actor,
-        time);
+        time,
+        why);
   }
 }

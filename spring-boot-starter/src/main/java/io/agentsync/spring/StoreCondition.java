@@ -15,6 +15,8 @@ import org.jspecify.annotations.Nullable;
  */
 record StoreCondition(boolean readable, Map<String, Object> details) {
 
+  private static final int MOST_FAILURES = 10;
+
   /**
    * Reads the store.
    *
@@ -23,15 +25,24 @@ record StoreCondition(boolean readable, Map<String, Object> details) {
   static StoreCondition of(AgentSynchronizer synchronizer, @Nullable AgentRunner runner) {
     String location = synchronizer.location();
     try {
+      List<Cause> all = synchronizer.causes();
+      List<String> failures =
+          all.stream()
+              .filter(Cause::over)
+              .limit(MOST_FAILURES)
+              .map(cause -> String.join(" ", cause.summary()))
+              .toList();
       List<String> causes =
-          synchronizer.causes().stream()
+          all.stream()
               .filter(cause -> cause.urgent() && !cause.over())
               .map(Cause::message)
               .toList();
       Map<String, String> notRunning =
           runner == null ? Map.of() : runner.notRunning(synchronizer.registry());
       return new StoreCondition(
-          true, Map.of("store", location, "causes", causes, "notRunning", notRunning));
+          true,
+          Map.of(
+              "store", location, "causes", causes, "failures", failures, "notRunning", notRunning));
     } catch (AgentSyncException failure) {
       String error = String.valueOf(failure.getMessage());
       return new StoreCondition(false, Map.of("store", location, "error", error));

@@ -77,7 +77,8 @@ final class ArriveCommand extends Mode<ExitCode> {
     call.print(arrived, false);
     if (call.forPeople() && !call.quiet()) {
       List<String> lines = new ArrayList<>();
-      CauseLines.reason(synchronizer.diagnoseSyncIssues(id))
+      CauseLines.urgent(synchronizer.diagnoseSyncIssues(id))
+          .map(cause -> cause.summary().get(0))
           .ifPresent(why -> lines.add("Reason: " + why));
       arrived
           .deadline()

@@ -11,6 +11,7 @@ import io.agentsync.cli.render.TextEscaper;
 import io.agentsync.cli.render.TextStyle;
 import io.agentsync.cli.render.TextWidth;
 import io.agentsync.journal.Location;
+import io.agentsync.model.Cause;
 import io.agentsync.model.Moment;
 import io.agentsync.model.Problem;
 import io.agentsync.model.StoreException;
@@ -31,6 +32,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import picocli.CommandLine;
@@ -290,11 +292,29 @@ final class Invocation {
   /** Prints the outcome of a sync point, and returns the exit code. */
   ExitCode printOutcome(SyncReport report) {
     print(report, false);
+    printTrouble(report.trouble());
     if (report.success()) {
       return ExitCode.DONE;
     }
-    printError(report.failure());
     return report.open() ? ExitCode.OPEN : ExitCode.FINDINGS;
+  }
+
+  /**
+   * Waits at a sync point, and meanwhile prints each new urgent cause, unless {@code -q} is given.
+   */
+  <T> T tellingCauses(AgentSynchronizer synchronizer, String syncId, Supplier<T> waiting) {
+    Consumer<Cause> print =
+        cause ->
+            printTrouble(
+                List.of(
+                    "still waiting at %s: %s".formatted(syncId, cause.summary().get(0)),
+                    cause.summary().get(1)));
+    return quiet() ? waiting.get() : synchronizer.admin().tellingCauses(syncId, print, waiting);
+  }
+
+  private void printTrouble(List<String> lines) {
+    lines.stream().limit(1).forEach(this::printError);
+    lines.stream().skip(1).forEach(line -> console.printToStderr("  " + line));
   }
 
   /** Returns whether a question would reach a person. */

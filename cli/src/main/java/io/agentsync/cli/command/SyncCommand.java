@@ -43,7 +43,8 @@ final class SyncCommand extends Mode<ExitCode> {
 
   @Option(
       names = "--fail-fast",
-      description = "Abort the generation, for all agents, if a deadlock holds it up.")
+      description =
+          "Abort the generation, for all agents, if a deadlock or an agent that had died before holds it up.")
   boolean failFast;
 
   SyncCommand(Invocation call) {

@@ -5,8 +5,13 @@ import io.agentsync.cli.render.SyncReport;
 import io.agentsync.model.SyncDiagnosis;
 import io.agentsync.model.SyncResult;
 import io.agentsync.model.SyncStatus;
+import io.agentsync.model.UnknownSyncPointException;
 import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Supplier;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -25,6 +30,7 @@ import picocli.CommandLine.Parameters;
 final class WaitCommand extends Mode<ExitCode> {
 
   private static final Duration FOR_EVER = Duration.ofDays(3650);
+  private static final Duration PAUSE = Duration.ofSeconds(1);
 
   @Parameters(
       paramLabel = "ID",
@@ -36,8 +42,8 @@ final class WaitCommand extends Mode<ExitCode> {
       names = "--timeout",
       paramLabel = "D",
       converter = DurationConverter.class,
-      description = "Maximum wait (default: unlimited).")
-  Duration timeout = FOR_EVER;
+      description = "Maximum wait, also for the first arrival (default: unlimited).")
+  Optional<Duration> timeout = Optional.empty();
 
   WaitCommand(Invocation call) {
     super(call);
@@ -45,24 +51,23 @@ final class WaitCommand extends Mode<ExitCode> {
 
   @Override
   public ExitCode call() {
+    long began = System.nanoTime();
+    Duration patience = timeout.orElse(FOR_EVER);
+    Supplier<Duration> rest = () -> patience.minusNanos(System.nanoTime() - began);
     try (AgentSynchronizer synchronizer = call.open();
         WithdrawBeforeExit unused = new WithdrawBeforeExit()) {
-      long began = System.nanoTime();
       Optional<SyncResult> result =
           call.ask(
               synchronizer,
               id.syncId(),
-              () -> {
-                printMissing(synchronizer);
-                return await(synchronizer, id, timeout);
-              });
-      Duration waited = Duration.ofNanos(System.nanoTime() - began);
+              () -> awaitOutcome(synchronizer, awaitFirstArrival(synchronizer, rest), rest.get()));
+      Duration waited = patience.minus(rest.get());
       if (result.isPresent()) {
         return call.printOutcome(
             SyncReport.of(
                 synchronizer.location(), synchronizer.run(), Optional.empty(), result.get()));
       }
-      if (waited.compareTo(timeout) < 0) {
+      if (waited.compareTo(patience) < 0) {
         throw interrupted(id);
       }
       SyncDiagnosis diagnosis = synchronizer.diagnoseSyncIssues(id.syncId());
@@ -70,19 +75,42 @@ final class WaitCommand extends Mode<ExitCode> {
     }
   }
 
-  private void printMissing(AgentSynchronizer synchronizer) {
-    if (id.named() && !call.showsProgress()) {
-      return;
+  /** Returns the newest generation. With a maximum wait, it waits until there is one. */
+  private SyncStatus awaitFirstArrival(AgentSynchronizer synchronizer, Supplier<Duration> rest) {
+    while (true) {
+      try {
+        return newest(synchronizer);
+      } catch (UnknownSyncPointException e) {
+        if (timeout.isEmpty()
+            || rest.get().isNegative()
+            || Thread.currentThread().isInterrupted()) {
+          throw e;
+        }
+        LockSupport.parkNanos(Collections.min(List.of(PAUSE, rest.get())).toNanos());
+      }
     }
-    // Only the diagnosis knows sync points that were cleaned up, as a named generation may be.
-    SyncStatus now =
-        id.named()
-            ? synchronizer.diagnoseSyncIssues(id.syncId()).status()
-            : synchronizer.getSyncStatus(id.syncId());
-    boolean meant = !id.named() || id.generation() == now.generation();
-    if (meant && now.open() && !now.missing().isEmpty()) {
-      call.printProgress("Waiting at %s for %s".formatted(id, String.join(", ", now.missing())));
+  }
+
+  private SyncStatus newest(AgentSynchronizer synchronizer) {
+    try {
+      return synchronizer.getSyncStatus(id.syncId());
+    } catch (UnknownSyncPointException e) {
+      // Only the diagnosis knows sync points that were cleaned up.
+      return synchronizer.diagnoseSyncIssues(id.syncId()).status();
     }
+  }
+
+  private Optional<SyncResult> awaitOutcome(
+      AgentSynchronizer synchronizer, SyncStatus newest, Duration rest) {
+    GenerationId meant = id.named() ? id : new GenerationId(id.syncId(), newest.generation());
+    if (meant.generation() == newest.generation() && newest.open() && !newest.missing().isEmpty()) {
+      call.printProgress("Waiting at %s for %s".formatted(id, String.join(", ", newest.missing())));
+    }
+    Duration time =
+        timeout
+            .filter(Duration::isZero)
+            .orElse(Duration.ofMillis(Math.max(0, rest.toMillis()) + 1));
+    return call.tellingCauses(synchronizer, id.syncId(), () -> await(synchronizer, meant, time));
   }
 
   /** Waits for an outcome; returns empty if there was none in time, or after an interrupt. */

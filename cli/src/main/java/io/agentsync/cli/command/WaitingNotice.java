@@ -10,12 +10,21 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
-/** Waits for the result of an agent, and prints on a terminal which agents are missing. */
+/**
+ * Waits for the result of an agent, and prints urgent causes; on a terminal also which agents are
+ * missing.
+ */
 record WaitingNotice(Invocation call, AgentSynchronizer synchronizer, String syncId) {
 
   private static final long REFRESH_MILLIS = 500;
 
   SyncResult await(CompletableFuture<SyncResult> result) {
+    return result.isDone()
+        ? get(result)
+        : call.tellingCauses(synchronizer, syncId, () -> get(result));
+  }
+
+  private SyncResult get(CompletableFuture<SyncResult> result) {
     Set<String> shown = Set.of();
     while (true) {
       try {

@@ -4,6 +4,7 @@ import io.agentsync.AgentSynchronizer;
 import io.agentsync.cli.render.CauseLines;
 import io.agentsync.cli.render.JsonFields;
 import io.agentsync.cli.render.MeetAnswer;
+import io.agentsync.model.Cause;
 import io.agentsync.model.CauseKind;
 import io.agentsync.model.InvalidRequestException;
 import io.agentsync.model.Severity;
@@ -16,9 +17,12 @@ import io.agentsync.model.UnknownSyncPointException;
 import io.agentsync.model.WhichGenerationException;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Optional;
+import java.util.Queue;
 import java.util.Set;
+import java.util.function.Consumer;
 
 /**
  * Lets an agent arrive, and waits for the others for a while, or until there is a cause that the
@@ -64,7 +68,7 @@ record MeetTool(
           && task.hasValidId()) {
         return new ToolAnswer("task", working(task, point));
       }
-      MeetAnswer answer = answer(point, await(point, agent, patience, call.progress()));
+      MeetAnswer answer = answer(point, awaitNews(point, agent, patience, call.progress()));
       return complete(arguments.notes(), answer);
     } catch (WhichGenerationException e) {
       return ToolAnswer.of(arguments.notes() + MeetAnswer.question(syncId, e, now()));
@@ -141,9 +145,33 @@ record MeetTool(
     }
   }
 
+  /** Waits for the end of a generation, or for a cause that the agent should know. */
+  private Optional<SyncResult> awaitNews(
+      SyncStatus point, String agent, Duration patience, ToolCall.Progress progress) {
+    Queue<Thread> waiting = new ArrayDeque<>(List.of(Thread.currentThread()));
+    Consumer<Cause> wake =
+        cause -> {
+          synchronized (waiting) {
+            if (!waiting.isEmpty() && isNews(cause, point, agent)) {
+              waiting.remove().interrupt();
+            }
+          }
+        };
+    try {
+      return synchronizer
+          .admin()
+          .tellingCauses(point.syncId(), wake, () -> await(point, patience, progress));
+    } finally {
+      synchronized (waiting) {
+        waiting.clear();
+        Thread.interrupted();
+      }
+    }
+  }
+
   /** Waits for the end of a generation; returns empty after an interrupt, too. */
   private Optional<SyncResult> await(
-      SyncStatus point, String agent, Duration patience, ToolCall.Progress progress) {
+      SyncStatus point, Duration patience, ToolCall.Progress progress) {
     long start = System.nanoTime();
     Duration waited = Duration.ZERO;
     try {
@@ -156,27 +184,30 @@ record MeetTool(
                 point.generation(),
                 next.compareTo(SHORTEST_WAIT) < 0 ? SHORTEST_WAIT : next);
         waited = Duration.ofNanos(System.nanoTime() - start);
-        if (result.isPresent() || waited.compareTo(patience) >= 0 || hasNews(point, agent)) {
+        if (result.isPresent() || waited.compareTo(patience) >= 0) {
           return result;
         }
         progress.report(waited, MeetAnswer.waiting(synchronizer.getSyncStatus(point.syncId())));
       }
     } catch (InterruptedException e) {
-      // The client has cancelled the call, or closes this process. The arrival stays.
+      // There is a cause, or the client has cancelled the call, or closes this process. The arrival
+      // stays.
       return Optional.empty();
     }
   }
 
-  /** Returns true once for each cause that does not pass by itself, as a prompt does. */
   private boolean hasNews(SyncStatus point, String agent) {
-    return synchronizer.diagnoseSyncIssues(point.syncId()).causes().stream()
-        .filter(
-            cause -> cause.severity() == Severity.ERROR && cause.kind() != CauseKind.NEEDS_PERSON)
-        .anyMatch(
-            cause ->
-                told.add(
-                    List.of(
-                        agent, point.syncId(), point.generation(), cause.kind(), cause.agents())));
+    return CauseLines.urgent(synchronizer.diagnoseSyncIssues(point.syncId()))
+        .filter(cause -> isNews(cause, point, agent))
+        .isPresent();
+  }
+
+  /** Returns true once for each cause that does not pass by itself, as a prompt does. */
+  private boolean isNews(Cause cause, SyncStatus point, String agent) {
+    return cause.severity() == Severity.ERROR
+        && cause.kind() != CauseKind.NEEDS_PERSON
+        && told.add(
+            List.of(agent, point.syncId(), point.generation(), cause.kind(), cause.agents()));
   }
 
   private MeetAnswer answer(SyncStatus arrived, Optional<SyncResult> result) {
@@ -186,7 +217,7 @@ record MeetTool(
     SyncDiagnosis diagnosis = synchronizer.diagnoseSyncIssues(arrived.syncId());
     SyncStatus newest = diagnosis.status();
     if (newest.open() && newest.generation() == arrived.generation()) {
-      return new MeetAnswer(newest, result, CauseLines.reason(diagnosis), now());
+      return new MeetAnswer(newest, result, CauseLines.urgent(diagnosis), now());
     }
     // It has ended since the wait.
     return new MeetAnswer(

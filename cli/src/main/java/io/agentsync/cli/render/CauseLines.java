@@ -49,12 +49,9 @@ public final class CauseLines {
         + style.plain(effect(cause, now));
   }
 
-  /** Returns in one sentence why agents are missing; empty if they just have not arrived. */
-  public static Optional<String> reason(SyncDiagnosis diagnosis) {
-    return diagnosis.causes().stream()
-        .filter(Cause::urgent)
-        .findFirst()
-        .map(cause -> "%s (%s)".formatted(cause.message(), cause.evidence()));
+  /** Returns why agents are missing; empty if they just have not arrived. */
+  public static Optional<Cause> urgent(SyncDiagnosis diagnosis) {
+    return diagnosis.causes().stream().filter(Cause::urgent).findFirst();
   }
 
   static String effect(Cause cause, Instant now) {
@@ -148,7 +145,7 @@ public final class CauseLines {
     return causes.stream().map(CauseLines::json).toList();
   }
 
-  private static JsonFields json(Cause each) {
+  static JsonFields json(Cause each) {
     return new JsonFields()
         .put("kind", each.kind().name())
         .put("severity", each.severity().name())

@@ -165,6 +165,10 @@ public final class DiagnosisText {
   static List<Finding> unexplained(SyncDiagnosis diagnosis) {
     return diagnosis.findings().stream()
         .filter(finding -> diagnosis.causes().isEmpty() || !EXPLAINED.contains(finding.code()))
+        .filter(
+            finding ->
+                diagnosis.causes().stream()
+                    .noneMatch(cause -> cause.message().equals(finding.message())))
         .toList();
   }
 

@@ -1,5 +1,6 @@
 package io.agentsync.cli.render;
 
+import io.agentsync.model.Cause;
 import io.agentsync.model.SyncOutcome;
 import io.agentsync.model.SyncResult;
 import io.agentsync.model.SyncStatus;
@@ -18,7 +19,7 @@ import java.util.Set;
  * @param cause why agents are missing, if that is known
  */
 public record MeetAnswer(
-    SyncStatus point, Optional<SyncResult> result, Optional<String> cause, Instant now) {
+    SyncStatus point, Optional<SyncResult> result, Optional<Cause> cause, Instant now) {
 
   /** Returns the answer as text, with the data of the agents. */
   public String text() {
@@ -67,13 +68,26 @@ public record MeetAnswer(
     return "Waiting for %s in %s".formatted(SentenceParts.list(point.missing()), generation(point));
   }
 
+  /** Returns the cause first, since it decides what the agent should do. */
   private String message() {
+    return cause
+            .or(() -> result.flatMap(SyncResult::cause))
+            .map(
+                why ->
+                    "%s For your user: %s ".formatted(why.summary().get(0), why.summary().get(1)))
+            .orElse("")
+        + state()
+        + (cause.flatMap(Cause::fix).isPresent()
+            ? " If the team can do without a missing agent, call propose first."
+            : "");
+  }
+
+  private String state() {
     if (result.isEmpty()) {
-      return "Still %s%s.%s Do not go on yet. Call meet again with after=%d."
+      return "Still %s%s. Do not go on yet. Call meet again with after=%d."
           .formatted(
               waiting(point).replaceFirst("W", "w"),
               point.deadline().map(this::deadline).orElse(""),
-              cause.map(reason -> " " + reason + ".").orElse(""),
               after());
     }
     SyncResult end = result.get();

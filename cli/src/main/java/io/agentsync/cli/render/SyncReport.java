@@ -1,5 +1,6 @@
 package io.agentsync.cli.render;
 
+import io.agentsync.model.Cause;
 import io.agentsync.model.SyncDiagnosis;
 import io.agentsync.model.SyncOutcome;
 import io.agentsync.model.SyncResult;
@@ -11,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * The outcome of a sync point, with the fields of its JSON schema.
@@ -21,6 +23,7 @@ import java.util.Set;
  * @param payloads the data of each agent
  * @param deadline when it times out; empty if it has ended
  * @param waited how long this call took
+ * @param cause why it has failed or is still open, or a warning about its outcome
  */
 public record SyncReport(
     String store,
@@ -37,7 +40,8 @@ public record SyncReport(
     Optional<String> reason,
     Optional<String> actor,
     Optional<Instant> deadline,
-    Duration waited)
+    Duration waited,
+    Optional<Cause> cause)
     implements Report {
 
   /** Reports the result of an agent or, without one, the outcome that a user waited for. */
@@ -58,12 +62,14 @@ public record SyncReport(
         result.reason(),
         result.actor(),
         Optional.empty(),
-        result.waited());
+        result.waited(),
+        result.cause());
   }
 
   /** Reports that an agent has arrived, and other agents are missing. */
   public static SyncReport arrived(String store, String agent, SyncStatus point) {
-    return open(store, Optional.of(agent), point, Optional.empty(), Duration.ZERO);
+    return open(
+        store, Optional.of(agent), point, Optional.empty(), Duration.ZERO, Optional.empty());
   }
 
   /** Reports that a sync point has not ended within the maximum wait. */
@@ -75,8 +81,11 @@ public record SyncReport(
                 point.syncId(),
                 TimeText.length(waited),
                 SentenceParts.list(point.missing()),
-                CauseLines.reason(diagnosis).map(why -> ". " + why).orElse(""));
-    return open(store, Optional.empty(), point, Optional.of(reason), waited);
+                CauseLines.urgent(diagnosis)
+                    .map(why -> ". %s (%s)".formatted(why.message(), why.evidence()))
+                    .orElse(""));
+    return open(
+        store, Optional.empty(), point, Optional.of(reason), waited, CauseLines.urgent(diagnosis));
   }
 
   private static SyncReport open(
@@ -84,7 +93,8 @@ public record SyncReport(
       Optional<String> agent,
       SyncStatus point,
       Optional<String> reason,
-      Duration waited) {
+      Duration waited,
+      Optional<Cause> cause) {
     return new SyncReport(
         store,
         point.syncId(),
@@ -100,7 +110,8 @@ public record SyncReport(
         reason,
         Optional.empty(),
         point.deadline(),
-        waited);
+        waited,
+        cause);
   }
 
   /** Returns whether the generation has not ended. */
@@ -139,6 +150,9 @@ public record SyncReport(
       // A failure is explained on stderr.
       actor.ifPresent(name -> lines.add(style.plain("By: " + name)));
       reason.ifPresent(text -> lines.add(style.plain("Reason: " + text)));
+      cause
+          .filter(why -> !why.urgent())
+          .ifPresent(why -> lines.add(style.plain("Cause: " + why.summary().get(0))));
     }
     payloads.forEach(
         (from, data) -> lines.add(style.plain("Data of " + from + ": " + JsonText.write(data))));
@@ -180,11 +194,21 @@ public record SyncReport(
         .put("run", run)
         .put("actor", actor)
         .time("deadline", deadline)
-        .put("after", after());
+        .put("after", after())
+        .put("cause", cause.map(CauseLines::json));
   }
 
-  /** Returns why it failed, and which agents were missing. */
-  public String failure() {
+  /** Returns at most three lines: what has gone wrong, why, and what to do. None if all is well. */
+  public List<String> trouble() {
+    List<String> why = cause.filter(Cause::urgent).map(Cause::summary).orElse(List.of());
+    if (success()) {
+      return why.isEmpty() ? why : List.of("warning: " + why.get(0), why.get(1));
+    }
+    // The reason of an open generation names its cause.
+    return Stream.concat(Stream.of(failure()), why.stream().skip(open() ? 1 : 0)).toList();
+  }
+
+  private String failure() {
     if (outcome.isEmpty()) {
       return reason.orElse("");
     }
@@ -203,8 +227,11 @@ public record SyncReport(
               .formatted(
                   syncId,
                   outcome.get(),
-                  actor.map(name -> " by " + name).orElse(""),
-                  reason.map(text -> ": " + text).orElse(""),
+                  actor.filter(name -> cause.isEmpty()).map(name -> " by " + name).orElse(""),
+                  reason
+                      .filter(text -> cause.isEmpty() || outcome.get() == SyncOutcome.MISMATCH)
+                      .map(text -> ": " + text)
+                      .orElse(""),
                   missing.isEmpty() ? "" : "; missing: " + SentenceParts.list(missing));
     };
   }

@@ -123,10 +123,13 @@ public final class WaitingFor {
       case FAILED -> "failed";
       case LEFT -> "left";
       case NEVER_STARTED -> cause.urgent() ? "never started" : "not seen yet";
-      case MISSPELT_AGENT -> "misspelt?";
+      case MISSPELT_AGENT, WAITS_FOR_ITSELF -> "misspelt?";
       case DIFFERENT_SETS -> "refused";
       case FAILS_REPEATEDLY -> "missing again";
       case SILENT -> "silent";
+      case STOPPED -> "stopped";
+      case GONE_ON -> "gone on";
+      case OTHER_RUN -> "other run";
       default -> "";
     };
   }

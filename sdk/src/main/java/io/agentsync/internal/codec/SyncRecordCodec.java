@@ -116,6 +116,7 @@ public final class SyncRecordCodec {
               Duration.ofMillis(in.number("tookMillis")),
               in.optionalText("reason"),
               in.optionalText("actor"),
+              CauseCodec.read(in),
               in.moment());
       case FieldWriter.HEAD -> {
         in.requireKnownVersion();
@@ -178,6 +179,7 @@ public final class SyncRecordCodec {
               in.positive("generation"),
               in.id("nonce"),
               in.text("deadline"),
+              CauseCodec.read(in),
               in.moment());
       case "lost" ->
           new Lost(
@@ -186,6 +188,7 @@ public final class SyncRecordCodec {
               in.id("nonce"),
               in.agents("agents"),
               in.text("reason"),
+              CauseCodec.read(in),
               in.moment());
       case "abort" ->
           new Abort(
@@ -195,6 +198,7 @@ public final class SyncRecordCodec {
               in.text("actor"),
               in.optionalText("reason"),
               in.ids("claims"),
+              CauseCodec.read(in),
               in.moment());
       case "force" ->
           new Force(
@@ -204,6 +208,7 @@ public final class SyncRecordCodec {
               in.text("actor"),
               in.optionalText("reason"),
               in.optionalText("deadline"),
+              CauseCodec.read(in),
               in.moment());
       case "removed" ->
           new Removed(
@@ -235,7 +240,8 @@ public final class SyncRecordCodec {
       out.put("outcome", it.outcome().name()).put("arrived", it.arrived());
       out.put("missing", it.missing()).putIfAny("excused", it.excused());
       out.put("tookMillis", it.took().toMillis());
-      out.put("reason", it.reason()).put("actor", it.actor()).at(it.at());
+      out.put("reason", it.reason()).put("actor", it.actor());
+      CauseCodec.write(out, it.cause()).at(it.at());
     } else if (record instanceof Head it) {
       out.head(it.epoch(), it.after());
       if (it.completed() > 0) {
@@ -269,18 +275,20 @@ public final class SyncRecordCodec {
       out.put("actor", it.actor()).put("reason", it.reason()).at(it.at());
     } else if (record instanceof Timeout it) {
       begin(out, "timeout", it.op(), it.generation(), it.nonce());
-      out.put("deadline", it.deadline()).at(it.at());
+      out.put("deadline", it.deadline());
+      CauseCodec.write(out, it.cause()).at(it.at());
     } else if (record instanceof Lost it) {
       begin(out, "lost", it.op(), it.generation(), it.nonce());
-      out.put("agents", it.agents()).put("reason", it.reason()).at(it.at());
+      out.put("agents", it.agents()).put("reason", it.reason());
+      CauseCodec.write(out, it.cause()).at(it.at());
     } else if (record instanceof Abort it) {
       begin(out, "abort", it.op(), it.generation(), it.nonce());
       out.put("actor", it.actor()).put("reason", it.reason()).putIfAny("claims", it.claims());
-      out.at(it.at());
+      CauseCodec.write(out, it.cause()).at(it.at());
     } else if (record instanceof Force it) {
       begin(out, "force", it.op(), it.generation(), it.nonce());
       out.put("actor", it.actor()).put("reason", it.reason()).put("deadline", it.deadline());
-      out.at(it.at());
+      CauseCodec.write(out, it.cause()).at(it.at());
     } else if (record instanceof Removed it) {
       begin(out, "removed", it.op(), it.generation(), it.nonce());
       out.put("rotated", it.rotated()).at(it.at());

@@ -50,11 +50,6 @@ final class Deadlocks {
     return pointsOf.containsKey(component[point]);
   }
 
-  /** Returns whether two sync points are part of the same deadlock. */
-  boolean same(int point, int other) {
-    return component[point] == component[other];
-  }
-
   /** Returns whether an agent is part of the deadlock at a sync point. */
   boolean containsAgent(int point, int agent) {
     return component[point] == component[graph.points() + agent];

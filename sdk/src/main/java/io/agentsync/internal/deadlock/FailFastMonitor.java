@@ -73,6 +73,13 @@ public final class FailFastMonitor {
     Set<String> named =
         Names.sorted(stuck.arrivals().stream().sorted().limit(MOST_ARRIVALS).toList());
     return new Abort(
-        op, open.number(), open.nonce(), "agent-sync", Optional.of(stuck.reason()), named, now);
+        op,
+        open.number(),
+        open.nonce(),
+        "agent-sync",
+        Optional.of(stuck.reason()),
+        named,
+        Optional.empty(),
+        now);
   }
 }

@@ -7,6 +7,7 @@ import java.util.BitSet;
 import java.util.Collection;
 import java.util.Deque;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -18,12 +19,13 @@ import java.util.Set;
  */
 public final class WaitGraphSnapshot {
 
+  private static final int LONGEST_CHAIN = 8;
+
   private final Moment began;
   private final Moment ended;
   private final WaitGraph graph;
   private final GraphReduction reduction;
   private final Deadlocks deadlocks;
-  private final WaitChains chains;
 
   /**
    * Takes a snapshot.
@@ -38,7 +40,6 @@ public final class WaitGraphSnapshot {
     this.graph = new WaitGraph(syncPoints);
     this.reduction = new GraphReduction(graph, Blocking.DECLARED, Set.of());
     this.deadlocks = new Deadlocks(graph, reduction);
-    this.chains = new WaitChains(graph, reduction, deadlocks, Map.of());
   }
 
   Moment began() {
@@ -66,8 +67,26 @@ public final class WaitGraphSnapshot {
       return Optional.empty();
     }
     String kind = deadlocks.contains(point) ? "deadlock: " : "waits for a deadlock: ";
-    String reason = kind + chains.from(point).words();
+    String reason = kind + chain(point);
     return Optional.of(new StuckGeneration(graph.point(point).claims(), evidence(point), reason));
+  }
+
+  /** Returns such as {@code a waits at p for b; b waits at q for a}. */
+  private String chain(int first) {
+    Map<Integer, String> waits = new LinkedHashMap<>();
+    int point = first;
+    int agent = graph.waiting(first).get(0);
+    while (!waits.containsKey(point) && waits.size() < LONGEST_CHAIN) {
+      int awaited =
+          graph.missing(point).stream().filter(reduction::neverArrives).findFirst().orElseThrow();
+      waits.put(
+          point,
+          "%s waits at %s for %s"
+              .formatted(graph.agent(agent), graph.point(point).syncId(), graph.agent(awaited)));
+      agent = awaited;
+      point = graph.waitsAt(awaited).get(0);
+    }
+    return String.join("; ", waits.values()) + (waits.containsKey(point) ? "" : "; and so on");
   }
 
   private Set<String> evidence(int first) {

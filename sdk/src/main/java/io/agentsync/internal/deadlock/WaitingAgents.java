@@ -3,6 +3,7 @@ package io.agentsync.internal.deadlock;
 import io.agentsync.internal.syncpoint.Generation;
 import io.agentsync.internal.syncpoint.SyncRecord.Arrive;
 import io.agentsync.model.Names;
+import java.time.Instant;
 import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
@@ -36,25 +37,37 @@ public record WaitingAgents(
 
   /** Returns the waiting agents of a generation; empty if none waits, or none is missing. */
   public static Optional<WaitingAgents> of(String syncId, Generation generation) {
-    if (!generation.open() || generation.claims().isEmpty() || generation.missing().isEmpty()) {
-      return Optional.empty();
-    }
+    return generation.open() ? asOf(syncId, generation, Instant.MAX) : Optional.empty();
+  }
+
+  /** Returns the same for a time at which the generation was open. */
+  public static Optional<WaitingAgents> asOf(String syncId, Generation generation, Instant time) {
+    Set<String> waiting = new HashSet<>();
     Set<String> blocked = new HashSet<>();
     Set<String> claims = new HashSet<>();
+    Set<String> missing = new HashSet<>(generation.missing());
     for (Arrive claim : generation.claims()) {
+      if (claim.at().wall().isAfter(time)) {
+        missing.add(claim.agent());
+        continue;
+      }
+      waiting.add(claim.agent());
       claims.add(claim.op());
       if (claim.blocking()) {
         blocked.add(claim.agent());
       }
     }
-    return Optional.of(
-        new WaitingAgents(
-            syncId,
-            generation.nonce(),
-            generation.arrived(),
-            blocked,
-            generation.missing(),
-            generation.spare(),
-            claims));
+    missing.removeAll(waiting);
+    return waiting.isEmpty() || missing.isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            new WaitingAgents(
+                syncId,
+                generation.nonce(),
+                waiting,
+                blocked,
+                missing,
+                Math.max(0, generation.spare()),
+                claims));
   }
 }

@@ -1,177 +1,426 @@
 package io.agentsync.internal.diagnosis;
 
-import static io.agentsync.internal.diagnosis.Phrases.list;
-import static io.agentsync.internal.diagnosis.Phrases.since;
-import static io.agentsync.internal.diagnosis.Phrases.time;
-
+import io.agentsync.internal.diagnosis.Facts.AgentEnd;
+import io.agentsync.internal.syncpoint.CauseFacts;
+import io.agentsync.internal.syncpoint.CauseFacts.Fact;
+import io.agentsync.internal.syncpoint.End;
+import io.agentsync.internal.syncpoint.Generation;
 import io.agentsync.internal.syncpoint.SyncRecord.Mismatch;
+import io.agentsync.internal.syncpoint.SyncStatuses;
 import io.agentsync.model.AgentInfo;
 import io.agentsync.model.AgentStatus;
 import io.agentsync.model.CauseKind;
 import io.agentsync.model.Liveness;
+import io.agentsync.model.Moment;
+import io.agentsync.model.NearNames;
 import io.agentsync.model.Severity;
+import io.agentsync.model.SyncOutcome;
+import io.agentsync.model.SyncStatus;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Collection;
-import java.util.HashMap;
-import java.util.HashSet;
+import java.util.Collections;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 
-/** Finds out why agents are absent, by the registry and by the sync points of one run. */
+/**
+ * Finds out why one agent is missing at one sync point. {@link #state} asks all questions in order.
+ */
 final class AbsentAgents {
 
-  private final Map<String, AgentInfo> registered;
-  private final Map<String, Instant> departed = new HashMap<>();
-  private final Map<String, Sighting> seen;
-  private final Spellings spellings;
+  /** A generation that ended longer before a wait began belongs to another job. */
+  private static final Duration SAME_JOB = Duration.ofMinutes(10);
 
-  AbsentAgents(Collection<Facts> syncPoints, Map<String, Sighting> seen) {
-    this.seen = seen;
-    this.registered =
-        syncPoints.stream().findFirst().map(point -> point.registry().byId()).orElse(Map.of());
-    syncPoints.forEach(point -> departed.putAll(point.registry().departed()));
-    Set<String> known = new HashSet<>(registered.keySet());
-    known.addAll(seen.keySet());
-    syncPoints.forEach(
-        point -> point.mismatches().forEach(mismatch -> known.add(mismatch.agent())));
-    this.spellings = new Spellings(known);
+  private static final String EXIT_CODE = "exit code ";
+
+  private final Map<String, Facts> points;
+  private final Sightings sightings;
+  private final Instant horizon;
+
+  /** Why an agent is missing, and how much that matters. */
+  record Absence(CauseFacts cause, Severity severity) {}
+
+  /**
+   * Prepares the answers.
+   *
+   * @param points the open sync points, by id
+   * @param horizon the time after which nothing counts
+   */
+  AbsentAgents(Map<String, Facts> points, Sightings sightings, Instant horizon) {
+    this.points = points;
+    this.sightings = sightings;
+    this.horizon = horizon;
   }
 
-  /** Returns why an agent is missing at a sync point. */
-  Absence reason(String agent, Facts at) {
-    Absence absence = withoutDeadline(agent, at);
-    if (absence.severity() != Severity.INFO || !at.status().open()) {
+  /**
+   * Returns why an agent is missing.
+   *
+   * @param ending whether the wait fails at this moment
+   */
+  Absence reason(String agent, Facts at, boolean ending) {
+    Absence absence =
+        (ending ? heldUpElsewhere(agent, at) : Optional.<Absence>empty())
+            .orElseGet(() -> state(agent, at));
+    CauseFacts cause = absence.cause();
+    if (absence.severity() != Severity.INFO) {
       return absence;
     }
-    Duration timeout = at.whole();
-    Optional<Duration> usual = at.past().usual().filter(time -> time.compareTo(timeout) > 0);
-    if (usual.isPresent()) {
-      return new Absence(
-          CauseKind.TIMEOUT_TOO_SHORT,
-          Severity.WARNING,
-          "%s usually takes %s; the timeout is %s"
-              .formatted(at.status().syncId(), time(usual.get()), time(timeout)));
+    int more = ending ? 1 : 0;
+    if (at.past().repeatedly(agent, more)) {
+      return error(
+          cause.as(CauseKind.FAILS_REPEATEDLY).with(Fact.COUNT, at.past().failures() + more));
     }
-    if (at.overdue()) {
-      return new Absence(
-          absence.kind() == CauseKind.NEVER_STARTED ? absence.kind() : CauseKind.DEADLINE_PASSED,
-          Severity.ERROR,
-          absence.evidence());
-    }
-    if (!at.nearDeadline()) {
-      return absence;
-    }
-    CauseKind kind =
-        absence.kind() == CauseKind.NEVER_STARTED ? absence.kind() : CauseKind.DEADLINE_NEAR;
-    return new Absence(kind, Severity.WARNING, absence.evidence(), absence.remark());
+    return at.past()
+        .usual()
+        .filter(usual -> usual.compareTo(at.whole()) > 0)
+        .map(
+            usual ->
+                warning(
+                    cause
+                        .as(CauseKind.TIMEOUT_TOO_SHORT)
+                        .with(Fact.POINT, at.status().syncId())
+                        .with(Fact.USUAL, usual.toMillis())
+                        .with(Fact.TIMEOUT, at.whole().toMillis())))
+        .orElse(absence);
   }
 
-  Optional<AgentInfo> registration(String agent) {
-    return Optional.ofNullable(registered.get(agent));
+  /** Returns whether an agent is no longer at the sync points where its arrival still stands. */
+  boolean waitsNowhere(String agent, Facts at) {
+    Optional<Sighting> last = sightings.last(agent, horizon);
+    return at.dead(agent)
+        || diedElsewhere(agent).isPresent()
+        || cameEarlier(agent, at).isPresent()
+        || last.filter(seen -> !seen.openAt(horizon) && !isHeldByAProcess(agent)).isPresent();
   }
 
-  private Absence withoutDeadline(String agent, Facts at) {
-    if (at.past().repeatedly(agent)) {
-      return new Absence(
-          CauseKind.FAILS_REPEATEDLY,
-          Severity.ERROR,
-          "%s was missing in %d failed generations in a row; %s"
-              .formatted(agent, at.past().failures(), state(agent, at).evidence()));
+  private boolean isHeldByAProcess(String agent) {
+    for (Sighting seen : sightings.upTo(agent, horizon)) {
+      if (seen.openAt(horizon)) {
+        return seen.generation().orElseThrow().claims().stream()
+            .anyMatch(claim -> claim.agent().equals(agent) && claim.session().isPresent());
+      }
     }
-    return state(agent, at);
+    return false;
   }
 
+  /**
+   * What an agent has done at a sync point comes first: that its process has ended follows from it.
+   */
   private Absence state(String agent, Facts at) {
-    AgentInfo info = registered.get(agent);
-    if (info != null && info.liveness() == Liveness.DEAD) {
-      return dead(info, at);
-    }
-    Optional<Mismatch> refused =
-        at.mismatches().stream().filter(each -> each.agent().equals(agent)).findFirst();
-    if (refused.isPresent()) {
-      return new Absence(
-          CauseKind.DIFFERENT_SETS,
-          Severity.WARNING,
-          "%s came with {%s}, the others with {%s}"
-              .formatted(agent, list(refused.get().expected()), list(at.status().required())));
-    }
-    return info == null ? unregistered(agent, at) : registered(info, at);
+    return refused(agent, at)
+        .or(() -> cameEarlier(agent, at))
+        .or(() -> atOtherSpelling(agent, at))
+        .or(() -> inOtherRun(agent, at))
+        .or(() -> at.registry().agent(agent).map(info -> registered(info, at)))
+        .or(() -> diedElsewhere(agent))
+        .or(() -> left(agent, at))
+        .or(() -> sightings.last(agent, horizon).map(seen -> lastSeen(agent, seen, at)))
+        .orElseGet(() -> neverSeen(agent, at));
   }
 
-  private static Absence dead(AgentInfo agent, Facts at) {
-    return new Absence(
-        CauseKind.DIED,
-        Severity.ERROR,
-        "%s: %s; last seen %s ago"
-            .formatted(agent.agentId(), agent.evidence(), since(agent.lastSeen(), at.now())));
+  private Optional<Absence> refused(String agent, Facts at) {
+    return refusals(at)
+        .filter(each -> each.agent().equals(agent) && !startedAfter(each.at().wall(), agent, at))
+        .findFirst()
+        .map(each -> warning(FailedWaits.refusal(agent, each.expected(), at.status().required())));
   }
 
-  /** Returns whether something had begun when the agents stopped waiting, if they have. */
-  private static boolean inTime(Instant begun, Facts at) {
-    return at.status().endedAt().filter(begun::isAfter).isEmpty();
+  private Stream<Mismatch> refusals(Facts at) {
+    return at.mismatches().stream().filter(each -> !each.at().wall().isAfter(horizon));
   }
 
-  private Absence registered(AgentInfo agent, Facts at) {
-    String id = agent.agentId();
-    String last = "last seen %s ago".formatted(since(agent.lastSeen(), at.now()));
-    if (agent.needs().isPresent() && inTime(agent.needsSince().orElse(Instant.MIN), at)) {
-      String needs = agent.needs().get();
-      return new Absence(
-          CauseKind.NEEDS_PERSON,
-          Severity.ERROR,
-          "%s has waited for %s"
-              .formatted(id, since(agent.needsSince().orElse(at.now()), at.now())),
-          needs);
+  /**
+   * Finds an agent that took part in the generation before, which the waiting agents have missed.
+   */
+  private Optional<Absence> cameEarlier(String agent, Facts at) {
+    return at.past()
+        .previous()
+        .filter(before -> before.hasSeen(agent) && isOfThisJob(before, agent, at))
+        .filter(before -> !before.completed() || before.spec().quorum().isEmpty())
+        .filter(
+            before ->
+                at.status().arrived().stream()
+                    .anyMatch(
+                        late -> before.spec().required().contains(late) && !before.hasSeen(late)))
+        // In a run, a latecomer gets the completed outcome, and then comes for the next generation.
+        .filter(before -> !before.completed() || at.status().run().isEmpty())
+        .map(before -> endOfItsWait(agent, at.status().syncId(), before));
+  }
+
+  private static Absence endOfItsWait(String agent, String syncId, Generation generation) {
+    CauseFacts gone =
+        of(CauseKind.GONE_ON, agent)
+            .with(Fact.POINT, syncId)
+            .with(Fact.GENERATION, generation.number());
+    if (!generation.arrived().contains(agent)) {
+      return warning(
+          gone.with(Fact.OUTCOME, SyncOutcome.WITHDRAWN)
+              .with(Fact.SINCE, generation.left(agent).map(Moment::wall)));
     }
+    End end = generation.end().orElseThrow();
+    Set<String> absent = new TreeSet<>(generation.spec().required());
+    absent.removeAll(generation.arrived());
+    return generation
+        .cause()
+        .filter(cause -> cause.kind() == CauseKind.FAILED && cause.agents().contains(agent))
+        .map(failure -> error(failure.about(Set.of(agent), List.of()).with(Fact.POINT, syncId)))
+        .orElseGet(
+            () ->
+                warning(
+                    gone.with(Fact.OUTCOME, end.outcome())
+                        .with(Fact.SINCE, end.due())
+                        .with(Fact.NAMES, absent)));
+  }
+
+  /** Finds an agent that has waited in vain for the same team, under a similar id. */
+  private Optional<Absence> atOtherSpelling(String agent, Facts at) {
+    SyncStatus here = at.status();
+    return lastFailure(agent, at)
+        .filter(seen -> NearNames.sameSpelling(seen.syncId(), here.syncId()))
+        .filter(
+            seen ->
+                seen.generation().orElseThrow().spec().required().equals(here.required())
+                    && awaits(seen, here))
+        .map(
+            seen -> {
+              Set<String> both = new TreeSet<>(here.arrived());
+              both.addAll(seen.generation().orElseThrow().arrived());
+              return error(misspelt(both, here, seen.syncId()));
+            });
+  }
+
+  static CauseFacts misspelt(Set<String> agents, SyncStatus point, String otherId) {
+    List<String> ids = Stream.of(point.syncId(), otherId).sorted().toList();
+    return CauseFacts.of(CauseKind.MISSPELT_SYNC_POINT, agents)
+        .with(Fact.POINT, ids.get(0))
+        .with(Fact.NAME, ids.get(1))
+        .with(Fact.TEAM, point.required());
+  }
+
+  /** Finds an agent that is unknown in this run, while it waits for these agents in another one. */
+  private Optional<Absence> inOtherRun(String agent, Facts at) {
+    SyncStatus here = at.status();
+    Optional<Sighting> last = sightings.last(agent, horizon);
+    if (here.arrived().isEmpty() || (last.isPresent() && here.run().isPresent())) {
+      return Optional.empty();
+    }
+    return sightings
+        .inOtherRuns(agent, here.syncId())
+        .filter(
+            seen ->
+                !seen.at().isAfter(horizon)
+                    && last.filter(it -> it.at().isAfter(seen.at())).isEmpty())
+        .filter(seen -> awaits(seen, here) && waitedUntil(seen).isAfter(began(at)))
+        .filter(seen -> seen.generation().orElseThrow().arrived().contains(agent))
+        .findFirst()
+        .map(
+            seen ->
+                error(
+                    of(CauseKind.OTHER_RUN, agent)
+                        .with(Fact.POINT, seen.syncId())
+                        .with(Fact.RUN, seen.run())
+                        .with(Fact.SINCE, seen.at())));
+  }
+
+  private static boolean awaits(Sighting seen, SyncStatus here) {
+    return seen.generation()
+        .filter(there -> there.missing().containsAll(here.arrived()))
+        .isPresent();
+  }
+
+  private static Instant waitedUntil(Sighting seen) {
+    Generation generation = seen.generation().orElseThrow();
+    return generation
+        .end()
+        .map(End::due)
+        .or(() -> SyncStatuses.deadline(generation))
+        .orElse(Instant.MAX);
+  }
+
+  /**
+   * Returns the cause for which an agent has waited in vain elsewhere during this wait, unless it
+   * has had most of the time to come since.
+   */
+  private Optional<Absence> heldUpElsewhere(String agent, Facts at) {
+    boolean atWork = at.registry().agent(agent).filter(AgentInfo::active).isPresent();
+    Instant from = began(at).plus(atWork ? at.status().waited().dividedBy(2) : Duration.ZERO);
+    return lastFailure(agent, at)
+        .filter(
+            seen -> !seen.syncId().equals(at.status().syncId()) && waitedUntil(seen).isAfter(from))
+        .flatMap(seen -> seen.generation().flatMap(Generation::end).flatMap(End::cause))
+        // That an agent of this wait was missing there is no news, unless they wait in a circle.
+        .filter(
+            cause ->
+                cause.kind() == CauseKind.DEADLOCK
+                    || Collections.disjoint(cause.agents(), at.status().arrived()))
+        .filter(cause -> refused(agent, at).or(() -> cameEarlier(agent, at)).isEmpty())
+        .map(AbsentAgents::error);
+  }
+
+  private Optional<Sighting> lastFailure(String agent, Facts at) {
+    return sightings
+        .last(agent, horizon)
+        .filter(seen -> seen.endBy(horizon).filter(end -> !end.outcome().success()).isPresent())
+        .filter(seen -> isOfThisJob(seen.generation().orElseThrow(), agent, at));
+  }
+
+  private static boolean isOfThisJob(Generation ended, String agent, Facts at) {
+    Instant end = ended.end().orElseThrow().due();
+    return end.isAfter(began(at).minus(SAME_JOB)) && !startedAfter(end, agent, at);
+  }
+
+  private static boolean startedAfter(Instant time, String agent, Facts at) {
+    return at.registry().agent(agent).filter(it -> it.registeredAt().isAfter(time)).isPresent();
+  }
+
+  private static Instant began(Facts at) {
+    return at.status().startedAt().orElse(at.now());
+  }
+
+  private static Absence registered(AgentInfo agent, Facts at) {
+    CauseFacts known =
+        of(CauseKind.BUSY, agent.agentId())
+            .with(Fact.PROCESS, agent.process())
+            .with(Fact.SINCE, agent.lastSeen());
+    boolean dead = agent.liveness() == Liveness.DEAD;
     if (agent.status() == AgentStatus.ERROR) {
-      return new Absence(
-          CauseKind.FAILED,
-          Severity.ERROR,
-          "%s has reported an error".formatted(id),
-          agent.lastAction().orElse(""));
+      AgentEnd end = at.registry().end(agent.agentId());
+      Optional<String> code =
+          agent
+              .lastAction()
+              .filter(text -> text.matches(EXIT_CODE + "\\d+"))
+              .map(text -> text.substring(EXIT_CODE.length()));
+      return error(
+          known
+              .as(dead || code.isPresent() ? CauseKind.DIED : CauseKind.FAILED)
+              .with(Fact.BEGAN, agent.registeredAt())
+              .with(Fact.SINCE, end.failed())
+              .with(Fact.EXIT, code)
+              .with(Fact.TEXT, agent.lastAction().filter(text -> code.isEmpty()))
+              .with(
+                  Fact.ACTION,
+                  end.action().filter(text -> !agent.lastAction().orElse("").equals(text))));
     }
-    String action = agent.lastAction().orElse("");
-    if (agent.liveness() == Liveness.SUSPECT || agent.liveness() == Liveness.LATE) {
-      return new Absence(
-          CauseKind.SILENT,
-          agent.liveness() == Liveness.SUSPECT ? Severity.WARNING : Severity.INFO,
-          "%s: %s; %s".formatted(id, agent.evidence(), last),
-          action);
+    known = known.with(Fact.ACTION, agent.lastAction());
+    if (dead) {
+      return error(known.as(CauseKind.DIED));
     }
-    return new Absence(
-        CauseKind.BUSY, Severity.INFO, "%s: %s; %s".formatted(id, agent.evidence(), last), action);
+    if (at.registry().isStopped(agent)) {
+      return error(known.as(CauseKind.STOPPED));
+    }
+    if (agent.needs().isPresent()) {
+      return new Absence(
+          known
+              .as(CauseKind.NEEDS_PERSON)
+              .with(Fact.TEXT, agent.needs())
+              .with(Fact.SINCE, agent.needsSince()),
+          at.status().arrived().isEmpty() ? Severity.INFO : Severity.ERROR);
+    }
+    return switch (agent.liveness()) {
+      case SUSPECT -> warning(known.as(CauseKind.SILENT));
+      case LATE -> new Absence(known.as(CauseKind.SILENT), Severity.INFO);
+      default -> new Absence(known.with(Fact.BEGAN, agent.registeredAt()), Severity.INFO);
+    };
   }
 
-  private Absence unregistered(String agent, Facts at) {
-    Instant left = departed.get(agent);
-    if (left != null && inTime(left, at)) {
-      return new Absence(
-          CauseKind.LEFT,
-          Severity.WARNING,
-          "the registration of %s ended %s ago".formatted(agent, since(left, at.now())));
+  /** Finds an agent that was killed while it waited at another sync point. */
+  private Optional<Absence> diedElsewhere(String agent) {
+    return sightings
+        .last(agent, horizon)
+        .filter(
+            seen ->
+                Optional.ofNullable(points.get(seen.syncId()))
+                    .filter(there -> there.died().contains(agent))
+                    .isPresent())
+        .map(
+            seen ->
+                error(
+                    of(CauseKind.DIED, agent)
+                        .with(Fact.SINCE, seen.at())
+                        .with(Fact.POINT, seen.syncId())));
+  }
+
+  private Optional<Absence> left(String agent, Facts at) {
+    AgentEnd end = at.registry().end(agent);
+    return end.departed()
+        .filter(
+            time -> sightings.last(agent, horizon).filter(it -> it.at().isAfter(time)).isEmpty())
+        .map(
+            time ->
+                warning(
+                    of(CauseKind.LEFT, agent)
+                        .with(Fact.SINCE, time)
+                        .with(Fact.ACTION, end.action())));
+  }
+
+  private Absence lastSeen(String agent, Sighting seen, Facts at) {
+    Generation there = seen.generation().orElse(null);
+    boolean withdrew = seen.syncId().equals(at.status().syncId()) && seen.openAt(horizon);
+    boolean failedWithoutThem =
+        there != null
+            && lastFailure(agent, at).isPresent()
+            && at.status().arrived().stream().noneMatch(there::hasSeen);
+    return there != null && ((withdrew && !there.arrived().contains(agent)) || failedWithoutThem)
+        ? endOfItsWait(agent, seen.syncId(), there)
+        : new Absence(
+            of(CauseKind.BUSY, agent).with(Fact.POINT, seen.syncId()).with(Fact.SINCE, seen.at()),
+            Severity.INFO);
+  }
+
+  private Absence neverSeen(String agent, Facts at) {
+    Optional<String> itself =
+        at.status().arrived().stream()
+            .filter(
+                other ->
+                    NearNames.sameSpelling(agent, other)
+                        && NearNames.spelling(agent).equals(NearNames.spelling(other)))
+            .findFirst();
+    if (itself.isPresent()) {
+      return error(of(CauseKind.WAITS_FOR_ITSELF, agent).with(Fact.NAME, itself));
     }
+    Predicate<String> stranger = other -> !at.status().required().contains(other);
+    Predicate<String> known =
+        other ->
+            at.registry().agent(other).isPresent() || sightings.last(other, horizon).isPresent();
+    List<Mismatch> strangers = refusals(at).filter(each -> stranger.test(each.agent())).toList();
     Optional<String> meant =
-        spellings.other(agent, other -> !at.status().required().contains(other));
-    if (meant.isPresent() && !seen.containsKey(agent)) {
-      return new Absence(
-          CauseKind.MISSPELT_AGENT,
-          Severity.WARNING,
-          "no agent has used the name %s, but %s has".formatted(agent, meant.get()),
-          "is it " + meant.get() + "?");
+        strangers.stream()
+            .map(Mismatch::agent)
+            .filter(
+                other -> NearNames.sameSpelling(agent, other) || at.status().missing().size() == 1)
+            .findFirst()
+            .or(() -> sightings.similar(agent, at.registry(), stranger.and(known)));
+    if (meant.isPresent()) {
+      return warning(of(CauseKind.MISSPELT_AGENT, agent).with(Fact.NAME, meant));
     }
-    Sighting last = seen.get(agent);
-    if (last != null) {
-      return new Absence(
-          CauseKind.BUSY,
-          Severity.INFO,
-          "%s arrived at %s %s ago; it is not registered"
-              .formatted(agent, last.syncId(), since(last.at(), at.now())));
-    }
-    return new Absence(
-        CauseKind.NEVER_STARTED,
-        at.shouldHaveStarted() ? Severity.WARNING : Severity.INFO,
-        "no process has used the name %s".formatted(agent));
+    return at.duplicates().entrySet().stream()
+        .findFirst()
+        .map(
+            copies ->
+                warning(
+                    of(CauseKind.DUPLICATE_AGENT, agent)
+                        .with(Fact.NAME, copies.getKey())
+                        .with(Fact.PROCESS, copies.getValue())))
+        .orElseGet(
+            () ->
+                new Absence(
+                    of(CauseKind.NEVER_STARTED, agent),
+                    at.shouldHaveStarted() ? Severity.WARNING : Severity.INFO));
+  }
+
+  private static CauseFacts of(CauseKind kind, String agent) {
+    return CauseFacts.of(kind, Set.of(agent));
+  }
+
+  private static Absence error(CauseFacts cause) {
+    return new Absence(cause, Severity.ERROR);
+  }
+
+  private static Absence warning(CauseFacts cause) {
+    return new Absence(cause, Severity.WARNING);
   }
 }

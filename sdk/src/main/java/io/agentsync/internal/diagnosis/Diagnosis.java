@@ -1,73 +1,160 @@
 package io.agentsync.internal.diagnosis;
 
+import static io.agentsync.internal.diagnosis.Phrases.list;
+import static io.agentsync.internal.diagnosis.Phrases.others;
+import static io.agentsync.internal.diagnosis.Phrases.some;
+import static io.agentsync.internal.diagnosis.Phrases.time;
+
 import io.agentsync.model.Cause;
+import io.agentsync.model.CauseKind;
 import io.agentsync.model.Finding;
+import io.agentsync.model.Participant;
 import io.agentsync.model.Problem;
+import io.agentsync.model.Severity;
 import io.agentsync.model.SyncDiagnosis;
+import io.agentsync.model.SyncState;
+import io.agentsync.model.SyncStatus;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
-/** Applies all rules to the facts about a sync point. */
+/**
+ * Shows the causes at a sync point as findings, under the codes that programs know. It judges
+ * nothing itself: {@link RootCauses} explains the waits, and {@link Remarks} has the rest.
+ */
 public final class Diagnosis {
-
-  /** One rule. */
-  interface Rule {
-    /** Returns what the rule finds; null if that is nothing. */
-    @Nullable Finding check(Facts facts);
-  }
-
-  /**
-   * The rules. Each has a page in {@code docs/rules}. Findings of the same severity are shown in
-   * this order.
-   */
-  static final List<Rule> RULES =
-      List.of(
-          PersonRules::waitsForYou,
-          PersonRules::proposal,
-          DeadlockRules::deadlock,
-          DeadlockRules::canNeverComplete,
-          DeadlineRules::overdue,
-          OutcomeRules::endedBadly,
-          MissingAgentRules::deadAgents,
-          MissingAgentRules::diedWaiting,
-          DeadlineRules::deadlineNear,
-          MissingAgentRules::neverRegistered,
-          MissingAgentRules::departedAgents,
-          MissingAgentRules::silentAgents,
-          DeadlockRules::rootBlocker,
-          MissingAgentRules::missingAgents,
-          RecordRules::mismatchedSets,
-          RecordRules::duplicateAgents,
-          RecordRules::damagedRecords,
-          RecordRules::unreadableRegistry,
-          OutcomeRules::forcedThrough,
-          OutcomeRules::excusedAgents,
-          DeadlineRules::extendedDeadline,
-          OutcomeRules::cleanedUp);
 
   private Diagnosis() {}
 
   /**
-   * Returns the findings about a sync point, the worst first.
+   * Returns the diagnosis of a sync point.
    *
-   * @param causes the causes of its waits and failures
+   * @param found the causes of its waits and failures
    */
-  public static SyncDiagnosis of(Facts facts, List<Cause> causes) {
-    List<Finding> findings =
-        RULES.stream()
-            .flatMap(rule -> Stream.ofNullable(rule.check(facts)))
-            .sorted(Comparator.comparing(Finding::severity).reversed())
-            .toList();
+  public static SyncDiagnosis of(Facts facts, List<Cause> found) {
+    List<Cause> causes = RootCauses.worstFirst(found, facts.now());
+    List<Cause> shown =
+        facts.status().state() == SyncState.READY
+            ? RootCauses.beforeFirstArrival(facts)
+            : causes.stream().filter(cause -> cause.kind() != CauseKind.DAMAGED).toList();
+    List<Finding> findings = new ArrayList<>();
+    shown.forEach(cause -> findings.add(finding(cause, facts)));
+    Set<String> codes = findings.stream().map(Finding::code).collect(Collectors.toSet());
+    Stream.concat(Remarks.on(facts), state(facts, shown).stream())
+        .filter(finding -> !codes.contains(finding.code()))
+        .forEach(findings::add);
+    findings.sort(Comparator.comparing(Finding::severity).reversed());
+
     List<Problem> problems = new ArrayList<>(facts.problems());
+    List<Participant> participants = facts.participants();
     problems.addAll(facts.registry().problems());
-    return new SyncDiagnosis(
-        facts.status(),
-        facts.participants(),
-        RootCauses.worstFirst(causes, facts.now()),
-        findings,
-        problems);
+    return new SyncDiagnosis(facts.status(), participants, causes, findings, problems);
+  }
+
+  private static Finding finding(Cause cause, Facts facts) {
+    String chain = cause.waits().size() > 1 ? "; " + String.join("; ", cause.waits()) : "";
+    String code = code(cause, facts);
+    boolean aboutMissing = cause.over() || code.equals("missing-agents");
+    return new Finding(
+        code,
+        cause.severity(),
+        cause.message(),
+        cause.evidence() + chain,
+        remedy(cause),
+        aboutMissing ? facts.status().missing() : cause.agents());
+  }
+
+  private static String code(Cause cause, Facts facts) {
+    if (cause.over()) {
+      return "ended-badly";
+    }
+    boolean missingHere = facts.status().missing().stream().anyMatch(cause.agents()::contains);
+    boolean arrivedHere = facts.status().arrived().stream().anyMatch(cause.agents()::contains);
+    return switch (cause.kind()) {
+      case NEEDS_PERSON -> "waits-for-you";
+      case DIED_WAITING -> "died-waiting";
+      case DEADLOCK, MISSPELT_SYNC_POINT -> arrivedHere ? "deadlock" : "can-never-complete";
+      case DIED, FAILED, LEFT -> missingHere ? codeOfMissing(cause, facts) : "can-never-complete";
+      default -> missingHere ? codeOfMissing(cause, facts) : "root-blocker";
+    };
+  }
+
+  private static String codeOfMissing(Cause cause, Facts facts) {
+    return switch (cause.kind()) {
+      case DIED -> "dead-agents";
+      case LEFT -> "departed-agents";
+      case SILENT, STOPPED -> "silent-agents";
+      case DIFFERENT_SETS -> "mismatched-sets";
+      case DUPLICATE_AGENT -> "duplicate-agents";
+      case DEADLINE_NEAR -> facts.nearDeadline() ? "deadline-near" : "missing-agents";
+      case DEADLINE_PASSED -> facts.overdue() ? "overdue" : "missing-agents";
+      case NEVER_STARTED, MISSPELT_AGENT, WAITS_FOR_ITSELF ->
+          facts.registryIsComplete() ? "never-registered" : "missing-agents";
+      default -> "missing-agents";
+    };
+  }
+
+  /** Returns how far an open generation is. What helps is what helps against its first cause. */
+  private static List<Finding> state(Facts facts, List<Cause> causes) {
+    SyncStatus status = facts.status();
+    if (!status.open() || causes.isEmpty()) {
+      return List.of();
+    }
+    Cause first = causes.get(0);
+    String remedy = remedy(first);
+    String waited =
+        status.arrived().isEmpty()
+            ? "no agent has arrived in generation %d".formatted(status.generation())
+            : "%s waited for %s in generation %d"
+                .formatted(some(status.arrived()), time(status.waited()), status.generation());
+    String left = time(facts.untilDeadline().orElse(Duration.ZERO));
+    Severity severity = first.urgent() ? Severity.WARNING : Severity.INFO;
+    List<Finding> state = new ArrayList<>();
+    if (facts.overdue()) {
+      state.add(
+          new Finding(
+              "overdue",
+              Severity.ERROR,
+              "should have ended %s ago".formatted(left),
+              waited,
+              remedy,
+              Set.of()));
+    } else if (facts.nearDeadline()) {
+      state.add(
+          new Finding(
+              "deadline-near",
+              Severity.WARNING,
+              "reaches its deadline in " + left,
+              waited,
+              remedy,
+              Set.of()));
+    }
+    if (!first.circular()
+        && first.syncIds().size() > 1
+        && status.missing().containsAll(first.agents())) {
+      String blocks = list(first.agents(), "blocks", "block") + " " + others(first.blocked());
+      state.add(new Finding("root-blocker", severity, blocks, waited, remedy, first.agents()));
+    }
+    String missing =
+        "%s missing: %d of %d agents have arrived"
+            .formatted(
+                list(status.missing(), "is", "are"),
+                status.arrived().size(),
+                status.required().size());
+    state.add(new Finding("missing-agents", severity, missing, waited, remedy, status.missing()));
+    return state;
+  }
+
+  private static String remedy(Cause cause) {
+    return cause.remedies().stream()
+        .map(
+            each ->
+                each.command().isEmpty() ? each.advice() : each.advice() + " " + each.line() + ";")
+        .collect(Collectors.joining(" "))
+        .replaceFirst(";$", "");
   }
 }

@@ -1,13 +1,11 @@
 package io.agentsync.internal.diagnosis;
 
-import io.agentsync.internal.deadlock.WaitForecast;
+import io.agentsync.internal.deadlock.WaitingAgents;
 import io.agentsync.internal.syncpoint.SyncRecord.Excuse;
 import io.agentsync.internal.syncpoint.SyncRecord.Extend;
 import io.agentsync.internal.syncpoint.SyncRecord.Mismatch;
 import io.agentsync.model.AgentInfo;
-import io.agentsync.model.AgentStatus;
 import io.agentsync.model.Liveness;
-import io.agentsync.model.NearNames;
 import io.agentsync.model.Participant;
 import io.agentsync.model.Problem;
 import io.agentsync.model.SyncStatus;
@@ -17,14 +15,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.function.Function;
-import java.util.function.Predicate;
-import java.util.stream.Collectors;
 
 /**
- * All that the rules of the diagnosis know of a sync point.
+ * All that is known of a sync point at one moment.
  *
  * @param status its newest generation
  * @param cleanedUp whether the sync point was removed, and its status comes from the history
@@ -37,11 +31,11 @@ import java.util.stream.Collectors;
  * @param extensions the deadlines that operators have extended
  * @param problems the records that cannot be read
  * @param registry what is known of agents
- * @param forecast what the waits at other sync points mean for this one; empty if nothing
+ * @param waiting the agents that wait there; empty if none does
  * @param quorum whether a number of agents decides, and not all of them
  * @param past what its earlier generations tell
  * @param died the agents that have arrived, and have died since
- * @param now the present
+ * @param now that moment
  */
 public record Facts(
     SyncStatus status,
@@ -54,7 +48,7 @@ public record Facts(
     List<Extend> extensions,
     List<Problem> problems,
     Registry registry,
-    Optional<WaitForecast> forecast,
+    Optional<WaitingAgents> waiting,
     boolean quorum,
     TrackRecord past,
     Set<String> died,
@@ -65,54 +59,36 @@ public record Facts(
   /** How long an agent that no process has registered may take to start. */
   private static final Duration PATIENCE = Duration.ofSeconds(30);
 
+  /** What the registry knows at one moment. */
+  public interface Registry {
+
+    Optional<AgentInfo> agent(String id);
+
+    /** Returns how an agent has ended that is dead, has failed, or is no longer registered. */
+    AgentEnd end(String id);
+
+    boolean isStopped(AgentInfo agent);
+
+    /** Returns the ids of all registered agents, and perhaps of earlier ones. */
+    Set<String> names();
+
+    List<AgentInfo> proposing();
+
+    /** Returns the parts that were needed so far, and cannot be read. */
+    List<Problem> problems();
+  }
+
   /**
-   * What the registry knows.
+   * How an agent has ended.
    *
-   * @param agents the registered agents
-   * @param byId the same by their ids
-   * @param departed the agents that are no longer registered, with the time when that ended
-   * @param problems the parts of the registry that cannot be read
+   * @param departed when its registration ended
+   * @param failed when it reported an error
+   * @param action its last action before that
    */
-  public record Registry(
-      List<AgentInfo> agents,
-      Map<String, AgentInfo> byId,
-      Map<String, Instant> departed,
-      List<Problem> problems) {
-
-    /** Returns agents by their ids. */
-    public static Map<String, AgentInfo> byId(List<AgentInfo> agents) {
-      return agents.stream().collect(Collectors.toMap(AgentInfo::agentId, Function.identity()));
-    }
-
-    /**
-     * Returns the agents that will not arrive anywhere, each with the reason in words.
-     *
-     * @param awaited the agents in question
-     * @param waiting the agents that wait at a sync point, so that they are there unless dead
-     */
-    public Map<String, String> gone(Set<String> awaited, Set<String> waiting, Instant now) {
-      Map<String, String> gone = new TreeMap<>();
-      for (AgentInfo agent : agents) {
-        String id = agent.agentId();
-        if (!awaited.contains(id)) {
-          continue;
-        }
-        if (agent.liveness() == Liveness.DEAD) {
-          gone.put(id, "%s is dead: %s".formatted(id, agent.evidence()));
-        } else if (agent.status() == AgentStatus.ERROR && !waiting.contains(id)) {
-          String action = agent.lastAction().map(last -> ": " + last).orElse("");
-          gone.put(id, "%s has failed%s".formatted(id, action));
-        }
-      }
-      departed.forEach(
-          (id, at) -> {
-            if (awaited.contains(id) && !waiting.contains(id)) {
-              gone.put(
-                  id, "the registration of %s ended %s ago".formatted(id, Phrases.since(at, now)));
-            }
-          });
-      return gone;
-    }
+  public record AgentEnd(
+      Optional<Instant> departed, Optional<Instant> failed, Optional<String> action) {
+    public static final AgentEnd NONE =
+        new AgentEnd(Optional.empty(), Optional.empty(), Optional.empty());
   }
 
   /** Returns whether the deadline has passed. */
@@ -138,37 +114,21 @@ public record Facts(
     return agents.stream().map(this::participant).toList();
   }
 
-  /** Returns the missing agents of an open generation that fulfil a condition, sorted. */
-  List<Participant> missing(Predicate<Participant> condition) {
-    return status.open()
-        ? status.missing().stream().map(this::participant).filter(condition).toList()
-        : List.of();
-  }
-
   /** Returns whether an agent is proven dead. */
   boolean dead(String agent) {
-    return is(participant(agent), Liveness.DEAD);
-  }
-
-  /** Returns whether an agent is dead, or should have been registered by now. */
-  boolean unlikelyToArrive(String agent) {
-    return dead(agent) || (participant(agent).neverRegistered() && shouldHaveStarted());
+    return registry.agent(agent).filter(it -> it.liveness() == Liveness.DEAD).isPresent();
   }
 
   /** Returns whether an agent without a registration is suspicious: the others have one. */
   boolean shouldHaveStarted() {
-    return !registry.agents().isEmpty()
-        && registry.problems().isEmpty()
-        && registry.byId().keySet().containsAll(status.arrived())
-        && status.waited().compareTo(PATIENCE) >= 0;
+    return status.waited().compareTo(PATIENCE) >= 0
+        && status.arrived().stream().allMatch(agent -> registry.agent(agent).isPresent())
+        && registryIsComplete();
   }
 
-  /** Returns whether an agent of a similar name is registered, but not required here. */
-  boolean misspelt(String agent) {
-    return registry.agents().stream()
-        .map(AgentInfo::agentId)
-        .anyMatch(
-            other -> !status.required().contains(other) && NearNames.sameSpelling(agent, other));
+  /** Returns whether the registry is in use, and can be read. */
+  boolean registryIsComplete() {
+    return !registry.names().isEmpty() && registry.problems().isEmpty();
   }
 
   /** Returns the agents that have arrived in an open generation, and have died since. */
@@ -181,18 +141,13 @@ public record Facts(
     return all;
   }
 
-  static boolean is(Participant agent, Liveness liveness) {
-    return agent.liveness().filter(liveness::equals).isPresent();
-  }
-
   private Participant participant(String id) {
-    Optional<AgentInfo> registered = Optional.ofNullable(registry.byId().get(id));
+    Optional<AgentInfo> registered = registry.agent(id);
     Optional<Instant> departed =
-        registered.isPresent()
-            ? Optional.empty()
-            : Optional.ofNullable(registry.departed().get(id));
-    boolean complete = !registry.agents().isEmpty() && registry.problems().isEmpty();
-    boolean never = complete && registered.isEmpty() && departed.isEmpty();
+        registered.isEmpty() && status.missing().contains(id)
+            ? registry.end(id).departed()
+            : Optional.empty();
+    boolean never = registryIsComplete() && registered.isEmpty() && departed.isEmpty();
     return new Participant(
         id,
         status.arrived().contains(id),

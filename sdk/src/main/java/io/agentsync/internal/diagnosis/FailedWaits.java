@@ -1,133 +1,150 @@
 package io.agentsync.internal.diagnosis;
 
 import static io.agentsync.internal.diagnosis.Phrases.some;
-import static io.agentsync.internal.diagnosis.Phrases.time;
 
+import io.agentsync.internal.syncpoint.CauseFacts;
+import io.agentsync.internal.syncpoint.CauseFacts.Fact;
+import io.agentsync.internal.syncpoint.End;
+import io.agentsync.internal.syncpoint.Generation;
+import io.agentsync.internal.syncpoint.SyncStatuses;
 import io.agentsync.model.Cause;
 import io.agentsync.model.CauseKind;
+import io.agentsync.model.Remedy;
 import io.agentsync.model.Severity;
-import io.agentsync.model.SyncOutcome;
+import io.agentsync.model.SyncResult;
+import io.agentsync.model.SyncState;
 import io.agentsync.model.SyncStatus;
+import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** Explains the generations that have ended as failed. Those with the same cause are one. */
-final class FailedWaits {
+/** Turns the facts that were stored with the ends of generations into causes (SP-21). */
+public final class FailedWaits {
 
-  private final AbsentAgents absent;
-  private final Map<Object, List<Failure>> together = new LinkedHashMap<>();
+  private FailedWaits() {}
 
-  FailedWaits(AbsentAgents absent) {
-    this.absent = absent;
-  }
+  /**
+   * A generation that has ended without some of its agents, or as failed.
+   *
+   * @param due when the wait was over
+   */
+  public record Failure(SyncStatus point, Instant due, CauseFacts facts) {
 
-  /** One failed generation, and its cause. */
-  private record Failure(Facts point, SyncOutcome outcome, Absence absence) {
-    private SyncStatus status() {
-      return point.status();
+    public static Failure of(
+        String syncId, Optional<String> run, Generation ended, CauseFacts facts) {
+      End end = ended.end().orElseThrow();
+      return new Failure(SyncStatuses.status(syncId, ended, end.at()).inRun(run), end.due(), facts);
     }
 
-    private Set<String> agents() {
-      return absence.kind() == CauseKind.ABORTED ? Set.of() : status().missing();
+    /** Returns the cause as its agents get it: without the outcome, which they know. */
+    public Cause cause() {
+      Severity severity = point.state() == SyncState.ERROR ? Severity.ERROR : Severity.INFO;
+      CauseText text = new CauseText(facts, severity, point.run(), due, true);
+      boolean allMissing =
+          facts.agents().size() + text.number(Fact.MORE) == point.missing().size()
+              && point.missing().containsAll(facts.agents());
+      Set<String> agents = allMissing ? point.missing() : facts.agents();
+      Set<String> blocked = new TreeSet<>(point.arrived());
+      blocked.removeAll(agents);
+      return FailedWaits.cause(text, agents, blocked, point.syncId(), point.endedAt());
     }
   }
 
-  static List<Cause> explain(Collection<Facts> points, AbsentAgents absent) {
-    FailedWaits failed = new FailedWaits(absent);
-    for (Facts point : points) {
-      point
-          .status()
-          .outcome()
-          .filter(outcome -> !outcome.success() && !withdrawn(point.status()))
-          .ifPresent(outcome -> failed.add(point, outcome));
+  /** Returns the causes of failures for an onlooker. Those with the same cause are one. */
+  public static List<Cause> explain(List<Failure> failures) {
+    Map<Object, List<Failure>> together = new LinkedHashMap<>();
+    for (Failure each : failures) {
+      together
+          .computeIfAbsent(
+              List.of(
+                  RootCauses.likeness(each.facts()), each.facts().agents(), each.point().outcome()),
+              its -> new ArrayList<>())
+          .add(each);
     }
-    return failed.together.values().stream().map(FailedWaits::cause).toList();
+    return together.values().stream().map(FailedWaits::merged).toList();
   }
 
-  /** Returns whether all agents took their arrivals back, so that none has waited in vain. */
-  private static boolean withdrawn(SyncStatus status) {
-    return status.arrived().isEmpty() && status.actor().isEmpty();
-  }
-
-  private void add(Facts point, SyncOutcome outcome) {
-    Absence absence = reason(point, outcome);
-    Failure failure = new Failure(point, outcome, absence);
-    List<Object> key = List.of(absence.kind(), outcome, failure.agents(), absence.remark());
-    together.computeIfAbsent(key, its -> new ArrayList<>()).add(failure);
-  }
-
-  private Absence reason(Facts point, SyncOutcome outcome) {
-    SyncStatus status = point.status();
-    String reason = status.reason().orElse("no reason was given");
-    if (outcome == SyncOutcome.ABORTED) {
-      String by = status.actor().map(actor -> " by " + actor).orElse("");
-      return new Absence(CauseKind.ABORTED, Severity.ERROR, reason, "aborted" + by);
-    }
-    Absence worst =
-        status.missing().stream()
-            .map(agent -> absent.reason(agent, point))
-            .max(Comparator.comparing(Absence::severity))
-            .orElse(new Absence(CauseKind.DEADLINE_PASSED, Severity.ERROR, reason));
-    if (worst.severity() != Severity.INFO || worst.kind() == CauseKind.NEVER_STARTED) {
-      return worst;
-    }
-    if (outcome == SyncOutcome.AGENT_LOST) {
-      return new Absence(CauseKind.DIED, Severity.ERROR, reason);
-    }
-    return point
-        .past()
-        .usual()
-        .filter(usual -> usual.compareTo(status.waited()) > 0)
-        .map(
-            usual ->
-                new Absence(
-                    CauseKind.TIMEOUT_TOO_SHORT,
-                    Severity.ERROR,
-                    "%s usually takes %s; this time it had %s"
-                        .formatted(status.syncId(), time(usual), time(status.waited()))))
-        .orElseGet(() -> new Absence(CauseKind.DEADLINE_PASSED, Severity.ERROR, worst.evidence()));
-  }
-
-  private static Cause cause(List<Failure> same) {
-    Failure first = same.get(0);
-    Absence absence = first.absence();
-    Set<String> agents = first.agents();
+  private static Cause merged(List<Failure> same) {
+    SyncStatus point = same.get(0).point();
+    Cause first = same.get(0).cause();
     Set<String> syncIds = new TreeSet<>();
-    Set<String> failed = new TreeSet<>();
+    Set<String> blocked = new TreeSet<>();
     for (Failure failure : same) {
-      syncIds.add(failure.status().syncId());
-      failed.addAll(failure.status().arrived());
+      syncIds.add(failure.point().syncId());
+      blocked.addAll(failure.point().arrived());
     }
+    blocked.removeAll(first.agents());
+    String were = some(syncIds) + (syncIds.size() == 1 ? " was " : " were ");
     String end =
-        some(syncIds)
-            + switch (first.outcome()) {
-              case TIMED_OUT -> " timed out";
-              case AGENT_LOST -> " ended early";
-              default -> (syncIds.size() == 1 ? " was " : " were ") + absence.remark();
-            };
-    String message = agents.isEmpty() ? end : "%s: %s".formatted(absence.sentence(agents), end);
-    SyncStatus point = first.status();
+        switch (point.outcome().orElseThrow()) {
+          case TIMED_OUT -> some(syncIds) + " timed out";
+          case AGENT_LOST -> some(syncIds) + " ended early";
+          default -> were + "aborted";
+        };
+    List<Remedy> remedies = new ArrayList<>(first.remedies());
+    remedies.add(Remedies.cleanup(point));
     return new Cause(
-        absence.kind(),
-        Severity.ERROR,
-        point.run(),
-        agents,
-        failed,
+        first.kind(),
+        first.severity(),
+        first.run(),
+        first.agents(),
+        blocked,
         syncIds,
-        point.syncId(),
+        first.syncId(),
         same.stream()
-            .flatMap(failure -> failure.status().endedAt().stream())
+            .flatMap(failure -> failure.point().endedAt().stream())
             .max(Comparator.naturalOrder()),
         true,
-        message,
-        absence.evidence(),
-        List.of(),
-        Remedies.afterFailure(absence.kind(), agents, point));
+        first.kind() == CauseKind.ABORTED ? were + first.message() : first.message() + ": " + end,
+        first.evidence(),
+        first.waits(),
+        remedies);
+  }
+
+  /** Returns the facts of a call that was refused. */
+  public static CauseFacts refusal(String agent, Set<String> expected, Set<String> required) {
+    return CauseFacts.of(CauseKind.DIFFERENT_SETS, Set.of(agent))
+        .with(Fact.NAMES, expected)
+        .with(Fact.TEAM, required);
+  }
+
+  /** Returns a cause that concerns one call: a refusal, or a warning about its outcome. */
+  public static Cause ofCall(
+      CauseFacts facts, SyncResult result, Optional<String> run, Instant now) {
+    Severity severity = result.success() ? Severity.WARNING : Severity.ERROR;
+    return cause(
+        new CauseText(facts, severity, run, now, false),
+        facts.agents(),
+        Set.of(),
+        result.syncId(),
+        Optional.of(now));
+  }
+
+  private static Cause cause(
+      CauseText text,
+      Set<String> agents,
+      Set<String> blocked,
+      String syncId,
+      Optional<Instant> end) {
+    return new Cause(
+        text.cause().kind(),
+        text.severity(),
+        text.run(),
+        agents,
+        blocked,
+        Set.of(syncId),
+        syncId,
+        end,
+        true,
+        text.message(),
+        text.evidence(),
+        text.waits(),
+        List.of(new Remedy(text.advice(), List.of())));
   }
 }

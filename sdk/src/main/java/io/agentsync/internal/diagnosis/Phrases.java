@@ -1,14 +1,11 @@
 package io.agentsync.internal.diagnosis;
 
-import io.agentsync.model.Names;
-import io.agentsync.model.Participant;
 import io.agentsync.model.SyncStatus;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
@@ -39,11 +36,16 @@ final class Phrases {
 
   /** Returns {@code a, b and c}; of more than six only the first five, and how many there are. */
   static String some(Collection<String> names) {
-    if (names.size() <= FEW) {
+    return some(names, 0);
+  }
+
+  /** Returns the same for a list of which some names are not known. */
+  static String some(Collection<String> names, long more) {
+    if (names.size() <= FEW && more == 0) {
       return and(names);
     }
     List<String> first = names.stream().limit(FEW - 1).toList();
-    return "%s and %d more".formatted(list(first), names.size() - first.size());
+    return "%s and %d more".formatted(list(first), more + names.size() - first.size());
   }
 
   /** Returns a list with its verb, such as {@code a is} or {@code a, b are}. */
@@ -69,30 +71,6 @@ final class Phrases {
 
   static String reason(Optional<String> reason) {
     return reason.orElse("no reason was given");
-  }
-
-  static Set<String> names(Collection<Participant> agents) {
-    return Names.sorted(agents.stream().map(Participant::agent).toList());
-  }
-
-  /** Returns the advice to force the sync point. */
-  static String orForce(SyncStatus status) {
-    return ", or let the others go on: sync-diag force " + id(status);
-  }
-
-  /** Returns the command that extends the deadline by half an hour. */
-  static String extend(SyncStatus status) {
-    return "sync-diag extend %s 30m%s".formatted(status.syncId(), run(status));
-  }
-
-  /** Returns the sync point as the argument of a command. */
-  static String id(SyncStatus status) {
-    return id(status.syncId(), status);
-  }
-
-  /** Returns another sync point of the same run as the argument of a command. */
-  static String id(String syncId, SyncStatus status) {
-    return syncId + run(status);
   }
 
   /** Returns the option that names the run; empty if there is none. */

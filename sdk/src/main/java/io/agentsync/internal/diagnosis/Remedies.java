@@ -9,7 +9,6 @@ import io.agentsync.model.SyncStatus;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Set;
 import java.util.function.Function;
 
 /**
@@ -21,42 +20,20 @@ final class Remedies {
   private static final int MOST_COMMANDS = 3;
 
   private final Function<String, Facts> points;
-  private final AbsentAgents absent;
 
-  Remedies(Function<String, Facts> points, AbsentAgents absent) {
+  Remedies(Function<String, Facts> points) {
     this.points = points;
-    this.absent = absent;
   }
 
   /** Returns the ways to end a wait, the best first. */
-  List<Remedy> of(CauseKind kind, WaitRoot where) {
-    Set<String> agents = where.agents();
+  List<Remedy> of(CauseText cause, WaitRoot where) {
     List<Remedy> remedies = new ArrayList<>();
-    String advice = advice(kind, some(agents), places(agents));
+    String advice = cause.advice();
     if (!advice.isEmpty()) {
       remedies.add(new Remedy(advice, List.of()));
     }
-    remedies.addAll(commands(kind, where));
+    remedies.addAll(commands(cause.cause().kind(), where));
     return remedies;
-  }
-
-  private static String advice(CauseKind kind, String agents, String places) {
-    return switch (kind) {
-      case NEEDS_PERSON -> "Answer %s%s.".formatted(agents, places);
-      case DIED, FAILED, LEFT -> "Start %s again.".formatted(agents);
-      case DIED_WAITING ->
-          "Start %s again; the others continue without its help.".formatted(agents);
-      case FAILS_REPEATEDLY -> "Find out what keeps %s away.".formatted(agents);
-      case NEVER_STARTED -> "Start %s.".formatted(agents);
-      case MISSPELT_AGENT -> "Correct the name %s where the others ask for it.".formatted(agents);
-      case MISSPELT_SYNC_POINT -> "Use one spelling in all agents.";
-      case DIFFERENT_SETS ->
-          "Let all agents name the same team, then start %s again.".formatted(agents);
-      case SILENT -> "Check whether %s hangs%s.".formatted(agents, places);
-      case BUSY -> "Wait for %s.".formatted(agents);
-      case ABORTED -> "Call again.";
-      case DEADLINE_NEAR, DEADLINE_PASSED, TIMEOUT_TOO_SHORT, DEADLOCK, DAMAGED -> "";
-    };
   }
 
   private List<Remedy> commands(CauseKind kind, WaitRoot where) {
@@ -83,7 +60,14 @@ final class Remedies {
                 smallest));
       }
       case DEADLINE_NEAR, TIMEOUT_TOO_SHORT -> {
-        List<Remedy> remedies = new ArrayList<>(List.of(extend("Give it more time:", point)));
+        SyncStatus pressed =
+            where.syncIds().stream()
+                .map(points)
+                .filter(Facts::nearDeadline)
+                .map(Facts::status)
+                .findFirst()
+                .orElse(point);
+        List<Remedy> remedies = new ArrayList<>(List.of(extend("Give it more time:", pressed)));
         remedies.addAll(without(where));
         yield remedies;
       }
@@ -109,23 +93,10 @@ final class Remedies {
     return found;
   }
 
-  /** Returns what to do after a generation has failed: its agents know already. */
-  static List<Remedy> afterFailure(CauseKind kind, Set<String> agents, SyncStatus point) {
-    String advice =
-        switch (kind) {
-          case NEVER_STARTED -> "Start %s, and let the others call again.";
-          case DIED, FAILED, LEFT -> "Start %s again, and let the others call again.";
-          case MISSPELT_AGENT -> "Correct the name %s, and call again.";
-          case NEEDS_PERSON -> "Answer %s, and let the others call again.";
-          case ABORTED -> "Call again; the next generation begins with the first arrival.";
-          case TIMEOUT_TOO_SHORT -> "Call again with a longer timeout.";
-          default -> "Find out what keeps %s away, and call again.";
-        };
-    return List.of(
-        new Remedy(advice.formatted(some(agents)), List.of()),
-        new Remedy(
-            "To remove failed sync points from the list:",
-            words(List.of("cleanup", "--state", "error"), point)));
+  static Remedy cleanup(SyncStatus point) {
+    return new Remedy(
+        "To remove failed sync points from the list:",
+        words(List.of("cleanup", "--state", "error"), point));
   }
 
   private SyncStatus status(String syncId) {
@@ -188,17 +159,6 @@ final class Remedies {
             Comparator.<SyncStatus>comparingInt(point -> point.arrived().size())
                 .thenComparing(SyncStatus::syncId, Comparator.reverseOrder()))
         .orElseThrow();
-  }
-
-  /** Returns where the processes of agents are, such as {@code (pid 42 on host)}. */
-  private String places(Set<String> agents) {
-    String processes =
-        some(
-            agents.stream()
-                .flatMap(agent -> absent.registration(agent).stream())
-                .flatMap(agent -> agent.process().stream())
-                .toList());
-    return processes.isEmpty() ? "" : " (" + processes + ")";
   }
 
   private static Remedy command(String words, String mode, SyncStatus point, String... more) {

@@ -1,11 +1,16 @@
 package io.agentsync.internal.diagnosis;
 
-import static io.agentsync.internal.diagnosis.Phrases.some;
-
+import io.agentsync.internal.deadlock.WaitAnalysis;
 import io.agentsync.internal.deadlock.WaitRoot;
+import io.agentsync.internal.deadlock.WaitingAgents;
+import io.agentsync.internal.diagnosis.AbsentAgents.Absence;
+import io.agentsync.internal.syncpoint.CauseFacts;
+import io.agentsync.internal.syncpoint.CauseFacts.Fact;
+import io.agentsync.internal.syncpoint.CauseFacts.Wait;
+import io.agentsync.model.AgentStatus;
 import io.agentsync.model.Cause;
 import io.agentsync.model.CauseKind;
-import io.agentsync.model.Problem;
+import io.agentsync.model.Liveness;
 import io.agentsync.model.Severity;
 import io.agentsync.model.SyncStatus;
 import java.time.Duration;
@@ -23,41 +28,84 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
- * Finds the causes for which agents wait, or have waited in vain, among the sync points of one run
- * or of no run.
+ * Finds the causes of the waits of one run, or of no run, from what is known at one moment: follows
+ * the waits to their roots, and asks {@link AbsentAgents} about the agents there. Every explanation
+ * of a wait comes from here, also the one that is stored with its end.
  */
 public final class RootCauses {
 
-  private static final int MOST_EVIDENCE = 3;
   private static final int MOST_WAITS = 8;
 
   private final Map<String, Facts> points = new TreeMap<>();
   private final AbsentAgents absent;
-  private final List<Cause> causes = new ArrayList<>();
 
-  private RootCauses(Collection<Facts> syncPoints, Map<String, Sighting> seen) {
-    syncPoints.forEach(facts -> points.put(facts.status().syncId(), facts));
-    this.absent = new AbsentAgents(syncPoints, seen);
-  }
+  /** A cause, and the waits that it holds up. */
+  private record Root(WaitRoot where, CauseFacts cause, Severity severity) {}
 
   /**
-   * Returns the causes, in any order.
+   * Takes what is known.
    *
-   * @param syncPoints the facts about all sync points that are open, have failed or are damaged
-   * @param blockers the roots of the waits there
-   * @param seen the last arrivals of all agents, anywhere
+   * @param syncPoints the sync points that are open or damaged
+   * @param horizon the time after which no sighting counts
    */
-  public static List<Cause> of(
-      Collection<Facts> syncPoints, List<WaitRoot> blockers, Map<String, Sighting> seen) {
-    RootCauses found = new RootCauses(syncPoints, seen);
-    found.explainWaits(blockers);
-    found.causes.addAll(FailedWaits.explain(found.points.values(), found.absent));
-    found.explainDeaths();
-    found.explainDamage();
-    return found.causes;
+  public RootCauses(Collection<Facts> syncPoints, Sightings sightings, Instant horizon) {
+    syncPoints.forEach(facts -> points.put(facts.status().syncId(), facts));
+    this.absent = new AbsentAgents(points, sightings, horizon);
+  }
+
+  /** Returns all causes, in any order. */
+  public List<Cause> all() {
+    List<Root> roots = new ArrayList<>(roots(false).stream().map(this::byDeadlines).toList());
+    roots.addAll(deaths(roots));
+    roots.addAll(damage());
+    return roots.stream().map(this::cause).toList();
+  }
+
+  /** Returns what the agents at a sync point should be told. They know their deadline. */
+  public Optional<Cause> news(String syncId) {
+    return worst(syncId, false)
+        .filter(
+            root -> root.severity() != Severity.INFO && !leftLongAgo(root.cause(), point(syncId)))
+        .map(this::cause);
+  }
+
+  /** Returns whether an agent has ended with an earlier job, and may be about to start again. */
+  private static boolean leftLongAgo(CauseFacts cause, Facts at) {
+    Instant earlier = at.status().startedAt().orElse(at.now()).minus(at.whole());
+    return cause.kind() == CauseKind.LEFT
+        && cause.get(Fact.SINCE).map(Instant::parse).filter(earlier::isAfter).isPresent();
+  }
+
+  /** Returns the cause of a wait that fails at this moment. */
+  public Optional<CauseFacts> ofFailure(String syncId) {
+    return worst(syncId, true)
+        .map(root -> isVague(root) ? root.cause().as(CauseKind.DEADLINE_PASSED) : root.cause())
+        .map(CauseFacts::shortened);
+  }
+
+  /** Returns what would hold up the first agent at a sync point that is ready. */
+  static List<Cause> beforeFirstArrival(Facts ready) {
+    RootCauses found =
+        new RootCauses(List.of(ready), new Sightings(List.of(), id -> List.of()), Instant.MAX);
+    return worstFirst(
+        found.absentees(eachMissing(ready.status()), false).stream().map(found::cause).toList(),
+        ready.now());
+  }
+
+  private Optional<Root> worst(String syncId, boolean ending) {
+    return roots(ending).stream()
+        .filter(root -> root.where().syncIds().contains(syncId))
+        .max(
+            Comparator.comparing(Root::severity)
+                .thenComparing(root -> !isVague(root))
+                .thenComparing(root -> root.where().blocked().size()));
+  }
+
+  private static boolean isVague(Root root) {
+    return root.severity() == Severity.INFO && root.cause().kind() != CauseKind.NEVER_STARTED;
   }
 
   /** Sorts causes, the worst first. */
@@ -67,8 +115,13 @@ public final class RootCauses {
             Comparator.comparing(RootCauses::rank)
                 .thenComparing(Comparator.comparing(Cause::severity).reversed())
                 .thenComparing(
+                    cause ->
+                        cause.kind() == CauseKind.DEADLINE_NEAR
+                            || cause.kind() == CauseKind.DEADLINE_PASSED)
+                .thenComparing(
                     Comparator.<Cause>comparingLong(cause -> lost(cause, now)).reversed())
-                .thenComparing(Cause::syncId))
+                .thenComparing(Cause::syncId)
+                .thenComparing(cause -> cause.kind() == CauseKind.BUSY))
         .toList();
   }
 
@@ -83,94 +136,128 @@ public final class RootCauses {
     return Math.max(1, each.toSeconds()) * cause.waiting();
   }
 
-  private void explainWaits(List<WaitRoot> blockers) {
+  private List<Root> roots(boolean ending) {
+    List<Root> roots = new ArrayList<>();
+    List<WaitRoot> missing = new ArrayList<>();
     Set<String> explained = new HashSet<>();
-    Map<Object, List<Absentee>> together = new LinkedHashMap<>();
-    for (WaitRoot blocker : blockers) {
+    for (WaitRoot blocker : analysis().blockers()) {
       explained.addAll(blocker.syncIds());
       if (blocker.kind() == WaitRoot.Kind.MISSING_AGENT) {
-        add(together, new Absentee(blocker, reason(blocker)));
+        missing.add(blocker);
       } else {
-        causes.add(circle(blocker));
+        roots.add(circle(blocker));
       }
     }
     for (Facts point : points.values()) {
-      SyncStatus status = point.status();
-      if (status.open() && !status.arrived().isEmpty() && !explained.contains(status.syncId())) {
+      if (point.waiting().isPresent() && !explained.contains(point.status().syncId())) {
         // Some of the missing agents are enough.
-        String id = status.syncId();
-        for (String agent : status.missing()) {
-          WaitRoot blocker = blocker(Set.of(agent), status.arrived(), Set.of(id), id);
-          add(together, new Absentee(blocker, reason(blocker)));
-        }
+        missing.addAll(eachMissing(point.status()));
       }
     }
-    together.values().forEach(same -> causes.add(missing(same)));
+    roots.addAll(absentees(missing, ending));
+    return roots;
   }
 
-  /** A missing agent with the reason of its absence. */
-  private record Absentee(WaitRoot blocker, Absence absence) {}
-
-  private static void add(Map<Object, List<Absentee>> together, Absentee absentee) {
-    List<Object> key =
-        List.of(
-            absentee.absence().kind(),
-            absentee.absence().severity(),
-            absentee.absence().remark(),
-            absentee.blocker().syncIds());
-    together.computeIfAbsent(key, its -> new ArrayList<>()).add(absentee);
+  private WaitAnalysis analysis() {
+    List<WaitingAgents> waits =
+        points.values().stream().flatMap(it -> it.waiting().stream()).toList();
+    Set<String> waiting = new HashSet<>();
+    waits.forEach(each -> waiting.addAll(each.waiting()));
+    Set<String> gone = new HashSet<>();
+    for (WaitingAgents wait : waits) {
+      Facts at = point(wait.syncId());
+      wait.missing().stream()
+          .filter(
+              agent ->
+                  waiting.contains(agent) ? absent.waitsNowhere(agent, at) : hasEnded(agent, at))
+          .forEach(gone::add);
+    }
+    return new WaitAnalysis(waits, gone);
   }
 
-  /** Returns the worst reason, by the sync points where the agent is missing. */
-  private Absence reason(WaitRoot blocker) {
-    String agent = blocker.agents().iterator().next();
-    return blocker.syncIds().stream()
-        .map(this::point)
-        .filter(point -> point.status().missing().contains(agent))
-        .map(point -> absent.reason(agent, point))
-        .max(Comparator.comparing(Absence::severity))
-        .orElseThrow();
+  private static boolean hasEnded(String agent, Facts at) {
+    return at.registry()
+        .agent(agent)
+        .map(known -> known.liveness() == Liveness.DEAD || known.status() == AgentStatus.ERROR)
+        .orElseGet(() -> at.registry().end(agent).departed().isPresent());
   }
 
-  private Cause missing(List<Absentee> same) {
-    Absentee first = same.get(0);
+  private static List<WaitRoot> eachMissing(SyncStatus point) {
+    return point.missing().stream()
+        .map(agent -> where(Set.of(agent), point.arrived(), Set.of(point.syncId()), point.syncId()))
+        .toList();
+  }
+
+  /** Returns one root for all agents that hold up the same waits for the same reason. */
+  private List<Root> absentees(List<WaitRoot> blockers, boolean ending) {
+    Map<Object, List<Root>> together = new LinkedHashMap<>();
+    for (WaitRoot blocker : blockers) {
+      String agent = blocker.agents().iterator().next();
+      Absence worst =
+          blocker.syncIds().stream()
+              .map(this::point)
+              .filter(point -> point.status().missing().contains(agent))
+              .map(point -> absent.reason(agent, point, ending))
+              .max(Comparator.comparing(Absence::severity))
+              .orElseThrow();
+      together
+          .computeIfAbsent(
+              List.of(likeness(worst.cause()), worst.severity(), blocker.syncIds()),
+              its -> new ArrayList<>())
+          .add(new Root(blocker, worst.cause(), worst.severity()));
+    }
+    return together.values().stream().map(this::merged).toList();
+  }
+
+  /** Returns a value that is equal for causes of which one sentence can speak. */
+  static Object likeness(CauseFacts cause) {
+    boolean ended = cause.kind() == CauseKind.DIED || cause.kind() == CauseKind.LEFT;
+    return List.of(
+        cause.kind(),
+        cause.get(Fact.NAME),
+        cause.get(Fact.TEXT).filter(text -> !ended),
+        cause.get(Fact.ACTION).filter(text -> !ended));
+  }
+
+  private Root merged(List<Root> same) {
+    Root first = same.get(0);
     Set<String> agents = new TreeSet<>();
     Set<String> blocked = new TreeSet<>();
-    for (Absentee each : same) {
-      agents.addAll(each.blocker().agents());
-      blocked.addAll(each.blocker().blocked());
+    for (Root each : same) {
+      agents.addAll(each.cause().agents());
+      blocked.addAll(each.where().blocked());
     }
     blocked.removeAll(agents);
-    Absence absence = first.absence();
-    String evidence =
-        same.stream()
-            .limit(MOST_EVIDENCE)
-            .map(each -> each.absence().evidence())
+    WaitRoot all = where(agents, blocked, first.where().syncIds(), first.where().syncId());
+    List<Wait> waits =
+        Stream.concat(first.cause().waits().stream(), waits(all).stream())
             .distinct()
-            .collect(Collectors.joining("; "));
-    WaitRoot all = blocker(agents, blocked, first.blocker().syncIds(), first.blocker().syncId());
-    return cause(absence.kind(), absence.severity(), all, absence.sentence(agents), evidence);
+            .limit(MOST_WAITS)
+            .toList();
+    return new Root(all, first.cause().about(agents, waits), first.severity());
   }
 
-  private Cause circle(WaitRoot blocker) {
-    Optional<Cause> misspelt = misspeltSyncPoint(blocker);
-    if (misspelt.isPresent()) {
-      return misspelt.get();
+  private Root circle(WaitRoot blocker) {
+    Spellings spellings = new Spellings(blocker.syncIds());
+    for (String one : blocker.syncIds()) {
+      Set<String> team = status(one).required();
+      Optional<String> two = spellings.other(one, other -> status(other).required().equals(team));
+      if (two.isPresent()) {
+        CauseFacts cause = AbsentAgents.misspelt(blocker.agents(), status(one), two.get());
+        return new Root(blocker, cause.about(blocker.agents(), waits(blocker)), Severity.ERROR);
+      }
     }
-    boolean certain = blocker.kind() == WaitRoot.Kind.DEADLOCK;
-    return cause(
-        CauseKind.DEADLOCK,
-        certain ? Severity.ERROR : Severity.WARNING,
+    return new Root(
         blocker,
-        some(blocker.agents()) + (certain ? " wait for each other" : " may wait for each other"),
-        "each of them waits at a sync point that needs another one");
+        new CauseFacts(CauseKind.DEADLOCK, blocker.agents(), Map.of(), waits(blocker)),
+        blocker.kind() == WaitRoot.Kind.DEADLOCK ? Severity.ERROR : Severity.WARNING);
   }
 
   /** Returns the waits that a blocker leads to, the nearest first. */
-  private List<String> waits(WaitRoot blocker) {
+  private List<Wait> waits(WaitRoot blocker) {
     Set<String> left = new LinkedHashSet<>(blocker.syncIds());
     Set<String> awaited = new HashSet<>(blocker.agents());
-    List<String> waits = new ArrayList<>();
+    List<Wait> waits = new ArrayList<>();
     while (!left.isEmpty() && waits.size() < MOST_WAITS) {
       SyncStatus next =
           left.stream()
@@ -180,120 +267,117 @@ public final class RootCauses {
               .orElseGet(() -> status(left.iterator().next()));
       left.remove(next.syncId());
       awaited.addAll(next.arrived());
-      waits.add(wait(next));
-    }
-    if (!left.isEmpty()) {
-      waits.add("and so on, at %d more sync points".formatted(left.size()));
+      waits.add(Wait.at(next));
     }
     return waits;
   }
 
-  private static String wait(SyncStatus point) {
-    return "%s %s at %s for %s"
-        .formatted(
-            some(point.arrived()),
-            point.arrived().size() == 1 ? "waits" : "wait",
-            point.syncId(),
-            some(point.missing()));
-  }
-
-  /** Finds two sync points with similar ids where the same team waits for its other half. */
-  private Optional<Cause> misspeltSyncPoint(WaitRoot blocker) {
-    Spellings spellings = new Spellings(blocker.syncIds());
-    for (String one : blocker.syncIds()) {
-      Set<String> team = status(one).required();
-      Optional<String> two = spellings.other(one, other -> status(other).required().equals(team));
-      if (two.isPresent()) {
-        return Optional.of(
-            cause(
-                CauseKind.MISSPELT_SYNC_POINT,
-                Severity.ERROR,
-                blocker,
-                "%s and %s look like one sync point".formatted(one, two.get()),
-                "both require " + some(team)));
-      }
+  /** Raises the severity of a cause if one of its waits is running out of time. */
+  private Root byDeadlines(Root root) {
+    List<Facts> waits = root.where().syncIds().stream().map(this::point).toList();
+    if (waits.stream().anyMatch(Facts::overdue)) {
+      return new Root(
+          root.where(),
+          isVague(root) ? root.cause().as(CauseKind.DEADLINE_PASSED) : root.cause(),
+          Severity.ERROR);
     }
-    return Optional.empty();
+    return root.severity() == Severity.INFO && waits.stream().anyMatch(Facts::nearDeadline)
+        ? new Root(
+            root.where(),
+            isVague(root) ? root.cause().as(CauseKind.DEADLINE_NEAR) : root.cause(),
+            Severity.WARNING)
+        : root;
   }
 
-  /** Returns the facts about a sync point where agents wait: those of all are known. */
-  private Facts point(String syncId) {
-    return Objects.requireNonNull(points.get(syncId));
-  }
-
-  private SyncStatus status(String syncId) {
-    return point(syncId).status();
-  }
-
-  /** Explains the agents that died while they waited, unless others wait for them as well. */
-  private void explainDeaths() {
+  /** Finds the agents that died while they waited, unless others wait for them as well. */
+  private List<Root> deaths(List<Root> known) {
     Map<String, Set<String>> places = new TreeMap<>();
     for (Facts point : points.values()) {
       for (String agent : point.diedWaiting()) {
         places.computeIfAbsent(agent, its -> new TreeSet<>()).add(point.status().syncId());
       }
     }
-    causes.stream()
+    known.stream()
+        .map(Root::cause)
         .filter(cause -> cause.kind() == CauseKind.DIED)
         .forEach(cause -> places.keySet().removeAll(cause.agents()));
+    List<Root> deaths = new ArrayList<>();
     places.forEach(
         (agent, syncIds) -> {
           Set<String> others = new TreeSet<>();
           syncIds.forEach(id -> others.addAll(status(id).arrived()));
           others.removeAll(places.keySet());
-          causes.add(
-              cause(
-                  CauseKind.DIED_WAITING,
-                  Severity.WARNING,
-                  blocker(Set.of(agent), others, syncIds, syncIds.iterator().next()),
-                  "%s died after arriving at %s".formatted(agent, some(syncIds)),
-                  "the process is gone; the arrival still counts"));
+          deaths.add(
+              new Root(
+                  where(Set.of(agent), others, syncIds, syncIds.iterator().next()),
+                  CauseFacts.of(CauseKind.DIED_WAITING, Set.of(agent))
+                      .with(Fact.POINT, Phrases.some(syncIds)),
+                  Severity.WARNING));
         });
+    return deaths;
   }
 
-  private void explainDamage() {
-    for (Facts point : points.values()) {
-      List<Problem> damage =
-          point.problems().stream().filter(problem -> !problem.unused()).toList();
-      if (!damage.isEmpty()) {
-        SyncStatus status = point.status();
-        String id = status.syncId();
-        Set<String> waiting = status.open() ? status.arrived() : Set.of();
-        causes.add(
-            cause(
-                CauseKind.DAMAGED,
-                Severity.WARNING,
-                blocker(Set.of(), waiting, Set.of(id), id),
-                "%s has damaged records".formatted(id),
-                damage.get(0).path() + ": " + damage.get(0).reason()));
-      }
+  private List<Root> damage() {
+    List<Root> damage = new ArrayList<>();
+    points.forEach(
+        (id, point) ->
+            point.problems().stream()
+                .filter(problem -> !problem.unused())
+                .limit(1)
+                .map(
+                    problem ->
+                        Map.of(Fact.POINT, id, Fact.TEXT, problem.path() + ": " + problem.reason()))
+                .map(
+                    facts ->
+                        new Root(
+                            where(
+                                Set.of(),
+                                point.waiting().map(WaitingAgents::waiting).orElse(Set.of()),
+                                Set.of(id),
+                                id),
+                            new CauseFacts(CauseKind.DAMAGED, Set.of(), facts, List.of()),
+                            Severity.WARNING))
+                .forEach(damage::add));
+    return damage;
+  }
+
+  private Cause cause(Root root) {
+    WaitRoot where = root.where();
+    Facts first = point(where.syncId());
+    CauseText text =
+        new CauseText(root.cause(), root.severity(), first.status().run(), first.now(), false);
+    List<String> waits = new ArrayList<>(text.waits());
+    if (waits.size() == MOST_WAITS && where.syncIds().size() > MOST_WAITS) {
+      waits.add("and so on, at %d more sync points".formatted(where.syncIds().size() - MOST_WAITS));
     }
+    return new Cause(
+        root.cause().kind(),
+        root.severity(),
+        text.run(),
+        where.agents(),
+        where.blocked(),
+        where.syncIds(),
+        where.syncId(),
+        where.syncIds().stream()
+            .flatMap(id -> status(id).startedAt().stream())
+            .min(Comparator.naturalOrder()),
+        false,
+        text.message(),
+        text.evidence(),
+        waits,
+        new Remedies(this::point).of(text, where));
   }
 
-  private static WaitRoot blocker(
+  private static WaitRoot where(
       Set<String> agents, Set<String> blocked, Set<String> syncIds, String syncId) {
     return new WaitRoot(WaitRoot.Kind.MISSING_AGENT, agents, blocked, syncIds, syncId);
   }
 
-  private Cause cause(
-      CauseKind kind, Severity severity, WaitRoot blocker, String message, String evidence) {
-    Optional<Instant> since =
-        blocker.syncIds().stream()
-            .flatMap(id -> status(id).startedAt().stream())
-            .min(Comparator.naturalOrder());
-    return new Cause(
-        kind,
-        severity,
-        status(blocker.syncId()).run(),
-        blocker.agents(),
-        blocker.blocked(),
-        blocker.syncIds(),
-        blocker.syncId(),
-        since,
-        false,
-        message,
-        evidence,
-        kind == CauseKind.DAMAGED || kind == CauseKind.DIED_WAITING ? List.of() : waits(blocker),
-        new Remedies(this::point, absent).of(kind, blocker));
+  private Facts point(String syncId) {
+    return Objects.requireNonNull(points.get(syncId));
+  }
+
+  private SyncStatus status(String syncId) {
+    return point(syncId).status();
   }
 }

@@ -1,17 +1,25 @@
 package io.agentsync.internal.diagnosis;
 
+import io.agentsync.internal.syncpoint.End;
+import io.agentsync.internal.syncpoint.Generation;
 import java.time.Instant;
+import java.util.Optional;
 
 /**
- * The last arrival of an agent, at any sync point.
+ * The last arrival of an agent at one sync point, or its withdrawal.
  *
- * @param syncId the sync point
- * @param at the time
+ * @param generation its generation; may be empty if all agents have completed it
  */
-public record Sighting(String syncId, Instant at) {
+public record Sighting(
+    String syncId, Optional<String> run, Instant at, Optional<Generation> generation) {
 
-  /** Returns the later one of two. */
-  public Sighting or(Sighting other) {
-    return other.at.isAfter(at) ? other : this;
+  /** Returns the end of its generation, unless that came after a time. */
+  Optional<End> endBy(Instant horizon) {
+    return generation.flatMap(Generation::end).filter(end -> !end.due().isAfter(horizon));
+  }
+
+  /** Returns whether its generation was still open at a time. */
+  public boolean openAt(Instant horizon) {
+    return generation.isPresent() && endBy(horizon).isEmpty();
   }
 }

@@ -30,8 +30,8 @@ final class Spellings {
     Set<String> candidates = new TreeSet<>(few);
     candidates.addAll(bySpelling.getOrDefault(NearNames.spelling(name), Set.of()));
     return candidates.stream()
-        .filter(wanted)
         .filter(candidate -> NearNames.sameSpelling(name, candidate))
+        .filter(wanted)
         .findFirst();
   }
 }

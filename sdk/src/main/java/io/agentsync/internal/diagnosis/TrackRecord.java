@@ -11,29 +11,29 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * What the ended generations of a sync point tell about the newest one.
+ * What the earlier generations of a sync point tell about the next one.
  *
  * @param failures how many generations have failed in a row without the same agents
  * @param missing the agents that were missing in all of them, sorted; empty if there are none
  * @param usual the median time from the first arrival to the end of the completed generations;
  *     empty if there are fewer than three
+ * @param previous the last of them, unless all agents had arrived there and it was completed
  */
-public record TrackRecord(int failures, Set<String> missing, Optional<Duration> usual) {
+public record TrackRecord(
+    int failures, Set<String> missing, Optional<Duration> usual, Optional<Generation> previous) {
 
   /** A past of which nothing is known. */
-  public static final TrackRecord NONE = new TrackRecord(0, Set.of(), Optional.empty());
+  public static final TrackRecord NONE =
+      new TrackRecord(0, Set.of(), Optional.empty(), Optional.empty());
 
   private static final int ENOUGH = 3;
 
-  /** Judges generations, the oldest first. */
+  /** Judges ended generations, the oldest first. */
   public static TrackRecord of(List<Generation> generations) {
     int failures = 0;
     Set<String> missing = new TreeSet<>();
     for (int i = generations.size() - 1; i >= 0; i--) {
       Generation generation = generations.get(i);
-      if (generation.open()) {
-        continue;
-      }
       Set<String> common = new TreeSet<>(generation.missing());
       if (failures > 0) {
         common.retainAll(missing);
@@ -44,12 +44,21 @@ public record TrackRecord(int failures, Set<String> missing, Optional<Duration> 
       missing = common;
       failures++;
     }
-    return new TrackRecord(failures, missing, usual(generations));
+    Optional<Generation> previous =
+        generations.isEmpty()
+            ? Optional.empty()
+            : Optional.of(generations.get(generations.size() - 1));
+    return new TrackRecord(
+        failures,
+        missing,
+        usual(generations),
+        previous.filter(
+            last -> !last.completed() || !last.arrived().equals(last.spec().required())));
   }
 
-  /** Returns whether an agent fails again and again. */
-  boolean repeatedly(String agent) {
-    return failures >= ENOUGH && missing.contains(agent);
+  /** Returns whether an agent fails again and again, with some more failures. */
+  boolean repeatedly(String agent, int more) {
+    return failures + more >= ENOUGH && missing.contains(agent);
   }
 
   private static boolean ended(Generation generation, SyncOutcome as) {

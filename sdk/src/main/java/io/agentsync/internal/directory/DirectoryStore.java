@@ -20,8 +20,10 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -38,6 +40,9 @@ import org.slf4j.LoggerFactory;
 final class DirectoryStore implements JournalStore, StoreCheckup {
 
   private static final Logger LOG = LoggerFactory.getLogger(DirectoryStore.class);
+
+  /** The number of journals from which on all processors look at them. */
+  private static final int MANY = 1_000;
 
   private final DirectoryLayout layout;
   private final Durability wanted;
@@ -126,7 +131,7 @@ final class DirectoryStore implements JournalStore, StoreCheckup {
     // A journal may be left over from before the removal.
     Set<JournalName> removed = new HashSet<>(tombstones(space));
     long now = clock.millis();
-    return names.parallelStream()
+    return (names.size() < MANY ? names.stream() : names.parallelStream())
         .mapToLong(
             name ->
                 StateFiles.version(DirectoryLayout.journalIn(journals, name), now)
@@ -134,6 +139,18 @@ final class DirectoryStore implements JournalStore, StoreCheckup {
                         ? StateFiles.version(layout.tombstone(name), now)
                         : 0))
         .toArray();
+  }
+
+  @Override
+  public List<JournalName> newestFirst(Space space, List<JournalName> names) {
+    Path journals = layout.space(space);
+    return names.stream()
+        .map(
+            name ->
+                Map.entry(name, DirectoryLayout.journalIn(journals, name).toFile().lastModified()))
+        .sorted(Map.Entry.comparingByValue(Comparator.reverseOrder()))
+        .map(Map.Entry::getKey)
+        .toList();
   }
 
   @Override

@@ -77,6 +77,13 @@ public final class ProcessTable {
     }
   }
 
+  /** Returns whether a process of this machine, given as {@code pid 42 on host}, is stopped. */
+  static boolean isStopped(String process) {
+    String[] words = process.split(" ", 4);
+    String stat = String.join("", texts(Long.parseLong(words[1]), "stat"));
+    return stat.startsWith(") T", stat.lastIndexOf(')')) && words[3].equals(hostName());
+  }
+
   /** Returns the command and the arguments of a process; none if they cannot be read. */
   static List<String> arguments(long pid) {
     return texts(pid, "cmdline");

@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.agentsync.internal.diagnosis.Sighting;
 import io.agentsync.internal.diagnosis.TrackRecord;
-import io.agentsync.internal.inspect.Diagnoser.Subject;
+import io.agentsync.internal.follow.Subject;
 import io.agentsync.internal.inspect.KnownSyncPoints.Known;
 import io.agentsync.journal.Space;
 import io.agentsync.model.Names;
@@ -70,7 +70,7 @@ record SavedSyncPoints(
         }
         Map<String, Sighting> seen = new HashMap<>();
         for (String agent : agents) {
-          seen.put(agent, new Sighting(id, time(in)));
+          seen.put(agent, new Sighting(id, space.run(), time(in), Optional.empty()));
         }
         SyncStatus status =
             new SyncStatus(

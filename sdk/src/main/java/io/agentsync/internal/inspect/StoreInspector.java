@@ -1,15 +1,18 @@
 package io.agentsync.internal.inspect;
 
 import io.agentsync.internal.diagnosis.RootCauses;
-import io.agentsync.internal.follow.AgentReader;
+import io.agentsync.internal.follow.AgentFacts;
+import io.agentsync.internal.follow.Diagnoser;
 import io.agentsync.internal.follow.JournalReader.Reading;
+import io.agentsync.internal.follow.Subject;
+import io.agentsync.internal.follow.Surroundings;
 import io.agentsync.internal.follow.SyncPointReader;
-import io.agentsync.internal.inspect.Diagnoser.Subject;
 import io.agentsync.internal.syncpoint.SyncPoint;
 import io.agentsync.internal.syncpoint.SyncStatuses;
 import io.agentsync.journal.JournalName;
 import io.agentsync.journal.JournalStore;
 import io.agentsync.journal.Space;
+import io.agentsync.model.AgentSyncException;
 import io.agentsync.model.Blocker;
 import io.agentsync.model.Cause;
 import io.agentsync.model.Problem;
@@ -23,7 +26,9 @@ import io.agentsync.model.TimeSource;
 import io.agentsync.model.UnknownSyncPointException;
 import io.agentsync.model.UnreadableSyncPointException;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
@@ -36,7 +41,6 @@ public final class StoreInspector {
 
   private final JournalStore store;
   private final SyncPointReader reader;
-  private final AgentReader agents;
   private final JournalHistory history;
   private final TimeSource time;
   private final KnownSyncPoints known;
@@ -44,7 +48,6 @@ public final class StoreInspector {
   public StoreInspector(JournalStore store, TimeSource time) {
     this.store = store;
     this.reader = new SyncPointReader(store);
-    this.agents = new AgentReader(store, time);
     this.history = new JournalHistory(store);
     this.time = time;
     this.known = new KnownSyncPoints(store);
@@ -71,7 +74,8 @@ public final class StoreInspector {
 
   /** Returns the newest generations of all sync points in some spaces. */
   public StoreSurvey survey(Optional<String> run, List<Space> spaces) {
-    Diagnoser diagnoser = new Diagnoser(agents, time);
+    AgentFacts agents = AgentFacts.ofAll(store, time);
+    Surroundings runs = new Surroundings(store, time);
     List<SyncStatus> found = new ArrayList<>();
     List<Cause> causes = new ArrayList<>();
     List<Problem> problems = new ArrayList<>();
@@ -81,7 +85,7 @@ public final class StoreInspector {
         found.add(subject.status());
         problems.addAll(subject.problems());
       }
-      causes.addAll(diagnoser.causes(subjects));
+      causes.addAll(diagnoser(space, subjects, agents, runs).causes());
     }
     List<Cause> sorted = worstFirst(causes);
     return new StoreSurvey(run, found, Blocker.among(sorted), problems, sorted);
@@ -98,21 +102,20 @@ public final class StoreInspector {
 
   /** Diagnoses a sync point; by its history if it was cleaned up. */
   public SyncDiagnosis diagnose(JournalName point) {
-    Diagnoser diagnoser = new Diagnoser(agents, time);
     Optional<Reading<SyncPoint>> current = reader.read(point);
-    if (current.isPresent()) {
-      Subject subject = Subject.of(point, status(point, current.get()), current.get());
-      List<Subject> all = new ArrayList<>(readAll(point.space(), false, new ArrayList<>()));
-      all.removeIf(other -> other.name().equals(point));
-      all.add(subject);
-      return diagnoser.diagnose(all, subject::equals, new ArrayList<>()).get(0);
-    }
-    return history
-        .read(point)
-        .newest()
-        .flatMap(past -> subject(point, past))
-        .map(diagnoser::diagnoseCleanedUp)
-        .orElseThrow(() -> unknown(point));
+    Subject subject =
+        current
+            .or(() -> history.read(point).newest())
+            .flatMap(reading -> subject(point, reading))
+            .orElseThrow(() -> unknown(point, current.map(Reading::problems).orElse(List.of())));
+    List<Subject> all = new ArrayList<>(readAll(point.space(), false, new ArrayList<>()));
+    all.removeIf(other -> other.name().equals(point));
+    all.add(subject);
+    Diagnoser diagnoser =
+        diagnoser(point.space(), all, AgentFacts.ofAll(store, time), new Surroundings(store, time));
+    List<Cause> causes =
+        diagnoser.causes().stream().filter(cause -> cause.concerns(subject.status())).toList();
+    return diagnoser.diagnose(subject, causes, current.isEmpty());
   }
 
   /** Explains all records of a sync point, also of one that was cleaned up. */
@@ -122,16 +125,34 @@ public final class StoreInspector {
 
   /** Diagnoses all sync points in some spaces. */
   public StoreDiagnosis diagnoseAll(List<Space> spaces) {
-    Diagnoser diagnoser = new Diagnoser(agents, time);
+    AgentFacts agents = AgentFacts.ofAll(store, time);
+    Surroundings runs = new Surroundings(store, time);
     List<SyncDiagnosis> found = new ArrayList<>();
     List<Cause> causes = new ArrayList<>();
     List<Problem> problems = new ArrayList<>();
     for (Space space : spaces) {
       List<Subject> subjects = readAll(space, true, problems);
-      found.addAll(diagnoser.diagnose(subjects, subject -> true, causes));
+      Diagnoser diagnoser = diagnoser(space, subjects, agents, runs);
+      Map<String, List<Cause>> byPoint = new HashMap<>();
+      for (Cause cause : diagnoser.causes()) {
+        causes.add(cause);
+        cause
+            .syncIds()
+            .forEach(id -> byPoint.computeIfAbsent(id, its -> new ArrayList<>()).add(cause));
+      }
+      for (Subject subject : subjects) {
+        found.add(
+            diagnoser.diagnose(
+                subject, byPoint.getOrDefault(subject.name().id(), List.of()), false));
+      }
     }
     List<Cause> sorted = worstFirst(causes);
     return new StoreDiagnosis(found, Blocker.among(sorted), problems, sorted);
+  }
+
+  private Diagnoser diagnoser(
+      Space space, List<Subject> subjects, AgentFacts agents, Surroundings runs) {
+    return new Diagnoser(subjects, agents, id -> runs.inOtherRuns(space, id), time.now());
   }
 
   private List<Cause> worstFirst(List<Cause> causes) {
@@ -188,16 +209,17 @@ public final class StoreInspector {
   private record Result(Optional<Subject> subject, List<Problem> problems) {}
 
   private Optional<Subject> subject(JournalName name, Reading<SyncPoint> reading) {
-    return statusIfKnown(name, reading).map(status -> Subject.of(name, status, reading));
+    return Subject.of(name, reading, time.now());
   }
 
   private SyncStatus status(JournalName point, Reading<SyncPoint> reading) {
-    return statusIfKnown(point, reading)
-        .orElseThrow(
-            () ->
-                reading.problems().stream().allMatch(Problem::unused)
-                    ? unknown(point)
-                    : new UnreadableSyncPointException(point.id(), reading.problems()));
+    return statusIfKnown(point, reading).orElseThrow(() -> unknown(point, reading.problems()));
+  }
+
+  private AgentSyncException unknown(JournalName point, List<Problem> problems) {
+    return problems.stream().allMatch(Problem::unused)
+        ? unknown(point)
+        : new UnreadableSyncPointException(point.id(), problems);
   }
 
   private Optional<SyncStatus> statusIfKnown(JournalName point, Reading<SyncPoint> reading) {

@@ -14,6 +14,9 @@ import java.util.Optional;
  */
 public record AgentLife(Optional<Moment> goneSince, boolean livedAfter, String evidence) {
 
+  /** The evidence for an agent that has left, and has not died. */
+  public static final String DEREGISTERED = "was deregistered";
+
   public static final AgentLife UNREGISTERED =
       new AgentLife(Optional.empty(), false, "is not registered");
 

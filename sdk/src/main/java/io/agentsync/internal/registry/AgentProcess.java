@@ -23,7 +23,7 @@ public record AgentProcess(
   }
 
   /** Returns the process for people, as {@code pid 42 on host}. */
-  String label() {
+  public String label() {
     return "pid %d on %s".formatted(pid, host);
   }
 }

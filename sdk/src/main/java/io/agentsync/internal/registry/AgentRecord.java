@@ -18,6 +18,11 @@ public sealed interface AgentRecord {
   /** Changes the state that the records before this one have led to. */
   void applyTo(AgentState agent);
 
+  /** Any record but the head. */
+  sealed interface Dated extends AgentRecord {
+    Moment at();
+  }
+
   /**
    * Begins a journal, and says where the journal before it left off. A removal writes this record
    * in advance, as the tombstone of the removed journal (J-7).
@@ -59,7 +64,7 @@ public sealed interface AgentRecord {
       Optional<AgentProcess> process,
       Profile profile,
       Moment at)
-      implements AgentRecord {
+      implements Dated {
 
     @Override
     public void applyTo(AgentState agent) {
@@ -101,7 +106,7 @@ public sealed interface AgentRecord {
       Optional<String> needs,
       Optional<Proposal> proposal,
       Moment at)
-      implements AgentRecord {
+      implements Dated {
     @Override
     public void applyTo(AgentState agent) {
       agent.change(op, registration, current -> current.after(this));
@@ -109,7 +114,7 @@ public sealed interface AgentRecord {
   }
 
   /** Shows that an agent is alive, if the session that writes it does not hold the agent. */
-  record Heartbeat(String op, String registration, Moment at) implements AgentRecord {
+  record Heartbeat(String op, String registration, Moment at) implements Dated {
     @Override
     public void applyTo(AgentState agent) {
       agent.change(op, registration, current -> current.seenAt(at));
@@ -117,7 +122,7 @@ public sealed interface AgentRecord {
   }
 
   /** Ends a registration. */
-  record Deregister(String op, String registration, Moment at) implements AgentRecord {
+  record Deregister(String op, String registration, Moment at) implements Dated {
     @Override
     public void applyTo(AgentState agent) {
       agent.deregister(this);
@@ -131,8 +136,7 @@ public sealed interface AgentRecord {
    *     one has counted since, this record is ignored.
    * @param rotated whether the agent goes on in a new journal with its registration, or is gone
    */
-  record Removed(String op, Optional<String> after, boolean rotated, Moment at)
-      implements AgentRecord {
+  record Removed(String op, Optional<String> after, boolean rotated, Moment at) implements Dated {
     @Override
     public void applyTo(AgentState agent) {
       agent.close(this);

@@ -6,7 +6,10 @@ import io.agentsync.internal.registry.AgentRecord.Register;
 import io.agentsync.internal.registry.AgentRecord.Removed;
 import io.agentsync.internal.state.JournalState;
 import io.agentsync.model.Moment;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -31,6 +34,14 @@ public final class AgentState implements JournalState<AgentRecord> {
     UNSEEN
   }
 
+  /**
+   * The effect of a record.
+   *
+   * @param registration the registration after it; empty if it has ended
+   */
+  public record Change(Moment at, Optional<Registration> registration) {}
+
+  private final List<Change> changes = new ArrayList<>();
   private final Map<String, Fate> fates = new HashMap<>();
   private @Nullable Head head;
   private @Nullable Registration newest;
@@ -39,11 +50,25 @@ public final class AgentState implements JournalState<AgentRecord> {
   private @Nullable String last;
   private long number;
 
+  @SuppressWarnings("ReferenceEquality") // Each effect makes a new registration.
   @Override
   public void accept(AgentRecord record) {
     if (removed == null) {
+      Optional<Registration> before = registration();
       record.applyTo(this);
+      Optional<Registration> after =
+          registration().filter(any -> removed == null || removed.rotated());
+      if (after.orElse(null) != before.orElse(null)) {
+        Moment at =
+            record instanceof AgentRecord.Dated dated ? dated.at() : after.orElseThrow().lastSeen();
+        changes.add(new Change(at, after));
+      }
     }
+  }
+
+  /** Returns the effects of all records that had one, in order. */
+  public List<Change> changes() {
+    return Collections.unmodifiableList(changes);
   }
 
   /** Returns the state of a journal that has yet to be written and will begin with that head. */

@@ -2,17 +2,21 @@ package io.agentsync.internal.session;
 
 import io.agentsync.internal.deadlock.FailFastMonitor;
 import io.agentsync.internal.deadlock.WaitGraphSnapshot;
+import io.agentsync.internal.syncpoint.CauseFacts;
 import io.agentsync.internal.syncpoint.Deadline;
 import io.agentsync.internal.syncpoint.DeadlineClock;
 import io.agentsync.internal.syncpoint.Generation;
 import io.agentsync.internal.syncpoint.SyncRecord;
 import io.agentsync.internal.syncpoint.SyncRecord.Abort;
 import io.agentsync.internal.syncpoint.SyncRecord.Arrive;
+import io.agentsync.internal.syncpoint.SyncRecord.Lost;
 import io.agentsync.journal.JournalName;
 import io.agentsync.journal.Space;
+import io.agentsync.model.CauseKind;
 import io.agentsync.model.Moment;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * Finds out whether an open generation has to end without being complete: its deadline has passed,
@@ -35,12 +39,27 @@ final class GenerationMonitor {
   /** Most generations are complete by then: looking for a deadlock costs a read of all journals. */
   private static final Duration YOUNG = Duration.ofSeconds(1);
 
+  /** The causes that cannot be why an agent is lost. */
+  private static final Set<CauseKind> OF_THE_LIVING =
+      Set.of(
+          CauseKind.DEADLINE_PASSED,
+          CauseKind.NEVER_STARTED,
+          CauseKind.NEEDS_PERSON,
+          CauseKind.SILENT,
+          CauseKind.STOPPED,
+          CauseKind.TIMEOUT_TOO_SHORT,
+          CauseKind.FAILS_REPEATEDLY);
+
+  private static final Set<CauseKind> OF_CIRCLES =
+      Set.of(CauseKind.DEADLOCK, CauseKind.MISSPELT_SYNC_POINT, CauseKind.GONE_ON);
+
   private final JournalName name;
   private final DeadlineClock deadlines = new DeadlineClock();
   private final LostAgentMonitor losses;
   private final EarlierBoots earlierBoots;
   private final WaitGraphs waitGraphs;
   private final FailFastMonitor deadlocks;
+  private final WaitCauses causes;
   private final OperationIds ids;
 
   /** Creates a monitor for one sync point. */
@@ -49,7 +68,9 @@ final class GenerationMonitor {
       LostAgentMonitor losses,
       EarlierBoots earlierBoots,
       WaitGraphs waitGraphs,
+      WaitCauses causes,
       OperationIds ids) {
+    this.causes = causes;
     this.name = name;
     this.losses = losses;
     this.earlierBoots = earlierBoots;
@@ -68,21 +89,36 @@ final class GenerationMonitor {
 
   /** Returns the record that ends the generation; empty if it goes on. */
   Optional<? extends SyncRecord> end(Generation open, OperationRunner operations, Moment now) {
-    Optional<Deadline> passed = deadlines.judge(open, now);
-    if (passed.isPresent() && !operations.sparesOverdue()) {
-      return Optional.of(open.endAtDeadline(passed.get(), ids.next(), now));
+    WaitingOperations waiting = operations.waiting();
+    Duration left = deadlines.untilNext(open, now).orElse(null);
+    if (left != null && left.compareTo(Duration.ZERO) > 0) {
+      causes.observe(open, left, !waiting.isEmpty(), now);
+    } else if (left != null && !operations.sparesOverdue()) {
+      Deadline passed = deadlines.judge(open, now).orElseThrow();
+      Optional<CauseFacts> cause = causes.ofEnd(open, now.wallAfter(left), any -> true);
+      return Optional.of(open.endAtDeadline(passed, cause, ids.next(), now));
     }
     if (earlierBoots.left(open, now)) {
       return earlierBoots.end(open, ids.next(), now);
     }
-    WaitingOperations waiting = operations.waiting();
     if (waiting.isEmpty()) {
       return Optional.empty();
     }
+    boolean failFast = waiting.failFast(open.number());
     Duration grace = losses.isDue(open, now) ? waiting.shortestGrace(open.number()) : null;
-    Optional<? extends SyncRecord> lost =
-        grace == null ? Optional.empty() : losses.lost(open, grace, ids, now);
-    return lost.isPresent() || !waiting.failFast(open.number()) ? lost : deadlock(open, now);
+    Lost lost = grace == null ? null : losses.lost(open, grace, failFast, ids, now).orElse(null);
+    if (lost != null) {
+      return Optional.of(
+          lost.because(
+              causes.ofEnd(open, now.wall(), cause -> !OF_THE_LIVING.contains(cause.kind()))));
+    }
+    return failFast
+        ? deadlock(open, now)
+            .map(
+                abort ->
+                    abort.because(
+                        causes.ofEnd(open, now.wall(), cause -> OF_CIRCLES.contains(cause.kind()))))
+        : Optional.empty();
   }
 
   /** Returns the record that ends a generation in which agents wait for each other. */

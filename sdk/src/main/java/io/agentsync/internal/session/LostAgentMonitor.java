@@ -63,8 +63,10 @@ final class LostAgentMonitor {
    * or the registry cannot be read.
    *
    * @param grace how long an agent has to be gone
+   * @param failFast whether an agent that had died before the generation was opened counts, too
    */
-  Optional<Lost> lost(Generation open, Duration grace, OperationIds ids, Moment now) {
+  Optional<Lost> lost(
+      Generation open, Duration grace, boolean failFast, OperationIds ids, Moment now) {
     if (!open.nonce().equals(nonce)) {
       nonce = open.nonce();
       suspects.clear();
@@ -72,11 +74,11 @@ final class LostAgentMonitor {
     try {
       Set<String> next = nextMissing(open);
       suspects.removeAll(next);
-      suspects.addAll(gone(open, next, grace, now).keySet());
+      suspects.addAll(gone(open, next, grace, failFast, now).keySet());
       suspects.retainAll(open.missing());
       // Suspects of an earlier look may have come back since.
       Map<String, String> gone =
-          open.hopelessWithout(suspects) ? gone(open, suspects, grace, now) : Map.of();
+          open.hopelessWithout(suspects) ? gone(open, suspects, grace, failFast, now) : Map.of();
       unreadable = false;
       return open.hopelessWithout(gone.keySet())
           ? Optional.of(record(open, gone, ids.next(), now))
@@ -106,11 +108,12 @@ final class LostAgentMonitor {
   }
 
   private Map<String, String> gone(
-      Generation open, Set<String> agents, Duration grace, Moment now) {
+      Generation open, Set<String> agents, Duration grace, boolean failFast, Moment now) {
     Map<String, String> gone = new TreeMap<>();
     for (String agent : agents) {
       AgentLife life = lives.of(agent, open.openedAt());
-      if (life.livedAfter() && goneFor(life, open.left(agent), now).compareTo(grace) >= 0) {
+      if ((life.livedAfter() || (failFast && !life.evidence().equals(AgentLife.DEREGISTERED)))
+          && goneFor(life, open.left(agent), now).compareTo(grace) >= 0) {
         String since = life.goneSince().map(known -> known.wall().toString()).orElse("now");
         gone.put(agent, "%s, known since %s".formatted(life.evidence(), since));
       }
@@ -123,7 +126,7 @@ final class LostAgentMonitor {
         gone.entrySet().stream()
             .map(lost -> lost.getKey() + " is lost: " + lost.getValue())
             .collect(Collectors.joining("; "));
-    return new Lost(id, open.number(), open.nonce(), gone.keySet(), reason, now);
+    return new Lost(id, open.number(), open.nonce(), gone.keySet(), reason, Optional.empty(), now);
   }
 
   private static boolean isLongAgo(Moment then, Moment now) {

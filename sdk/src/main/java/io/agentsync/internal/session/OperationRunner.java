@@ -2,6 +2,7 @@ package io.agentsync.internal.session;
 
 import io.agentsync.internal.follow.JournalFollower;
 import io.agentsync.internal.syncpoint.Generation;
+import io.agentsync.internal.syncpoint.JoinOperation;
 import io.agentsync.internal.syncpoint.Operation.Step;
 import io.agentsync.internal.syncpoint.SyncPoint;
 import io.agentsync.internal.syncpoint.SyncRecord;
@@ -10,10 +11,12 @@ import io.agentsync.model.AgentSyncException;
 import io.agentsync.model.Moment;
 import io.agentsync.model.StoreException;
 import io.agentsync.model.StoreUnreachableException;
+import io.agentsync.model.SyncResult;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.LongPredicate;
 import org.jspecify.annotations.Nullable;
 
@@ -29,6 +32,7 @@ public final class OperationRunner {
   private final OutcomePublisher outcomes;
   private final JournalRotation rotation;
   private final PastGenerations past;
+  private final WaitCauses causes;
   private final OperationIds ids;
   private final List<PendingOperation<?>> submitted =
       Collections.synchronizedList(new ArrayList<>());
@@ -46,7 +50,9 @@ public final class OperationRunner {
       OutcomePublisher outcomes,
       JournalRotation rotation,
       PastGenerations past,
+      WaitCauses causes,
       OperationIds ids) {
+    this.causes = causes;
     this.journal = journal;
     this.outcomes = outcomes;
     this.rotation = rotation;
@@ -176,7 +182,7 @@ public final class OperationRunner {
         operation.waitWith(wait.then());
         waiting.add(operation);
       } else if (step instanceof Step.Done<T> done) {
-        outcomes.complete(operation, done.result());
+        complete(operation, done.result(), now);
       }
     } catch (StoreUnreachableException e) {
       throw e;
@@ -198,6 +204,18 @@ public final class OperationRunner {
       step = again.then().next(point, now, unusedId());
     }
     return step;
+  }
+
+  @SuppressWarnings("unchecked") // A result is replaced by one of its own type.
+  private <T> void complete(PendingOperation<T> operation, T value, Moment now) {
+    Object explained = value;
+    if (value instanceof SyncResult result && operation.operation() instanceof JoinOperation join) {
+      explained = causes.explain(result, join.request(), journal.state(), now);
+    } else if (value instanceof Optional<?> seen
+        && seen.orElse(null) instanceof SyncResult result) {
+      explained = Optional.of(causes.explain(result, null, journal.state(), now));
+    }
+    outcomes.complete(operation, (T) explained);
   }
 
   private void prepareAppend(PendingOperation<?> operation, SyncRecord record) {
@@ -241,7 +259,7 @@ public final class OperationRunner {
     try {
       if (operation.operation().next(journal.state(), now, ids.next())
           instanceof Step.Done<T> done) {
-        outcomes.complete(operation, done.result());
+        complete(operation, done.result(), now);
         return true;
       }
     } catch (StoreException e) {

@@ -1,6 +1,7 @@
 package io.agentsync.internal.session;
 
 import io.agentsync.internal.follow.JournalFollower;
+import io.agentsync.internal.syncpoint.CauseFacts;
 import io.agentsync.internal.syncpoint.End;
 import io.agentsync.internal.syncpoint.Generation;
 import io.agentsync.internal.syncpoint.SyncPoint;
@@ -196,6 +197,7 @@ final class OutcomePublisher {
             took,
             end.reason(),
             end.actor(),
+            generation.cause().map(CauseFacts::shortened),
             now);
     try {
       journal.appendUnconfirmed(ended);

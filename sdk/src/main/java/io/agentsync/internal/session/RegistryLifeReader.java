@@ -69,7 +69,7 @@ final class RegistryLifeReader implements LostAgentMonitor.AgentLives {
       boolean lived =
           livedAfter(since, newest, newest.lastSeen(), observed)
               || after(since, state.deregistered().get().at());
-      return AgentLife.gone(observed.gone().orElse(now), lived, "was deregistered");
+      return AgentLife.gone(observed.gone().orElse(now), lived, AgentLife.DEREGISTERED);
     }
     SessionStatus session = new SessionStatusReader(store).of(agent, newest);
     AgentLiveness liveness = AgentLiveness.of(newest, session, now);

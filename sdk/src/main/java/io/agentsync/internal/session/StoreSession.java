@@ -21,6 +21,7 @@ import io.agentsync.journal.JournalStore;
 import io.agentsync.journal.JournalStore.Session;
 import io.agentsync.journal.Space;
 import io.agentsync.model.AgentSyncException;
+import io.agentsync.model.Cause;
 import io.agentsync.model.Durability;
 import io.agentsync.model.Moment;
 import io.agentsync.model.SyncOptions;
@@ -28,12 +29,17 @@ import io.agentsync.model.SyncResult;
 import io.agentsync.model.SyncStatus;
 import io.agentsync.model.TimeSource;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -63,6 +69,8 @@ public final class StoreSession {
   private final NotificationThread notificationThread;
   private final RegistryLifeReader lives;
   private final DeadlockScanner deadlocks;
+  private final WaitExplainer explainer;
+  private final List<BiConsumer<JournalName, Cause>> causeListeners = new CopyOnWriteArrayList<>();
   private final ReentrantLock closing = new ReentrantLock();
   private boolean closed;
 
@@ -76,6 +84,7 @@ public final class StoreSession {
     this.durability = store.durability();
     this.lives = new RegistryLifeReader(impatientStore, time);
     this.deadlocks = new DeadlockScanner(store, time);
+    this.explainer = new WaitExplainer(impatientStore, time);
     this.notifications = new Notifications(store, session, workers.all());
     this.notificationThread = new NotificationThread(notifications);
     this.agents = new RegisteredAgents(store, session, time, ids, notificationThread);
@@ -105,6 +114,22 @@ public final class StoreSession {
     work.begin(lease, owner);
     work.withdrawIfOver(lease, owner);
     return lease;
+  }
+
+  /** Passes the new causes of this process's waits at a sync point on, while some work is done. */
+  public <T> T tellingCauses(JournalName point, Consumer<Cause> listener, Supplier<T> waiting) {
+    BiConsumer<JournalName, Cause> own =
+        (where, cause) -> {
+          if (where.equals(point)) {
+            listener.accept(cause);
+          }
+        };
+    causeListeners.add(own);
+    try {
+      return waiting.get();
+    } finally {
+      causeListeners.remove(own);
+    }
   }
 
   /** Forgets which outcomes an agent was told in a run, as if its process had just started. */
@@ -345,6 +370,7 @@ public final class StoreSession {
         all.run(work::close);
         all.run(notificationThread::stop);
         all.run(deadlocks::close);
+        all.run(explainer::close);
         all.run(workers::releaseAll);
         all.run(this::endSession);
         all.run(callbacks::shutdown);
@@ -371,10 +397,22 @@ public final class StoreSession {
     OutcomePublisher outcomes = new OutcomePublisher(journal, durability, ids, session.id(), host);
     JournalRotation rotation = new JournalRotation(journal, time, ids, LONGEST_JOURNAL);
     PastGenerations past = new PastGenerations(impatientStore, point);
+    WaitCauses causes =
+        new WaitCauses(
+            point,
+            impatientStore,
+            explainer,
+            cause -> causeListeners.forEach(each -> each.accept(point, cause)));
     GenerationMonitor monitor =
         new GenerationMonitor(
-            point, new LostAgentMonitor(lives), new EarlierBoots(impatientStore), deadlocks, ids);
-    OperationRunner operations = new OperationRunner(journal, outcomes, rotation, past, ids);
+            point,
+            new LostAgentMonitor(lives),
+            new EarlierBoots(impatientStore),
+            deadlocks,
+            causes,
+            ids);
+    OperationRunner operations =
+        new OperationRunner(journal, outcomes, rotation, past, causes, ids);
     return new SyncPointWorker(journal, operations, monitor, outcomes, rotation, time, host);
   }
 

@@ -2,6 +2,7 @@ package io.agentsync.internal.syncpoint;
 
 import io.agentsync.model.Moment;
 import java.time.Duration;
+import java.time.Instant;
 
 /**
  * A time limit of a generation.
@@ -10,4 +11,11 @@ import java.time.Duration;
  * @param from when it began to run
  * @param after how long it runs
  */
-public record Deadline(String id, Moment from, Duration after) {}
+public record Deadline(String id, Moment from, Duration after) {
+
+  /** Returns when it has passed, by the wall clock of a later moment. */
+  public Instant passedBy(Moment later) {
+    Duration since = from.elapsedUntil(later).minus(after);
+    return since.isNegative() ? later.wall() : later.wallAfter(since.negated());
+  }
+}

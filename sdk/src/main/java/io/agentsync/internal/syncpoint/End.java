@@ -2,6 +2,7 @@ package io.agentsync.internal.syncpoint;
 
 import io.agentsync.model.Moment;
 import io.agentsync.model.SyncOutcome;
+import java.time.Instant;
 import java.util.Optional;
 
 /**
@@ -11,6 +12,20 @@ import java.util.Optional;
  * @param actor the operator that ended it, if one did
  * @param op the operation id of the record that ended it
  * @param at when that record was written
+ * @param cause the cause that this record names
+ * @param due when the wait was over: at its deadline, or with this record if that came first
  */
 public record End(
-    SyncOutcome outcome, Optional<String> reason, Optional<String> actor, String op, Moment at) {}
+    SyncOutcome outcome,
+    Optional<String> reason,
+    Optional<String> actor,
+    String op,
+    Moment at,
+    Optional<CauseFacts> cause,
+    Instant due) {
+
+  /** Creates an end for which the journal itself shows the cause. */
+  End(SyncOutcome outcome, Optional<String> reason, Optional<String> actor, String op, Moment at) {
+    this(outcome, reason, actor, op, at, Optional.empty(), at.wall());
+  }
+}

@@ -1,5 +1,6 @@
 package io.agentsync.internal.syncpoint;
 
+import io.agentsync.internal.syncpoint.CauseFacts.Fact;
 import io.agentsync.internal.syncpoint.CompletionRule.Tally;
 import io.agentsync.internal.syncpoint.CompletionRule.Verdict;
 import io.agentsync.internal.syncpoint.SyncRecord.Abort;
@@ -13,13 +14,16 @@ import io.agentsync.internal.syncpoint.SyncRecord.Mismatch;
 import io.agentsync.internal.syncpoint.SyncRecord.Timeout;
 import io.agentsync.internal.syncpoint.SyncRecord.Withdraw;
 import io.agentsync.model.ArrivalStatus;
+import io.agentsync.model.CauseKind;
 import io.agentsync.model.Moment;
 import io.agentsync.model.Names;
 import io.agentsync.model.SyncOutcome;
 import io.agentsync.model.SyncState;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -97,6 +101,30 @@ public final class Generation {
     return Optional.ofNullable(end);
   }
 
+  /** Returns the cause of its end, as far as this journal shows it (SP-21). */
+  public Optional<CauseFacts> cause() {
+    if (end == null || end.cause().isPresent() || end.outcome() != SyncOutcome.ABORTED) {
+      return end == null ? Optional.empty() : end.cause();
+    }
+    List<Arrive> failed =
+        claims.inOrder().stream().filter(it -> it.status() == ArrivalStatus.FAILED).toList();
+    if (end.actor().isEmpty() && !failed.isEmpty()) {
+      Arrive first = Collections.min(failed, Comparator.comparing(Arrive::agent));
+      return Optional.of(
+          CauseFacts.of(CauseKind.FAILED, Names.sorted(failed.stream().map(Arrive::agent).toList()))
+              .with(Fact.GENERATION, number)
+              .with(Fact.SINCE, first.at().wall())
+              .with(Fact.TEXT, first.payload()));
+    }
+    // If all agents have withdrawn, none has waited in vain.
+    return end.actor().isEmpty() && claims.empty()
+        ? Optional.empty()
+        : Optional.of(
+            CauseFacts.of(CauseKind.ABORTED, Set.of())
+                .with(Fact.NAME, end.actor())
+                .with(Fact.TEXT, end.reason()));
+  }
+
   /** Returns whether it has ended with success, so that the waiting agents go on. */
   public boolean completed() {
     return end != null && end.outcome().success();
@@ -129,6 +157,11 @@ public final class Generation {
   public Set<String> arrived() {
     Set<String> arrived = claims.agents();
     return arrived.size() == spec.required().size() ? spec.required() : Names.sorted(arrived);
+  }
+
+  /** Returns whether an agent has more than one arrival. */
+  public boolean hasRepeatedArrivals() {
+    return claims.inOrder().size() > claims.agents().size();
   }
 
   /** Returns the required agents that have neither arrived nor been excused, sorted. */
@@ -217,9 +250,15 @@ public final class Generation {
 
   /** Returns the record that ends it because a deadline has passed. */
   public SyncRecord endAtDeadline(Deadline passed, String op, Moment at) {
+    return endAtDeadline(passed, Optional.empty(), op, at);
+  }
+
+  /** Returns the same with the cause. */
+  public SyncRecord endAtDeadline(
+      Deadline passed, Optional<CauseFacts> cause, String op, Moment at) {
     return enoughHaveArrived()
-        ? Force.of(this, enoughAtDeadline().orElseThrow(), passed, op, at)
-        : Timeout.of(this, passed, op, at);
+        ? Force.of(this, enoughAtDeadline().orElseThrow(), passed, cause, op, at)
+        : Timeout.of(this, passed, cause, op, at);
   }
 
   private boolean enoughHaveArrived() {
@@ -307,21 +346,45 @@ public final class Generation {
   void timeout(Timeout record) {
     if (deadlines.running(record.deadline()).isPresent()) {
       Optional<String> reason = Optional.of("still missing: " + String.join(", ", missing()));
-      end = new End(SyncOutcome.TIMED_OUT, reason, Optional.empty(), record.op(), record.at());
+      end =
+          new End(
+              SyncOutcome.TIMED_OUT,
+              reason,
+              Optional.empty(),
+              record.op(),
+              record.at(),
+              record.cause(),
+              due(Optional.of(record.deadline()), record.at()));
     }
   }
 
   void lost(Lost record) {
     if (missing().containsAll(record.agents()) && hopelessWithout(record.agents())) {
       Optional<String> reason = Optional.of(record.reason());
-      end = new End(SyncOutcome.AGENT_LOST, reason, Optional.empty(), record.op(), record.at());
+      end =
+          new End(
+              SyncOutcome.AGENT_LOST,
+              reason,
+              Optional.empty(),
+              record.op(),
+              record.at(),
+              Optional.of(record.causeOrLoss()),
+              record.at().wall());
     }
   }
 
   void abort(Abort record) {
     if (record.claims().stream().allMatch(claims::holds)) {
       Optional<String> actor = Optional.of(record.actor());
-      end = new End(SyncOutcome.ABORTED, record.reason(), actor, record.op(), record.at());
+      end =
+          new End(
+              SyncOutcome.ABORTED,
+              record.reason(),
+              actor,
+              record.op(),
+              record.at(),
+              record.cause(),
+              record.at().wall());
     }
   }
 
@@ -331,7 +394,22 @@ public final class Generation {
       return;
     }
     Optional<String> actor = Optional.of(record.actor());
-    end = new End(SyncOutcome.FORCED, record.reason(), actor, record.op(), record.at());
+    end =
+        new End(
+            SyncOutcome.FORCED,
+            record.reason(),
+            actor,
+            record.op(),
+            record.at(),
+            record.cause(),
+            due(record.deadline(), record.at()));
+  }
+
+  private Instant due(Optional<String> deadline, Moment written) {
+    return deadline
+        .flatMap(deadlines::running)
+        .map(passed -> passed.passedBy(written))
+        .orElse(written.wall());
   }
 
   void note(Mismatch record) {

@@ -132,7 +132,7 @@ public interface JoinOperation extends WaitingOperation<SyncResult> {
 
     /** Returns the mismatch, after a record of it has shown it to operators. */
     private Step<SyncResult> turnAway(Generation generation, Moment now, String op) {
-      SyncResult result = SyncResults.mismatched(request, generation.number(), generation.spec());
+      SyncResult result = SyncResults.mismatched(request, generation);
       Mismatch mismatch =
           new Mismatch(
               op,
@@ -158,9 +158,7 @@ public interface JoinOperation extends WaitingOperation<SyncResult> {
         case COUNTED ->
             new AwaitOutcome(request, arrival, generation(point).nonce(), missed)
                 .next(point, now, freshOp);
-        case MISMATCHED ->
-            new Step.Done<>(
-                SyncResults.mismatched(request, arrival.generation(), generation(point).spec()));
+        case MISMATCHED -> new Step.Done<>(SyncResults.mismatched(request, generation(point)));
         case UNSEEN -> new Step.Append<>(arrival, this);
         case IGNORED, WITHDRAWN -> new FindGeneration(request).next(point, now, freshOp);
       };

@@ -43,7 +43,7 @@ public record JoinRequest(
   }
 
   /** Returns the agents that the caller expects. */
-  Set<String> expected() {
+  public Set<String> expected() {
     return view.map(Spec::required).orElseGet(() -> Set.of(agent));
   }
 

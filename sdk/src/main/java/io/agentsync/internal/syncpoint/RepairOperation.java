@@ -97,7 +97,7 @@ public record RepairOperation(
     Optional<String> reason = repair.reason();
     return Optional.of(
         repair instanceof SyncRepair.Force
-            ? new Force(op, number, nonce, actor, reason, Optional.empty(), now)
+            ? new Force(op, number, nonce, actor, reason, Optional.empty(), Optional.empty(), now)
             : new Abort(op, number, nonce, actor, reason, now));
   }
 

@@ -101,7 +101,7 @@ public final class Spec {
   }
 
   /** Returns the quorum; empty if all agents have to arrive. */
-  Optional<Integer> quorum() {
+  public Optional<Integer> quorum() {
     return rule instanceof CompletionRule.Quorum quorum
         ? Optional.of(quorum.least())
         : Optional.empty();

@@ -151,6 +151,12 @@ public final class SyncPoint implements JournalState<SyncRecord> {
                 Optional.ofNullable(readAgain).filter(read -> read.nonce().equals(ended.nonce())));
   }
 
+  /** Returns the generation of a result that was just made: in memory, or read again for it. */
+  public Optional<Generation> whole(long number) {
+    return generation(number)
+        .or(() -> Optional.ofNullable(readAgain).filter(read -> read.number() == number));
+  }
+
   /** Returns the newest generation, open or ended. */
   public Optional<Generation> newest() {
     return Optional.ofNullable(newestOrNull());

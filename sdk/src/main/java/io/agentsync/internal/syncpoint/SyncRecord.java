@@ -2,6 +2,7 @@ package io.agentsync.internal.syncpoint;
 
 import io.agentsync.internal.state.JournalHead;
 import io.agentsync.model.ArrivalStatus;
+import io.agentsync.model.CauseKind;
 import io.agentsync.model.Moment;
 import io.agentsync.model.Names;
 import io.agentsync.model.SyncOutcome;
@@ -21,6 +22,7 @@ import java.util.Set;
  *       generation, the record is ignored (J-3).
  *   <li>{@code session}: the session of the agent's process; empty if the writer has none
  *   <li>{@code actor}, {@code reason}: the operator, and why
+ *   <li>{@code cause}: why agents were missing; it decides nothing (SP-21)
  *   <li>{@code at}: when the record was written
  * </ul>
  *
@@ -207,11 +209,18 @@ public sealed interface SyncRecord {
    *
    * @param deadline the id of that deadline. If it no longer runs, the record is ignored.
    */
-  record Timeout(String op, long generation, String nonce, String deadline, Moment at)
+  record Timeout(
+      String op,
+      long generation,
+      String nonce,
+      String deadline,
+      Optional<CauseFacts> cause,
+      Moment at)
       implements SyncRecord {
 
-    static Timeout of(Generation generation, Deadline passed, String op, Moment at) {
-      return new Timeout(op, generation.number(), generation.nonce(), passed.id(), at);
+    static Timeout of(
+        Generation generation, Deadline passed, Optional<CauseFacts> cause, String op, Moment at) {
+      return new Timeout(op, generation.number(), generation.nonce(), passed.id(), cause, at);
     }
 
     @Override
@@ -228,11 +237,27 @@ public sealed interface SyncRecord {
    * @param reason the proof, in words
    */
   record Lost(
-      String op, long generation, String nonce, Set<String> agents, String reason, Moment at)
+      String op,
+      long generation,
+      String nonce,
+      Set<String> agents,
+      String reason,
+      Optional<CauseFacts> cause,
+      Moment at)
       implements SyncRecord {
 
     public Lost {
       agents = Names.sorted(agents);
+    }
+
+    public Lost because(Optional<CauseFacts> found) {
+      return new Lost(op, generation, nonce, agents, reason, found, at);
+    }
+
+    /** Returns the cause; if its writer knew none, the loss itself. */
+    CauseFacts causeOrLoss() {
+      CauseKind kind = reason.contains("was deregistered") ? CauseKind.LEFT : CauseKind.DIED;
+      return cause.orElseGet(() -> CauseFacts.of(kind, agents));
     }
 
     @Override
@@ -254,6 +279,7 @@ public sealed interface SyncRecord {
       String actor,
       Optional<String> reason,
       Set<String> claims,
+      Optional<CauseFacts> cause,
       Moment at)
       implements SyncRecord {
 
@@ -269,7 +295,11 @@ public sealed interface SyncRecord {
         String actor,
         Optional<String> reason,
         Moment at) {
-      this(op, generation, nonce, actor, reason, Set.of(), at);
+      this(op, generation, nonce, actor, reason, Set.of(), Optional.empty(), at);
+    }
+
+    public Abort because(Optional<CauseFacts> found) {
+      return new Abort(op, generation, nonce, actor, reason, claims, found, at);
     }
 
     @Override
@@ -292,10 +322,17 @@ public sealed interface SyncRecord {
       String actor,
       Optional<String> reason,
       Optional<String> deadline,
+      Optional<CauseFacts> cause,
       Moment at)
       implements SyncRecord {
 
-    static Force of(Generation enough, int least, Deadline passed, String op, Moment at) {
+    static Force of(
+        Generation enough,
+        int least,
+        Deadline passed,
+        Optional<CauseFacts> cause,
+        String op,
+        Moment at) {
       String reason =
           "the deadline passed with %d of %d agents; at least %d were asked for"
               .formatted(enough.arrived().size(), enough.spec().required().size(), least);
@@ -306,6 +343,7 @@ public sealed interface SyncRecord {
           "agent-sync",
           Optional.of(reason),
           Optional.of(passed.id()),
+          cause,
           at);
     }
 
@@ -332,6 +370,7 @@ public sealed interface SyncRecord {
       Duration took,
       Optional<String> reason,
       Optional<String> actor,
+      Optional<CauseFacts> cause,
       Moment at)
       implements SyncRecord {
 

@@ -58,6 +58,28 @@ final class SyncResults {
         .orElseGet(() -> withoutArrivals(request, number, outcome, request.expected(), reason));
   }
 
+  /**
+   * Returns the result of a call that a generation has refused, with the agents that wait there.
+   */
+  static SyncResult mismatched(JoinRequest request, Generation generation) {
+    SyncResult refusal = mismatched(request, generation.number(), generation.spec());
+    return generation.open()
+        ? new SyncResult(
+            request.syncId(),
+            generation.number(),
+            SyncOutcome.MISMATCH,
+            false,
+            refusal.required(),
+            generation.arrived(),
+            generation.missing(),
+            generation.excused(),
+            Map.of(),
+            refusal.reason(),
+            Optional.empty(),
+            Duration.ZERO)
+        : refusal;
+  }
+
   /** Returns the result of a call with a view that does not agree with the spec. */
   static SyncResult mismatched(JoinRequest request, long number, Spec spec) {
     String reason =

@@ -49,7 +49,8 @@ public final class SyncStatuses {
     return new Generation(number, "", spec, true, now);
   }
 
-  private static Optional<Instant> deadline(Generation generation) {
+  /** Returns when a generation times out; empty if no deadline runs. */
+  public static Optional<Instant> deadline(Generation generation) {
     return generation.deadlines().stream()
         .map(deadline -> deadline.from().wallAfter(deadline.after()))
         .min(Comparator.naturalOrder());

@@ -58,11 +58,21 @@ class SyncRecordCodecTest {
             new ExpectedSpec(Optional.empty(), Optional.of("n")),
             Optional.of(Duration.ofMillis(7))),
         new Withdraw("o", 1, "n", "c", "a", AT),
-        new Timeout("o", 1, "n", "spec:c", AT),
-        new Force("o", 1, "n", "ops", Optional.of("wéll \u202e"), Optional.empty(), AT),
-        new Force("o", 1, "n", "agent-sync", Optional.empty(), Optional.of("spec:c"), AT),
+        new Timeout("o", 1, "n", "spec:c", Optional.empty(), AT),
+        new Force(
+            "o", 1, "n", "ops", Optional.of("wéll \u202e"), Optional.empty(), Optional.empty(), AT),
+        new Force(
+            "o",
+            1,
+            "n",
+            "agent-sync",
+            Optional.empty(),
+            Optional.of("spec:c"),
+            Optional.empty(),
+            AT),
         new Abort("o", 1, "n", "ops", Optional.empty(), AT),
-        new Abort("o", 1, "n", "agent-sync", Optional.of("r"), Set.of("c", "d"), AT),
+        new Abort(
+            "o", 1, "n", "agent-sync", Optional.of("r"), Set.of("c", "d"), Optional.empty(), AT),
         new Mismatch("o", 1, "n", "a", Optional.of("s"), Set.of("a", "z"), AT),
         new Ended(
             "o",
@@ -74,6 +84,7 @@ class SyncRecordCodecTest {
             Set.of("c"),
             Duration.ofMillis(5),
             Optional.of("r"),
+            Optional.empty(),
             Optional.empty(),
             AT),
         new Declare(
@@ -90,7 +101,7 @@ class SyncRecordCodecTest {
             SyncRecordCodec.payload(Map.of("list", List.of(1, 2.5, true, "é"))),
             true,
             AT),
-        new Lost("o", 1, "n", Set.of("a"), "a is lost: its process is gone", AT),
+        new Lost("o", 1, "n", Set.of("a"), "a is lost: its process is gone", Optional.empty(), AT),
         new Excuse("o", 1, "n", "b", "ops", Optional.of("ill"), AT),
         new Extend("o", 1, "n", "spec:a", true, Duration.ofMinutes(5), "ops", Optional.empty(), AT),
         new Removed("o", 1, "n", true, AT));

@@ -2,10 +2,7 @@ package io.agentsync.internal.diagnosis;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.agentsync.internal.deadlock.WaitChain;
-import io.agentsync.internal.deadlock.WaitChain.Link;
-import io.agentsync.internal.deadlock.WaitForecast;
-import io.agentsync.internal.deadlock.WaitForecast.Kind;
+import io.agentsync.internal.deadlock.WaitingAgents;
 import io.agentsync.internal.diagnosis.Facts.Registry;
 import io.agentsync.internal.syncpoint.SyncRecord.Excuse;
 import io.agentsync.internal.syncpoint.SyncRecord.Extend;
@@ -23,8 +20,6 @@ import io.agentsync.model.SyncDiagnosis;
 import io.agentsync.model.SyncOutcome;
 import io.agentsync.model.SyncState;
 import io.agentsync.model.SyncStatus;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -32,13 +27,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.stream.Stream;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
-/** The rules of the diagnosis: when each of them reports a finding, and when not. */
+/** The findings about one sync point: views of its causes, and remarks. */
 class DiagnosisTest {
 
-  private static final Path PAGES = Path.of("..", "docs", "rules");
   private static final Moment THEN = new Moment(Instant.EPOCH, Optional.empty(), 0);
 
   private Duration waited = Duration.ofSeconds(12);
@@ -54,28 +48,7 @@ class DiagnosisTest {
   private List<Extend> extensions = List.of();
   private List<Problem> problems = List.of();
   private Registry registry = registry(List.of(), Map.of(), List.of());
-  private Optional<WaitForecast> forecast = Optional.empty();
   private Set<String> died = Set.of();
-
-  @Test
-  void everyRuleHasAPage() throws Exception {
-    String index = Files.readString(PAGES.resolve("README.md"));
-    try (Stream<Path> files = Files.list(PAGES)) {
-      List<String> codes =
-          files
-              .map(file -> file.getFileName().toString().replace(".md", ""))
-              .filter(code -> !code.equals("README"))
-              .toList();
-
-      assertThat(codes)
-          .as("each rule needs a page docs/rules/CODE.md")
-          .hasSize(Diagnosis.RULES.size());
-      for (String code : codes) {
-        assertThat(Files.readString(PAGES.resolve(code + ".md"))).startsWith("# " + code);
-        assertThat(index).contains("[%s](%s.md)".formatted(code, code));
-      }
-    }
-  }
 
   @Test
   void aSyncPointWithTimeLeftIsHealthyAndNamesTheMissingAgent() {
@@ -112,30 +85,6 @@ class DiagnosisTest {
 
     assertThat(diagnose().healthy()).isTrue();
     assertThat(codes()).containsExactly("missing-agents");
-  }
-
-  @Test
-  void aTimeoutIsAnErrorAndNamesTheMissingAgent() {
-    ended(SyncOutcome.TIMED_OUT, "a", "b");
-
-    assertThat(codes()).containsExactly("ended-badly");
-    assertThat(finding("ended-badly").message()).contains("timed out", "c");
-  }
-
-  @Test
-  void anAbortNamesTheOperatorAndTheReason() {
-    ended(SyncOutcome.ABORTED, "a");
-
-    assertThat(finding("ended-badly").message()).contains("ops", "because");
-  }
-
-  @Test
-  void sp13_aLostAgentIsNotReportedAsAnAbort() {
-    ended(SyncOutcome.AGENT_LOST, "a");
-
-    assertThat(finding("ended-badly").message())
-        .contains("agent was lost", "because")
-        .doesNotContain("abort", "ops");
   }
 
   @Test
@@ -316,40 +265,6 @@ class DiagnosisTest {
   }
 
   @Test
-  void anEndedGenerationHasNoMissingAgents() {
-    ended(SyncOutcome.TIMED_OUT, "a", "b");
-    registered(agent("c", Liveness.DEAD));
-
-    assertThat(codes()).containsExactly("ended-badly");
-  }
-
-  @Test
-  void aDeadlockNamesTheAgentsAndTheWaysOut() {
-    forecast = Optional.of(cycle(Kind.DEADLOCK));
-
-    assertThat(codes()).containsExactly("deadlock", "missing-agents");
-    Finding finding = finding("deadlock");
-    assertThat(finding.severity()).isEqualTo(Severity.ERROR);
-    assertThat(finding.agents()).containsExactly("a", "c");
-    assertThat(finding.evidence()).isEqualTo("a and c are waiting for each other");
-    assertThat(finding.remedy()).contains("sync-diag abort p", "sync-diag excuse p c");
-  }
-
-  @Test
-  void aPossibleDeadlockIsAWarning() {
-    forecast = Optional.of(cycle(Kind.POSSIBLE_DEADLOCK));
-
-    assertThat(finding("deadlock").severity()).isEqualTo(Severity.WARNING);
-  }
-
-  /** Agent a waits at p for c, which waits at q for a. */
-  private static WaitForecast cycle(Kind kind) {
-    List<Link> links = List.of(new Link(List.of("a"), "p", "c"), new Link(List.of("c"), "q", "a"));
-    WaitChain chain = new WaitChain(links, "", "", true);
-    return new WaitForecast(kind, List.of(chain), Set.of("a", "c"), Set.of(), Set.of("p", "q"));
-  }
-
-  @Test
   void aMissingAgentThatNeedsAPersonComesBeforeAllOthers() {
     left = Optional.of(Duration.ofSeconds(-5));
     registered(asking("c", Liveness.ALIVE), agent("a", Liveness.ALIVE));
@@ -360,20 +275,6 @@ class DiagnosisTest {
         .isEqualTo("c waits for you: permission to run npm test (for 1 min 0 s)");
     assertThat(finding.agents()).containsExactly("c");
     assertThat(finding.remedy()).contains("answer c", "pid 7 on host");
-  }
-
-  @Test
-  void anAgentThatNeedsAPersonIsFoundBehindOthers() {
-    List<Link> links = List.of(new Link(List.of("a"), "p", "c"), new Link(List.of("c"), "q", "d"));
-    WaitChain chain = new WaitChain(links, "", "d is not waiting", false);
-    forecast =
-        Optional.of(
-            new WaitForecast(
-                Kind.ROOT_BLOCKER, List.of(chain), Set.of("d"), Set.of("a", "c"), Set.of("p")));
-    registered(asking("d", Liveness.ALIVE), agent("c", Liveness.ALIVE));
-
-    assertThat(codes()).startsWith("waits-for-you", "root-blocker");
-    assertThat(finding("waits-for-you").agents()).containsExactly("d");
   }
 
   @Test
@@ -415,7 +316,38 @@ class DiagnosisTest {
 
   private static Registry registry(
       List<AgentInfo> agents, Map<String, Instant> departed, List<Problem> problems) {
-    return new Registry(agents, Registry.byId(agents), departed, problems);
+    return new Registry() {
+      @Override
+      public Optional<AgentInfo> agent(String id) {
+        return agents.stream().filter(agent -> agent.agentId().equals(id)).findFirst();
+      }
+
+      @Override
+      public Facts.AgentEnd end(String id) {
+        return new Facts.AgentEnd(
+            Optional.ofNullable(departed.get(id)), Optional.empty(), Optional.empty());
+      }
+
+      @Override
+      public boolean isStopped(AgentInfo agent) {
+        return false;
+      }
+
+      @Override
+      public Set<String> names() {
+        return agents.stream().map(AgentInfo::agentId).collect(Collectors.toSet());
+      }
+
+      @Override
+      public List<AgentInfo> proposing() {
+        return agents.stream().filter(agent -> agent.proposal().isPresent()).toList();
+      }
+
+      @Override
+      public List<Problem> problems() {
+        return problems;
+      }
+    };
   }
 
   private void registered(AgentInfo... agents) {
@@ -429,7 +361,7 @@ class DiagnosisTest {
   }
 
   private SyncDiagnosis diagnose() {
-    return Diagnosis.of(
+    Facts facts =
         new Facts(
             status,
             cleanedUp,
@@ -441,12 +373,16 @@ class DiagnosisTest {
             extensions,
             problems,
             registry,
-            forecast,
+            Optional.of(
+                    new WaitingAgents(
+                        "p", "n", status.arrived(), Set.of(), status.missing(), 0, Set.of()))
+                .filter(any -> status.state() == SyncState.SYNCING),
             false,
             TrackRecord.NONE,
             died,
-            Instant.EPOCH.plusSeconds(60)),
-        List.of());
+            Instant.EPOCH.plusSeconds(60));
+    Sightings none = new Sightings(List.of(), id -> List.of());
+    return Diagnosis.of(facts, new RootCauses(List.of(facts), none, Instant.MAX).all());
   }
 
   private List<String> codes() {

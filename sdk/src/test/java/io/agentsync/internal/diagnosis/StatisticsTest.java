@@ -95,7 +95,9 @@ class StatisticsTest {
   void aForcedGenerationIsASuccessWithoutAStraggler() {
     String nonce = arrive(1, "a", 0);
     arrive(1, "b", 5);
-    point.accept(new Force(op(), 1, nonce, "ops", Optional.empty(), Optional.empty(), at(9)));
+    point.accept(
+        new Force(
+            op(), 1, nonce, "ops", Optional.empty(), Optional.empty(), Optional.empty(), at(9)));
 
     assertThat(count().successRate()).hasValue(1.0);
     assertThat(count().stragglers()).isEmpty();

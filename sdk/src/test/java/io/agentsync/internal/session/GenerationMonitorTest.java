@@ -41,6 +41,7 @@ class GenerationMonitorTest {
             asked.add(space);
             return snapshot;
           },
+          TestProcess.unexplained(time),
           ids);
 
   @Test

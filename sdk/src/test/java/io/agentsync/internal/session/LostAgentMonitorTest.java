@@ -116,7 +116,7 @@ class LostAgentMonitorTest {
               throw new StoreException("there", "cannot be read", null);
             });
 
-    assertThat(blind.lost(waitingFor("b"), Duration.ZERO, ids, time.now())).isEmpty();
+    assertThat(blind.lost(waitingFor("b"), Duration.ZERO, false, ids, time.now())).isEmpty();
   }
 
   @Test
@@ -140,7 +140,7 @@ class LostAgentMonitorTest {
   }
 
   private Optional<Lost> lost(LostAgentMonitor by, Generation open) {
-    return by.lost(open, GRACE, ids, time.now());
+    return by.lost(open, GRACE, false, ids, time.now());
   }
 
   private Generation waitingFor(String... missing) {

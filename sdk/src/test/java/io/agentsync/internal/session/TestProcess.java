@@ -13,6 +13,7 @@ import io.agentsync.internal.syncpoint.RepairOperation;
 import io.agentsync.internal.syncpoint.Spec;
 import io.agentsync.internal.syncpoint.SyncPoint;
 import io.agentsync.internal.syncpoint.SyncRecord;
+import io.agentsync.journal.Engines;
 import io.agentsync.journal.JournalName;
 import io.agentsync.journal.JournalStore;
 import io.agentsync.journal.Space;
@@ -65,16 +66,25 @@ public final class TestProcess {
         new OutcomePublisher(journal, durability, ids, session, notified::addAll);
     JournalRotation rotation = new JournalRotation(journal, time, ids, longestJournal);
     PastGenerations past = new PastGenerations(store, POINT);
+    WaitCauses causes = unexplained(time);
     GenerationMonitor monitor =
         new GenerationMonitor(
             POINT,
             new LostAgentMonitor(new RegistryLifeReader(store, time)),
             new EarlierBoots(store),
             space -> look(store, time, space),
+            causes,
             ids);
-    OperationRunner operations = new OperationRunner(journal, outcomes, rotation, past, ids);
+    OperationRunner operations =
+        new OperationRunner(journal, outcomes, rotation, past, causes, ids);
     this.worker =
         new SyncPointWorker(journal, operations, monitor, outcomes, rotation, time, host());
+  }
+
+  /** Looks for causes in an empty store, so that no other thread meets the faults of a test. */
+  static WaitCauses unexplained(TimeSource time) {
+    JournalStore empty = Engines.open("memory://unexplained", Durability.PROCESS);
+    return new WaitCauses(POINT, empty, new WaitExplainer(empty, time), cause -> {});
   }
 
   private SyncPointWorker.Host host() {

@@ -208,7 +208,8 @@ class AtLeastRulesTest {
 
   private void lost(String... agents) {
     String nonce = generation().nonce();
-    records.add(new Lost("l", 1, nonce, Set.of(agents), "they are lost", records.tick()));
+    records.add(
+        new Lost("l", 1, nonce, Set.of(agents), "they are lost", Optional.empty(), records.tick()));
   }
 
   private SyncRecord endAtDeadline() {

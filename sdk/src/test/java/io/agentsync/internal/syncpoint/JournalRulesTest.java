@@ -189,6 +189,7 @@ class JournalRulesTest {
             TestRecords.TIMEOUT,
             Optional.empty(),
             Optional.empty(),
+            Optional.empty(),
             records.tick()));
 
     assertThat(records.generation(1).open()).isTrue();

@@ -60,7 +60,9 @@ class LossRulesTest {
     lost("b");
     assertThat(records.generation(1).open()).isTrue();
 
-    records.add(new Lost("l2", 1, "a1", Set.of("b", "c"), "both are lost", records.tick()));
+    records.add(
+        new Lost(
+            "l2", 1, "a1", Set.of("b", "c"), "both are lost", Optional.empty(), records.tick()));
 
     assertThat(records.generation(1).end().orElseThrow().outcome())
         .isEqualTo(SyncOutcome.AGENT_LOST);
@@ -82,6 +84,7 @@ class LossRulesTest {
             "a1",
             Set.of(agents),
             agents.length == 0 ? "" : agents[0] + " is lost",
+            Optional.empty(),
             records.tick()));
   }
 }

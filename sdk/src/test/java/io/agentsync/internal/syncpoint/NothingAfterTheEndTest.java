@@ -67,12 +67,22 @@ class NothingAfterTheEndTest {
                 false,
                 records.tick());
         case WITHDRAW -> new Withdraw("k-withdraw", 1, "a1", "b1", "b", records.tick());
-        case TIMEOUT -> new Timeout("k-timeout", 1, "a1", "spec:a1", records.tick());
+        case TIMEOUT ->
+            new Timeout("k-timeout", 1, "a1", "spec:a1", Optional.empty(), records.tick());
         case ABORT -> new Abort("k-abort", 1, "a1", "me", Optional.empty(), records.tick());
         case FORCE ->
-            new Force("k-force", 1, "a1", "me", Optional.empty(), Optional.empty(), records.tick());
+            new Force(
+                "k-force",
+                1,
+                "a1",
+                "me",
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                records.tick());
         case EXCUSE -> new Excuse("k-excuse", 1, "a1", "c", "me", Optional.empty(), records.tick());
-        case LOST -> new Lost("k-lost", 1, "a1", Set.of("c"), "c is lost", records.tick());
+        case LOST ->
+            new Lost("k-lost", 1, "a1", Set.of("c"), "c is lost", Optional.empty(), records.tick());
         case EXTEND ->
             new Extend(
                 "k-extend",
@@ -96,6 +106,7 @@ class NothingAfterTheEndTest {
                 Set.of(),
                 Set.of(),
                 Duration.ZERO,
+                Optional.empty(),
                 Optional.empty(),
                 Optional.empty(),
                 records.tick());

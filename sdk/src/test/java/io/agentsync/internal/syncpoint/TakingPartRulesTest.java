@@ -166,7 +166,16 @@ class TakingPartRulesTest {
   @Test
   void sp03_aGenerationFromBeforeTheAgentBeganAnewIsSkipped() {
     records.arrive("b1", 1, "b", AB);
-    records.add(new Force("f", 1, "b1", "operator", Optional.empty(), Optional.empty(), ELSEWHERE));
+    records.add(
+        new Force(
+            "f",
+            1,
+            "b1",
+            "operator",
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty(),
+            ELSEWHERE));
 
     assertThat(done(next(new FindGeneration(call("b", 0, Optional.of(AB), at(0))), records)).late())
         .isTrue();

@@ -80,13 +80,20 @@ final class TestRecords {
   }
 
   TestRecords timeout(String op, long generation, String nonce, String deadline) {
-    return add(new Timeout(op, generation, nonce, deadline, tick()));
+    return add(new Timeout(op, generation, nonce, deadline, Optional.empty(), tick()));
   }
 
   TestRecords force(String op, long generation, String nonce) {
     return add(
         new Force(
-            op, generation, nonce, "operator", Optional.of("because"), Optional.empty(), tick()));
+            op,
+            generation,
+            nonce,
+            "operator",
+            Optional.of("because"),
+            Optional.empty(),
+            Optional.empty(),
+            tick()));
   }
 
   TestRecords abort(String op, long generation, String nonce) {

@@ -36,7 +36,14 @@ final class Losses {
     Generation open = waitedFor(waiter).orElseThrow();
     String op = "lost:" + open.nonce() + ":" + gone;
     Lost record =
-        new Lost(op, open.number(), open.nonce(), Set.of(gone), "gone", Actor.moment(world.clock));
+        new Lost(
+            op,
+            open.number(),
+            open.nonce(),
+            Set.of(gone),
+            "gone",
+            Optional.empty(),
+            Actor.moment(world.clock));
     int held = waiter.held;
     if (!world.shelf.tape(held).holds(op)) {
       ProcessSteps.append(world, held, record);

@@ -133,6 +133,7 @@ enum Variant {
           lost.nonce(),
           open.get().missing(),
           lost.reason(),
+          Optional.empty(),
           lost.at());
     }
     if (this == GOES_ON_WITHOUT_COUNTING && written instanceof Force force) {
@@ -142,6 +143,7 @@ enum Variant {
           force.nonce(),
           force.actor(),
           force.reason(),
+          Optional.empty(),
           Optional.empty(),
           force.at());
     }

@@ -1,0 +1,79 @@
+package io.agentsync.internal.diagnosis;
+
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Knows where agents have arrived in one run, or in no run. Not safe for several threads. */
+public final class Sightings {
+
+  private final Map<String, List<Sighting>> byAgent = new HashMap<>();
+  private final Map<String, NavigableMap<Instant, Sighting>> byTime = new HashMap<>();
+  private final Function<String, List<Map<String, Sighting>>> otherRuns;
+  private @Nullable Spellings spellings;
+
+  /**
+   * Collects the sightings.
+   *
+   * @param syncPoints the sightings at each sync point, by agent
+   * @param otherRuns reads the same for the sync points of one id in other runs
+   */
+  public Sightings(
+      List<Map<String, Sighting>> syncPoints,
+      Function<String, List<Map<String, Sighting>>> otherRuns) {
+    this.otherRuns = otherRuns;
+    for (Map<String, Sighting> point : syncPoints) {
+      point.forEach(
+          (agent, seen) -> byAgent.computeIfAbsent(agent, its -> new ArrayList<>()).add(seen));
+    }
+  }
+
+  /** Returns the sightings of an agent up to a time, the last one first. */
+  public Iterable<Sighting> upTo(String agent, Instant horizon) {
+    return byTime
+        .computeIfAbsent(agent, this::sorted)
+        .headMap(horizon, true)
+        .descendingMap()
+        .values();
+  }
+
+  private NavigableMap<Instant, Sighting> sorted(String agent) {
+    NavigableMap<Instant, Sighting> sorted = new TreeMap<>();
+    for (Sighting seen : byAgent.getOrDefault(agent, List.of())) {
+      // Of two within a millisecond, the one that is still open came last.
+      sorted.merge(seen.at(), seen, (one, other) -> one.openAt(Instant.MAX) ? one : other);
+    }
+    return sorted;
+  }
+
+  Optional<Sighting> last(String agent, Instant horizon) {
+    Iterator<Sighting> all = upTo(agent, horizon).iterator();
+    return all.hasNext() ? Optional.of(all.next()) : Optional.empty();
+  }
+
+  Stream<Sighting> inOtherRuns(String agent, String syncId) {
+    return otherRuns.apply(syncId).stream().flatMap(point -> Stream.ofNullable(point.get(agent)));
+  }
+
+  /** Returns a name that has been used, and differs from that of an agent only in its spelling. */
+  Optional<String> similar(String agent, Facts.Registry registry, Predicate<String> wanted) {
+    if (spellings == null) {
+      Set<String> names = new HashSet<>(registry.names());
+      names.addAll(byAgent.keySet());
+      spellings = new Spellings(names);
+    }
+    return spellings.other(agent, wanted);
+  }
+}

@@ -1,0 +1,186 @@
+package io.agentsync.internal.follow;
+
+import io.agentsync.internal.diagnosis.Facts;
+import io.agentsync.internal.diagnosis.Facts.AgentEnd;
+import io.agentsync.internal.syncpoint.Generation;
+import io.agentsync.internal.syncpoint.SyncRecord.Arrive;
+import io.agentsync.journal.JournalName;
+import io.agentsync.journal.JournalStore;
+import io.agentsync.model.AgentInfo;
+import io.agentsync.model.Problem;
+import io.agentsync.model.RegistrySurvey;
+import io.agentsync.model.StoreException;
+import io.agentsync.model.TimeSource;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reads what a diagnosis asks about agents, each thing once. To be created after the sync points
+ * were read. Not safe for several threads.
+ */
+public final class AgentFacts implements Facts.Registry {
+
+  private final JournalStore store;
+  private final AgentReader reader;
+  private final SessionStatusReader statuses;
+  private final Map<String, Optional<AgentInfo>> agents = new TreeMap<>();
+  private final Map<String, AgentHistory> histories = new HashMap<>();
+  private final Set<Problem> problems = new LinkedHashSet<>();
+  private final List<AgentInfo> proposing = new ArrayList<>();
+  private @Nullable Set<String> names;
+
+  /** Creates a reader that reads only the agents that it is asked about. */
+  public AgentFacts(JournalStore store, TimeSource time) {
+    this.store = store;
+    this.reader = new AgentReader(store, time);
+    this.statuses = new SessionStatusReader(store);
+  }
+
+  /** Reads all agents at once, with their proposals. */
+  public static AgentFacts ofAll(JournalStore store, TimeSource time) {
+    AgentFacts all = new AgentFacts(store, time);
+    RegistrySurvey survey = all.reader.survey();
+    for (AgentInfo agent : survey.agents()) {
+      all.agents.put(agent.agentId(), Optional.of(agent));
+      agent.proposal().ifPresent(any -> all.proposing.add(agent));
+    }
+    all.names = Set.copyOf(all.agents.keySet());
+    survey.problems().stream().filter(problem -> !problem.unused()).forEach(all.problems::add);
+    return all;
+  }
+
+  @Override
+  public Optional<AgentInfo> agent(String id) {
+    return names != null && !names.contains(id)
+        ? Optional.empty()
+        : agents.computeIfAbsent(
+            id, any -> read(() -> reader.info(id, statuses), Optional.empty()));
+  }
+
+  @Override
+  public AgentEnd end(String id) {
+    return history(id).end(Instant.MAX, agent(id).isPresent());
+  }
+
+  @Override
+  public boolean isStopped(AgentInfo agent) {
+    return agent.process().filter(ProcessTable::isStopped).isPresent();
+  }
+
+  @Override
+  public Set<String> names() {
+    if (names == null) {
+      names =
+          AgentJournals.all(store, stray -> {}).stream()
+              .map(JournalName::id)
+              .collect(Collectors.toSet());
+    }
+    return names;
+  }
+
+  @Override
+  public List<AgentInfo> proposing() {
+    return proposing;
+  }
+
+  @Override
+  public List<Problem> problems() {
+    return List.copyOf(problems);
+  }
+
+  /** Returns the registry as it was. What has happened to the agents since changes nothing. */
+  Facts.Registry asOf(Instant then) {
+    return new Facts.Registry() {
+      @Override
+      public Optional<AgentInfo> agent(String id) {
+        return history(id).agent(id, then, AgentFacts.this.agent(id));
+      }
+
+      @Override
+      public AgentEnd end(String id) {
+        return history(id).end(then, agent(id).isPresent());
+      }
+
+      @Override
+      public boolean isStopped(AgentInfo agent) {
+        return false;
+      }
+
+      @Override
+      public Set<String> names() {
+        return AgentFacts.this.names();
+      }
+
+      @Override
+      public List<AgentInfo> proposing() {
+        return List.of();
+      }
+
+      @Override
+      public List<Problem> problems() {
+        return AgentFacts.this.problems();
+      }
+    };
+  }
+
+  /**
+   * Returns the agents of a generation that arrived from several living processes, with these
+   * processes, such as {@code pid 42 on host}.
+   */
+  Map<String, List<String>> duplicates(Generation generation) {
+    if (!generation.hasRepeatedArrivals()) {
+      return Map.of();
+    }
+    Map<String, Set<String>> sessions = new TreeMap<>();
+    for (Arrive claim : generation.claims()) {
+      claim
+          .session()
+          .ifPresent(its -> sessions.computeIfAbsent(claim.agent(), a -> new TreeSet<>()).add(its));
+    }
+    Map<String, List<String>> duplicates = new TreeMap<>();
+    sessions.forEach(
+        (agent, its) -> {
+          List<String> living = its.size() < 2 ? List.of() : statuses.living(its);
+          if (living.size() > 1) {
+            duplicates.put(agent, living);
+          }
+        });
+    return duplicates;
+  }
+
+  /** Returns the agents of a generation that have arrived, and have died since. */
+  Set<String> died(Generation generation) {
+    Map<String, Boolean> dead = new TreeMap<>();
+    for (Arrive claim : generation.claims()) {
+      boolean gone = claim.session().filter(statuses::dead).isPresent();
+      dead.merge(claim.agent(), gone, Boolean::logicalAnd);
+    }
+    dead.values().removeIf(gone -> !gone);
+    return dead.keySet();
+  }
+
+  private AgentHistory history(String id) {
+    return histories.computeIfAbsent(
+        id, any -> read(() -> AgentHistory.read(store, id), new AgentHistory()));
+  }
+
+  private <T> T read(Supplier<T> reading, T unreadable) {
+    try {
+      return reading.get();
+    } catch (StoreException e) {
+      problems.add(new Problem(e.place(), e.reason()));
+      return unreadable;
+    }
+  }
+}

@@ -1,0 +1,248 @@
+package io.agentsync.internal.follow;
+
+import io.agentsync.internal.deadlock.WaitingAgents;
+import io.agentsync.internal.diagnosis.Diagnosis;
+import io.agentsync.internal.diagnosis.Facts;
+import io.agentsync.internal.diagnosis.FailedWaits;
+import io.agentsync.internal.diagnosis.FailedWaits.Failure;
+import io.agentsync.internal.diagnosis.RootCauses;
+import io.agentsync.internal.diagnosis.Sighting;
+import io.agentsync.internal.diagnosis.Sightings;
+import io.agentsync.internal.diagnosis.TrackRecord;
+import io.agentsync.internal.syncpoint.DeadlineClock;
+import io.agentsync.internal.syncpoint.End;
+import io.agentsync.internal.syncpoint.Generation;
+import io.agentsync.internal.syncpoint.SyncRecord.Arrive;
+import io.agentsync.internal.syncpoint.SyncStatuses;
+import io.agentsync.journal.JournalName;
+import io.agentsync.model.Cause;
+import io.agentsync.model.Moment;
+import io.agentsync.model.SyncDiagnosis;
+import io.agentsync.model.SyncOutcome;
+import io.agentsync.model.SyncState;
+import io.agentsync.model.SyncStatus;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Collects the facts about the sync points of one run, or of no run, and has them explained: open
+ * waits as of now, failed ones as of their end. Not safe for several threads.
+ */
+public final class Diagnoser {
+
+  /** A wait is followed to its root through no more sync points. */
+  private static final int LONGEST_CHAIN = 100;
+
+  private final List<Subject> subjects;
+  private final AgentFacts agents;
+  private final Function<String, List<Subject>> otherRuns;
+  private final Moment now;
+  private final Map<String, Subject> byId = new HashMap<>();
+  private @Nullable Sightings sightings;
+
+  /**
+   * Takes sync points that were read.
+   *
+   * @param otherRuns reads the sync points of one id in other runs
+   */
+  public Diagnoser(
+      List<Subject> subjects,
+      AgentFacts agents,
+      Function<String, List<Subject>> otherRuns,
+      Moment now) {
+    this.subjects = subjects;
+    this.agents = agents;
+    this.otherRuns = otherRuns;
+    this.now = now;
+  }
+
+  /** Finds the causes of all waits and failures. */
+  public List<Cause> causes() {
+    List<Facts> open = new ArrayList<>();
+    List<Failure> failed = new ArrayList<>();
+    for (Subject subject : subjects) {
+      if (subject.status().state() == SyncState.SYNCING || !subject.problems().isEmpty()) {
+        open.add(facts(subject, false));
+      }
+      failure(subject).ifPresent(failed::add);
+    }
+    List<Cause> causes = new ArrayList<>(FailedWaits.explain(failed));
+    if (!open.isEmpty()) {
+      causes.addAll(new RootCauses(open, sightings(), Instant.MAX).all());
+    }
+    return causes;
+  }
+
+  /**
+   * Diagnoses one of the sync points.
+   *
+   * @param causes those of {@link #causes} that concern it
+   * @param cleanedUp whether it was read from the history
+   */
+  public SyncDiagnosis diagnose(Subject subject, List<Cause> causes, boolean cleanedUp) {
+    // Failures with one cause are listed as one, but each has its own evidence.
+    List<Cause> own = new ArrayList<>(FailedWaits.explain(failure(subject).stream().toList()));
+    causes.stream().filter(cause -> !cause.over()).forEach(own::add);
+    return Diagnosis.of(facts(subject, cleanedUp), own);
+  }
+
+  private Optional<Failure> failure(Subject subject) {
+    return subject.status().state() == SyncState.ERROR
+        ? subject.newest().flatMap(ended -> failure(subject.name(), ended, subject.past()))
+        : Optional.empty();
+  }
+
+  /**
+   * Returns a generation with the cause of its end; empty if it has none. If its record names none,
+   * only facts up to its deadline count.
+   */
+  public Optional<Failure> failure(JournalName name, Generation ended, TrackRecord past) {
+    return ended
+        .cause()
+        .or(
+            () ->
+                ended
+                    .end()
+                    .filter(end -> end.outcome() == SyncOutcome.TIMED_OUT)
+                    .flatMap(
+                        end ->
+                            around(name, ended, past, Optional.of(end.due())).ofFailure(name.id())))
+        .map(cause -> Failure.of(name.id(), name.space().run(), ended, cause));
+  }
+
+  /**
+   * Follows one wait to the sync points where its missing agents wait, and so on.
+   *
+   * @param then the time as of which to see them; empty for now
+   */
+  public RootCauses around(
+      JournalName name, Generation wait, TrackRecord past, Optional<Instant> then) {
+    Instant horizon = then.orElse(Instant.MAX);
+    Facts.Registry registry = then.map(agents::asOf).orElse(agents);
+    List<Facts> chain =
+        new ArrayList<>(List.of(waiting(name, wait, past, registry, then, Set.of())));
+    Set<String> reached = new HashSet<>(Set.of(name.id()));
+    Set<String> followed = new HashSet<>();
+    for (int i = 0; i < chain.size(); i++) {
+      for (String agent : chain.get(i).status().missing()) {
+        for (Sighting seen : followed.add(agent) ? waitsOf(agent, horizon) : List.<Sighting>of()) {
+          if (chain.size() < LONGEST_CHAIN && reached.add(seen.syncId())) {
+            Generation there = seen.generation().orElseThrow();
+            Subject point = Objects.requireNonNull(byId.get(seen.syncId()));
+            TrackRecord before =
+                point.newest().equals(seen.generation()) ? point.past() : TrackRecord.NONE;
+            Set<String> died = then.isPresent() ? Set.of() : agents.died(there);
+            chain.add(waiting(point.name(), there, before, registry, then, died));
+          }
+        }
+      }
+    }
+    return new RootCauses(chain, sightings(), horizon);
+  }
+
+  private List<Sighting> waitsOf(String agent, Instant horizon) {
+    List<Sighting> waits = new ArrayList<>();
+    Iterator<Sighting> all = sightings().upTo(agent, horizon).iterator();
+    while (all.hasNext() && waits.size() < LONGEST_CHAIN) {
+      waits.add(all.next());
+    }
+    waits.removeIf(seen -> !seen.openAt(horizon));
+    return waits;
+  }
+
+  /** Returns a generation as it was while agents waited there. */
+  private Facts waiting(
+      JournalName name,
+      Generation wait,
+      TrackRecord past,
+      Facts.Registry registry,
+      Optional<Instant> then,
+      Set<String> died) {
+    Instant time = then.orElse(now.wall());
+    // The arrivals of a wait that ends at that time all count, whatever their clocks say.
+    Instant due = wait.end().map(End::due).or(() -> SyncStatuses.deadline(wait)).orElse(time);
+    Optional<WaitingAgents> waiting =
+        WaitingAgents.asOf(name.id(), wait, then.filter(due::isAfter).orElse(Instant.MAX));
+    Instant began = wait.first().map(Arrive::at).orElse(wait.openedAt()).wall();
+    SyncStatus status =
+        new SyncStatus(
+            name.id(),
+            name.space().run(),
+            SyncState.SYNCING,
+            wait.number(),
+            wait.spec().required(),
+            waiting.map(WaitingAgents::waiting).orElse(Set.of()),
+            waiting.map(WaitingAgents::missing).orElse(Set.of()),
+            wait.excused(),
+            Optional.of(began),
+            Optional.empty(),
+            Optional.of(due),
+            Optional.empty(),
+            wait.spec().timeout(),
+            Duration.between(began, time),
+            Optional.empty(),
+            Optional.empty());
+    return new Facts(
+        status,
+        false,
+        Optional.of(Duration.between(time, due)),
+        Map.of(),
+        then.isPresent() ? Map.of() : agents.duplicates(wait),
+        wait.mismatches(),
+        List.of(),
+        List.of(),
+        List.of(),
+        registry,
+        waiting,
+        wait.spec().quorum().isPresent(),
+        past,
+        died,
+        time);
+  }
+
+  private Facts facts(Subject subject, boolean cleanedUp) {
+    Optional<Generation> newest = subject.newest();
+    Map<String, Instant> arrivals = new HashMap<>();
+    newest.ifPresent(
+        it -> it.claims().forEach(claim -> arrivals.putIfAbsent(claim.agent(), claim.at().wall())));
+    return new Facts(
+        subject.status(),
+        cleanedUp,
+        newest.flatMap(generation -> new DeadlineClock().untilNext(generation, now)),
+        arrivals,
+        newest.map(agents::duplicates).orElse(Map.of()),
+        newest.map(Generation::mismatches).orElse(List.of()),
+        newest.map(Generation::excuses).orElse(List.of()),
+        newest.map(Generation::extensions).orElse(List.of()),
+        subject.problems(),
+        agents,
+        newest.flatMap(generation -> WaitingAgents.of(subject.name().id(), generation)),
+        newest.flatMap(generation -> generation.spec().quorum()).isPresent(),
+        subject.past(),
+        newest.filter(Generation::open).map(agents::died).orElse(Set.of()),
+        now.wall());
+  }
+
+  private Sightings sightings() {
+    if (sightings == null) {
+      subjects.forEach(subject -> byId.put(subject.name().id(), subject));
+      sightings = new Sightings(seen(subjects), otherRuns.andThen(Diagnoser::seen));
+    }
+    return sightings;
+  }
+
+  private static List<Map<String, Sighting>> seen(List<Subject> subjects) {
+    return subjects.stream().map(Subject::seen).toList();
+  }
+}

@@ -1,0 +1,78 @@
+package io.agentsync.internal.follow;
+
+import io.agentsync.internal.diagnosis.Sighting;
+import io.agentsync.internal.diagnosis.TrackRecord;
+import io.agentsync.internal.follow.JournalReader.Reading;
+import io.agentsync.internal.syncpoint.Generation;
+import io.agentsync.internal.syncpoint.SyncPoint;
+import io.agentsync.internal.syncpoint.SyncRecord.Arrive;
+import io.agentsync.internal.syncpoint.SyncStatuses;
+import io.agentsync.journal.JournalName;
+import io.agentsync.model.Moment;
+import io.agentsync.model.Problem;
+import io.agentsync.model.SyncStatus;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.BiConsumer;
+
+/**
+ * A sync point to diagnose, as its journal has it.
+ *
+ * @param status its newest generation, as users see it
+ * @param newest the same as the journal has it; empty if none was opened
+ * @param past what its earlier generations tell
+ * @param seen the last sighting of each agent there
+ * @param problems the records that cannot be read
+ */
+public record Subject(
+    JournalName name,
+    SyncStatus status,
+    Optional<Generation> newest,
+    TrackRecord past,
+    Map<String, Sighting> seen,
+    List<Problem> problems) {
+
+  /** Returns a sync point; empty if it was never opened, or was cleaned up. */
+  public static Optional<Subject> of(JournalName name, Reading<SyncPoint> reading, Moment now) {
+    List<Generation> generations = reading.state().generations();
+    return SyncStatuses.status(name.id(), reading.state(), now)
+        .map(
+            status ->
+                new Subject(
+                    name,
+                    status.inRun(name.space().run()),
+                    reading.state().newest(),
+                    TrackRecord.of(generations.subList(0, Math.max(0, generations.size() - 1))),
+                    seen(name, generations),
+                    reading.problems()));
+  }
+
+  private static Map<String, Sighting> seen(JournalName name, List<Generation> generations) {
+    Map<String, Sighting> seen = new HashMap<>();
+    for (Generation generation : generations) {
+      BiConsumer<String, Moment> see =
+          (agent, at) ->
+              seen.put(
+                  agent,
+                  new Sighting(name.id(), name.space().run(), at.wall(), Optional.of(generation)));
+      generation
+          .missing()
+          .forEach(agent -> generation.left(agent).ifPresent(at -> see.accept(agent, at)));
+      for (Arrive claim : generation.claims()) {
+        see.accept(claim.agent(), claim.at());
+      }
+    }
+    return seen;
+  }
+
+  /** Returns the same sync point at a later time. */
+  public Subject at(Moment now) {
+    return newest
+        .filter(Generation::open)
+        .map(open -> SyncStatuses.status(name.id(), open, now).inRun(name.space().run()))
+        .map(later -> new Subject(name, later, newest, past, seen, problems))
+        .orElse(this);
+  }
+}

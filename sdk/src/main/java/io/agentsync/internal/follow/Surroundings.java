@@ -1,0 +1,169 @@
+package io.agentsync.internal.follow;
+
+import io.agentsync.internal.follow.JournalReader.Reading;
+import io.agentsync.internal.syncpoint.SyncPoint;
+import io.agentsync.journal.JournalName;
+import io.agentsync.journal.JournalStore;
+import io.agentsync.journal.Space;
+import io.agentsync.model.StoreException;
+import io.agentsync.model.TimeSource;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reads the part of a store that may explain a wait, however large the store is: the sync points
+ * that have changed last, and those of the same id in other runs. Keeps each until it changes. Not
+ * safe for several threads.
+ */
+public final class Surroundings {
+
+  private static final int MOST_SYNC_POINTS = 250;
+  private static final int MOST_RUNS = 100;
+  private static final long MOST_BYTES = 8L * 1024 * 1024;
+
+  // Costs, in looks at a file.
+  private static final int READ = 10;
+  private static final int BYTES_PER_LOOK = 500;
+
+  private final JournalStore store;
+  private final SyncPointReader reader;
+  private final TimeSource time;
+  private final Map<Space, Set<JournalName>> listed = new HashMap<>();
+  private final Map<Space, List<JournalName>> recent = new HashMap<>();
+  private Map<JournalName, Known> known = new HashMap<>();
+  private Map<JournalName, Known> earlier = Map.of();
+  private @Nullable List<Space> spaces;
+  private long bytes;
+  private long cost;
+
+  private record Known(OptionalLong version, Optional<Subject> subject) {}
+
+  public Surroundings(JournalStore store, TimeSource time) {
+    this.store = store;
+    this.reader = new SyncPointReader(store);
+    this.time = time;
+  }
+
+  /** Lets the next questions look at the store again. */
+  public void refresh() {
+    earlier = known;
+    known = new HashMap<>();
+    listed.clear();
+    recent.clear();
+    spaces = null;
+    bytes = 0;
+    cost = 0;
+  }
+
+  /** Returns what the same questions would cost after a refresh, in looks at a file. */
+  public long cost() {
+    return cost;
+  }
+
+  /** Returns a sync point; reads it anew unless it is known and fits. */
+  public Optional<Subject> get(JournalName name, Predicate<Subject> fits) {
+    if (known.containsKey(name) && subject(name).filter(fits).isEmpty()) {
+      known.remove(name);
+    }
+    read(name.space(), List.of(name), Long.MAX_VALUE);
+    return subject(name);
+  }
+
+  /** Returns the sync points of a space that have changed last, were open, or were asked for. */
+  public List<Subject> in(Space space) {
+    recent.computeIfAbsent(space, this::readRecent);
+    return known.keySet().stream()
+        .filter(name -> name.space().equals(space))
+        .flatMap(name -> subject(name).stream())
+        .toList();
+  }
+
+  private List<JournalName> readRecent(Space space) {
+    List<JournalName> all = List.copyOf(list(space));
+    Stream<JournalName> newest =
+        (all.size() > MOST_SYNC_POINTS ? store.newestFirst(space, all) : all).stream();
+    Stream<JournalName> open =
+        earlier.values().stream()
+            .flatMap(each -> each.subject().stream())
+            .filter(subject -> subject.name().space().equals(space) && subject.status().open())
+            .map(Subject::name);
+    List<JournalName> names =
+        Stream.concat(open.limit(MOST_SYNC_POINTS), newest.limit(MOST_SYNC_POINTS))
+            .distinct()
+            .toList();
+    read(space, names, MOST_BYTES);
+    return names;
+  }
+
+  /** Returns the sync points of an id outside of runs, and in the runs with the nearest names. */
+  public List<Subject> inOtherRuns(Space own, String syncId) {
+    List<Space> all = spaces == null ? store.spaces(own.kind()).stream().sorted().toList() : spaces;
+    cost += spaces == null ? all.size() : 0;
+    spaces = all;
+    int middle = own.run().isEmpty() ? all.size() : Math.abs(Collections.binarySearch(all, own));
+    int to = Math.min(all.size(), Math.max(MOST_RUNS, middle + MOST_RUNS / 2));
+    Set<Space> others = new TreeSet<>(all.subList(Math.max(0, to - MOST_RUNS), to));
+    others.add(Space.of(own.kind()));
+    others.remove(own);
+    return others.stream()
+        .map(space -> space.journal(syncId))
+        .filter(name -> list(name.space()).contains(name))
+        .flatMap(name -> get(name, any -> true).stream())
+        .toList();
+  }
+
+  private Set<JournalName> list(Space space) {
+    if (!listed.containsKey(space)) {
+      Set<JournalName> names = new LinkedHashSet<>();
+      listed.put(space, names);
+      try {
+        names.addAll(store.list(space));
+      } catch (StoreException unreadable) {
+        // It explains nothing then. Commands that list it say why.
+      }
+      cost += READ + names.size();
+    }
+    return listed.getOrDefault(space, Set.of());
+  }
+
+  private void read(Space space, List<JournalName> wanted, long mostBytes) {
+    List<JournalName> names = wanted.stream().filter(name -> !known.containsKey(name)).toList();
+    long[] versions = names.isEmpty() ? new long[0] : store.versions(space, names);
+    for (int i = 0; i < names.size(); i++) {
+      OptionalLong version =
+          versions.length == 0 ? OptionalLong.empty() : OptionalLong.of(versions[i]);
+      Known before = earlier.get(names.get(i));
+      if (before != null && version.isPresent() && before.version().equals(version)) {
+        known.put(names.get(i), before);
+      } else if (bytes < mostBytes) {
+        known.put(names.get(i), new Known(version, read(names.get(i), before != null)));
+      }
+    }
+  }
+
+  private Optional<Subject> read(JournalName name, boolean again) {
+    try {
+      Optional<Reading<SyncPoint>> reading = reader.read(name);
+      long length = reading.map(Reading::bytes).orElse(0L);
+      bytes += length;
+      cost += again ? READ + length / BYTES_PER_LOOK : 0;
+      return reading.flatMap(read -> Subject.of(name, read, time.now()));
+    } catch (StoreException unreadable) {
+      return Optional.empty();
+    }
+  }
+
+  private Optional<Subject> subject(JournalName name) {
+    return Optional.ofNullable(known.get(name)).flatMap(Known::subject);
+  }
+}

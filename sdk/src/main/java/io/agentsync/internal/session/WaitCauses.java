@@ -1,0 +1,255 @@
+package io.agentsync.internal.session;
+
+import io.agentsync.internal.diagnosis.FailedWaits;
+import io.agentsync.internal.diagnosis.FailedWaits.Failure;
+import io.agentsync.internal.session.WaitExplainer.Answer;
+import io.agentsync.internal.session.WaitExplainer.Wait;
+import io.agentsync.internal.syncpoint.CauseFacts;
+import io.agentsync.internal.syncpoint.CauseFacts.Fact;
+import io.agentsync.internal.syncpoint.End;
+import io.agentsync.internal.syncpoint.Generation;
+import io.agentsync.internal.syncpoint.JoinRequest;
+import io.agentsync.internal.syncpoint.SyncPoint;
+import io.agentsync.internal.syncpoint.SyncRecord.Arrive;
+import io.agentsync.journal.JournalName;
+import io.agentsync.journal.JournalStore;
+import io.agentsync.journal.JournalStore.Life;
+import io.agentsync.journal.JournalStore.SessionInfo;
+import io.agentsync.model.Cause;
+import io.agentsync.model.CauseKind;
+import io.agentsync.model.Moment;
+import io.agentsync.model.StoreException;
+import io.agentsync.model.SyncOutcome;
+import io.agentsync.model.SyncResult;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Tells the agents of this process why they wait at one sync point (SP-21):
+ *
+ * <ol>
+ *   <li>While they wait, asks the {@link WaitExplainer} every few seconds, and logs what is new.
+ *   <li>Asks once more just before the deadline, so that the end need not wait for its cause.
+ *   <li>Adds the cause to their results.
+ * </ol>
+ *
+ * <p>One thread at a time may use it.
+ */
+final class WaitCauses {
+
+  private static final Logger LOG = LoggerFactory.getLogger(WaitCauses.class);
+
+  /** Workers call once a second: the first question comes after 2 s, the others every 4 s. */
+  private static final Duration FIRST = Duration.ofMillis(1_500);
+
+  private static final Duration PAUSE = Duration.ofMillis(3_500);
+
+  /** Within this time before the deadline, the worker is sure to call. */
+  private static final Duration NEAR = Duration.ofMillis(2_500);
+
+  private static final Duration FRESH = Duration.ofSeconds(5);
+
+  private final JournalName point;
+  private final JournalStore store;
+  private final WaitExplainer explainer;
+  private final Consumer<Cause> listener;
+  private String nonce = "";
+  private @Nullable Moment askedAt;
+  private Duration pause = FIRST;
+  private @Nullable CompletableFuture<Answer> beforeDeadline;
+  private boolean replayLogged;
+  private volatile @Nullable Answer newest;
+  private List<Object> told = List.of();
+
+  /**
+   * Creates the causes of one sync point.
+   *
+   * @param listener receives what is new while agents wait, on any thread
+   */
+  WaitCauses(
+      JournalName point, JournalStore store, WaitExplainer explainer, Consumer<Cause> listener) {
+    this.point = point;
+    this.store = store;
+    this.explainer = explainer;
+    this.listener = listener;
+  }
+
+  /** Notes that a generation is open, and how much time it has left. */
+  void observe(Generation open, Duration left, boolean awaited, Moment now) {
+    if (askedAt == null || !open.nonce().equals(nonce)) {
+      nonce = open.nonce();
+      askedAt = now;
+      pause = FIRST;
+      cancelLastQuestion();
+    }
+    boolean due = awaited && askedAt.elapsedUntil(now).compareTo(pause) >= 0;
+    if (left.compareTo(NEAR) > 0) {
+      cancelLastQuestion();
+    } else if (beforeDeadline == null) {
+      Duration delay = left.minus(explainer.lead());
+      beforeDeadline = explainer.ask(Wait.of(point, open), Optional.of(now.wallAfter(left)), delay);
+      CompletableFuture<?> unused = beforeDeadline.thenAccept(answer -> newest = answer);
+      if (explainer.isCold() && !due) {
+        unused = explainer.ask(Wait.of(point, open), Optional.empty(), Duration.ZERO);
+      }
+    }
+    if (due) {
+      askedAt = now;
+      pause = PAUSE;
+      CompletableFuture<?> unused =
+          explainer
+              .ask(Wait.of(point, open), Optional.empty(), Duration.ZERO)
+              .thenAccept(this::tell);
+    }
+  }
+
+  private void cancelLastQuestion() {
+    if (beforeDeadline != null) {
+      beforeDeadline.cancel(false);
+      beforeDeadline = null;
+    }
+  }
+
+  private synchronized void tell(Answer answer) {
+    newest = answer;
+    List<Object> before = told;
+    told =
+        answer
+            .news()
+            .map(it -> List.<Object>of(answer.about().nonce(), it.kind(), it.agents()))
+            .orElse(List.of());
+    if (answer.news().isPresent() && !told.equals(before)) {
+      Cause found = answer.news().get();
+      Cause cause =
+          found.with(
+              found.remedies().stream()
+                  .map(it -> it.command().isEmpty() ? it : it.in(store.location()))
+                  .toList());
+      LOG.warn("still waiting at {}: {}", point.id(), String.join(" ", cause.summary()));
+      listener.accept(cause);
+    }
+  }
+
+  /**
+   * Returns the cause with which a generation ends. Waits a moment only if none is ready.
+   *
+   * @param fits whether a cause agrees with the way in which it ends
+   */
+  Optional<CauseFacts> ofEnd(Generation generation, Instant end, Predicate<CauseFacts> fits) {
+    Wait wait = Wait.of(point, generation);
+    return Optional.ofNullable(newest)
+        .filter(answer -> answer.about().equals(wait) && answer.at().wallAfter(FRESH).isAfter(end))
+        .flatMap(Answer::ofFailure)
+        .filter(fits)
+        .or(() -> explainer.askNow(wait, end).flatMap(Answer::ofFailure).filter(fits));
+  }
+
+  /**
+   * Returns a result with its cause, if it has one, and logs that for an agent.
+   *
+   * @param call the call of the agent; null for an onlooker
+   */
+  SyncResult explain(SyncResult result, @Nullable JoinRequest call, SyncPoint state, Moment now) {
+    Generation generation = state.generation(result.generation()).orElse(null);
+    if (result.outcome() == SyncOutcome.COMPLETED
+        && !result.late()
+        && generation != null
+        && !generation.hasRepeatedArrivals()) {
+      return result;
+    }
+    Cause cause = causeOf(result, call, state, now).orElse(null);
+    if (cause == null) {
+      return result;
+    }
+    boolean replay = cause.kind() == CauseKind.RUN_USED_AGAIN;
+    if (call != null && cause.urgent() && !(replay && replayLogged)) {
+      replayLogged |= replay;
+      LOG.warn(
+          "{}: {}#{} ended with {}: {}",
+          call.agent(),
+          point.id(),
+          result.generation(),
+          result.outcome(),
+          String.join(" ", cause.summary()));
+    }
+    return result.withCause(cause);
+  }
+
+  private Optional<Cause> causeOf(
+      SyncResult result, @Nullable JoinRequest call, SyncPoint state, Moment now) {
+    Optional<String> run = point.space().run();
+    Function<CauseFacts, Cause> ofCall =
+        facts -> FailedWaits.ofCall(facts, result, run, now.wall());
+    if (call != null && result.outcome() == SyncOutcome.MISMATCH) {
+      return Optional.of(FailedWaits.refusal(call.agent(), call.expected(), result.required()))
+          .map(ofCall);
+    }
+    Generation ended = state.whole(result.generation()).orElse(null);
+    if (ended == null || !result.outcome().ofGeneration()) {
+      return Optional.empty();
+    }
+    End end = ended.end().orElseThrow();
+    if (call != null
+        && result.success()
+        && result.late()
+        && run.isPresent()
+        && result.arrived().contains(call.agent())) {
+      return Optional.of(
+              CauseFacts.of(CauseKind.RUN_USED_AGAIN, Set.of(call.agent()))
+                  .with(Fact.POINT, point.id())
+                  .with(Fact.SINCE, end.due()))
+          .map(ofCall);
+    }
+    Optional<CauseFacts> cause = ended.cause();
+    if (cause.isEmpty() && end.outcome() == SyncOutcome.TIMED_OUT) {
+      // An older process has ended it, or one that knew no cause in time.
+      cause =
+          ofEnd(ended, end.due(), any -> true)
+              .or(() -> Optional.of(CauseFacts.of(CauseKind.DEADLINE_PASSED, ended.missing())));
+    }
+    return cause
+        .map(facts -> Failure.of(point.id(), run, ended, facts).cause())
+        .or(() -> call == null || result.late() ? Optional.empty() : copies(ended).map(ofCall));
+  }
+
+  /** Finds an agent that several processes have arrived as. One that was killed is no copy. */
+  private Optional<CauseFacts> copies(Generation ended) {
+    Map<String, Set<String>> sessions = new TreeMap<>();
+    for (Arrive claim : ended.claims()) {
+      claim
+          .session()
+          .ifPresent(sessions.computeIfAbsent(claim.agent(), its -> new HashSet<>())::add);
+    }
+    sessions.values().removeIf(its -> its.size() < 2);
+    try {
+      // A copy that has got its result may have ended already, but not without saying so.
+      for (SessionInfo session : sessions.isEmpty() ? List.<SessionInfo>of() : store.sessions()) {
+        if (session.life() == Life.DEAD && session.ended().isEmpty()) {
+          sessions.values().forEach(its -> its.remove(session.id()));
+        }
+      }
+    } catch (StoreException e) {
+      // The outcome matters more than a warning about it.
+      return Optional.empty();
+    }
+    sessions.values().removeIf(its -> its.size() < 2);
+    return sessions.keySet().stream()
+        .findFirst()
+        .map(
+            agent ->
+                CauseFacts.of(CauseKind.DUPLICATE_AGENT, Set.of(agent)).with(Fact.NAME, agent));
+  }
+}

@@ -1,0 +1,249 @@
+package io.agentsync.internal.session;
+
+import io.agentsync.internal.diagnosis.FailedWaits.Failure;
+import io.agentsync.internal.diagnosis.RootCauses;
+import io.agentsync.internal.follow.AgentFacts;
+import io.agentsync.internal.follow.Diagnoser;
+import io.agentsync.internal.follow.Subject;
+import io.agentsync.internal.follow.Surroundings;
+import io.agentsync.internal.syncpoint.CauseFacts;
+import io.agentsync.internal.syncpoint.Generation;
+import io.agentsync.journal.JournalName;
+import io.agentsync.journal.JournalStore;
+import io.agentsync.journal.Space;
+import io.agentsync.model.AgentInfo;
+import io.agentsync.model.Cause;
+import io.agentsync.model.Moment;
+import io.agentsync.model.TimeSource;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.Set;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Finds the causes of the waits of this process, on a thread of its own, so that no worker reads
+ * other journals. {@link WaitCauses} says when.
+ */
+final class WaitExplainer {
+
+  private static final Logger LOG = LoggerFactory.getLogger(WaitExplainer.class);
+
+  /**
+   * A look at a file takes about 10 µs. This rest after each keeps them at a thousandth of the
+   * time.
+   */
+  private static final long REST_NANOS = 10_000_000;
+
+  /** The same for a wait that is about to end. */
+  private static final long SHORT_REST_NANOS = 100_000;
+
+  /** For a wait that ended longer ago, the present state of processes proves nothing. */
+  private static final Duration JUST_NOW = Duration.ofSeconds(2);
+
+  private static final Duration PATIENCE = Duration.ofMillis(500);
+  private static final Duration LEAD = Duration.ofMillis(250);
+
+  private final JournalStore store;
+  private final TimeSource time;
+  private final ScheduledThreadPoolExecutor thread;
+  private final Queue<Question> questions = new ConcurrentLinkedQueue<>();
+  private volatile long cost = -1;
+  private volatile long patientFrom = System.nanoTime();
+
+  // The rest belongs to the thread.
+  private @Nullable Surroundings surroundings;
+  private long refreshed;
+
+  /** What tells one state of a wait from another. */
+  record Wait(JournalName point, String nonce, Set<String> missing, int arrivals, int refusals) {
+    static Wait of(JournalName point, Generation generation) {
+      return new Wait(
+          point,
+          generation.nonce(),
+          generation.missing(),
+          generation.claims().size(),
+          generation.mismatches().size());
+    }
+
+    boolean is(Subject subject) {
+      return subject.newest().filter(newest -> equals(of(point, newest))).isPresent();
+    }
+  }
+
+  /**
+   * The causes of a wait at one moment.
+   *
+   * @param news what its agents should be told
+   * @param ofFailure what to store if it fails
+   */
+  record Answer(Wait about, Moment at, Optional<Cause> news, Optional<CauseFacts> ofFailure) {}
+
+  /** A question, with the end of the wait if that has come or is near. */
+  private record Question(Wait about, Optional<Instant> end, CompletableFuture<Answer> answer) {}
+
+  WaitExplainer(JournalStore store, TimeSource time) {
+    this.store = store;
+    this.time = time;
+    this.thread =
+        new ScheduledThreadPoolExecutor(
+            1, new DaemonThreads("agent-sync-causes"), new ThreadPoolExecutor.DiscardPolicy());
+    thread.setKeepAliveTime(10, TimeUnit.SECONDS);
+    thread.allowCoreThreadTimeOut(true);
+    thread.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
+  }
+
+  /**
+   * Asks for the causes of a wait after a delay. Cancelling the answer withdraws the question.
+   *
+   * @param end when the wait ends; empty if that is far away
+   */
+  CompletableFuture<Answer> ask(Wait wait, Optional<Instant> end, Duration delay) {
+    Question question = new Question(wait, end, new CompletableFuture<>());
+    Runnable enqueue =
+        () -> {
+          if (!question.answer().isDone()) {
+            // All questions that are due share one look.
+            questions.add(question);
+            thread.execute(this::answerAll);
+          }
+        };
+    Future<?> unused = thread.schedule(enqueue, delay.toNanos(), TimeUnit.NANOSECONDS);
+    return question.answer();
+  }
+
+  /** Asks about a wait that has ended, and waits a moment, unless that has just been in vain. */
+  Optional<Answer> askNow(Wait wait, Instant end) {
+    if (System.nanoTime() - patientFrom < 0) {
+      return Optional.empty();
+    }
+    boolean interrupted = Thread.interrupted();
+    try {
+      return Optional.of(
+          ask(wait, Optional.of(end), Duration.ZERO).get(PATIENCE.toNanos(), TimeUnit.NANOSECONDS));
+    } catch (TimeoutException e) {
+      patientFrom = System.nanoTime() + 10 * PATIENCE.toNanos();
+    } catch (InterruptedException e) {
+      interrupted = true;
+    } catch (ExecutionException | CancellationException e) {
+      LOG.debug("cannot find the cause at {}", wait.point(), e);
+    } finally {
+      if (interrupted) {
+        Thread.currentThread().interrupt();
+      }
+    }
+    return Optional.empty();
+  }
+
+  /** Returns whether the next answer will be slow, since it has to load the code for it. */
+  boolean isCold() {
+    return cost < 0;
+  }
+
+  /** Returns how long before a deadline to ask. */
+  Duration lead() {
+    return LEAD.plusNanos(Math.max(0, cost) * SHORT_REST_NANOS / 4);
+  }
+
+  /** Does not interrupt the thread: that would close the lock files that it probes. */
+  void close() {
+    thread.shutdown();
+  }
+
+  private void answerAll() {
+    List<Question> due = new ArrayList<>();
+    while (!questions.isEmpty()) {
+      due.add(questions.remove());
+    }
+    if (due.isEmpty()) {
+      return;
+    }
+    try {
+      Surroundings known = surroundings(due.stream().anyMatch(each -> each.end().isPresent()));
+      AgentFacts agents = new AgentFacts(store, time);
+      due.stream()
+          .collect(Collectors.groupingBy(each -> each.about().point().space()))
+          .forEach((space, its) -> answer(space, its, known, agents));
+      cost = known.cost();
+    } catch (RuntimeException e) {
+      LOG.debug("cannot find the causes of waits", e);
+    } finally {
+      // Their waits end without a cause, and readers explain them.
+      due.forEach(each -> each.answer().cancel(false));
+    }
+  }
+
+  private Surroundings surroundings(boolean ending) {
+    Surroundings known = surroundings == null ? new Surroundings(store, time) : surroundings;
+    long rest = ending ? SHORT_REST_NANOS * Math.max(0, cost - 1_000) : REST_NANOS * cost;
+    if (surroundings == null || System.nanoTime() - refreshed >= rest) {
+      known.refresh();
+      refreshed = System.nanoTime();
+    }
+    surroundings = known;
+    return known;
+  }
+
+  private void answer(Space space, List<Question> due, Surroundings known, AgentFacts agents) {
+    List<Optional<Subject>> points = new ArrayList<>();
+    for (Question question : due) {
+      Wait wait = question.about();
+      points.add(known.get(wait.point(), wait::is));
+      for (String missing : wait.missing()) {
+        agents
+            .agent(missing)
+            .flatMap(AgentInfo::waitingAt)
+            .ifPresent(
+                id ->
+                    known.get(
+                        space.journal(id),
+                        it -> it.status().open() && it.status().arrived().contains(missing)));
+      }
+    }
+    Moment now = time.now();
+    Diagnoser diagnoser =
+        new Diagnoser(known.in(space), agents, id -> known.inOtherRuns(space, id), now);
+    for (int i = 0; i < due.size(); i++) {
+      Question question = due.get(i);
+      points
+          .get(i)
+          .filter(
+              point ->
+                  point.newest().map(Generation::nonce).orElse("").equals(question.about().nonce()))
+          .ifPresent(
+              point -> question.answer().complete(answer(point, question.end(), diagnoser, now)));
+    }
+  }
+
+  private static Answer answer(
+      Subject point, Optional<Instant> end, Diagnoser diagnoser, Moment now) {
+    Generation generation = point.newest().orElseThrow();
+    Wait wait = Wait.of(point.name(), generation);
+    if (!generation.open()) {
+      return new Answer(
+          wait,
+          now,
+          Optional.empty(),
+          diagnoser.failure(point.name(), generation, point.past()).map(Failure::facts));
+    }
+    Optional<Instant> past = end.filter(time -> time.plus(JUST_NOW).isBefore(now.wall()));
+    RootCauses causes = diagnoser.around(point.name(), generation, point.past(), past);
+    return new Answer(
+        wait, now, causes.news(point.name().id()), causes.ofFailure(point.name().id()));
+  }
+}

@@ -1,0 +1,144 @@
+package io.agentsync.internal.syncpoint;
+
+import io.agentsync.model.CauseKind;
+import io.agentsync.model.Names;
+import io.agentsync.model.SyncStatus;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+
+/**
+ * A cause as journals keep it: its kind, its agents, and the facts that prove it (SP-21). Readers
+ * make the sentences, since paths and commands differ among them.
+ *
+ * @param agents the agents that cause it, sorted
+ * @param facts the facts about the first of them
+ * @param waits the waits that it leads to, the nearest first
+ */
+public record CauseFacts(
+    CauseKind kind, Set<String> agents, Map<Fact, String> facts, List<Wait> waits) {
+
+  private static final int LONGEST_FACT = 200;
+
+  /** Leaves room for the names of the fields in 2 KB. */
+  private static final int MOST_BYTES = 1_700;
+
+  /** The facts; {@code shared-state/README.md} says what each of them means. */
+  public enum Fact {
+    SINCE,
+    BEGAN,
+    PROCESS,
+    EXIT,
+    ACTION,
+    TEXT,
+    POINT,
+    RUN,
+    GENERATION,
+    OUTCOME,
+    NAME,
+    NAMES,
+    TEAM,
+    COUNT,
+    USUAL,
+    TIMEOUT,
+    MORE
+  }
+
+  /** The agents that wait at a sync point, and those that they wait for. */
+  public record Wait(String syncId, Set<String> arrived, Set<String> missing) {
+    public Wait {
+      arrived = Names.sorted(arrived);
+      missing = Names.sorted(missing);
+    }
+
+    public static Wait at(SyncStatus point) {
+      return new Wait(point.syncId(), point.arrived(), point.missing());
+    }
+  }
+
+  public CauseFacts {
+    agents = Names.sorted(agents);
+    facts = Collections.unmodifiableMap(new TreeMap<>(facts));
+    waits = List.copyOf(waits);
+  }
+
+  public static CauseFacts of(CauseKind kind, Set<String> agents) {
+    return new CauseFacts(kind, agents, Map.of(), List.of());
+  }
+
+  public Optional<String> get(Fact fact) {
+    return Optional.ofNullable(facts.get(fact));
+  }
+
+  /** Adds a fact, as the beginning of its text on one line. */
+  public CauseFacts with(Fact fact, Object value) {
+    StringBuilder line = new StringBuilder();
+    String text =
+        value instanceof Collection<?> names
+            ? names.stream().map(String::valueOf).collect(Collectors.joining(", "))
+            : value.toString();
+    int room = 3 * LONGEST_FACT;
+    for (int c : text.codePoints().limit(LONGEST_FACT).toArray()) {
+      room -= bytes(Character.toString(c));
+      if (room >= 0) {
+        boolean shown = !Character.isISOControl(c) && Character.getType(c) != Character.SURROGATE;
+        line.appendCodePoint(shown ? c : ' ');
+      }
+    }
+    Map<Fact, String> more = new HashMap<>(facts);
+    more.put(fact, line + (line.length() < text.length() ? "..." : ""));
+    return new CauseFacts(kind, agents, more, waits);
+  }
+
+  /** Adds a fact if it is known. */
+  public CauseFacts with(Fact fact, Optional<?> value) {
+    return value.isPresent() ? with(fact, value.get()) : this;
+  }
+
+  public CauseFacts as(CauseKind other) {
+    return new CauseFacts(other, agents, facts, waits);
+  }
+
+  public CauseFacts about(Set<String> others, List<Wait> theirWaits) {
+    return new CauseFacts(kind, others, facts, theirWaits);
+  }
+
+  /** Returns what fits into a record: without the last waits, and then without the last agents. */
+  public CauseFacts shortened() {
+    int room = MOST_BYTES - bytes(facts.values());
+    Set<String> named = new TreeSet<>();
+    for (String agent : agents) {
+      room -= bytes(List.of(agent));
+      if (room >= 0 || named.isEmpty()) {
+        named.add(agent);
+      }
+    }
+    List<Wait> kept = new ArrayList<>();
+    for (Wait wait : waits) {
+      room -= bytes(List.of("syncId", wait.syncId(), "arrived", "missing", "{[][]}"));
+      room -= bytes(wait.arrived()) + bytes(wait.missing());
+      if (room >= 0) {
+        kept.add(wait);
+      }
+    }
+    int more = agents.size() - named.size();
+    return more == 0 ? about(named, kept) : about(named, kept).with(Fact.MORE, more);
+  }
+
+  private static int bytes(Collection<String> texts) {
+    return texts.stream().mapToInt(text -> bytes(text) + "'',".length()).sum();
+  }
+
+  /** Returns the most bytes that a text takes in JSON. */
+  private static int bytes(String text) {
+    return text.chars().map(c -> c > '~' ? 6 : c == '"' || c == '\\' ? 2 : 1).sum();
+  }
+}
