@@ -51,9 +51,9 @@ class DeadlockTest {
     Finding atQ = synchronizer.diagnoseSyncIssues("q").findings().get(0);
     assertThat(atP.code()).isEqualTo("deadlock");
     assertThat(atP.severity()).isEqualTo(Severity.ERROR);
-    assertThat(atP.message()).endsWith("a waits at p for b; b waits at q for a");
-    assertThat(atP.remedy()).contains(" abort p").contains(" excuse p b");
-    assertThat(atQ.message()).endsWith("b waits at q for a; a waits at p for b");
+    assertThat(atP.evidence()).endsWith("a waits at p for b; b waits at q for a");
+    assertThat(atP.remedy()).contains(" excuse 'p#1' b");
+    assertThat(atQ).isEqualTo(atP);
     assertThat(synchronizer.admin().diagnoseAll().causes())
         .extracting(Cause::kind, Cause::agents, Cause::syncIds)
         .containsExactly(tuple(CauseKind.DEADLOCK, Set.of("a", "b"), Set.of("p", "q")));
@@ -108,8 +108,8 @@ class DeadlockTest {
 
     assertThat(finding.code()).isEqualTo("can-never-complete");
     assertThat(finding.severity()).isEqualTo(Severity.WARNING);
-    assertThat(finding.message()).contains("a waits at p for b; b waits at q for c");
-    assertThat(finding.remedy()).contains(" excuse q c");
+    assertThat(finding.evidence()).contains("b waits at q for c; a waits at p for b");
+    assertThat(finding.remedy()).contains(" excuse 'q#1' c");
     assertThat(synchronizer.diagnoseSyncIssues("q").findings().get(0).code())
         .isEqualTo("departed-agents");
   }

@@ -71,7 +71,9 @@ class DiagnoseTest {
     assertThat(ran.lines().get(0)).isEqualTo("Store: " + directory);
     assertThat(ran.out())
         .contains("p  generation 1  ✗ TIMED OUT\n")
-        .contains("✗ b has not been seen yet: p timed out, ", "no process has used the name b")
+        .contains(
+            "✗ b was never seen: p timed out, ",
+            "neither the registry nor another sync point shows b")
         .contains("  Start b, and let the others call again.\n")
         .containsPattern("AGENT  ARRIVAL\na      arrived \\d+s ago\nb      missing\n");
     assertThat(ran.lastLine()).isEqualTo("UNHEALTHY: 1 error");
@@ -282,7 +284,7 @@ class DiagnoseTest {
     Ran ran = tool.run("diagnose");
     assertThat(ran.out())
         .containsSubsequence(
-            "✗ b has not been seen yet: late timed out",
+            "✗ b was never seen: late timed out",
             "Start b",
             "◐ b has not been seen yet: 1 agent has waited")
         .doesNotContain("a waits at p");

@@ -196,8 +196,7 @@ class MonitorTest {
       assertThat(run("--count", "3", "--notify", command).code()).isZero();
     }
     assertThat(Files.readAllLines(told))
-        .containsExactly(
-            "NEVER_STARTED late later b has not been seen yet: late and later timed out");
+        .containsExactly("NEVER_STARTED late later b was never seen: late and later timed out");
     Files.delete(told);
   }
 

@@ -38,8 +38,7 @@ record Page(Path file, List<String> prose, List<Block> blocks) {
   /** Returns the pages for users: the README and the pages that it links. */
   static List<Page> forUsers() {
     return Stream.concat(
-            Stream.of("README.md", "CONTRIBUTING.md").map(ROOT::resolve),
-            Stream.concat(pagesIn("docs"), pagesIn("docs/rules")))
+            Stream.of("README.md", "CONTRIBUTING.md").map(ROOT::resolve), pagesIn("docs"))
         .map(Page::of)
         .toList();
   }

@@ -101,20 +101,25 @@ class RemediesTest {
     }
     try (AgentSynchronizer sync = open(store, 0)) {
       makeTrouble(sync);
-      Map<String, String> remedies = new HashMap<>();
+      Map<String, Set<String>> remedies = new HashMap<>();
       for (int minutes : List.of(0, 9, 11)) {
-        findings(store, minutes).forEach(found -> remedies.put(found.remedy(), found.code()));
+        findings(store, minutes)
+            .forEach(
+                found ->
+                    remedies
+                        .computeIfAbsent(found.remedy(), its -> new HashSet<>())
+                        .add(found.code()));
       }
       for (String remedy : remedies.keySet()) {
         for (List<String> words : commands(remedy)) {
           assertMeant(words, store);
-          codes.add(remedies.get(remedy));
+          codes.addAll(remedies.get(remedy));
         }
       }
     }
     assertThat(codes)
         .as("rules whose commands were run; name those without any in WITHOUT_COMMANDS")
-        .containsExactlyInAnyOrderElementsOf(codesWithPage());
+        .containsExactlyInAnyOrderElementsOf(codesOnThePage());
   }
 
   @Test
@@ -144,20 +149,17 @@ class RemediesTest {
       points.waiting("p");
       JsonNode found = Tool.on(directory.resolve("store")).run("diagnose", "p", "--json").json();
       assertThat(found.get("findings").get(0).get("remedy").asString())
-          .endsWith("sync-diag force p");
+          .endsWith("sync-diag excuse 'p#1' b");
       assertThat(found.get("causes").get(0).get("remedies").get(1).get("command").toString())
           .contains("\"--store\"");
     }
   }
 
-  /** Each rule has a page of the name of its finding, as the tests of the diagnosis check. */
-  private static List<String> codesWithPage() throws IOException {
-    try (Stream<Path> pages = Files.list(Path.of("..", "docs", "rules"))) {
-      return pages
-          .map(page -> page.getFileName().toString().replace(".md", ""))
-          .filter(code -> !code.equals("README"))
-          .toList();
-    }
+  private static List<String> codesOnThePage() {
+    return Page.of("docs/causes.md").prose().stream()
+        .filter(line -> line.matches("\\| `[a-z].*"))
+        .flatMap(row -> Stream.of(row.split("\\|", -1)[1].replaceAll("[` ]", "").split(",", -1)))
+        .toList();
   }
 
   private static void assertMeant(List<String> words, Path store) {

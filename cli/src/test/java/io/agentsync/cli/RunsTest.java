@@ -66,7 +66,7 @@ class RunsTest {
     assertThat(tool.run("diagnose", "p").out()).contains("p  generation 1").doesNotContain("run");
     assertThat(tool.run("diagnose", "p", "--run", "nightly").out())
         .contains("p  run nightly  generation 1")
-        .contains("sync-diag force p --run nightly\n");
+        .contains("sync-diag force 'p#1' --run nightly\n");
     assertThat(tool.run("force", "p", "--run", "nightly").out())
         .contains("generation 1 of p in run nightly as FORCED");
     assertThat(tool.run("list", "--state", "completed", "-o", "plain").lines())

@@ -108,8 +108,8 @@ class StatsTest {
     assertThat(healthy.lastLine()).isEqualTo("HEALTHY");
     assertThat(tool.run("stats", "--check", "-q")).isEqualTo(new Ran(0, "", ""));
 
-    points.timedOut("z");
     tool.run("status", "b", "error", "--action", "cannot compile", "-q");
+    points.timedOut("z");
     points.synchronizer().registry().registerUnattended("d", "", List.of());
     tool.run("status", "d", "error", "-q");
     Ran ran = tool.run("stats", "--check");

@@ -67,7 +67,8 @@ class SyncTest {
               "run",
               "actor",
               "deadline",
-              "after");
+              "after",
+              "cause");
       assertThat(answer.get("success").asBoolean()).isTrue();
       assertThat(answer.get("outcome").asString()).isEqualTo("COMPLETED");
       assertThat(answer.get("generation").asLong()).isEqualTo(1);
@@ -92,7 +93,8 @@ class SyncTest {
     Ran ran = tool().run("sync", "p", "--agent", "a", "--with", "b", "--timeout", "50ms");
     assertThat(ran.code()).isEqualTo(1);
     assertThat(ran.out()).contains("TIMED_OUT", "Missing: b", "Store: ");
-    assertThat(ran.err()).matches("sync-diag: p timed out after \\d+m?s; missing: b\n");
+    assertThat(ran.err())
+        .matches("sync-diag: p timed out after \\d+m?s; missing: b\n  b was .*\n  Start b .*\n");
     Ran quiet = tool().run("sync", "q", "--agent", "a", "--with", "b", "--timeout", "50ms", "-q");
     assertThat(quiet.out()).isEmpty();
     assertThat(quiet.err()).contains("missing: b");

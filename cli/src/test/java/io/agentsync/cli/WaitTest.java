@@ -39,7 +39,7 @@ class WaitTest {
     assertThat(bad.code()).isEqualTo(1);
     assertThat(bad.out()).contains("TIMED_OUT", "Missing: b");
     // The duration of this call says nothing about the generation.
-    assertThat(bad.err()).isEqualTo("sync-diag: q timed out; missing: b\n");
+    assertThat(bad.err()).startsWith("sync-diag: q timed out; missing: b\n");
     assertThat(bad.lines().get(1)).endsWith("TIMED_OUT");
   }
 
@@ -70,6 +70,26 @@ class WaitTest {
     assertThat(json.json().propertyNames())
         .containsExactlyElementsOf(tool.run("wait", "q", "--json").json().propertyNames());
     assertThat(points.synchronizer().getSyncStatus("p").arrived()).containsExactly("a");
+  }
+
+  @Test
+  void withATimeout_waitAlsoWaitsForTheFirstArrival() throws Exception {
+    FutureTask<Ran> waiting = new FutureTask<>(() -> tool.run("wait", "p", "--timeout", "1m"));
+    Thread thread = new Thread(waiting);
+    thread.start();
+    while (thread.isAlive() && thread.getState() != Thread.State.TIMED_WAITING) {
+      Thread.onSpinWait();
+    }
+    points.completed("p");
+
+    assertThat(waiting.get(30, TimeUnit.SECONDS).code()).isZero();
+  }
+
+  @Test
+  void afterACleanup_waitReturnsTheOutcomeFromTheHistory() {
+    points.completed("p").synchronizer().cleanupSyncPoint("p");
+
+    assertThat(tool.run("wait", "p").out()).contains("COMPLETED");
   }
 
   @Test

@@ -168,7 +168,7 @@ public final class DiagnosisText {
         .filter(
             finding ->
                 diagnosis.causes().stream()
-                    .noneMatch(cause -> cause.message().equals(finding.message())))
+                    .noneMatch(cause -> finding.message().startsWith(cause.message())))
         .toList();
   }
 

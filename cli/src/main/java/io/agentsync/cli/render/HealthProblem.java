@@ -26,6 +26,9 @@ import java.util.stream.Collectors;
  */
 public record HealthProblem(Kind kind, Severity severity, String id, String reason, Origin origin) {
 
+  private static final Set<CauseKind> ABOUT_THE_AGENT =
+      Set.of(CauseKind.DIED, CauseKind.FAILED, CauseKind.SILENT);
+
   /**
    * What a problem was found by. Unlike its reason, this has no times.
    *
@@ -81,7 +84,10 @@ public record HealthProblem(Kind kind, Severity severity, String id, String reas
                 id(cause.syncId(), cause.run()),
                 limits.describe(cause),
                 origin(cause)));
-        named.addAll(cause.agents());
+        // An agent may have ended since a wait for it failed.
+        if (!cause.over() || ABOUT_THE_AGENT.contains(cause.kind())) {
+          named.addAll(cause.agents());
+        }
       }
     }
     for (SyncDiagnosis point : found.syncPoints()) {

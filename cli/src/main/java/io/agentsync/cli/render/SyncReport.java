@@ -227,11 +227,8 @@ public record SyncReport(
               .formatted(
                   syncId,
                   outcome.get(),
-                  actor.filter(name -> cause.isEmpty()).map(name -> " by " + name).orElse(""),
-                  reason
-                      .filter(text -> cause.isEmpty() || outcome.get() == SyncOutcome.MISMATCH)
-                      .map(text -> ": " + text)
-                      .orElse(""),
+                  actor.map(name -> " by " + name).orElse(""),
+                  reason.map(text -> ": " + text).orElse(""),
                   missing.isEmpty() ? "" : "; missing: " + SentenceParts.list(missing));
     };
   }

@@ -114,7 +114,7 @@ class AgentToolsTest {
     client.synchronizer().abortSync("build", "no disk");
 
     assertThat(TestClient.text(meet("a", "after", 0)))
-        .startsWith("build#1 ")
+        .startsWith("aborted by ")
         .contains("ABORTED", "(no disk); missing: b, c", "To try again: after=1.");
   }
 
@@ -125,7 +125,7 @@ class AgentToolsTest {
     }
     client.synchronizer().registry().deregisterAgent("c");
 
-    assertThat(TestClient.text(meet("a"))).contains("c has left (the registration of c ended ");
+    assertThat(TestClient.text(meet("a"))).startsWith("c has left: the registration of c ended ");
   }
 
   @Test

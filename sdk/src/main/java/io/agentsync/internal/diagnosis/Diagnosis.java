@@ -8,6 +8,7 @@ import static io.agentsync.internal.diagnosis.Phrases.time;
 import io.agentsync.model.Cause;
 import io.agentsync.model.CauseKind;
 import io.agentsync.model.Finding;
+import io.agentsync.model.Names;
 import io.agentsync.model.Participant;
 import io.agentsync.model.Problem;
 import io.agentsync.model.Severity;
@@ -16,8 +17,11 @@ import io.agentsync.model.SyncState;
 import io.agentsync.model.SyncStatus;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -41,12 +45,25 @@ public final class Diagnosis {
         facts.status().state() == SyncState.READY
             ? RootCauses.beforeFirstArrival(facts)
             : causes.stream().filter(cause -> cause.kind() != CauseKind.DAMAGED).toList();
-    List<Finding> findings = new ArrayList<>();
-    shown.forEach(cause -> findings.add(finding(cause, facts)));
-    Set<String> codes = findings.stream().map(Finding::code).collect(Collectors.toSet());
+    Map<String, Finding> byCode = new LinkedHashMap<>();
+    for (Cause cause : shown) {
+      Finding next = finding(cause, facts);
+      byCode.merge(
+          next.code(),
+          next,
+          (first, any) ->
+              joined(
+                  first,
+                  next,
+                  Names.sorted(
+                      Stream.concat(first.agents().stream(), next.agents().stream()).toList())));
+    }
     Stream.concat(Remarks.on(facts), state(facts, shown).stream())
-        .filter(finding -> !codes.contains(finding.code()))
-        .forEach(findings::add);
+        .forEach(
+            next ->
+                byCode.merge(
+                    next.code(), next, (first, any) -> joined(first, next, next.agents())));
+    List<Finding> findings = new ArrayList<>(byCode.values());
     findings.sort(Comparator.comparing(Finding::severity).reversed());
 
     List<Problem> problems = new ArrayList<>(facts.problems());
@@ -55,17 +72,29 @@ public final class Diagnosis {
     return new SyncDiagnosis(facts.status(), participants, causes, findings, problems);
   }
 
+  /** Programs find each code once. */
+  private static Finding joined(Finding first, Finding next, Set<String> agents) {
+    List<Finding> both = List.of(first, next);
+    return new Finding(
+        first.code(),
+        Collections.max(List.of(first.severity(), next.severity())),
+        Phrases.each(both, Finding::message),
+        Phrases.each(both, Finding::evidence),
+        first.remedy(),
+        agents);
+  }
+
   private static Finding finding(Cause cause, Facts facts) {
     String chain = cause.waits().size() > 1 ? "; " + String.join("; ", cause.waits()) : "";
-    String code = code(cause, facts);
-    boolean aboutMissing = cause.over() || code.equals("missing-agents");
     return new Finding(
-        code,
+        code(cause, facts),
         cause.severity(),
-        cause.message(),
+        cause.kind() == CauseKind.ABORTED
+            ? cause.message() + ": " + cause.evidence()
+            : cause.message(),
         cause.evidence() + chain,
         remedy(cause),
-        aboutMissing ? facts.status().missing() : cause.agents());
+        cause.over() ? facts.status().missing() : cause.agents());
   }
 
   private static String code(Cause cause, Facts facts) {
@@ -84,17 +113,17 @@ public final class Diagnosis {
   }
 
   private static String codeOfMissing(Cause cause, Facts facts) {
+    String general =
+        facts.overdue() ? "overdue" : facts.nearDeadline() ? "deadline-near" : "missing-agents";
     return switch (cause.kind()) {
       case DIED -> "dead-agents";
       case LEFT -> "departed-agents";
       case SILENT, STOPPED -> "silent-agents";
       case DIFFERENT_SETS -> "mismatched-sets";
       case DUPLICATE_AGENT -> "duplicate-agents";
-      case DEADLINE_NEAR -> facts.nearDeadline() ? "deadline-near" : "missing-agents";
-      case DEADLINE_PASSED -> facts.overdue() ? "overdue" : "missing-agents";
       case NEVER_STARTED, MISSPELT_AGENT, WAITS_FOR_ITSELF ->
-          facts.registryIsComplete() ? "never-registered" : "missing-agents";
-      default -> "missing-agents";
+          facts.registryIsComplete() ? "never-registered" : general;
+      default -> general;
     };
   }
 
@@ -112,7 +141,10 @@ public final class Diagnosis {
             : "%s waited for %s in generation %d"
                 .formatted(some(status.arrived()), time(status.waited()), status.generation());
     String left = time(facts.untilDeadline().orElse(Duration.ZERO));
-    Severity severity = first.urgent() ? Severity.WARNING : Severity.INFO;
+    boolean unlikely =
+        first.urgent()
+            && (first.kind() == CauseKind.DIED || first.kind() == CauseKind.NEVER_STARTED);
+    Severity severity = unlikely || facts.nearDeadline() ? Severity.WARNING : Severity.INFO;
     List<Finding> state = new ArrayList<>();
     if (facts.overdue()) {
       state.add(
@@ -135,9 +167,17 @@ public final class Diagnosis {
     }
     if (!first.circular()
         && first.syncIds().size() > 1
-        && status.missing().containsAll(first.agents())) {
+        && first.kind() != CauseKind.DIED_WAITING
+        && !code(first, facts).equals("can-never-complete")) {
       String blocks = list(first.agents(), "blocks", "block") + " " + others(first.blocked());
-      state.add(new Finding("root-blocker", severity, blocks, waited, remedy, first.agents()));
+      state.add(
+          new Finding(
+              "root-blocker",
+              severity,
+              blocks,
+              String.join("; ", first.waits()),
+              remedy,
+              first.agents()));
     }
     String missing =
         "%s missing: %d of %d agents have arrived"

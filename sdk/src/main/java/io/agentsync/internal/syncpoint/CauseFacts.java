@@ -85,16 +85,19 @@ public record CauseFacts(
         value instanceof Collection<?> names
             ? names.stream().map(String::valueOf).collect(Collectors.joining(", "))
             : value.toString();
+    int read = 0;
     int room = 3 * LONGEST_FACT;
-    for (int c : text.codePoints().limit(LONGEST_FACT).toArray()) {
-      room -= bytes(Character.toString(c));
-      if (room >= 0) {
-        boolean shown = !Character.isISOControl(c) && Character.getType(c) != Character.SURROGATE;
-        line.appendCodePoint(shown ? c : ' ');
-      }
+    while (read < text.length() && read < LONGEST_FACT && room > 0) {
+      int c = text.codePointAt(read);
+      read += Character.charCount(c);
+      boolean shown = !Character.isISOControl(c) && Character.getType(c) != Character.SURROGATE;
+      String piece =
+          shown ? Character.toString(c) : Character.isWhitespace(c) ? " " : "\\u%04x".formatted(c);
+      line.append(piece);
+      room -= bytes(piece);
     }
     Map<Fact, String> more = new HashMap<>(facts);
-    more.put(fact, line + (line.length() < text.length() ? "..." : ""));
+    more.put(fact, line + (read < text.length() ? "..." : ""));
     return new CauseFacts(kind, agents, more, waits);
   }
 

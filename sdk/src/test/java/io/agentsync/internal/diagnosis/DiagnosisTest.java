@@ -9,6 +9,7 @@ import io.agentsync.internal.syncpoint.SyncRecord.Extend;
 import io.agentsync.internal.syncpoint.SyncRecord.Mismatch;
 import io.agentsync.model.AgentInfo;
 import io.agentsync.model.AgentStatus;
+import io.agentsync.model.CauseKind;
 import io.agentsync.model.Finding;
 import io.agentsync.model.Liveness;
 import io.agentsync.model.Moment;
@@ -20,14 +21,19 @@ import io.agentsync.model.SyncDiagnosis;
 import io.agentsync.model.SyncOutcome;
 import io.agentsync.model.SyncState;
 import io.agentsync.model.SyncStatus;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** The findings about one sync point: views of its causes, and remarks. */
@@ -49,6 +55,23 @@ class DiagnosisTest {
   private List<Problem> problems = List.of();
   private Registry registry = registry(List.of(), Map.of(), List.of());
   private Set<String> died = Set.of();
+
+  @Test
+  void everyCauseAndEveryCodeIsOnThePage() throws Exception {
+    List<String> names = new ArrayList<>(Stream.of(CauseKind.values()).map(Enum::name).toList());
+    for (String source : List.of("Diagnosis.java", "Remarks.java")) {
+      Pattern.compile("\"([a-z]+(?:-[a-z]+)+|deadlock|overdue|proposal)\"")
+          .matcher(
+              Files.readString(Path.of("src/main/java/io/agentsync/internal/diagnosis", source)))
+          .results()
+          .forEach(code -> names.add(code.group(1)));
+    }
+
+    assertThat(Set.copyOf(names)).hasSize(CauseKind.values().length + 22);
+    assertThat(Path.of("../docs/causes.md"))
+        .content()
+        .contains(names.stream().map(name -> "`" + name + "`").toList());
+  }
 
   @Test
   void aSyncPointWithTimeLeftIsHealthyAndNamesTheMissingAgent() {
@@ -75,7 +98,7 @@ class DiagnosisTest {
     assertThat(codes()).containsExactly("overdue", "missing-agents");
     assertThat(finding("overdue").severity()).isEqualTo(Severity.ERROR);
     assertThat(finding("overdue").message()).contains("5 s");
-    assertThat(finding("overdue").remedy()).contains("sync-diag abort p", "sync-diag extend p 30m");
+    assertThat(finding("overdue").remedy()).contains("sync-diag extend 'p#1' 30m");
   }
 
   @Test
@@ -175,8 +198,8 @@ class DiagnosisTest {
     assertThat(severities()).containsExactly(Severity.ERROR, Severity.WARNING);
     Finding finding = finding("dead-agents");
     assertThat(finding.agents()).containsExactly("c");
-    assertThat(finding.evidence()).contains("so it seems", "1 min");
-    assertThat(finding.remedy()).contains("start c again", "sync-diag force p");
+    assertThat(finding.evidence()).contains("pid 7 on host", "1 min");
+    assertThat(finding.remedy()).contains("Start c again", "sync-diag excuse 'p#1' c");
   }
 
   @Test
@@ -197,7 +220,7 @@ class DiagnosisTest {
     registered(agent("c", Liveness.SUSPECT));
     assertThat(codes()).containsExactly("silent-agents", "missing-agents");
     assertThat(severities()).containsExactly(Severity.WARNING, Severity.INFO);
-    assertThat(finding("silent-agents").evidence()).contains("c", "SUSPECT", "so it seems");
+    assertThat(finding("silent-agents").evidence()).contains("c", "heartbeat 1 min");
   }
 
   @Test
@@ -215,7 +238,7 @@ class DiagnosisTest {
 
     assertThat(codes()).containsExactly("never-registered", "missing-agents");
     assertThat(finding("never-registered").severity()).isEqualTo(Severity.WARNING);
-    assertThat(finding("never-registered").evidence()).contains("2 other", "did you mean C");
+    assertThat(finding("never-registered").evidence()).contains("but C has");
   }
 
   @Test
@@ -235,7 +258,7 @@ class DiagnosisTest {
   void aRequiredAgentIsNotSuggestedAsASimilarName() {
     registered(agent("b", Liveness.ALIVE));
 
-    assertThat(finding("never-registered").evidence()).doesNotContain("did you mean");
+    assertThat(finding("never-registered").message()).doesNotContain("misspelt");
   }
 
   @Test
@@ -271,10 +294,9 @@ class DiagnosisTest {
 
     assertThat(codes()).startsWith("waits-for-you", "overdue");
     Finding finding = finding("waits-for-you");
-    assertThat(finding.message())
-        .isEqualTo("c waits for you: permission to run npm test (for 1 min 0 s)");
+    assertThat(finding.message()).isEqualTo("c needs a person (permission to run npm test)");
     assertThat(finding.agents()).containsExactly("c");
-    assertThat(finding.remedy()).contains("answer c", "pid 7 on host");
+    assertThat(finding.remedy()).contains("Answer c", "pid 7 on host");
   }
 
   @Test

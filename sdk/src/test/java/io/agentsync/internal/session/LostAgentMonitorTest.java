@@ -46,6 +46,17 @@ class LostAgentMonitorTest {
   }
 
   @Test
+  void sp13_withFailFast_anAgentThatHadDiedBeforeIsLost_butNotOneThatHadLeft() {
+    Generation open = waitingFor("b", "c");
+    lives.put("b", AgentLife.gone(time.now(), false, "its process is gone"));
+    lives.put("c", AgentLife.gone(time.now(), false, AgentLife.DEREGISTERED));
+    time.advance(GRACE);
+
+    assertThat(monitor.lost(open, GRACE, true, ids, time.now()).orElseThrow().agents())
+        .containsExactly("b");
+  }
+
+  @Test
   void sp13_anAgentThatHasNotLivedSinceTheOpeningIsNotLost() {
     Generation open = waitingFor("b");
     lives.put("b", AgentLife.gone(time.now(), false, "its process is gone"));

@@ -1,0 +1,120 @@
+package io.agentsync;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.agentsync.model.AgentStatus;
+import io.agentsync.model.Cause;
+import io.agentsync.model.CauseKind;
+import io.agentsync.model.ManualTime;
+import io.agentsync.model.SyncFailedException;
+import io.agentsync.model.SyncResult;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The cause of a wait reaches its agents, and stays what it was (SP-21). */
+@Timeout(120)
+class StoredCausesTest {
+
+  private static final Duration TIMEOUT = Duration.ofMinutes(10);
+
+  @TempDir Path directory;
+  private final ManualTime time = new ManualTime();
+  private AgentSynchronizer sync;
+
+  @BeforeEach
+  void open() {
+    sync = AgentSynchronizer.builder().store(directory).time(time).build();
+    sync.registry().registerUnattended("b", "", List.of());
+    sync.registry().updateAgentStatus("b", AgentStatus.ACTIVE, "compiling");
+    time.advance(Duration.ofSeconds(12));
+    sync.registry().updateAgentStatus("b", AgentStatus.ERROR, "exit code 7");
+  }
+
+  @AfterEach
+  void close() {
+    sync.close();
+  }
+
+  private CompletableFuture<SyncResult> waitForB() {
+    CompletableFuture<SyncResult> result =
+        sync.joinOrCreateSyncPoint("p", "a", Set.of("b"), TIMEOUT);
+    while (sync.listActiveSyncPoints().isEmpty()) {
+      Thread.onSpinWait();
+    }
+    return result;
+  }
+
+  private SyncResult timeOut() {
+    CompletableFuture<SyncResult> result = waitForB();
+    // Nothing is stored if a loaded machine takes too long to load this code.
+    sync.causes();
+    time.advance(TIMEOUT);
+    return result.join();
+  }
+
+  @Test
+  void sp21_theExceptionNamesAgentReasonEvidenceAndNextStep_inThreeLines() {
+    assertThat(new SyncFailedException(timeOut()).getMessage())
+        .hasLineCount(3)
+        .contains("b died", "exit code 7", "after running for 12 s", "compiling", "Start b again");
+  }
+
+  @Test
+  void sp21_theCauseOutlivesItsAgent_aCleanup_andAnHour() {
+    Cause told = timeOut().cause().orElseThrow();
+    sync.registry().registerUnattended("b", "", List.of());
+    sync.registry().deregisterAgent("b");
+    sync.cleanupSyncPoint("p");
+    time.advance(Duration.ofHours(1));
+
+    assertThat(sync.diagnoseSyncIssues("p").causes())
+        .extracting(Cause::evidence)
+        .containsExactly(told.evidence());
+  }
+
+  @Test
+  void sp21_anEndWithoutACauseIsExplainedByWhatWasKnownAtItsDeadline() throws IOException {
+    Cause told = timeOut().cause().orElseThrow();
+    Path journal = directory.resolve("syncpoints/p.jsonl");
+    Files.writeString(
+        journal.resolveSibling("old.jsonl"),
+        Files.readString(journal).replace("\"cause\"", "\"unknown\""));
+    time.advance(Duration.ofSeconds(1));
+    sync.registry().deregisterAgent("b");
+
+    assertThat(sync.diagnoseSyncIssues("old").causes())
+        .extracting(Cause::evidence)
+        .containsExactly(told.evidence());
+  }
+
+  @Test
+  void sp21_whileAgentsWait_anUrgentCauseIsToldOnce() {
+    List<Cause> told = new CopyOnWriteArrayList<>();
+    CompletableFuture<SyncResult> result = waitForB();
+    sync.admin()
+        .tellingCauses(
+            "p",
+            told::add,
+            () -> {
+              while (!result.isDone()) {
+                time.advance(TIMEOUT.dividedBy(4));
+                // Each operation lets the worker look.
+                sync.withdraw("p", 1, "b");
+              }
+              return result.join();
+            });
+
+    assertThat(told).extracting(Cause::kind).containsExactly(CauseKind.DIED);
+  }
+}
