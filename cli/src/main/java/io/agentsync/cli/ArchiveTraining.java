@@ -13,6 +13,7 @@ final class ArchiveTraining {
       List.of(
           "sync warm --agent up --with up",
           "arrive open --agent up --with up,other",
+          "sync late --agent up --with other --timeout 10ms",
           "heartbeat up",
           "list",
           "list --color always");

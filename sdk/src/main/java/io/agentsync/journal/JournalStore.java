@@ -9,6 +9,7 @@ import io.agentsync.model.StoreUnreachableException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.SortedMap;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -60,6 +61,14 @@ public interface JournalStore extends AutoCloseable {
    */
   default long[] versions(Space space, List<JournalName> names) {
     return new long[0];
+  }
+
+  /**
+   * Returns a number that changes whenever a journal of a kind does, in any run. Waiting processes
+   * ask every few seconds: returns none if finding out would cost much.
+   */
+  default OptionalLong version(String kind) {
+    return OptionalLong.empty();
   }
 
   /**

@@ -57,7 +57,7 @@ public record Facts(
   private static final int NEAR_PERCENT = 80;
 
   /** How long an agent that no process has registered may take to start. */
-  private static final Duration PATIENCE = Duration.ofSeconds(30);
+  public static final Duration PATIENCE = Duration.ofSeconds(30);
 
   /** What the registry knows at one moment. */
   public interface Registry {

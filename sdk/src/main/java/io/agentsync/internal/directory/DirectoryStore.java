@@ -13,6 +13,7 @@ import io.agentsync.model.Moment;
 import io.agentsync.model.NotDurableException;
 import io.agentsync.model.Problem;
 import io.agentsync.model.StoreException;
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
@@ -20,12 +21,14 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -41,7 +44,7 @@ final class DirectoryStore implements JournalStore, StoreCheckup {
 
   private static final Logger LOG = LoggerFactory.getLogger(DirectoryStore.class);
 
-  /** The number of journals from which on all processors look at them. */
+  /** The number of journals from which on a look at each takes long. */
   private static final int MANY = 1_000;
 
   private final DirectoryLayout layout;
@@ -139,6 +142,32 @@ final class DirectoryStore implements JournalStore, StoreCheckup {
                         ? StateFiles.version(layout.tombstone(name), now)
                         : 0))
         .toArray();
+  }
+
+  /** Uses {@link File}, which needs no exception for what is missing. */
+  @Override
+  public OptionalLong version(String kind) {
+    List<File> spaces = new ArrayList<>(List.of(layout.space(Space.of(kind)).toFile()));
+    for (File run : filesIn(layout.runs().toFile())) {
+      spaces.add(new File(run, kind));
+    }
+    long version = 0;
+    int looks = spaces.size();
+    for (File space : spaces) {
+      File[] journals = filesIn(space);
+      looks += journals.length;
+      if (looks > MANY) {
+        return OptionalLong.empty();
+      }
+      for (File journal : journals) {
+        version = 31 * version + journal.hashCode() + journal.length();
+      }
+    }
+    return OptionalLong.of(version);
+  }
+
+  private static File[] filesIn(File directory) {
+    return Objects.requireNonNullElse(directory.listFiles(), new File[0]);
   }
 
   @Override

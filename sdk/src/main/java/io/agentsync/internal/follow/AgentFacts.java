@@ -18,6 +18,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -32,17 +33,21 @@ import org.jspecify.annotations.Nullable;
 public final class AgentFacts implements Facts.Registry {
 
   private final JournalStore store;
+  private final TimeSource time;
   private final AgentReader reader;
   private final SessionStatusReader statuses;
   private final Map<String, Optional<AgentInfo>> agents = new TreeMap<>();
   private final Map<String, AgentHistory> histories = new HashMap<>();
   private final Set<Problem> problems = new LinkedHashSet<>();
   private final List<AgentInfo> proposing = new ArrayList<>();
+  private final Map<String, List<?>> states = new HashMap<>();
+  private OptionalLong version = OptionalLong.empty();
   private @Nullable Set<String> names;
 
   /** Creates a reader that reads only the agents that it is asked about. */
   public AgentFacts(JournalStore store, TimeSource time) {
     this.store = store;
+    this.time = time;
     this.reader = new AgentReader(store, time);
     this.statuses = new SessionStatusReader(store);
   }
@@ -97,6 +102,33 @@ public final class AgentFacts implements Facts.Registry {
   @Override
   public List<Problem> problems() {
     return List.copyOf(problems);
+  }
+
+  /** Returns whether the same questions would lead to the same causes. Heartbeats change none. */
+  public boolean areUnchanged() {
+    OptionalLong before = version;
+    version = store.version(AgentJournals.SPACE.kind());
+    boolean written = version.isEmpty() || !version.equals(before);
+    AgentFacts now = new AgentFacts(store, time);
+    for (Map.Entry<String, List<?>> asked : states.entrySet()) {
+      if ((written || !asked.getValue().isEmpty())
+          && !asked.getValue().equals(state(now.agent(asked.getKey())))) {
+        return false;
+      }
+    }
+    return (!written || names == null || names.equals(now.names())) && statuses.areUnchanged();
+  }
+
+  /** Notes the states of the agents that were asked about, for {@link #areUnchanged}. */
+  public void remember() {
+    agents.forEach((id, agent) -> states.put(id, state(agent)));
+  }
+
+  private List<?> state(Optional<AgentInfo> agent) {
+    return agent
+        .<List<?>>map(
+            it -> List.of(it.registeredAt(), it.liveness(), it.status(), it.needs(), isStopped(it)))
+        .orElse(List.of());
   }
 
   /** Returns the registry as it was. What has happened to the agents since changes nothing. */

@@ -66,6 +66,12 @@ public final class SessionStatusReader {
         .toList();
   }
 
+  /** Returns whether the sessions that were asked about are still as they were. */
+  boolean areUnchanged() {
+    return lives.entrySet().stream()
+        .allMatch(it -> it.getValue() == words(store.probe(it.getKey())));
+  }
+
   /** Returns whether a session is proven dead. */
   boolean dead(String session) {
     return lives.computeIfAbsent(session, id -> words(store.probe(id))) == SessionLife.DEAD;

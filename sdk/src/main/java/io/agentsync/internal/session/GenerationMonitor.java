@@ -106,7 +106,10 @@ final class GenerationMonitor {
     }
     boolean failFast = waiting.failFast(open.number());
     Duration grace = losses.isDue(open, now) ? waiting.shortestGrace(open.number()) : null;
-    Lost lost = grace == null ? null : losses.lost(open, grace, failFast, ids, now).orElse(null);
+    Lost lost =
+        grace == null || losses.rests(grace)
+            ? null
+            : losses.lost(open, grace, failFast, ids, now).orElse(null);
     if (lost != null) {
       return Optional.of(
           lost.because(

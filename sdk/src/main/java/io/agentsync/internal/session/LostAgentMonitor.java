@@ -33,6 +33,7 @@ final class LostAgentMonitor {
 
   private static final Logger LOG = LoggerFactory.getLogger(LostAgentMonitor.class);
   private static final Duration PAUSE = Duration.ofSeconds(1);
+  private static final Duration LONG_GRACE = Duration.ofSeconds(10);
 
   /** Keeps a turn short where very many agents are missing. */
   private static final int MOST_AT_ONCE = 50;
@@ -43,6 +44,8 @@ final class LostAgentMonitor {
   private String lastAsked = "";
   private @Nullable Moment lastLook;
   private boolean unreadable;
+  private boolean anyGone = true;
+  private boolean resting;
 
   LostAgentMonitor(AgentLives lives) {
     this.lives = lives;
@@ -59,6 +62,14 @@ final class LostAgentMonitor {
   }
 
   /**
+   * Returns whether to leave out this look: every other one, if the grace is long and none is gone.
+   */
+  boolean rests(Duration grace) {
+    resting = !resting && !anyGone && grace.compareTo(LONG_GRACE) >= 0;
+    return resting;
+  }
+
+  /**
    * Returns the record that ends a generation with lost agents; empty if it can still be complete,
    * or the registry cannot be read.
    *
@@ -72,6 +83,7 @@ final class LostAgentMonitor {
       suspects.clear();
     }
     try {
+      anyGone = false;
       Set<String> next = nextMissing(open);
       suspects.removeAll(next);
       suspects.addAll(gone(open, next, grace, failFast, now).keySet());
@@ -112,6 +124,7 @@ final class LostAgentMonitor {
     Map<String, String> gone = new TreeMap<>();
     for (String agent : agents) {
       AgentLife life = lives.of(agent, open.openedAt());
+      anyGone |= life.goneSince().isPresent();
       if ((life.livedAfter() || (failFast && !life.evidence().equals(AgentLife.DEREGISTERED)))
           && goneFor(life, open.left(agent), now).compareTo(grace) >= 0) {
         String since = life.goneSince().map(known -> known.wall().toString()).orElse("now");

@@ -1,5 +1,6 @@
 package io.agentsync.internal.session;
 
+import io.agentsync.internal.diagnosis.Facts;
 import io.agentsync.internal.diagnosis.FailedWaits.Failure;
 import io.agentsync.internal.diagnosis.RootCauses;
 import io.agentsync.internal.follow.AgentFacts;
@@ -18,8 +19,11 @@ import io.agentsync.model.TimeSource;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.CancellationException;
@@ -56,6 +60,7 @@ final class WaitExplainer {
   /** For a wait that ended longer ago, the present state of processes proves nothing. */
   private static final Duration JUST_NOW = Duration.ofSeconds(2);
 
+  private static final String KIND = "syncpoints";
   private static final Duration PATIENCE = Duration.ofMillis(500);
   private static final Duration LEAD = Duration.ofMillis(250);
 
@@ -69,6 +74,11 @@ final class WaitExplainer {
   // The rest belongs to the thread.
   private @Nullable Surroundings surroundings;
   private long refreshed;
+  private OptionalLong version = OptionalLong.empty();
+  private @Nullable AgentFacts agents;
+
+  /** The answers that still hold, if neither a sync point nor an agent has changed. */
+  private final Map<Wait, Answer> answers = new HashMap<>();
 
   /** What tells one state of a wait from another. */
   record Wait(JournalName point, String nonce, Set<String> missing, int arrivals, int refusals) {
@@ -89,10 +99,16 @@ final class WaitExplainer {
   /**
    * The causes of a wait at one moment.
    *
+   * @param patientUntil when the time ends that unknown agents have for their start
    * @param news what its agents should be told
    * @param ofFailure what to store if it fails
    */
-  record Answer(Wait about, Moment at, Optional<Cause> news, Optional<CauseFacts> ofFailure) {}
+  record Answer(
+      Wait about,
+      Moment at,
+      Instant patientUntil,
+      Optional<Cause> news,
+      Optional<CauseFacts> ofFailure) {}
 
   /** A question, with the end of the wait if that has come or is near. */
   private record Question(Wait about, Optional<Instant> end, CompletableFuture<Answer> answer) {}
@@ -174,11 +190,17 @@ final class WaitExplainer {
       return;
     }
     try {
+      if (repeatAnswers(due)) {
+        return;
+      }
       Surroundings known = surroundings(due.stream().anyMatch(each -> each.end().isPresent()));
-      AgentFacts agents = new AgentFacts(store, time);
+      AgentFacts read = new AgentFacts(store, time);
+      agents = read;
+      answers.clear();
       due.stream()
           .collect(Collectors.groupingBy(each -> each.about().point().space()))
-          .forEach((space, its) -> answer(space, its, known, agents));
+          .forEach((space, its) -> answer(space, its, known, read));
+      read.remember();
       cost = known.cost();
     } catch (RuntimeException e) {
       LOG.debug("cannot find the causes of waits", e);
@@ -188,10 +210,33 @@ final class WaitExplainer {
     }
   }
 
+  /** Repeats the last answers if they still hold, which costs a tenth of new ones. */
+  private boolean repeatAnswers(List<Question> due) {
+    Moment now = time.now();
+    boolean hold =
+        due.stream().allMatch(each -> each.end().isEmpty() && holds(answers.get(each.about()), now))
+            && (System.nanoTime() - refreshed < REST_NANOS * cost
+                || (version.isPresent() && version.equals(store.version(KIND))))
+            && agents != null
+            && agents.areUnchanged();
+    if (hold) {
+      due.forEach(each -> each.answer().complete(answers.get(each.about())));
+    }
+    return hold;
+  }
+
+  /** Time alone makes an agent suspicious that is still unknown. */
+  private static boolean holds(@Nullable Answer answer, Moment now) {
+    return answer != null
+        && (now.wall().isBefore(answer.patientUntil())
+            || !answer.at().wall().isBefore(answer.patientUntil()));
+  }
+
   private Surroundings surroundings(boolean ending) {
     Surroundings known = surroundings == null ? new Surroundings(store, time) : surroundings;
     long rest = ending ? SHORT_REST_NANOS * Math.max(0, cost - 1_000) : REST_NANOS * cost;
     if (surroundings == null || System.nanoTime() - refreshed >= rest) {
+      version = store.version(KIND);
       known.refresh();
       refreshed = System.nanoTime();
     }
@@ -225,8 +270,12 @@ final class WaitExplainer {
           .filter(
               point ->
                   point.newest().map(Generation::nonce).orElse("").equals(question.about().nonce()))
+          .map(point -> answer(point, question.end(), diagnoser, now))
           .ifPresent(
-              point -> question.answer().complete(answer(point, question.end(), diagnoser, now)));
+              answer -> {
+                answers.put(answer.about(), answer);
+                question.answer().complete(answer);
+              });
     }
   }
 
@@ -234,16 +283,22 @@ final class WaitExplainer {
       Subject point, Optional<Instant> end, Diagnoser diagnoser, Moment now) {
     Generation generation = point.newest().orElseThrow();
     Wait wait = Wait.of(point.name(), generation);
+    Instant patientUntil = point.status().startedAt().orElse(now.wall()).plus(Facts.PATIENCE);
     if (!generation.open()) {
       return new Answer(
           wait,
           now,
+          patientUntil,
           Optional.empty(),
           diagnoser.failure(point.name(), generation, point.past()).map(Failure::facts));
     }
     Optional<Instant> past = end.filter(time -> time.plus(JUST_NOW).isBefore(now.wall()));
     RootCauses causes = diagnoser.around(point.name(), generation, point.past(), past);
     return new Answer(
-        wait, now, causes.news(point.name().id()), causes.ofFailure(point.name().id()));
+        wait,
+        now,
+        patientUntil,
+        causes.news(point.name().id()),
+        causes.ofFailure(point.name().id()));
   }
 }
