@@ -2,19 +2,27 @@ package io.agentsync.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.io.IOException;
+import io.agentsync.cli.Situation.Form;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
-import java.util.stream.Collectors;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 
-/** Whether the tool finds the right cause in broken situations, and is quiet in healthy ones. */
+/** Whether the right cause comes first in broken situations, and all is quiet in healthy ones. */
 @EnabledOnOs(OS.LINUX)
 class SituationsTest {
 
@@ -24,34 +32,24 @@ class SituationsTest {
   @TempDir private Path directory;
 
   @Test
-  void theRightCauseComesFirst_andAHealthyStoreRaisesNoAlarm() throws IOException {
-    List<String> wrong = new ArrayList<>();
-    List<String> alarms = new ArrayList<>();
-    int broken = 0;
-    int number = 0;
-    for (Situation situation : Situation.all()) {
-      String found = findIn(situation, directory.resolve("store-" + ++number));
-      broken += situation.broken() ? 1 : 0;
-      if (!found.isEmpty()) {
-        (situation.broken() ? wrong : alarms).add(situation.title() + ": " + found);
-      }
-    }
-    List<String> lines = new ArrayList<>();
-    lines.add(
-        "The right cause comes first in %d of %d broken situations."
-            .formatted(broken - wrong.size(), broken));
-    wrong.forEach(each -> lines.add("  " + each));
-    lines.add(
-        "%d of %d healthy situations raise an alarm.".formatted(alarms.size(), number - broken));
-    alarms.forEach(each -> lines.add("  " + each));
-    Files.write(SCORES, lines);
-
-    assertThat(wrong).isEmpty();
-    assertThat(alarms).isEmpty();
+  void theFirstSituationOfEachKindIsRightInAllForms() throws Exception {
+    Set<String> kinds = new HashSet<>();
+    score(
+        Situation.all().stream()
+            .filter(each -> each.lines().stream().noneMatch(line -> line.endsWith("&")))
+            .filter(each -> kinds.add(each.kind()))
+            .toList());
   }
 
   @Test
-  void theCommandsOfTheFirstCauseEndIt_andChangeNoOtherStore() throws IOException {
+  @Tag("slow")
+  void theRightCauseComesFirst_andAHealthyStoreRaisesNoAlarm() throws Exception {
+    score(Situation.all());
+  }
+
+  @Test
+  @Tag("slow")
+  void theCommandsOfTheFirstCauseEndIt_andChangeNoOtherStore() throws Exception {
     Path other = directory.resolve("other");
     try (TestStore decoy = new TestStore(other)) {
       decoy.waiting("p").waiting("q");
@@ -60,9 +58,9 @@ class SituationsTest {
     String before = shell.run("list", "-o", "plain").out();
     int number = 0;
     for (Situation situation : Situation.all()) {
-      if (situation.broken()) {
+      if (situation.broken() && situation.has(Form.JSON)) {
         try (SituationMaker maker = new SituationMaker(directory.resolve("fixed-" + ++number))) {
-          maker.make(situation);
+          maker.make(situation.steps());
           follow(situation, maker, shell.by(maker::now));
         }
       }
@@ -106,29 +104,65 @@ class SituationsTest {
     return maker.tool().run("diagnose", "--json").json().get("causes");
   }
 
-  /** Returns what the tool says wrongly; empty if it is right. */
-  private static String findIn(Situation situation, Path store) throws IOException {
-    try (SituationMaker maker = new SituationMaker(store)) {
-      maker.make(situation);
-      Tool.Ran diagnosis = maker.tool().run("diagnose", "--json");
-      Tool.Ran check = maker.tool().run("stats", "--check", "-q");
-      JsonNode causes = diagnosis.json().get("causes");
-      if (!situation.broken()) {
-        return diagnosis.code() == 0 && check.code() == 0 ? "" : check.err() + causes;
+  private void score(List<Situation> situations) throws Exception {
+    Map<Situation, Map<Form, String>> faults = judge(situations);
+    List<Situation> broken = situations.stream().filter(Situation::broken).toList();
+    List<Situation> healthy = situations.stream().filter(each -> !each.broken()).toList();
+    List<String> lines = new ArrayList<>();
+    List<String> wrong = new ArrayList<>();
+    for (Form form : Form.values()) {
+      List<Situation> failed =
+          situations.stream()
+              .filter(each -> faults.getOrDefault(each, Map.of()).containsKey(form))
+              .toList();
+      long missed = failed.stream().filter(Situation::broken).count();
+      long possible = broken.stream().filter(each -> each.has(form)).count();
+      lines.add(
+          "%-8s right in %d of %d broken situations, %d wrong, %d without this form; alarms in %d of %d healthy ones"
+              .formatted(
+                  form,
+                  possible - missed,
+                  broken.size(),
+                  missed,
+                  broken.size() - possible,
+                  failed.size() - missed,
+                  healthy.size()));
+    }
+    for (Situation each : situations) {
+      each.after("without")
+          .forEach(why -> lines.add("  %s: without %s".formatted(each.title(), why)));
+      faults
+          .getOrDefault(each, Map.of())
+          .forEach(
+              (form, found) -> wrong.add("WRONG %s, %s: %s".formatted(each.title(), form, found)));
+    }
+    lines.addAll(wrong);
+    Files.write(SCORES, lines);
+
+    assertThat(wrong).isEmpty();
+  }
+
+  private Map<Situation, Map<Form, String>> judge(List<Situation> situations) throws Exception {
+    List<Callable<Map<Form, String>>> tasks = new ArrayList<>();
+    situations.forEach(each -> tasks.add(() -> judge(each)));
+    ExecutorService threads = Executors.newFixedThreadPool(3);
+    try {
+      List<Future<Map<Form, String>>> results = threads.invokeAll(tasks);
+      Map<Situation, Map<Form, String>> faults = new HashMap<>();
+      for (int i = 0; i < situations.size(); i++) {
+        faults.put(situations.get(i), results.get(i).get());
       }
-      String found =
-          causes.isEmpty()
-              ? "none"
-              : causes.get(0).get("kind").asString()
-                  + " "
-                  + causes
-                      .get(0)
-                      .get("agents")
-                      .valueStream()
-                      .map(JsonNode::asString)
-                      .collect(Collectors.joining(","));
-      String wanted = situation.kind() + " " + String.join(",", situation.agents());
-      return found.equals(wanted) ? "" : "found %s instead of %s".formatted(found, wanted);
+      return faults;
+    } finally {
+      threads.shutdown();
+    }
+  }
+
+  private Map<Form, String> judge(Situation situation) {
+    try (SituationMaker maker = new SituationMaker(Files.createTempDirectory(directory, "store"))) {
+      return new SituationJudge(situation, maker).faults();
+    } catch (Exception e) {
+      throw new AssertionError("cannot make the situation: " + situation.title(), e);
     }
   }
 }

@@ -19,6 +19,7 @@ import io.agentsync.model.SyncStatus;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -35,11 +36,19 @@ final class AbsentAgents {
   /** A generation that ended longer before a wait began belongs to another job. */
   private static final Duration SAME_JOB = Duration.ofMinutes(10);
 
+  /** The time that an agent may take to start, to call again, or to exit after a failed wait. */
+  private static final Duration REACTION = Duration.ofSeconds(30);
+
+  /** The causes that last until an agent is started, also when a wait for it has failed. */
+  private static final Set<CauseKind> NOT_RUNNING =
+      Set.of(CauseKind.DIED, CauseKind.FAILED, CauseKind.LEFT, CauseKind.NEVER_STARTED);
+
   private static final String EXIT_CODE = "exit code ";
 
   private final Map<String, Facts> points;
   private final Sightings sightings;
   private final Instant horizon;
+  private final Map<String, Boolean> enoughAtWork = new HashMap<>();
 
   /** Why an agent is missing, and how much that matters. */
   record Absence(CauseFacts cause, Severity severity) {}
@@ -62,15 +71,30 @@ final class AbsentAgents {
    * @param ending whether the wait fails at this moment
    */
   Absence reason(String agent, Facts at, boolean ending) {
+    Absence own = state(agent, at);
+    if (!ending && own.severity() == Severity.WARNING && isHarmlessSoFar(agent, own.cause(), at)) {
+      return new Absence(own.cause(), Severity.INFO);
+    }
+    if (own.cause().kind() == CauseKind.STOPPED || own.cause().kind() == CauseKind.NEEDS_PERSON) {
+      // No earlier failure explains these.
+      return own;
+    }
     Absence absence =
-        (ending ? heldUpElsewhere(agent, at) : Optional.<Absence>empty())
-            .orElseGet(() -> state(agent, at));
+        heldUpElsewhere(agent, own.cause(), at)
+            .filter(root -> ending || (own.severity() != Severity.INFO && lasts(root.cause(), at)))
+            .orElse(own);
     CauseFacts cause = absence.cause();
     if (absence.severity() != Severity.INFO) {
       return absence;
     }
     int more = ending ? 1 : 0;
-    if (at.past().repeatedly(agent, more)) {
+    boolean newAttempt =
+        at.past()
+            .previous()
+            .flatMap(Generation::end)
+            .filter(end -> startedAfter(end.due(), agent, at))
+            .isPresent();
+    if (at.past().repeatedly(agent, more) && (ending || !newAttempt)) {
       return error(
           cause.as(CauseKind.FAILS_REPEATEDLY).with(Fact.COUNT, at.past().failures() + more));
     }
@@ -88,9 +112,53 @@ final class AbsentAgents {
         .orElse(absence);
   }
 
+  /** Returns whether an absence is what healthy quorums, retries and reruns look like. */
+  private boolean isHarmlessSoFar(String agent, CauseFacts cause, Facts at) {
+    boolean young = at.waiting().isPresent() && at.status().waited().compareTo(REACTION) < 0;
+    return switch (cause.kind()) {
+      case NEVER_STARTED -> areEnoughAtWork(at);
+      case LEFT -> areEnoughAtWork(at) || (young && leftWithEarlierJob(agent, at));
+      case GONE_ON -> young && isRetry(at);
+      default -> false;
+    };
+  }
+
+  private boolean areEnoughAtWork(Facts at) {
+    int spare = at.waiting().map(wait -> wait.spare()).orElse(0);
+    return spare > 0
+        && enoughAtWork.computeIfAbsent(
+            at.status().syncId(),
+            id -> at.status().missing().stream().filter(it -> !isAtWork(it, at)).count() <= spare);
+  }
+
+  private static boolean isAtWork(String agent, Facts at) {
+    return at.registry().agent(agent).filter(AgentInfo::active).isPresent();
+  }
+
+  private boolean leftWithEarlierJob(String agent, Facts at) {
+    Instant left = at.registry().end(agent).departed().orElseThrow();
+    return left.isBefore(began(at).minus(SAME_JOB))
+        || (sightings.last(agent, horizon).isPresent()
+            && at.status().arrived().stream().allMatch(other -> startedAfter(left, other, at)));
+  }
+
+  /** Returns whether an agent of the generation before is back, so that the others may follow. */
+  private static boolean isRetry(Facts at) {
+    return at.past()
+        .previous()
+        .filter(before -> at.status().arrived().stream().anyMatch(before::hasSeen))
+        .isPresent();
+  }
+
+  /** Returns whether the cause of an earlier failure is still true. */
+  private boolean lasts(CauseFacts cause, Facts at) {
+    return NOT_RUNNING.contains(cause.kind())
+        && cause.agents().stream().allMatch(it -> state(it, at).cause().kind() == cause.kind());
+  }
+
   /** Returns whether an agent is no longer at the sync points where its arrival still stands. */
   boolean waitsNowhere(String agent, Facts at) {
-    Optional<Sighting> last = sightings.last(agent, horizon);
+    Optional<Sighting> last = sightings.lastArrival(agent, horizon);
     return at.dead(agent)
         || diedElsewhere(agent).isPresent()
         || cameEarlier(agent, at).isPresent()
@@ -115,9 +183,19 @@ final class AbsentAgents {
         .or(() -> cameEarlier(agent, at))
         .or(() -> atOtherSpelling(agent, at))
         .or(() -> inOtherRun(agent, at))
-        .or(() -> at.registry().agent(agent).map(info -> registered(info, at)))
+        .or(
+            () ->
+                at.registry()
+                    .agent(agent)
+                    .map(info -> registered(info, at))
+                    .map(
+                        known ->
+                            known.severity() == Severity.INFO
+                                ? withdrew(agent, at).orElse(known)
+                                : known))
         .or(() -> diedElsewhere(agent))
         .or(() -> left(agent, at))
+        .or(() -> withdrew(agent, at))
         .or(() -> sightings.last(agent, horizon).map(seen -> lastSeen(agent, seen, at)))
         .orElseGet(() -> neverSeen(agent, at));
   }
@@ -209,7 +287,7 @@ final class AbsentAgents {
       return Optional.empty();
     }
     return sightings
-        .inOtherRuns(agent, here.syncId())
+        .inOtherRuns(agent, here.syncId(), here.arrived())
         .filter(
             seen ->
                 !seen.at().isAfter(horizon)
@@ -243,14 +321,17 @@ final class AbsentAgents {
 
   /**
    * Returns the cause for which an agent has waited in vain elsewhere during this wait, unless it
-   * has had most of the time to come since.
+   * has had most of the time to come since, or has lived on and ended for a reason of its own.
    */
-  private Optional<Absence> heldUpElsewhere(String agent, Facts at) {
-    boolean atWork = at.registry().agent(agent).filter(AgentInfo::active).isPresent();
+  private Optional<Absence> heldUpElsewhere(String agent, CauseFacts own, Facts at) {
+    boolean atWork = isAtWork(agent, at);
+    Optional<Instant> ended =
+        own.get(Fact.SINCE).filter(any -> NOT_RUNNING.contains(own.kind())).map(Instant::parse);
     Instant from = began(at).plus(atWork ? at.status().waited().dividedBy(2) : Duration.ZERO);
     return lastFailure(agent, at)
         .filter(
             seen -> !seen.syncId().equals(at.status().syncId()) && waitedUntil(seen).isAfter(from))
+        .filter(seen -> ended.filter(waitedUntil(seen).plus(REACTION)::isBefore).isEmpty())
         .flatMap(seen -> seen.generation().flatMap(Generation::end).flatMap(End::cause))
         // That an agent of this wait was missing there is no news, unless they wait in a circle.
         .filter(
@@ -357,14 +438,22 @@ final class AbsentAgents {
                         .with(Fact.ACTION, end.action())));
   }
 
+  /** Finds an agent that has taken its arrival in this generation back. */
+  private Optional<Absence> withdrew(String agent, Facts at) {
+    return sightings
+        .last(agent, horizon)
+        .filter(seen -> seen.syncId().equals(at.status().syncId()) && seen.openAt(horizon))
+        .filter(seen -> seen.isWithdrawalOf(agent) && !startedAfter(seen.at(), agent, at))
+        .map(seen -> endOfItsWait(agent, seen.syncId(), seen.generation().orElseThrow()));
+  }
+
   private Absence lastSeen(String agent, Sighting seen, Facts at) {
     Generation there = seen.generation().orElse(null);
-    boolean withdrew = seen.syncId().equals(at.status().syncId()) && seen.openAt(horizon);
     boolean failedWithoutThem =
         there != null
             && lastFailure(agent, at).isPresent()
             && at.status().arrived().stream().noneMatch(there::hasSeen);
-    return there != null && ((withdrew && !there.arrived().contains(agent)) || failedWithoutThem)
+    return there != null && failedWithoutThem
         ? endOfItsWait(agent, seen.syncId(), there)
         : new Absence(
             of(CauseKind.BUSY, agent).with(Fact.POINT, seen.syncId()).with(Fact.SINCE, seen.at()),

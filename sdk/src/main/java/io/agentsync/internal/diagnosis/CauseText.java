@@ -151,7 +151,10 @@ record CauseText(
           case NEVER_STARTED ->
               "Start "
                   + agents
-                  + (over ? " with this store (if it does run, use a longer timeout)" : "");
+                  + (over
+                      ? " with this store%s (if it does run, use a longer timeout)"
+                          .formatted(run.map(name -> " in run " + name).orElse(""))
+                      : "");
           case MISSPELT_AGENT ->
               "Use either %s or %s in all agents".formatted(agents, fact(Fact.NAME));
           case MISSPELT_SYNC_POINT, WAITS_FOR_ITSELF -> "Use one spelling in all agents";

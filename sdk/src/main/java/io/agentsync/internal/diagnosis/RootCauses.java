@@ -105,7 +105,9 @@ public final class RootCauses {
   }
 
   private static boolean isVague(Root root) {
-    return root.severity() == Severity.INFO && root.cause().kind() != CauseKind.NEVER_STARTED;
+    return root.severity() == Severity.INFO
+        && !Set.of(CauseKind.NEVER_STARTED, CauseKind.LEFT, CauseKind.GONE_ON)
+            .contains(root.cause().kind());
   }
 
   /** Sorts causes, the worst first. */

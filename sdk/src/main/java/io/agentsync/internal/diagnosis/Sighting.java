@@ -18,6 +18,10 @@ public record Sighting(
     return generation.flatMap(Generation::end).filter(end -> !end.due().isAfter(horizon));
   }
 
+  boolean isWithdrawalOf(String agent) {
+    return generation.filter(it -> !it.arrived().contains(agent)).isPresent();
+  }
+
   /** Returns whether its generation was still open at a time. */
   public boolean openAt(Instant horizon) {
     return generation.isPresent() && endBy(horizon).isEmpty();

@@ -63,8 +63,25 @@ public final class Sightings {
     return all.hasNext() ? Optional.of(all.next()) : Optional.empty();
   }
 
-  Stream<Sighting> inOtherRuns(String agent, String syncId) {
-    return otherRuns.apply(syncId).stream().flatMap(point -> Stream.ofNullable(point.get(agent)));
+  Optional<Sighting> lastArrival(String agent, Instant horizon) {
+    for (Sighting seen : upTo(agent, horizon)) {
+      if (!seen.isWithdrawalOf(agent)) {
+        return Optional.of(seen);
+      }
+    }
+    return Optional.empty();
+  }
+
+  /** Returns an agent in other runs, except in those where the waiting agents exist too. */
+  Stream<Sighting> inOtherRuns(String agent, String syncId, Set<String> waiting) {
+    return otherRuns.apply(syncId).stream()
+        .flatMap(
+            point ->
+                Stream.ofNullable(point.get(agent))
+                    .filter(
+                        seen ->
+                            seen.run().isEmpty()
+                                || waiting.stream().noneMatch(point::containsKey)));
   }
 
   /** Returns a name that has been used, and differs from that of an agent only in its spelling. */

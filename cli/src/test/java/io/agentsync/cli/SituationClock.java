@@ -1,0 +1,57 @@
+package io.agentsync.cli;
+
+import io.agentsync.internal.follow.SystemTime;
+import io.agentsync.model.Moment;
+import io.agentsync.model.TimeSource;
+import java.time.Duration;
+import java.time.Instant;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Stands still until it is moved. It also notices when the thread that finds causes reads it, so
+ * that a situation can wait for that thread, however busy the machine is.
+ */
+final class SituationClock implements TimeSource {
+
+  private volatile Moment now = SystemTime.INSTANCE.now();
+  private volatile @Nullable Reading last;
+
+  private record Reading(Thread explainer, Moment at) {}
+
+  @Override
+  public Moment now() {
+    Moment read = now;
+    if (Thread.currentThread().getName().startsWith("agent-sync-causes")) {
+      last = new Reading(Thread.currentThread(), read);
+    }
+    return read;
+  }
+
+  void pass(Duration time) {
+    moveTo(now.wallAfter(time));
+  }
+
+  /** Moves to a time, unless that has passed. */
+  synchronized void moveTo(Instant time) {
+    if (time.isAfter(now.wall())) {
+      now =
+          new Moment(
+              time, now.domain(), now.nanos() + Duration.between(now.wall(), time).toNanos());
+    }
+  }
+
+  boolean wasEverExplained() {
+    return last != null;
+  }
+
+  /** Returns whether causes have been found at the present time. */
+  boolean isExplained() {
+    Reading reading = last;
+    return reading != null && reading.at().equals(now) && rests(reading.explainer());
+  }
+
+  static boolean rests(Thread thread) {
+    Thread.State state = thread.getState();
+    return state != Thread.State.RUNNABLE && state != Thread.State.BLOCKED;
+  }
+}
