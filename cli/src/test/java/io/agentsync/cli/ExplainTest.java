@@ -99,7 +99,8 @@ class ExplainTest {
     points.completed("p");
     Ran json = tool.run("explain", "p", "--json");
     assertThat(json.json().propertyNames())
-        .containsExactly("schemaVersion", "store", "syncId", "outcome", "story", "problems", "run");
+        .containsExactly(
+            "schemaVersion", "store", "syncId", "outcome", "story", "problems", "run", "failures");
     assertThat(json.json().get("story").get(1).propertyNames())
         .containsExactly("generation", "at", "offsetSeconds", "what", "who", "counts", "meaning");
     Ran lines = tool.run("explain", "p", "-o", "jsonl");

@@ -61,6 +61,8 @@ class StatsTest {
             "syncPoints",
             "wait",
             "stragglers",
+            "costliestCauses",
+            "costliestAgents",
             "agents",
             "storeHealth",
             "healthy",

@@ -2,7 +2,6 @@ package io.agentsync.admin;
 
 import io.agentsync.internal.follow.AgentReader;
 import io.agentsync.internal.inspect.OperatorRepairs;
-import io.agentsync.internal.inspect.StatisticsCollector;
 import io.agentsync.internal.inspect.StoreCheck;
 import io.agentsync.internal.inspect.StoreCleanup;
 import io.agentsync.internal.inspect.StoreInspector;
@@ -121,7 +120,7 @@ public final class StoreAdmin {
 
   /** Returns the statistics of all generations, including the history. Reads the whole store. */
   public SyncStatistics statistics() {
-    return new StatisticsCollector(store, spaces()).take();
+    return inspector.statistics(spaces()).take();
   }
 
   /**
@@ -131,7 +130,7 @@ public final class StoreAdmin {
    * @param syncId the sync point; empty for all
    */
   public StoreTimeline timeline(Optional<String> syncId) {
-    return new TimelineCollector(new StatisticsCollector(store, spaces())).take(syncId);
+    return new TimelineCollector(inspector.statistics(spaces())).take(syncId);
   }
 
   /**

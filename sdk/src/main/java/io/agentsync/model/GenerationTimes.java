@@ -1,5 +1,6 @@
 package io.agentsync.model;
 
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -17,6 +18,7 @@ import java.util.Set;
  * @param missing the agents that have not arrived, sorted
  * @param endedAt the time of its end; empty while it is open
  * @param outcome its outcome; empty while it is open
+ * @param due its deadline, or its end if that came first; empty if it has neither
  */
 public record GenerationTimes(
     String syncId,
@@ -25,7 +27,20 @@ public record GenerationTimes(
     Map<String, Instant> arrivals,
     Set<String> missing,
     Optional<Instant> endedAt,
-    Optional<SyncOutcome> outcome) {
+    Optional<SyncOutcome> outcome,
+    Optional<Instant> due) {
+
+  /** Creates the times of a generation whose deadline is not known. */
+  public GenerationTimes(
+      String syncId,
+      Optional<String> run,
+      long number,
+      Map<String, Instant> arrivals,
+      Set<String> missing,
+      Optional<Instant> endedAt,
+      Optional<SyncOutcome> outcome) {
+    this(syncId, run, number, arrivals, missing, endedAt, outcome, endedAt);
+  }
 
   public GenerationTimes {
     arrivals = Collections.unmodifiableMap(new LinkedHashMap<>(arrivals));
@@ -37,5 +52,19 @@ public record GenerationTimes(
     return outcome.filter(SyncOutcome.COMPLETED::equals).isEmpty() || arrivals.size() < 2
         ? Optional.empty()
         : arrivals.keySet().stream().reduce((before, next) -> next);
+  }
+
+  /** Returns the time up to which its agents have waited. Its end may be written much later. */
+  public Instant waitedUntil(Instant now) {
+    return due.filter(time -> endedAt.isPresent() || time.isBefore(now)).orElse(now);
+  }
+
+  /** Returns the sum of the times that its agents have waited. */
+  public Duration cost(Instant now) {
+    Instant until = waitedUntil(now);
+    return arrivals.values().stream()
+        .filter(until::isAfter)
+        .map(arrival -> Duration.between(arrival, until))
+        .reduce(Duration.ZERO, Duration::plus);
   }
 }

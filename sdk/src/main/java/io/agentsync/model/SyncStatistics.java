@@ -18,6 +18,7 @@ import java.util.OptionalDouble;
  * @param stragglers the agents that arrived last, the most expensive first
  * @param store the condition of the store
  * @param problems what could not be read; if not empty, the numbers may be too low
+ * @param failures the failed generations that have a cause
  */
 public record SyncStatistics(
     Map<SyncState, Long> byState,
@@ -26,7 +27,20 @@ public record SyncStatistics(
     Optional<Instant> waitingSince,
     List<Straggler> stragglers,
     StoreHealth store,
-    List<Problem> problems) {
+    List<Problem> problems,
+    List<FailedGeneration> failures) {
+
+  /** Creates statistics without causes. */
+  public SyncStatistics(
+      Map<SyncState, Long> byState,
+      Map<SyncOutcome, Long> byOutcome,
+      Optional<WaitTimes> waits,
+      Optional<Instant> waitingSince,
+      List<Straggler> stragglers,
+      StoreHealth store,
+      List<Problem> problems) {
+    this(byState, byOutcome, waits, waitingSince, stragglers, store, problems, List.of());
+  }
 
   /** Creates statistics of a store in which no agent waits. */
   public SyncStatistics(
@@ -50,6 +64,7 @@ public record SyncStatistics(
     byOutcome = Collections.unmodifiableMap(outcomes);
     stragglers = List.copyOf(stragglers);
     problems = List.copyOf(problems);
+    failures = List.copyOf(failures);
   }
 
   /** Returns the number of generations, open and ended. */

@@ -3,12 +3,14 @@ package io.agentsync.cli.command;
 import io.agentsync.AgentSynchronizer;
 import io.agentsync.cli.render.StoryReport;
 import io.agentsync.cli.render.TimelinePage;
+import io.agentsync.model.Cause;
 import io.agentsync.model.StoreTimeline;
 import io.agentsync.model.SyncStory;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
@@ -63,8 +65,13 @@ final class ExplainCommand extends Mode<ExitCode> {
       Optional<String> syncId = id.map(GenerationId::syncId);
       syncId.ifPresent(one -> call.ask(synchronizer, one, () -> synchronizer.admin().story(one)));
       StoreTimeline timeline = synchronizer.admin().timeline(syncId);
+      List<Cause> open =
+          synchronizer.admin().survey().causes().stream()
+              .filter(cause -> !cause.over() && syncId.map(cause.syncIds()::contains).orElse(true))
+              .toList();
       call.write(
-          new TimelinePage(template(), syncId.orElse(synchronizer.location()), call.now(), timeline)
+          new TimelinePage(
+                  template(), syncId.orElse(synchronizer.location()), call.now(), timeline, open)
               .text());
       return call.printProblems(timeline.statistics().problems());
     }

@@ -33,6 +33,7 @@ record GenerationNumbers(SyncStatistics numbers) {
         .waitingSince()
         .ifPresent(
             since -> lines.add(style.plain("Longest open wait: " + TimeText.since(since, now))));
+    lines.addAll(new FailureCosts(numbers.failures()).lines(style));
     if (!numbers.stragglers().isEmpty()) {
       lines.add("");
       lines.addAll(stragglers().lines(style));
@@ -63,6 +64,7 @@ record GenerationNumbers(SyncStatistics numbers) {
               straggler.timesLast(),
               JsonFields.decimal(straggler.cost())));
     }
+    lines.addAll(new FailureCosts(numbers.failures()).plain());
     return lines;
   }
 
@@ -85,8 +87,8 @@ record GenerationNumbers(SyncStatistics numbers) {
     return new JsonFields()
         .put("syncPoints", points)
         .put("wait", wait)
-        .put(
-            "stragglers", numbers.stragglers().stream().map(GenerationNumbers::straggler).toList());
+        .put("stragglers", numbers.stragglers().stream().map(GenerationNumbers::straggler).toList())
+        .all(new FailureCosts(numbers.failures()).json());
   }
 
   private Table counts() {

@@ -1,5 +1,6 @@
 package io.agentsync.cli.render;
 
+import io.agentsync.model.FailedGeneration;
 import io.agentsync.model.Problem;
 import io.agentsync.model.StoryLine;
 import io.agentsync.model.SyncOutcome;
@@ -31,6 +32,14 @@ public record StoryReport(String store, Optional<String> run, SyncStory story) i
     }
     lines.addAll(style.wrap(table.lines(style)));
     lines.add("");
+    for (FailedGeneration failure : story.failures()) {
+      List<String> summary = failure.cause().summary();
+      String name = style.paint(Tone.BAD, story.syncId() + "#" + failure.number() + " failed: ");
+      lines.addAll(
+          style.wrap(
+              List.of(name + style.plain(summary.get(0)), style.plain("  " + summary.get(1)))));
+      lines.add("");
+    }
     lines.add(style.plain(sentence()));
     return lines;
   }
@@ -59,7 +68,8 @@ public record StoryReport(String store, Optional<String> run, SyncStory story) i
         .put("outcome", story.outcome().map(Enum::name))
         .put("story", story.lines().stream().map(line -> fields(new JsonFields(), line)).toList())
         .put("problems", ModelFields.json(problems()))
-        .put("run", run);
+        .put("run", run)
+        .put("failures", story.failures().stream().map(StoryReport::fields).toList());
   }
 
   @Override
@@ -121,5 +131,12 @@ public record StoryReport(String store, Optional<String> run, SyncStory story) i
         .put("who", line.who())
         .put("counts", line.counts())
         .put("meaning", line.meaning());
+  }
+
+  private static JsonFields fields(FailedGeneration failure) {
+    return new JsonFields()
+        .put("generation", failure.number())
+        .seconds("costSeconds", failure.cost())
+        .put("cause", CauseLines.json(failure.cause()));
   }
 }

@@ -4,6 +4,7 @@ import io.agentsync.internal.syncpoint.End;
 import io.agentsync.internal.syncpoint.Generation;
 import io.agentsync.internal.syncpoint.SyncPoint;
 import io.agentsync.internal.syncpoint.SyncRecord.Arrive;
+import io.agentsync.model.FailedGeneration;
 import io.agentsync.model.Problem;
 import io.agentsync.model.StoreHealth;
 import io.agentsync.model.Straggler;
@@ -63,11 +64,12 @@ public final class Statistics {
   }
 
   /** Returns the numbers for all journals added so far. */
-  public SyncStatistics result(StoreHealth store, List<Problem> problems) {
+  public SyncStatistics result(
+      StoreHealth store, List<Problem> problems, List<FailedGeneration> failures) {
     List<Straggler> worstFirst = stragglers.values().stream().sorted(WORST_FIRST).toList();
     Optional<Instant> waitingSince = openSince.stream().findFirst();
     return new SyncStatistics(
-        byState, byOutcome, waitTimes(), waitingSince, worstFirst, store, problems);
+        byState, byOutcome, waitTimes(), waitingSince, worstFirst, store, problems, failures);
   }
 
   private void count(Generation generation, End end) {

@@ -82,7 +82,10 @@ final class JournalHistory {
     }
 
     /** Explains all that happened; empty if nothing is known. */
-    Optional<SyncStory> story(String syncId, Moment now) {
+    Optional<SyncStory> story(JournalName name, Moment now, FailureCollector failures) {
+      journals.stream()
+          .filter(JournalTranscript::counts)
+          .forEach(journal -> failures.accept(name, fold(journal.lines())));
       List<StoryLine> lines = new ArrayList<>();
       journals.forEach(journal -> lines.addAll(JournalExplainer.explain(journal, now)));
       unreadable.forEach(problem -> lines.add(JournalExplainer.unreadable(problem)));
@@ -91,11 +94,12 @@ final class JournalHistory {
           ? Optional.empty()
           : Optional.of(
               new SyncStory(
-                  syncId,
+                  name.id(),
                   lines,
                   newest.flatMap(Generation::end).map(End::outcome),
                   damaged(),
-                  unreadable));
+                  unreadable,
+                  failures.result()));
     }
   }
 

@@ -25,6 +25,7 @@ public final class StatisticsCollector {
   private final JournalStore store;
   private final List<Space> spaces;
   private final SyncPointReader reader;
+  private final FailureCollector failures;
   private final Statistics statistics = new Statistics();
   private final List<Problem> problems = new ArrayList<>();
   private long journals;
@@ -32,9 +33,10 @@ public final class StatisticsCollector {
   private long historyBytes;
   private long tombstones;
 
-  public StatisticsCollector(JournalStore store, List<Space> spaces) {
+  StatisticsCollector(JournalStore store, List<Space> spaces, FailureCollector failures) {
     this.store = store;
     this.spaces = spaces;
+    this.failures = failures;
     this.reader = new SyncPointReader(store);
   }
 
@@ -55,7 +57,7 @@ public final class StatisticsCollector {
       Set<JournalName> names = new TreeSet<>(store.archived(space));
       names.addAll(current);
       names.removeIf(wanted.negate());
-      names.forEach(name -> count(name, each));
+      names.forEach(name -> count(name, each.andThen(failures::accept)));
       journals += current.size();
       tombstones += store.tombstones(space).size();
     }
@@ -63,7 +65,7 @@ public final class StatisticsCollector {
     StoreHealth health =
         new StoreHealth(
             store.durability(), journals, archivedJournals, historyBytes, tombstones, dead);
-    return statistics.result(health, problems);
+    return statistics.result(health, problems, failures.result());
   }
 
   private void count(JournalName name, BiConsumer<JournalName, SyncPoint> each) {

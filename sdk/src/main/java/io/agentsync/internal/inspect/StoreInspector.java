@@ -120,7 +120,19 @@ public final class StoreInspector {
 
   /** Explains all records of a sync point, also of one that was cleaned up. */
   public SyncStory story(JournalName point) {
-    return history.read(point).story(point.id(), time.now()).orElseThrow(() -> unknown(point));
+    return history
+        .read(point)
+        .story(point, time.now(), failures())
+        .orElseThrow(() -> unknown(point));
+  }
+
+  /** Returns a collector for the statistics of some spaces. */
+  public StatisticsCollector statistics(List<Space> spaces) {
+    return new StatisticsCollector(store, spaces, failures());
+  }
+
+  private FailureCollector failures() {
+    return new FailureCollector(store, time, space -> readAll(space, false, new ArrayList<>()));
   }
 
   /** Diagnoses all sync points in some spaces. */

@@ -4,6 +4,7 @@ import io.agentsync.internal.syncpoint.End;
 import io.agentsync.internal.syncpoint.Generation;
 import io.agentsync.internal.syncpoint.SyncPoint;
 import io.agentsync.internal.syncpoint.SyncRecord.Arrive;
+import io.agentsync.internal.syncpoint.SyncStatuses;
 import io.agentsync.journal.JournalName;
 import io.agentsync.model.GenerationTimes;
 import io.agentsync.model.Moment;
@@ -37,11 +38,19 @@ public final class TimelineCollector {
         statistics.take(name -> syncId.filter(id -> !id.equals(name.id())).isEmpty(), this::add);
     List<GenerationTimes> newest =
         times.values().stream()
-            .sorted(Comparator.comparing(TimelineCollector::began).reversed())
+            .sorted(
+                Comparator.comparing(TimelineCollector::interest)
+                    .thenComparing(TimelineCollector::began)
+                    .reversed())
             .limit(MOST_GENERATIONS)
             .sorted(Comparator.comparing(TimelineCollector::began))
             .toList();
     return new StoreTimeline(newest, all);
+  }
+
+  /** Keeps a flood of completed generations from hiding the open and the failed ones. */
+  private static int interest(GenerationTimes generation) {
+    return generation.outcome().map(outcome -> outcome.success() ? 0 : 1).orElse(2);
   }
 
   private static Instant began(GenerationTimes generation) {
@@ -56,7 +65,7 @@ public final class TimelineCollector {
     }
   }
 
-  private static GenerationTimes times(JournalName name, Generation generation) {
+  static GenerationTimes times(JournalName name, Generation generation) {
     Map<String, Instant> arrivals = new LinkedHashMap<>();
     for (Arrive claim : generation.claims()) {
       arrivals.putIfAbsent(claim.agent(), claim.at().wall());
@@ -68,6 +77,7 @@ public final class TimelineCollector {
         arrivals,
         generation.missing(),
         generation.end().map(End::at).map(Moment::wall),
-        generation.end().map(End::outcome));
+        generation.end().map(End::outcome),
+        generation.end().map(End::due).or(() -> SyncStatuses.deadline(generation)));
   }
 }

@@ -243,7 +243,7 @@ class StatisticsTest {
   private static SyncStatistics count(SyncPoint... journals) {
     Statistics statistics = new Statistics();
     List.of(journals).forEach(statistics::accept);
-    return statistics.result(HEALTH, List.of());
+    return statistics.result(HEALTH, List.of(), List.of());
   }
 
   private String op() {

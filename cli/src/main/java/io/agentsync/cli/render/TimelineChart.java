@@ -1,0 +1,175 @@
+package io.agentsync.cli.render;
+
+import io.agentsync.cli.render.TimelineEntry.Look;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Function;
+
+/** The rows of the page, one for each sync point and each agent, on one clock. */
+final class TimelineChart {
+
+  private static final int ROWS_SHOWN = 12;
+
+  /** So few generations are listed at once. */
+  private static final int FEW = 5;
+
+  private final List<TimelineEntry> entries;
+  private final TimeAxis axis;
+
+  private record Mark(TimelineEntry entry, Instant from, Look look, String text) {}
+
+  private record Row(String name, List<Mark> marks) {
+    Row(String name) {
+      this(name, new ArrayList<>());
+    }
+
+    long count(Look look) {
+      return marks.stream().filter(mark -> mark.look() == look).count();
+    }
+  }
+
+  /** Takes one entry or more. */
+  TimelineChart(List<TimelineEntry> entries) {
+    this.entries = entries;
+    this.axis = new TimeAxis(entries);
+  }
+
+  Html html() {
+    Map<String, Row> points = new LinkedHashMap<>();
+    Map<String, Row> agents = new TreeMap<>();
+    for (TimelineEntry entry : entries) {
+      points
+          .computeIfAbsent(entry.times().syncId(), Row::new)
+          .marks()
+          .add(new Mark(entry, entry.from(), entry.look(), entry.result()));
+      marksOfAgents(entry)
+          .forEach((agent, mark) -> agents.computeIfAbsent(agent, Row::new).marks().add(mark));
+    }
+    return Html.of(
+        "%s%s",
+        Html.section(
+            "Sync points",
+            "Open a row or a mark for details. Pauses are shortened; a dotted line is a long one.",
+            rows(points.values(), "sync point", this::syncPoint)),
+        Html.section(
+            "Agents",
+            "The same clock. Where marks coincide, the worst is shown.",
+            rows(agents.values(), "agent", this::agent)));
+  }
+
+  private static Map<String, Mark> marksOfAgents(TimelineEntry entry) {
+    Map<String, Mark> marks = new HashMap<>();
+    entry
+        .times()
+        .arrivals()
+        .forEach(
+            (agent, at) ->
+                marks.put(
+                    agent,
+                    new Mark(
+                        entry, at, entry.look(), agent + " waited for " + entry.waitedSince(at))));
+    entry
+        .times()
+        .last()
+        .ifPresent(
+            agent ->
+                marks.put(agent, new Mark(entry, entry.to(), Look.LAST, agent + " arrived last")));
+    Look absence =
+        entry.look() == Look.FAILED || entry.look() == Look.STUCK ? Look.MISSING : Look.ABSENT;
+    for (String agent : entry.times().missing()) {
+      marks.put(agent, new Mark(entry, entry.from(), absence, agent + " is missing"));
+    }
+    return marks;
+  }
+
+  private Html rows(Collection<Row> rows, String noun, Function<Row, Html> html) {
+    Comparator<Row> trouble =
+        Comparator.<Row>comparingLong(row -> row.count(Look.MISSING))
+            .thenComparingLong(row -> row.count(Look.STUCK))
+            .thenComparingLong(row -> row.count(Look.FAILED))
+            .thenComparingLong(row -> row.count(Look.OPEN));
+    List<Look> used =
+        rows.stream()
+            .flatMap(row -> row.marks().stream())
+            .map(Mark::look)
+            .distinct()
+            .sorted()
+            .toList();
+    return Html.of(
+        "<p class='legend'>%s</p><div class='row clock'><span>UTC</span><div>%s</div></div>%s",
+        Html.each(used, look -> Html.of("<span><i class='%s'></i>%s</span>", look, meaning(look))),
+        axis.labels(),
+        Html.folded(rows.stream().sorted(trouble.reversed()).toList(), ROWS_SHOWN, noun, html));
+  }
+
+  private static String meaning(Look look) {
+    return switch (look) {
+      case GOOD -> "waited, and went on";
+      case LAST -> "arrived last";
+      case OPEN -> "waiting";
+      case ABSENT -> "not there";
+      case STUCK -> "waiting, needs attention";
+      case FAILED -> "waited in vain";
+      case MISSING -> "missing";
+    };
+  }
+
+  private Html syncPoint(Row row) {
+    boolean few = entries.size() <= FEW;
+    long failed = row.count(Look.FAILED);
+    return Html.of(
+        "<details%s><summary class='row'><span><b>%s</b> <small>%s</small></span>%s</summary>%s</details>",
+        few ? " open" : "",
+        row.name(),
+        failed == 0
+            ? SentenceParts.count(row.marks().size(), "generation")
+            : failed + " of " + row.marks().size() + " failed",
+        track(row),
+        Html.each(row.marks(), mark -> mark.entry().html()));
+  }
+
+  private Html agent(Row row) {
+    long missing = row.count(Look.MISSING);
+    return Html.of(
+        "<div class='row'><span><b>%s</b> <small>%s</small></span>%s</div>",
+        row.name(), missing == 0 ? "" : "missing " + TimelineCauses.times(missing), track(row));
+  }
+
+  /** Gives each column to one mark, so that marks cannot overlap. */
+  private Html track(Row row) {
+    int[] owners = new int[TimeAxis.COLUMNS];
+    Arrays.fill(owners, -1);
+    List<Mark> marks = row.marks().stream().sorted(Comparator.comparing(Mark::look)).toList();
+    for (int i = 0; i < marks.size(); i++) {
+      int last = axis.column(marks.get(i).entry().to());
+      Arrays.fill(owners, Math.min(last, axis.column(marks.get(i).from())), last + 1, i);
+    }
+    List<Html> links = new ArrayList<>();
+    int from = 0;
+    for (int to = 1; to <= owners.length; to++) {
+      if (to == owners.length || owners[to] != owners[from]) {
+        if (owners[from] >= 0) {
+          links.add(link(marks.get(owners[from]), from, to));
+        }
+        from = to;
+      }
+    }
+    return Html.of(
+        "<span class='track'>%s%s</span>", axis.pauses(), Html.each(links, link -> link));
+  }
+
+  private static Html link(Mark mark, int from, int to) {
+    // The keyboard reaches the same details through the rows, with far fewer stops.
+    return Html.of(
+        "<a class='%s' href='#g%d' tabindex='-1' style='left:%d%%;width:%d%%' title='%s: %s'></a>",
+        mark.look(), mark.entry().index(), from, to - from, mark.entry().name(), mark.text());
+  }
+}

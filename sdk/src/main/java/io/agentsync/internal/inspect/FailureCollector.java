@@ -1,0 +1,99 @@
+package io.agentsync.internal.inspect;
+
+import io.agentsync.internal.diagnosis.FailedWaits.Failure;
+import io.agentsync.internal.diagnosis.TrackRecord;
+import io.agentsync.internal.follow.AgentFacts;
+import io.agentsync.internal.follow.Diagnoser;
+import io.agentsync.internal.follow.JournalReader.Reading;
+import io.agentsync.internal.follow.Subject;
+import io.agentsync.internal.follow.Surroundings;
+import io.agentsync.internal.syncpoint.Generation;
+import io.agentsync.internal.syncpoint.SyncPoint;
+import io.agentsync.journal.JournalName;
+import io.agentsync.journal.JournalStore;
+import io.agentsync.journal.Space;
+import io.agentsync.model.FailedGeneration;
+import io.agentsync.model.SyncOutcome;
+import io.agentsync.model.SyncState;
+import io.agentsync.model.TimeSource;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Collects the failed generations of journals, with the causes that a diagnosis names. Reads the
+ * rest of the store only for a timeout whose record has no cause. Not safe for several threads.
+ */
+final class FailureCollector {
+
+  private final JournalStore store;
+  private final TimeSource time;
+  private final Function<Space, List<Subject>> readAll;
+  private final Surroundings runs;
+  private final Map<Space, List<Subject>> subjects = new HashMap<>();
+  private final Map<Space, Diagnoser> diagnosers = new HashMap<>();
+  private @Nullable AgentFacts agents;
+
+  /** The failures by nonce: a journal that is archived meanwhile is read twice. */
+  private final Map<String, FailedGeneration> failures = new LinkedHashMap<>();
+
+  FailureCollector(JournalStore store, TimeSource time, Function<Space, List<Subject>> readAll) {
+    this.store = store;
+    this.time = time;
+    this.readAll = readAll;
+    this.runs = new Surroundings(store, time);
+  }
+
+  /** Adds the failed generations of a journal. */
+  void accept(JournalName name, SyncPoint journal) {
+    List<Generation> generations = journal.generations();
+    Diagnoser diagnoser = null;
+    for (int i = 0; i < generations.size(); i++) {
+      Generation ended = generations.get(i);
+      if (ended.state() != SyncState.ERROR) {
+        continue;
+      }
+      Optional<Failure> failure =
+          ended.cause().map(cause -> Failure.of(name.id(), name.space().run(), ended, cause));
+      if (failure.isEmpty() && ended.end().orElseThrow().outcome() == SyncOutcome.TIMED_OUT) {
+        diagnoser = diagnoser == null ? diagnoser(name, journal) : diagnoser;
+        failure = diagnoser.failure(name, ended, TrackRecord.of(generations.subList(0, i)));
+      }
+      failure.ifPresent(found -> add(name, ended, found));
+    }
+  }
+
+  List<FailedGeneration> result() {
+    return List.copyOf(failures.values());
+  }
+
+  private void add(JournalName name, Generation ended, Failure failure) {
+    Duration cost = TimelineCollector.times(name, ended).cost(failure.due());
+    failures.put(ended.nonce(), new FailedGeneration(ended.number(), failure.cause(), cost));
+  }
+
+  private Diagnoser diagnoser(JournalName name, SyncPoint journal) {
+    List<Subject> current = subjects.computeIfAbsent(name.space(), readAll);
+    if (!journal.closed()) {
+      return diagnosers.computeIfAbsent(name.space(), space -> diagnoser(space, current));
+    }
+    // A diagnosis, too, sees an archived journal among the current ones.
+    List<Subject> all = new ArrayList<>(current);
+    all.removeIf(other -> other.name().equals(name));
+    Subject.of(name, new Reading<>(journal, List.of(), 0), time.now()).ifPresent(all::add);
+    return diagnoser(name.space(), all);
+  }
+
+  private Diagnoser diagnoser(Space space, List<Subject> all) {
+    if (agents == null) {
+      agents = AgentFacts.ofAll(store, time);
+    }
+    return new Diagnoser(all, agents, id -> runs.inOtherRuns(space, id), time.now());
+  }
+}
