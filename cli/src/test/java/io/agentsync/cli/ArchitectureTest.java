@@ -39,6 +39,7 @@ class ArchitectureTest {
                       "java.lang..",
                       "java.math",
                       "java.time",
+                      "java.time.format",
                       "java.time.temporal",
                       "java.util",
                       "java.util.function",

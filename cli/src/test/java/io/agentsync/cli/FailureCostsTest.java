@@ -66,6 +66,18 @@ class FailureCostsTest {
   }
 
   @Test
+  void bothEndsOfADeadlockWithoutStoredCausesAreThatDeadlock() throws IOException {
+    Tool tool =
+        new PastWaits(store)
+            .timedOut("other", List.of("b", "a"))
+            .pause(Duration.ofSeconds(-55))
+            .timedOut("p", AB)
+            .tool();
+
+    assertSameCause(tool, CauseKind.DEADLOCK);
+  }
+
+  @Test
   void aCauseThatWasNotStoredIsThatOfDiagnose() throws IOException {
     Tool tool =
         new PastWaits(store)

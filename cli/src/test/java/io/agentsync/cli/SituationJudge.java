@@ -102,7 +102,8 @@ final class SituationJudge {
     if (command.length > 1) {
       JsonNode issues = json.get("issues");
       JsonNode steps = json.get("recommendations");
-      require(Form.JSON, issues.path(0).asString("").equals(message(cause)), form + ": " + issues);
+      require(
+          Form.JSON, issues.path(0).asString("").startsWith(message(cause)), form + ": " + issues);
       require(Form.JSON, steps.path(0).asString("").startsWith(advice(cause)), form + ": " + steps);
     }
     return cause;

@@ -99,7 +99,7 @@ class TimelineTest {
   }
 
   @Test
-  void aGenerationWhoseArrivalsWereAllWithdrawnIsCounted() throws IOException {
+  void aGenerationWithOnlyWithdrawnArrivalsIsCounted() throws IOException {
     assertThat(page(new PastWaits(directory).withdrawn("p").tool()))
         .contains("<b>1</b>generations", "<b>0</b>waiting");
   }

@@ -30,7 +30,7 @@ public record GenerationTimes(
     Optional<SyncOutcome> outcome,
     Optional<Instant> due) {
 
-  /** Creates the times of a generation whose deadline is not known. */
+  /** Creates the times of a generation with an unknown deadline. */
   public GenerationTimes(
       String syncId,
       Optional<String> run,

@@ -37,7 +37,7 @@ final class AbsentAgents {
   private static final Duration SAME_JOB = Duration.ofMinutes(10);
 
   /** The time that an agent may take to start, to call again, or to exit after a failed wait. */
-  private static final Duration REACTION = Duration.ofSeconds(30);
+  private static final Duration REACTION = Facts.PATIENCE;
 
   /** The causes that last until an agent is started, also when a wait for it has failed. */
   private static final Set<CauseKind> NOT_RUNNING =
@@ -258,6 +258,13 @@ final class AbsentAgents {
   private Optional<Absence> atOtherSpelling(String agent, Facts at) {
     SyncStatus here = at.status();
     return lastFailure(agent, at)
+        // An operator that has aborted it has called the agent back.
+        .filter(
+            seen ->
+                seen.generation()
+                    .flatMap(Generation::cause)
+                    .filter(it -> it.kind() == CauseKind.ABORTED)
+                    .isEmpty())
         .filter(seen -> NearNames.sameSpelling(seen.syncId(), here.syncId()))
         .filter(
             seen ->

@@ -47,7 +47,9 @@ record CauseText(
       case LEFT -> has + " left";
       // An agent may be at work for long before it uses a sync point for the first time.
       case NEVER_STARTED ->
-          severity == Severity.INFO && !over ? has + " not been seen yet" : was + " never started";
+          over
+              ? was + " never seen"
+              : severity == Severity.INFO ? has + " not been seen yet" : was + " never started";
       case MISSPELT_AGENT -> agents + " may be misspelt" + say(" (is it %s?)", Fact.NAME);
       case MISSPELT_SYNC_POINT ->
           "%s and %s look like one sync point".formatted(fact(Fact.POINT), fact(Fact.NAME));

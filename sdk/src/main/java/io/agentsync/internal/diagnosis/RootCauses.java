@@ -66,17 +66,7 @@ public final class RootCauses {
 
   /** Returns what the agents at a sync point should be told. They know their deadline. */
   public Optional<Cause> news(String syncId) {
-    return worst(syncId, false)
-        .filter(
-            root -> root.severity() != Severity.INFO && !leftLongAgo(root.cause(), point(syncId)))
-        .map(this::cause);
-  }
-
-  /** Returns whether an agent has ended with an earlier job, and may be about to start again. */
-  private static boolean leftLongAgo(CauseFacts cause, Facts at) {
-    Instant earlier = at.status().startedAt().orElse(at.now()).minus(at.whole());
-    return cause.kind() == CauseKind.LEFT
-        && cause.get(Fact.SINCE).map(Instant::parse).filter(earlier::isAfter).isPresent();
+    return worst(syncId, false).filter(root -> root.severity() != Severity.INFO).map(this::cause);
   }
 
   /** Returns the cause of a wait that fails at this moment. */

@@ -13,9 +13,9 @@ import java.util.Optional;
 public record Sighting(
     String syncId, Optional<String> run, Instant at, Optional<Generation> generation) {
 
-  /** Returns the end of its generation, unless that came after a time. */
+  /** Returns the end of its generation, if that came before a time. */
   Optional<End> endBy(Instant horizon) {
-    return generation.flatMap(Generation::end).filter(end -> !end.due().isAfter(horizon));
+    return generation.flatMap(Generation::end).filter(end -> end.due().isBefore(horizon));
   }
 
   boolean isWithdrawalOf(String agent) {

@@ -27,9 +27,11 @@ public record TrackRecord(
       new TrackRecord(0, Set.of(), Optional.empty(), Optional.empty());
 
   private static final int ENOUGH = 3;
+  private static final int MOST = 200;
 
-  /** Judges ended generations, the oldest first. */
-  public static TrackRecord of(List<Generation> generations) {
+  /** Judges the last of some ended generations, the oldest first. */
+  public static TrackRecord of(List<Generation> all) {
+    List<Generation> generations = all.subList(Math.max(0, all.size() - MOST), all.size());
     int failures = 0;
     Set<String> missing = new TreeSet<>();
     for (int i = generations.size() - 1; i >= 0; i--) {

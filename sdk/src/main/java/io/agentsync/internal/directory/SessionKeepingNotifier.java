@@ -10,12 +10,12 @@ import java.util.concurrent.TimeUnit;
 import org.slf4j.LoggerFactory;
 
 /**
- * A notifier that also restores deleted files of its session, once a second, on the thread that
- * waits for notifications. So a waiting process needs no other thread for that.
+ * A notifier that also restores deleted files of its session, every four seconds, on the thread
+ * that waits for notifications. So a waiting process needs no other thread for that.
  */
 final class SessionKeepingNotifier implements Notifier {
 
-  private static final long INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(1);
+  private static final long INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(4);
 
   private final Notifier notifier;
   private final DirectorySession session;

@@ -9,6 +9,7 @@ import io.agentsync.internal.diagnosis.RootCauses;
 import io.agentsync.internal.diagnosis.Sighting;
 import io.agentsync.internal.diagnosis.Sightings;
 import io.agentsync.internal.diagnosis.TrackRecord;
+import io.agentsync.internal.syncpoint.CauseFacts;
 import io.agentsync.internal.syncpoint.DeadlineClock;
 import io.agentsync.internal.syncpoint.End;
 import io.agentsync.internal.syncpoint.Generation;
@@ -16,6 +17,7 @@ import io.agentsync.internal.syncpoint.SyncRecord.Arrive;
 import io.agentsync.internal.syncpoint.SyncStatuses;
 import io.agentsync.journal.JournalName;
 import io.agentsync.model.Cause;
+import io.agentsync.model.CauseKind;
 import io.agentsync.model.Moment;
 import io.agentsync.model.SyncDiagnosis;
 import io.agentsync.model.SyncOutcome;
@@ -115,10 +117,22 @@ public final class Diagnoser {
                 ended
                     .end()
                     .filter(end -> end.outcome() == SyncOutcome.TIMED_OUT)
-                    .flatMap(
-                        end ->
-                            around(name, ended, past, Optional.of(end.due())).ofFailure(name.id())))
+                    .flatMap(end -> inHindsight(name, ended, past, end.due())))
         .map(cause -> Failure.of(name.id(), name.space().run(), ended, cause));
+  }
+
+  /** If a missing agent gave up elsewhere during this wait, what held it up there is the cause. */
+  private Optional<CauseFacts> inHindsight(
+      JournalName name, Generation ended, TrackRecord past, Instant due) {
+    Optional<CauseFacts> last = around(name, ended, past, Optional.of(due)).ofFailure(name.id());
+    return last.filter(
+            cause ->
+                cause.kind() == CauseKind.GONE_ON && cause.get(CauseFacts.Fact.NAMES).isPresent())
+        .flatMap(cause -> cause.get(CauseFacts.Fact.SINCE))
+        .map(Instant::parse)
+        .filter(ended.openedAt().wall()::isBefore)
+        .flatMap(gaveUp -> around(name, ended, past, Optional.of(gaveUp)).ofFailure(name.id()))
+        .or(() -> last);
   }
 
   /**

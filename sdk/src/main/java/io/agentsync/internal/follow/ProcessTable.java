@@ -11,6 +11,9 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The processes that this one can see, by {@code /proc}. Elsewhere than on Linux it knows none, and
@@ -19,6 +22,11 @@ import java.util.Optional;
 public final class ProcessTable {
 
   private static final Path PROC = Path.of("/proc");
+
+  private static final Optional<Space> SPACE = space();
+
+  /** This process and those above it at its start. No other one can get there later. */
+  private static final Set<Long> ABOVE = above().collect(Collectors.toSet());
 
   private ProcessTable() {}
 
@@ -49,17 +57,16 @@ public final class ProcessTable {
    * @return empty if this system has no means for that
    */
   public static Optional<AgentProcess> describe(long pid) {
-    return space()
-        .map(
-            space ->
-                new AgentProcess(
-                    pid, started(pid), space.domain(), space.pidNamespace(), hostName(), false));
+    return SPACE.map(
+        space ->
+            new AgentProcess(
+                pid, started(pid), space.domain(), space.pidNamespace(), hostName(), false));
   }
 
   /** Returns whether a process runs. */
   static ProcessLife life(AgentProcess process) {
     Space its = new Space(process.domain(), process.pidNamespace());
-    if (space().filter(its::equals).isEmpty()) {
+    if (SPACE.filter(its::equals).isEmpty()) {
       return ProcessLife.UNKNOWN;
     }
     try {
@@ -108,11 +115,17 @@ public final class ProcessTable {
   }
 
   private static ProcessLife running(long pid) {
-    Optional<ProcessHandle> own = Optional.of(ProcessHandle.current());
-    while (own.isPresent() && own.get().pid() != pid) {
-      own = own.get().parent();
-    }
-    return own.isPresent() ? ProcessLife.OWN : ProcessLife.RUNNING;
+    return ABOVE.contains(pid) && above().anyMatch(each -> each == pid)
+        ? ProcessLife.OWN
+        : ProcessLife.RUNNING;
+  }
+
+  private static Stream<Long> above() {
+    return Stream.iterate(
+            Optional.of(ProcessHandle.current()),
+            Optional::isPresent,
+            it -> it.flatMap(ProcessHandle::parent))
+        .map(process -> process.orElseThrow().pid());
   }
 
   private static long started(long pid) {

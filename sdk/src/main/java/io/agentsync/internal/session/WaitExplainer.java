@@ -14,6 +14,7 @@ import io.agentsync.journal.JournalStore;
 import io.agentsync.journal.Space;
 import io.agentsync.model.AgentInfo;
 import io.agentsync.model.Cause;
+import io.agentsync.model.CauseKind;
 import io.agentsync.model.Moment;
 import io.agentsync.model.TimeSource;
 import java.time.Duration;
@@ -225,10 +226,11 @@ final class WaitExplainer {
     return hold;
   }
 
-  /** Time alone makes an agent suspicious that is still unknown. */
+  /** Time alone makes an agent suspicious that is unknown or gone, but not one that is at work. */
   private static boolean holds(@Nullable Answer answer, Moment now) {
     return answer != null
-        && (now.wall().isBefore(answer.patientUntil())
+        && (answer.ofFailure().filter(it -> it.kind() == CauseKind.DEADLINE_PASSED).isPresent()
+            || now.wall().isBefore(answer.patientUntil())
             || !answer.at().wall().isBefore(answer.patientUntil()));
   }
 
