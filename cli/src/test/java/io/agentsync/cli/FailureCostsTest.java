@@ -70,7 +70,7 @@ class FailureCostsTest {
     Tool tool =
         new PastWaits(store)
             .timedOut("other", List.of("b", "a"))
-            .pause(Duration.ofSeconds(-55))
+            .pause(Duration.ofSeconds(-55).minusHours(1))
             .timedOut("p", AB)
             .tool();
 

@@ -144,7 +144,8 @@ record CauseText(
     String step =
         switch (cause.kind()) {
           case NEEDS_PERSON -> "Answer " + located;
-          case DIED, LEFT -> "Start %s again".formatted(agents);
+          case DIED -> "Start %s again".formatted(agents);
+          case LEFT -> "Start %s again, and let it arrive before it ends".formatted(agents);
           case FAILED -> "Mend that error and start %s again".formatted(agents);
           case DIED_WAITING ->
               "Start %s again; the others continue without its help".formatted(agents);
@@ -163,20 +164,23 @@ record CauseText(
           case DIFFERENT_SETS ->
               "Let all agents name the same %s and start %s again"
                   .formatted(sameTeam() ? "quorum" : "team", agents);
-          case SILENT -> "Check whether %s hangs".formatted(located);
+          case SILENT -> "Check whether %s hangs, and if so start it again".formatted(located);
           case BUSY -> "Wait for " + agents;
           case ABORTED -> "Deal with that reason";
           case OTHER_RUN -> "Give all agents the same run (AGENT_SYNC_RUN or --run)";
           case RUN_USED_AGAIN ->
               "Unless this is a restart, use a new run for each job, such as a name with the date";
           case GONE_ON ->
-              over
-                  ? "Start %s and the others closer together or use a longer timeout"
-                      .formatted(agents)
-                  : "Let %s call again".formatted(agents);
+              over && fact(Fact.OUTCOME).equals(SyncOutcome.WITHDRAWN.name())
+                  ? "Keep %s from being cancelled while it waits".formatted(agents)
+                  : over
+                      ? "Start %s and the others closer together or use a longer timeout"
+                          .formatted(agents)
+                      : "Let %s call again".formatted(agents);
           case STOPPED ->
-              "Continue %s by fg or kill -CONT %s"
-                  .formatted(first(), fact(Fact.PROCESS).replaceFirst("^pid ", ""));
+              "Continue %s by fg or by %s"
+                  .formatted(
+                      first(), fact(Fact.PROCESS).replaceFirst("^pid (\\d+)", "\"kill -CONT $1\""));
           case DUPLICATE_AGENT -> "Give each process its own name, or each job its own run";
           case DEADLINE_PASSED, TIMEOUT_TOO_SHORT -> over ? "Use a longer timeout" : "";
           case DEADLOCK -> over ? "Let all agents use these sync points in the same order" : "";
@@ -237,7 +241,7 @@ record CauseText(
     String generation = "generation %s of %s".formatted(fact(Fact.GENERATION), fact(Fact.POINT));
     String outcome = fact(Fact.OUTCOME);
     return outcome.equals(SyncOutcome.WITHDRAWN.name())
-        ? "%s gave up waiting in %s%s".formatted(first(), generation, when(Fact.SINCE))
+        ? "%s was cancelled or gave up in %s%s".formatted(first(), generation, when(Fact.SINCE))
         : "%s waited in %s, which ended as %s%s,%s"
             .formatted(
                 first(), generation, outcome, say(" without %s", Fact.NAMES), when(Fact.SINCE));

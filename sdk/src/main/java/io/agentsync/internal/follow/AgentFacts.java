@@ -2,6 +2,7 @@ package io.agentsync.internal.follow;
 
 import io.agentsync.internal.diagnosis.Facts;
 import io.agentsync.internal.diagnosis.Facts.AgentEnd;
+import io.agentsync.internal.registry.Registration;
 import io.agentsync.internal.syncpoint.Generation;
 import io.agentsync.internal.syncpoint.SyncRecord.Arrive;
 import io.agentsync.journal.JournalName;
@@ -40,6 +41,7 @@ public final class AgentFacts implements Facts.Registry {
   private final Map<String, AgentHistory> histories = new HashMap<>();
   private final Set<Problem> problems = new LinkedHashSet<>();
   private final List<AgentInfo> proposing = new ArrayList<>();
+  private final Map<String, Optional<Registration>> registrations = new HashMap<>();
   private final Map<String, List<?>> states = new HashMap<>();
   private OptionalLong version = OptionalLong.empty();
   private @Nullable Set<String> names;
@@ -69,8 +71,7 @@ public final class AgentFacts implements Facts.Registry {
   public Optional<AgentInfo> agent(String id) {
     return names != null && !names.contains(id)
         ? Optional.empty()
-        : agents.computeIfAbsent(
-            id, any -> read(() -> reader.info(id, statuses), Optional.empty()));
+        : agents.computeIfAbsent(id, any -> info(id, statuses));
   }
 
   @Override
@@ -109,14 +110,26 @@ public final class AgentFacts implements Facts.Registry {
     OptionalLong before = version;
     version = store.version(AgentJournals.SPACE.kind());
     boolean written = version.isEmpty() || !version.equals(before);
-    AgentFacts now = new AgentFacts(store, time);
+    if (written) {
+      registrations.clear();
+    }
+    SessionStatusReader now = new SessionStatusReader(store);
     for (Map.Entry<String, List<?>> asked : states.entrySet()) {
-      if ((written || !asked.getValue().isEmpty())
-          && !asked.getValue().equals(state(now.agent(asked.getKey())))) {
+      if (!asked.getValue().equals(state(info(asked.getKey(), now)))) {
         return false;
       }
     }
-    return (!written || names == null || names.equals(now.names())) && statuses.areUnchanged();
+    return (!written || names == null || names.equals(new AgentFacts(store, time).names()))
+        && statuses.areUnchanged();
+  }
+
+  private Optional<AgentInfo> info(String id, SessionStatusReader sessions) {
+    return read(
+        () ->
+            registrations
+                .computeIfAbsent(id, reader::registration)
+                .flatMap(held -> reader.info(id, held, sessions)),
+        Optional.empty());
   }
 
   /** Notes the states of the agents that were asked about, for {@link #areUnchanged}. */

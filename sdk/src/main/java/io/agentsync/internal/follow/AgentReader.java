@@ -37,19 +37,17 @@ public final class AgentReader {
    * @throws StoreException if it cannot be read, or only damaged records are left
    */
   public Optional<AgentInfo> info(String agent) {
-    return info(agent, new SessionStatusReader(store));
+    return registration(agent).flatMap(held -> info(agent, held, new SessionStatusReader(store)));
   }
 
-  Optional<AgentInfo> info(String agent, SessionStatusReader statuses) {
+  Optional<Registration> registration(String agent) {
     Optional<JournalReader.Reading<AgentState>> reading = reader.read(AgentJournals.of(agent));
     if (reading.isPresent() && reading.get().state().newest().isEmpty()) {
       for (Problem problem : reading.get().problems()) {
         throw new StoreException(problem.path(), problem.reason(), null);
       }
     }
-    return reading
-        .flatMap(read -> read.state().registration())
-        .flatMap(standing -> info(agent, standing, statuses));
+    return reading.flatMap(read -> read.state().registration());
   }
 
   /** Returns all registered agents, and what could not be read. */
@@ -75,8 +73,7 @@ public final class AgentReader {
     return new RegistrySurvey(agents, problems);
   }
 
-  private Optional<AgentInfo> info(
-      String agent, Registration standing, SessionStatusReader statuses) {
+  Optional<AgentInfo> info(String agent, Registration standing, SessionStatusReader statuses) {
     SessionStatus status = statuses.of(agent, standing);
     if (standing.endedWithClient(status)) {
       return Optional.empty();

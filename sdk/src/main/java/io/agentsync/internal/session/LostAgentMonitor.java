@@ -45,7 +45,8 @@ final class LostAgentMonitor {
   private @Nullable Moment lastLook;
   private boolean unreadable;
   private boolean anyGone = true;
-  private boolean resting;
+  private boolean anyRegistered;
+  private int rested;
 
   LostAgentMonitor(AgentLives lives) {
     this.lives = lives;
@@ -62,11 +63,13 @@ final class LostAgentMonitor {
   }
 
   /**
-   * Returns whether to leave out this look: every other one, if the grace is long and none is gone.
+   * Returns whether to leave out this look. If the grace is long and no agent is gone, every second
+   * look is enough; every fourth if none is registered.
    */
   boolean rests(Duration grace) {
-    resting = !resting && !anyGone && grace.compareTo(LONG_GRACE) >= 0;
-    return resting;
+    boolean calm = !anyGone && grace.compareTo(LONG_GRACE) >= 0;
+    rested = calm ? (rested + 1) % (anyRegistered ? 2 : 4) : 0;
+    return rested > 0;
   }
 
   /**
@@ -84,6 +87,7 @@ final class LostAgentMonitor {
     }
     try {
       anyGone = false;
+      anyRegistered = false;
       Set<String> next = nextMissing(open);
       suspects.removeAll(next);
       suspects.addAll(gone(open, next, grace, failFast, now).keySet());
@@ -124,6 +128,7 @@ final class LostAgentMonitor {
     Map<String, String> gone = new TreeMap<>();
     for (String agent : agents) {
       AgentLife life = lives.of(agent, open.openedAt());
+      anyRegistered |= !life.equals(AgentLife.UNREGISTERED);
       anyGone |= life.goneSince().isPresent();
       if ((life.livedAfter() || (failFast && !life.evidence().equals(AgentLife.DEREGISTERED)))
           && goneFor(life, open.left(agent), now).compareTo(grace) >= 0) {
