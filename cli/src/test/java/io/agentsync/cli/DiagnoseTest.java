@@ -74,7 +74,8 @@ class DiagnoseTest {
         .contains(
             "✗ b was never seen: p timed out, ",
             "neither the registry nor another sync point shows b")
-        .contains("  Start b, and let the others call again.\n")
+        .contains(
+            "  Start b with this store (if it does run, use a longer timeout), then call again.\n")
         .containsPattern("AGENT  ARRIVAL\na      arrived \\d+s ago\nb      missing\n");
     assertThat(ran.lastLine()).isEqualTo("UNHEALTHY: 1 error");
   }

@@ -141,7 +141,7 @@ final class SituationJudge {
           require(Form.OWN, tells(exception, cause), exception);
           require(
               Form.ENDED,
-              tells(ended.get(key).toString(), cause),
+              tells(sentences(ended.get(key)), cause),
               ran.err() + " has become " + ended.get(key));
         }
       }
@@ -152,6 +152,10 @@ final class SituationJudge {
   private static boolean tells(String text, JsonNode cause) {
     return !advice(cause).isEmpty()
         && Stream.of(message(cause), evidence(cause), advice(cause)).allMatch(text::contains);
+  }
+
+  private static String sentences(JsonNode cause) {
+    return String.join("\n", message(cause), evidence(cause), advice(cause));
   }
 
   private static String message(JsonNode cause) {
