@@ -57,6 +57,12 @@ class WaitTest {
   }
 
   @Test
+  void aGenerationThatHasNotBegunIsNotTakenForAnEarlierOne() {
+    points.completed("p");
+    assertThat(tool.run("wait", "p#2", "--timeout", "50ms").err()).contains("p#2 has not begun");
+  }
+
+  @Test
   void waitExitsWith6AfterItsTimeout() {
     points.waiting("p");
     Ran ran = tool.run("wait", "p", "--timeout", "50ms");

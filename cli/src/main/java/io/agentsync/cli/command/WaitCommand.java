@@ -71,7 +71,11 @@ final class WaitCommand extends Mode<ExitCode> {
         throw interrupted(id);
       }
       SyncDiagnosis diagnosis = synchronizer.diagnoseSyncIssues(id.syncId());
-      return call.printOutcome(SyncReport.stillOpen(synchronizer.location(), diagnosis, waited));
+      return call.printOutcome(
+          id.named() && id.generation() > diagnosis.status().generation()
+              ? SyncReport.notBegun(
+                  synchronizer.location(), diagnosis.status(), id.generation(), waited)
+              : SyncReport.stillOpen(synchronizer.location(), diagnosis, waited));
     }
   }
 

@@ -88,6 +88,31 @@ public record SyncReport(
         store, Optional.empty(), point, Optional.of(reason), waited, CauseLines.urgent(diagnosis));
   }
 
+  /** Returns the report of a wait for a generation that comes after the newest one. */
+  public static SyncReport notBegun(
+      String store, SyncStatus newest, long generation, Duration waited) {
+    String reason =
+        "%s#%d has not begun after %s; the newest generation is %d"
+            .formatted(newest.syncId(), generation, TimeText.length(waited), newest.generation());
+    return new SyncReport(
+        store,
+        newest.syncId(),
+        newest.run(),
+        Optional.empty(),
+        Optional.empty(),
+        generation,
+        false,
+        Set.of(),
+        Set.of(),
+        Set.of(),
+        Map.of(),
+        Optional.of(reason),
+        Optional.empty(),
+        Optional.empty(),
+        waited,
+        Optional.empty());
+  }
+
   private static SyncReport open(
       String store,
       Optional<String> agent,
