@@ -7,6 +7,7 @@ import io.agentsync.model.Cause;
 import io.agentsync.model.CauseKind;
 import io.agentsync.model.ManualTime;
 import io.agentsync.model.SyncFailedException;
+import io.agentsync.model.SyncOptions;
 import io.agentsync.model.SyncResult;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -16,6 +17,8 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -49,9 +52,7 @@ class StoredCausesTest {
   private CompletableFuture<SyncResult> waitForB() {
     CompletableFuture<SyncResult> result =
         sync.joinOrCreateSyncPoint("p", "a", Set.of("b"), TIMEOUT);
-    while (sync.listActiveSyncPoints().isEmpty()) {
-      Thread.onSpinWait();
-    }
+    awaitArrival();
     return result;
   }
 
@@ -116,5 +117,80 @@ class StoredCausesTest {
             });
 
     assertThat(told).extracting(Cause::kind).containsExactly(CauseKind.DIED);
+  }
+
+  @Test
+  void sp21_aSecondCauseIsToldToo() {
+    sync.registry().registerUnattended("c", "", List.of());
+    sync.registry().updateAgentStatus("c", AgentStatus.ERROR, "no paper");
+    waitFor(Set.of("b", "c"));
+
+    assertThat(listenFor(2)).flatExtracting(Cause::agents).containsExactlyInAnyOrder("b", "c");
+  }
+
+  @Test
+  void sp21_aLaterListenerIsToldACauseThatLasts() {
+    waitFor(Set.of("b"));
+    listenFor(1);
+
+    assertThat(listenFor(1)).extracting(Cause::kind).containsExactly(CauseKind.DIED);
+  }
+
+  @Test
+  void sp21_aLossHasTheCauseOfTheLostAgent() {
+    sync.registry().registerUnattended("c", "", List.of());
+    SyncOptions options =
+        SyncOptions.builder().timeout(Duration.ofDays(30)).lossGrace(Duration.ofMillis(1)).build();
+    CompletableFuture<SyncResult> result =
+        sync.joinOrCreateSyncPoint("p", "a", Set.of("b", "c"), options);
+    awaitArrival();
+    listenFor(1);
+    sync.registry().deregisterAgent("c");
+    tickUntil(result::isDone);
+
+    assertThat(result.join().cause().orElseThrow().agents()).containsExactly("c");
+  }
+
+  @Test
+  void collectingTheOutcomeOfAnArrivalIsNoSecondUseOfTheRun() {
+    try (AgentSynchronizer run =
+        AgentSynchronizer.builder().store(directory).time(time).run("r").build()) {
+      run.arrive("q", "x", Set.of("y"), SyncOptions.none());
+      run.arrive("q", "y", Set.of("x"), SyncOptions.none());
+
+      assertThat(run.joinOrCreateSyncPoint("q", "x", Set.of("y"), TIMEOUT).join().cause())
+          .isEmpty();
+    }
+  }
+
+  private void waitFor(Set<String> agents) {
+    CompletableFuture<?> unused = sync.joinOrCreateSyncPoint("p", "a", agents, Duration.ofDays(30));
+    awaitArrival();
+  }
+
+  private List<Cause> listenFor(int count) {
+    List<Cause> told = new CopyOnWriteArrayList<>();
+    return sync.admin()
+        .tellingCauses(
+            "p",
+            told::add,
+            () -> {
+              tickUntil(() -> told.size() >= count);
+              return told;
+            });
+  }
+
+  private void awaitArrival() {
+    while (sync.listActiveSyncPoints().isEmpty()) {
+      Thread.onSpinWait();
+    }
+  }
+
+  private void tickUntil(BooleanSupplier done) {
+    while (!done.getAsBoolean() && !Thread.currentThread().isInterrupted()) {
+      time.advance(Duration.ofSeconds(1));
+      sync.withdraw("p", 1, "b");
+      LockSupport.parkNanos(1_000_000);
+    }
   }
 }

@@ -152,7 +152,7 @@ record MeetTool(
     Consumer<Cause> wake =
         cause -> {
           synchronized (waiting) {
-            if (!waiting.isEmpty() && isNews(cause, point, agent)) {
+            if (isNews(cause, point, agent) && !waiting.isEmpty()) {
               waiting.remove().interrupt();
             }
           }

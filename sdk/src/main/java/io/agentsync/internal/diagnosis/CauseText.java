@@ -98,7 +98,7 @@ record CauseText(
       case NEVER_STARTED, DEADLINE_PASSED, DEADLINE_NEAR, BUSY -> lastSign();
       case MISSPELT_AGENT ->
           "no agent has used the name %s, but %s has".formatted(agent, fact(Fact.NAME));
-      case MISSPELT_SYNC_POINT -> "both require " + fact(Fact.TEAM);
+      case MISSPELT_SYNC_POINT -> "both require the agents " + fact(Fact.TEAM);
       case DIFFERENT_SETS ->
           "%s came with {%s}, the others with {%s}"
               .formatted(agent, fact(Fact.NAMES), fact(Fact.TEAM));
@@ -150,7 +150,8 @@ record CauseText(
           case DIED_WAITING ->
               "Start %s again; the others continue without its help".formatted(agents);
           case FAILS_REPEATEDLY ->
-              "Find out what keeps %s away, or change the team".formatted(agents);
+              "Check whether %s hangs or skips this sync point; start it again or stop waiting for it"
+                  .formatted(located);
           case NEVER_STARTED ->
               "Start "
                   + agents
@@ -166,7 +167,9 @@ record CauseText(
                   .formatted(sameTeam() ? "quorum" : "team", agents);
           case SILENT -> "Check whether %s hangs, and if so start it again".formatted(located);
           case BUSY -> "Wait for " + agents;
-          case ABORTED -> "Deal with that reason";
+          case ABORTED ->
+              "Ask %s whether the agents may go on"
+                  .formatted(cause.get(Fact.NAME).orElse("the operator"));
           case OTHER_RUN -> "Give all agents the same run (AGENT_SYNC_RUN or --run)";
           case RUN_USED_AGAIN ->
               "Unless this is a restart, use a new run for each job, such as a name with the date";
@@ -214,7 +217,7 @@ record CauseText(
                       instant(Fact.SINCE)
                           .map(end -> ", after running for " + Phrases.since(start, end)))
               .orElse("");
-      return " ended with exit code " + fact(Fact.EXIT) + "," + when(Fact.SINCE) + lived;
+      return " ended with exit code " + fact(Fact.EXIT) + commaAndWhen() + lived;
     }
     return " is gone"
         + (has(Fact.SINCE) ? "; last seen" + say(" at %s", Fact.POINT) + when(Fact.SINCE) : "");
@@ -242,9 +245,9 @@ record CauseText(
     String outcome = fact(Fact.OUTCOME);
     return outcome.equals(SyncOutcome.WITHDRAWN.name())
         ? "%s was cancelled or gave up in %s%s".formatted(first(), generation, when(Fact.SINCE))
-        : "%s waited in %s, which ended as %s%s,%s"
+        : "%s waited in %s, which ended as %s%s%s"
             .formatted(
-                first(), generation, outcome, say(" without %s", Fact.NAMES), when(Fact.SINCE));
+                first(), generation, outcome, say(" without %s", Fact.NAMES), commaAndWhen());
   }
 
   private boolean sameTeam() {
@@ -290,6 +293,10 @@ record CauseText(
         .filter(then -> !over || then.isBefore(now))
         .map(then -> " " + Phrases.since(then, now) + (over ? " before this wait ended" : " ago"))
         .orElse("");
+  }
+
+  private String commaAndWhen() {
+    return when(Fact.SINCE).replaceFirst("^ ", ", ");
   }
 
   private Optional<Instant> instant(Fact fact) {

@@ -37,6 +37,8 @@ import java.util.stream.Stream;
  */
 public final class RootCauses {
 
+  private static final int MOST_NEWS = 3;
+
   private static final int MOST_WAITS = 8;
 
   private final Map<String, Facts> points = new TreeMap<>();
@@ -64,14 +66,19 @@ public final class RootCauses {
     return roots.stream().map(this::cause).toList();
   }
 
-  /** Returns what the agents at a sync point should be told. They know their deadline. */
-  public Optional<Cause> news(String syncId) {
-    return worst(syncId, false).filter(root -> root.severity() != Severity.INFO).map(this::cause);
+  /** Returns the worst causes to tell the agents at a sync point. They know their deadline. */
+  public List<Cause> news(String syncId) {
+    return rootsAt(syncId, false)
+        .filter(root -> root.severity() != Severity.INFO)
+        .limit(MOST_NEWS)
+        .map(this::cause)
+        .toList();
   }
 
   /** Returns the cause of a wait that fails at this moment. */
   public Optional<CauseFacts> ofFailure(String syncId) {
-    return worst(syncId, true)
+    return rootsAt(syncId, true)
+        .findFirst()
         .map(root -> isVague(root) ? root.cause().as(CauseKind.DEADLINE_PASSED) : root.cause())
         .map(CauseFacts::shortened);
   }
@@ -85,13 +92,15 @@ public final class RootCauses {
         ready.now());
   }
 
-  private Optional<Root> worst(String syncId, boolean ending) {
+  /** Returns the roots of the wait at a sync point, the worst first. */
+  private Stream<Root> rootsAt(String syncId, boolean ending) {
     return roots(ending).stream()
         .filter(root -> root.where().syncIds().contains(syncId))
-        .max(
+        .sorted(
             Comparator.comparing(Root::severity)
                 .thenComparing(root -> !isVague(root))
-                .thenComparing(root -> root.where().blocked().size()));
+                .thenComparing(root -> root.where().blocked().size())
+                .reversed());
   }
 
   private static boolean isVague(Root root) {

@@ -17,6 +17,7 @@ import io.agentsync.model.Moment;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * Finds out whether an open generation has to end without being complete: its deadline has passed,
@@ -112,8 +113,7 @@ final class GenerationMonitor {
             : losses.lost(open, grace, failFast, ids, now).orElse(null);
     if (lost != null) {
       return Optional.of(
-          lost.because(
-              causes.ofEnd(open, now.wall(), cause -> !OF_THE_LIVING.contains(cause.kind()))));
+          lost.because(causes.ofEnd(open, now.wall(), cause -> explains(cause, lost))));
     }
     return failFast
         ? deadlock(open, now)
@@ -122,6 +122,15 @@ final class GenerationMonitor {
                     abort.because(
                         causes.ofEnd(open, now.wall(), cause -> OF_CIRCLES.contains(cause.kind()))))
         : Optional.empty();
+  }
+
+  /** Returns whether a cause is that of a lost agent, or of a wait that it was in. */
+  private static boolean explains(CauseFacts cause, Lost lost) {
+    return !OF_THE_LIVING.contains(cause.kind())
+        && Stream.concat(
+                cause.agents().stream(),
+                cause.waits().stream().flatMap(wait -> wait.arrived().stream()))
+            .anyMatch(lost.agents()::contains);
   }
 
   /** Returns the record that ends a generation in which agents wait for each other. */

@@ -70,7 +70,8 @@ public final class StoreSession {
   private final RegistryLifeReader lives;
   private final DeadlockScanner deadlocks;
   private final WaitExplainer explainer;
-  private final List<BiConsumer<JournalName, Cause>> causeListeners = new CopyOnWriteArrayList<>();
+  private final List<BiConsumer<JournalName, List<Cause>>> causeListeners =
+      new CopyOnWriteArrayList<>();
   private final ReentrantLock closing = new ReentrantLock();
   private boolean closed;
 
@@ -118,10 +119,11 @@ public final class StoreSession {
 
   /** Passes the new causes of this process's waits at a sync point on, while some work is done. */
   public <T> T tellingCauses(JournalName point, Consumer<Cause> listener, Supplier<T> waiting) {
-    BiConsumer<JournalName, Cause> own =
-        (where, cause) -> {
+    NewCauses news = new NewCauses(listener);
+    BiConsumer<JournalName, List<Cause>> own =
+        (where, causes) -> {
           if (where.equals(point)) {
-            listener.accept(cause);
+            news.accept(causes);
           }
         };
     causeListeners.add(own);
@@ -402,7 +404,7 @@ public final class StoreSession {
             point,
             impatientStore,
             explainer,
-            cause -> causeListeners.forEach(each -> each.accept(point, cause)));
+            urgent -> causeListeners.forEach(each -> each.accept(point, urgent)));
     GenerationMonitor monitor =
         new GenerationMonitor(
             point,

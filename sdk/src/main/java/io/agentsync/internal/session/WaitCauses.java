@@ -61,30 +61,38 @@ final class WaitCauses {
   private static final Duration NEAR = Duration.ofMillis(2_500);
 
   private static final Duration FRESH = Duration.ofSeconds(5);
+  private static final Duration TIME_TO_COLLECT = Duration.ofMinutes(10);
 
   private final JournalName point;
   private final JournalStore store;
   private final WaitExplainer explainer;
-  private final Consumer<Cause> listener;
+  private final Consumer<List<Cause>> listener;
+  private final NewCauses log;
   private String nonce = "";
   private @Nullable Moment askedAt;
   private Duration pause = FIRST;
   private @Nullable CompletableFuture<Answer> beforeDeadline;
   private boolean replayLogged;
   private volatile @Nullable Answer newest;
-  private List<Object> told = List.of();
 
   /**
    * Creates the causes of one sync point.
    *
-   * @param listener receives what is new while agents wait, on any thread
+   * @param listener receives the urgent causes every few seconds while agents wait, on any thread
    */
   WaitCauses(
-      JournalName point, JournalStore store, WaitExplainer explainer, Consumer<Cause> listener) {
+      JournalName point,
+      JournalStore store,
+      WaitExplainer explainer,
+      Consumer<List<Cause>> listener) {
     this.point = point;
     this.store = store;
     this.explainer = explainer;
     this.listener = listener;
+    this.log =
+        new NewCauses(
+            cause ->
+                LOG.warn("still waiting at {}: {}", point.id(), String.join(" ", cause.summary())));
   }
 
   /** Notes that a generation is open, and how much time it has left. */
@@ -93,6 +101,7 @@ final class WaitCauses {
       nonce = open.nonce();
       askedAt = now;
       pause = FIRST;
+      log.accept(List.of());
       cancelLastQuestion();
     }
     boolean due = awaited && askedAt.elapsedUntil(now).compareTo(pause) >= 0;
@@ -123,24 +132,18 @@ final class WaitCauses {
     }
   }
 
-  private synchronized void tell(Answer answer) {
+  private void tell(Answer answer) {
     newest = answer;
-    List<Object> before = told;
-    told =
-        answer
-            .news()
-            .map(it -> List.<Object>of(answer.about().nonce(), it.kind(), it.agents()))
-            .orElse(List.of());
-    if (answer.news().isPresent() && !told.equals(before)) {
-      Cause found = answer.news().get();
-      Cause cause =
-          found.with(
-              found.remedies().stream()
-                  .map(it -> it.command().isEmpty() ? it : it.in(store.location()))
-                  .toList());
-      LOG.warn("still waiting at {}: {}", point.id(), String.join(" ", cause.summary()));
-      listener.accept(cause);
-    }
+    List<Cause> causes = answer.news().stream().map(this::namingTheStore).toList();
+    log.accept(causes);
+    listener.accept(causes);
+  }
+
+  private Cause namingTheStore(Cause cause) {
+    return cause.with(
+        cause.remedies().stream()
+            .map(it -> it.command().isEmpty() ? it : it.in(store.location()))
+            .toList());
   }
 
   /**
@@ -206,7 +209,8 @@ final class WaitCauses {
         && result.success()
         && result.late()
         && run.isPresent()
-        && result.arrived().contains(call.agent())) {
+        && result.arrived().contains(call.agent())
+        && !collects(call.agent(), ended, now)) {
       return Optional.of(
               CauseFacts.of(CauseKind.RUN_USED_AGAIN, Set.of(call.agent()))
                   .with(Fact.POINT, point.id())
@@ -223,6 +227,13 @@ final class WaitCauses {
     return cause
         .map(facts -> Failure.of(point.id(), run, ended, facts).cause())
         .or(() -> call == null || result.late() ? Optional.empty() : copies(ended).map(ofCall));
+  }
+
+  /** Returns whether an agent has arrived without waiting, and now comes for the outcome. */
+  private static boolean collects(String agent, Generation ended, Moment now) {
+    return ended.end().orElseThrow().due().plus(TIME_TO_COLLECT).isAfter(now.wall())
+        && ended.claims().stream()
+            .anyMatch(claim -> claim.agent().equals(agent) && !claim.blocking());
   }
 
   /** Finds an agent that several processes have arrived as. One that was killed is no copy. */

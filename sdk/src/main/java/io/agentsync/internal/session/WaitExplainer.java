@@ -108,7 +108,7 @@ final class WaitExplainer {
       Wait about,
       Moment at,
       Instant patientUntil,
-      Optional<Cause> news,
+      List<Cause> news,
       Optional<CauseFacts> ofFailure) {}
 
   /** A question, with the end of the wait if that has come or is near. */
@@ -140,7 +140,12 @@ final class WaitExplainer {
             thread.execute(this::answerAll);
           }
         };
-    Future<?> unused = thread.schedule(enqueue, delay.toNanos(), TimeUnit.NANOSECONDS);
+    try {
+      Future<?> unused = thread.schedule(enqueue, delay.toNanos(), TimeUnit.NANOSECONDS);
+    } catch (OutOfMemoryError noThread) {
+      // The wait goes on without its cause.
+      question.answer().completeExceptionally(noThread);
+    }
     return question.answer();
   }
 
@@ -291,7 +296,7 @@ final class WaitExplainer {
           wait,
           now,
           patientUntil,
-          Optional.empty(),
+          List.of(),
           diagnoser.failure(point.name(), generation, point.past()).map(Failure::facts));
     }
     Optional<Instant> past = end.filter(time -> time.plus(JUST_NOW).isBefore(now.wall()));
