@@ -84,6 +84,8 @@ class ExamplesTest {
   @Test
   void retryingAgent() throws Exception {
     assertThat(run(RetryingAgent.class))
+        .anyMatch(line -> line.contains("ended with TIMED_OUT: tardy"))
+        .filteredOn(line -> !line.contains(" WARN "))
         .startsWith("attempt 1: TIMED_OUT, missing [tardy]")
         .last()
         .asString()
@@ -118,11 +120,14 @@ class ExamplesTest {
 
     Programs.Program again = programs.start(ReplayingAgent.class, store, "run1", "b", "a,b");
     assertThat(again.ended(0).lines())
+        .filteredOn(line -> !line.contains("Unless this is a restart"))
         .containsExactly(
             "b: step 1 COMPLETED, completed before",
             "b: step 2 COMPLETED, completed before",
             "b: step 3 COMPLETED");
+    // If the restart is slow, a is told why it waits.
     assertThat(steady.ended(0).lines())
+        .filteredOn(line -> !line.contains("still waiting at step"))
         .containsExactly("a: step 1 COMPLETED", "a: step 2 COMPLETED", "a: step 3 COMPLETED");
   }
 }
