@@ -119,7 +119,7 @@ public final class StoreSession {
 
   /** Passes the new causes of this process's waits at a sync point on, while some work is done. */
   public <T> T tellingCauses(JournalName point, Consumer<Cause> listener, Supplier<T> waiting) {
-    NewCauses news = new NewCauses(listener);
+    ToldCauses news = new ToldCauses(listener);
     BiConsumer<JournalName, List<Cause>> own =
         (where, causes) -> {
           if (where.equals(point)) {

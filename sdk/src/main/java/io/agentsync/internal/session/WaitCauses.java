@@ -67,7 +67,7 @@ final class WaitCauses {
   private final JournalStore store;
   private final WaitExplainer explainer;
   private final Consumer<List<Cause>> listener;
-  private final NewCauses log;
+  private final ToldCauses log;
   private String nonce = "";
   private @Nullable Moment askedAt;
   private Duration pause = FIRST;
@@ -90,7 +90,7 @@ final class WaitCauses {
     this.explainer = explainer;
     this.listener = listener;
     this.log =
-        new NewCauses(
+        new ToldCauses(
             cause ->
                 LOG.warn("still waiting at {}: {}", point.id(), String.join(" ", cause.summary())));
   }

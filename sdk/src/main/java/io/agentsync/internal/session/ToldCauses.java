@@ -5,12 +5,12 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /** Receives the causes of a wait again and again, and passes each on once while it lasts. */
-final class NewCauses implements Consumer<List<Cause>> {
+final class ToldCauses implements Consumer<List<Cause>> {
 
   private final Consumer<Cause> listener;
   private List<String> told = List.of();
 
-  NewCauses(Consumer<Cause> listener) {
+  ToldCauses(Consumer<Cause> listener) {
     this.listener = listener;
   }
 
