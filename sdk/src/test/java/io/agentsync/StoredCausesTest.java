@@ -120,6 +120,33 @@ class StoredCausesTest {
   }
 
   @Test
+  @Timeout(20)
+  void sp21_inALargeStore_aDeadlockAtAnOldSyncPointIsToldAtTheNextLook() throws IOException {
+    sync.arrive("old", "x", Set.of("x"), SyncOptions.none());
+    for (int i = 0; i < 5_000; i++) {
+      Files.copy(
+          directory.resolve("syncpoints/old.jsonl"),
+          directory.resolve("syncpoints/" + i + ".jsonl"));
+    }
+    waitFor(Set.of("b", "c"));
+    listenFor(1);
+    List<CauseKind> told = new CopyOnWriteArrayList<>();
+
+    CompletableFuture<?> unused =
+        sync.joinOrCreateSyncPoint("old", "c", Set.of("a"), Duration.ofDays(30));
+    sync.admin()
+        .tellingCauses(
+            "p",
+            cause -> told.add(cause.kind()),
+            () -> {
+              tickUntil(() -> told.contains(CauseKind.DEADLOCK));
+              return told;
+            });
+
+    assertThat(told).containsOnlyOnce(CauseKind.DEADLOCK);
+  }
+
+  @Test
   void sp21_aSecondCauseIsToldToo() {
     sync.registry().registerUnattended("c", "", List.of());
     sync.registry().updateAgentStatus("c", AgentStatus.ERROR, "no paper");

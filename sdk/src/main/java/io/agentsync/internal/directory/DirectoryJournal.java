@@ -68,6 +68,7 @@ final class DirectoryJournal implements Journal {
   private boolean reachedEnd;
   private boolean entrySynced;
   private @Nullable IOException refused;
+  private @Nullable DirectoryChanges changes;
 
   /** Reads an open file. */
   DirectoryJournal(JournalName name, Path path, JournalFile file) {
@@ -100,6 +101,12 @@ final class DirectoryJournal implements Journal {
         throw FileErrors.of(path, "cannot be opened", e);
       }
     }
+  }
+
+  /** Marks each append among the changes of a store from now on. */
+  DirectoryJournal marking(DirectoryChanges ofStore) {
+    changes = ofStore;
+    return this;
   }
 
   @Override
@@ -177,7 +184,11 @@ final class DirectoryJournal implements Journal {
   /** Returns whether the path still named the open file when it was first written to. */
   private boolean write(List<byte[]> records) {
     try {
-      return file.append(lines(records));
+      boolean written = file.append(lines(records));
+      if (changes != null) {
+        changes.mark(name.space());
+      }
+      return written;
     } catch (IOException e) {
       throw FileErrors.of(path, "cannot be appended to", e);
     }

@@ -17,6 +17,7 @@ import java.util.Optional;
  */
 record DirectoryLayout(Path root) {
 
+  static final String RUNS = "runs";
   private static final String JOURNAL = ".jsonl";
   private static final String TOMBSTONE = ".json";
 
@@ -34,7 +35,7 @@ record DirectoryLayout(Path root) {
   }
 
   Path runs() {
-    return checked(root, "runs");
+    return checked(root, RUNS);
   }
 
   Path space(Space space) {

@@ -31,6 +31,7 @@ final class DirectorySession implements Session {
   private FileChannel lock;
   private Object lockKey;
   private boolean over;
+  private long checkedVersion;
 
   private DirectorySession(
       String id, SessionFiles files, SessionProperties properties, FileChannel lock) {
@@ -88,8 +89,10 @@ final class DirectorySession implements Session {
   void restoreFiles() {
     guard.lock();
     try {
-      if (!over) {
+      long version = StateFiles.version(files.directory(), System.currentTimeMillis());
+      if (!over && (version == 0 || version != checkedVersion)) {
         restoreDeleted();
+        checkedVersion = version;
       }
     } finally {
       guard.unlock();

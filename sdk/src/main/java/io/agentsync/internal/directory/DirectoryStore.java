@@ -13,7 +13,6 @@ import io.agentsync.model.Moment;
 import io.agentsync.model.NotDurableException;
 import io.agentsync.model.Problem;
 import io.agentsync.model.StoreException;
-import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
@@ -21,7 +20,6 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
@@ -52,6 +50,7 @@ final class DirectoryStore implements JournalStore, StoreCheckup {
   private final DirectorySessions sessions;
   private final JournalArchive archive;
   private final InstantSource clock;
+  private final DirectoryChanges changes;
   private final FileLocks locks = new FileLocks();
   private final DirectoryJournal.FileOpener files;
 
@@ -81,6 +80,7 @@ final class DirectoryStore implements JournalStore, StoreCheckup {
     this.wanted = wanted;
     this.files = files;
     this.clock = clock;
+    this.changes = new DirectoryChanges(layout.root(), clock);
     if (locationExists() && !Files.isDirectory(layout.root())) {
       throw new StoreException(
           location(), "is a file, not a directory; name a directory as the store", null);
@@ -125,7 +125,7 @@ final class DirectoryStore implements JournalStore, StoreCheckup {
   @Override
   public Optional<Journal> open(JournalName name) {
     Optional<DirectoryJournal> found = DirectoryJournal.open(name, layout.journal(name), files);
-    return found.isPresent() ? Optional.of(found.get()) : Optional.empty();
+    return found.isPresent() ? Optional.of(found.get().marking(changes)) : Optional.empty();
   }
 
   @Override
@@ -144,30 +144,9 @@ final class DirectoryStore implements JournalStore, StoreCheckup {
         .toArray();
   }
 
-  /** Uses {@link File}, which needs no exception for what is missing. */
   @Override
   public OptionalLong version(String kind) {
-    List<File> spaces = new ArrayList<>(List.of(layout.space(Space.of(kind)).toFile()));
-    for (File run : filesIn(layout.runs().toFile())) {
-      spaces.add(new File(run, kind));
-    }
-    long version = 0;
-    int looks = spaces.size();
-    for (File space : spaces) {
-      File[] journals = filesIn(space);
-      looks += journals.length;
-      if (looks > MANY) {
-        return OptionalLong.empty();
-      }
-      for (File journal : journals) {
-        version = 31 * version + journal.hashCode() + journal.length();
-      }
-    }
-    return OptionalLong.of(version);
-  }
-
-  private static File[] filesIn(File directory) {
-    return Objects.requireNonNullElse(directory.listFiles(), new File[0]);
+    return OptionalLong.of(changes.version(kind));
   }
 
   @Override
@@ -189,7 +168,7 @@ final class DirectoryStore implements JournalStore, StoreCheckup {
       createFile(path);
       Optional<DirectoryJournal> created = DirectoryJournal.open(name, path, files);
       if (created.isPresent()) {
-        return created.get();
+        return created.get().marking(changes);
       }
     }
   }

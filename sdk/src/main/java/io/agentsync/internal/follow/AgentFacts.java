@@ -140,7 +140,14 @@ public final class AgentFacts implements Facts.Registry {
   private List<?> state(Optional<AgentInfo> agent) {
     return agent
         .<List<?>>map(
-            it -> List.of(it.registeredAt(), it.liveness(), it.status(), it.needs(), isStopped(it)))
+            it ->
+                List.of(
+                    it.registeredAt(),
+                    it.liveness(),
+                    it.status(),
+                    it.needs(),
+                    it.waitingAt(),
+                    isStopped(it)))
         .orElse(List.of());
   }
 

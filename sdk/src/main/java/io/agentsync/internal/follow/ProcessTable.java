@@ -4,6 +4,8 @@ import io.agentsync.internal.registry.AgentProcess;
 import io.agentsync.internal.registry.ProcessLife;
 import io.agentsync.model.Domain;
 import io.agentsync.model.Moment;
+import java.io.FileInputStream;
+import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -40,7 +42,7 @@ public final class ProcessTable {
 
     /** Reads {@code /proc/PID/stat}. The name of the program in it may contain anything. */
     static Entry parse(String stat) {
-      String[] fields = stat.substring(stat.lastIndexOf(')') + 2).split(" ", -1);
+      String[] fields = stat.substring(stat.lastIndexOf(')') + 2).split(" ", 21);
       boolean zombie = fields[0].equals("Z") || fields[0].equals("X");
       // The first thread of a process may end before the others.
       boolean threadsLeft = Long.parseLong(fields[17]) > 1;
@@ -87,8 +89,12 @@ public final class ProcessTable {
   /** Returns whether a process of this machine, given as {@code pid 42 on host}, is stopped. */
   static boolean isStopped(String process) {
     String[] words = process.split(" ", 4);
-    String stat = String.join("", texts(Long.parseLong(words[1]), "stat"));
-    return stat.startsWith(") T", stat.lastIndexOf(')')) && words[3].equals(hostName());
+    try {
+      String stat = stat(Long.parseLong(words[1]));
+      return stat.startsWith(") T", stat.lastIndexOf(')')) && words[3].equals(hostName());
+    } catch (IOException ended) {
+      return false;
+    }
   }
 
   /** Returns the command and the arguments of a process; none if they cannot be read. */
@@ -139,10 +145,19 @@ public final class ProcessTable {
 
   private static Optional<Entry> entry(long pid) throws IOException {
     try {
-      Path stat = PROC.resolve(Long.toString(pid)).resolve("stat");
-      return Optional.of(Entry.parse(Files.readString(stat, StandardCharsets.ISO_8859_1)));
+      return Optional.of(Entry.parse(stat(pid)));
     } catch (NoSuchFileException e) {
       return Optional.empty();
+    }
+  }
+
+  /** Waiting processes read this every few seconds, and a stream costs less than a channel. */
+  private static String stat(long pid) throws IOException {
+    String file = PROC + "/" + pid + "/stat";
+    try (FileInputStream in = new FileInputStream(file)) {
+      return new String(in.readNBytes(2_048), StandardCharsets.ISO_8859_1);
+    } catch (FileNotFoundException anyReason) {
+      return Files.readString(Path.of(file), StandardCharsets.ISO_8859_1);
     }
   }
 

@@ -87,7 +87,7 @@ public final class SessionStatusReader {
     }
     return Optional.ofNullable(known.get(session))
         .flatMap(SessionInfo::holder)
-        .map(holder -> "pid %d on %s".formatted(holder.pid(), holder.host()));
+        .map(holder -> "pid " + holder.pid() + " on " + holder.host());
   }
 
   private static SessionLife words(Life life) {

@@ -56,7 +56,7 @@ public record AgentLiveness(Liveness liveness, String evidence) {
 
   private static AgentLiveness byProcess(
       AgentProcess named, ProcessLife life, Moment lastSeen, Moment now) {
-    String process = "its process (%s)".formatted(named.label());
+    String process = "its process (" + named.label() + ")";
     return switch (life) {
       case OWN, RUNNING -> new AgentLiveness(Liveness.ALIVE, process + " lives");
       case GONE ->

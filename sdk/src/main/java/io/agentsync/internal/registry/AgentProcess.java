@@ -24,6 +24,6 @@ public record AgentProcess(
 
   /** Returns the process for people, as {@code pid 42 on host}. */
   public String label() {
-    return "pid %d on %s".formatted(pid, host);
+    return "pid " + pid + " on " + host;
   }
 }

@@ -55,7 +55,10 @@ final class WaitExplainer {
    */
   private static final long REST_NANOS = 10_000_000;
 
-  /** The same for a wait that is about to end. */
+  /** So many looks may come before their rest, so that a large store is late only if it is busy. */
+  private static final int LOOKS_AHEAD = 4;
+
+  /** The rest for a wait that is about to end. */
   private static final long SHORT_REST_NANOS = 100_000;
 
   /** For a wait that ended longer ago, the present state of processes proves nothing. */
@@ -75,6 +78,7 @@ final class WaitExplainer {
   // The rest belongs to the thread.
   private @Nullable Surroundings surroundings;
   private long refreshed;
+  private long restedAt = System.nanoTime();
   private OptionalLong version = OptionalLong.empty();
   private @Nullable AgentFacts agents;
 
@@ -221,8 +225,7 @@ final class WaitExplainer {
     Moment now = time.now();
     boolean hold =
         due.stream().allMatch(each -> each.end().isEmpty() && holds(answers.get(each.about()), now))
-            && (System.nanoTime() - refreshed < REST_NANOS * cost
-                || (version.isPresent() && version.equals(store.version(KIND))))
+            && !isWorthALook()
             && agents != null
             && agents.areUnchanged();
     if (hold) {
@@ -239,13 +242,21 @@ final class WaitExplainer {
             || !answer.at().wall().isBefore(answer.patientUntil()));
   }
 
+  /** Returns whether a sync point may have changed, and the thread has rested enough. */
+  private boolean isWorthALook() {
+    return restedAt - System.nanoTime() <= LOOKS_AHEAD * REST_NANOS * Math.max(0, cost)
+        && (version.isEmpty() || !version.equals(store.version(KIND)));
+  }
+
   private Surroundings surroundings(boolean ending) {
     Surroundings known = surroundings == null ? new Surroundings(store, time) : surroundings;
-    long rest = ending ? SHORT_REST_NANOS * Math.max(0, cost - 1_000) : REST_NANOS * cost;
-    if (surroundings == null || System.nanoTime() - refreshed >= rest) {
+    long now = System.nanoTime();
+    long shortRest = SHORT_REST_NANOS * Math.max(0, cost - 1_000);
+    if (surroundings == null || (ending ? now - refreshed >= shortRest : isWorthALook())) {
       version = store.version(KIND);
       known.refresh();
-      refreshed = System.nanoTime();
+      refreshed = now;
+      restedAt = now + Math.max(0, restedAt - now) + (ending ? 0 : REST_NANOS * cost);
     }
     surroundings = known;
     return known;

@@ -1,0 +1,92 @@
+package io.agentsync.internal.directory;
+
+import io.agentsync.journal.Space;
+import java.io.File;
+import java.nio.file.Path;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.OptionalLong;
+import java.util.concurrent.ConcurrentHashMap;
+
+/**
+ * Tells waiting processes cheaply whether any journal has changed. A small store shows it by the
+ * lengths of its files. For a large one, writers set the time of a directory, once a second.
+ *
+ * <p>Uses {@link File}, which needs no exception for what is missing.
+ */
+final class DirectoryChanges {
+
+  private static final int FEW_FILES = 250;
+  private static final long PAUSE_MILLIS = 1_000;
+
+  /** Other programs set no time, and only the owner of a directory may. */
+  private static final long TRUST_MILLIS = 300_000;
+
+  private final File root;
+  private final InstantSource clock;
+  private final Map<String, Long> marked = new ConcurrentHashMap<>();
+  private final Map<String, Long> largeSince = new ConcurrentHashMap<>();
+
+  DirectoryChanges(Path root, InstantSource clock) {
+    this.root = root.toFile();
+    this.clock = clock;
+  }
+
+  /** Notes that this process has written to a journal of a space. */
+  void mark(Space space) {
+    String directory = space.run().isPresent() ? DirectoryLayout.RUNS : space.kind();
+    long now = clock.millis();
+    if (Math.abs(now - marked.getOrDefault(directory, 0L)) >= PAUSE_MILLIS) {
+      marked.put(directory, now);
+      new File(root, directory).setLastModified(now);
+    }
+  }
+
+  /** Returns a number that changes when a journal of a kind does. */
+  long version(String kind) {
+    long now = clock.millis();
+    long since = largeSince.getOrDefault(kind, 0L);
+    if (Math.abs(now - since) >= TRUST_MILLIS) {
+      OptionalLong exact = lengths(kind);
+      if (exact.isPresent()) {
+        return exact.getAsLong();
+      }
+      since = now;
+      largeSince.put(kind, now);
+    }
+    return since + markOf(kind, now) + markOf(DirectoryLayout.RUNS, now);
+  }
+
+  /** Changes once more after the pause, for what was written during it. */
+  private long markOf(String directory, long now) {
+    long mark = new File(root, directory).lastModified();
+    return 2 * mark + (now - mark > PAUSE_MILLIS ? 1 : 0);
+  }
+
+  private OptionalLong lengths(String kind) {
+    List<File> spaces = new ArrayList<>(List.of(new File(root, kind)));
+    for (File run : filesIn(new File(root, DirectoryLayout.RUNS))) {
+      spaces.add(new File(run, kind));
+    }
+    long version = 0;
+    int files = spaces.size();
+    for (File space : spaces) {
+      File[] journals = filesIn(space);
+      files += journals.length;
+      if (files > FEW_FILES) {
+        return OptionalLong.empty();
+      }
+      for (File journal : journals) {
+        version = 31 * version + journal.hashCode() + journal.length();
+      }
+    }
+    return OptionalLong.of(version);
+  }
+
+  private static File[] filesIn(File directory) {
+    return Objects.requireNonNullElse(directory.listFiles(), new File[0]);
+  }
+}
