@@ -32,8 +32,7 @@ final class BlockingCall<T> implements Withdrawable, PendingOperation.Sink<T> {
    *
    * @throws AgentSyncException if it is refused, or the store fails
    */
-  static <T> T run(
-      SyncPointWorker worker, Operation<T> operation, NotificationThread notifications) {
+  static <T> T run(SyncPointWorker worker, Operation<T> operation, Notifications notifications) {
     BlockingCall<T> call = new BlockingCall<>(worker, operation);
     notifications.beginWaiting();
     try {

@@ -26,7 +26,7 @@ import org.slf4j.LoggerFactory;
  * <p>Only works while an agent waits with {@code failFast}: once a second at most, for at most a
  * tenth of the time, and on its own thread, so that no agent waits for it.
  */
-final class DeadlockScanner implements GenerationMonitor.WaitGraphs {
+final class DeadlockScanner {
 
   private static final Logger LOG = LoggerFactory.getLogger(DeadlockScanner.class);
   private static final long PAUSE_NANOS = Duration.ofSeconds(1).toNanos();
@@ -36,7 +36,7 @@ final class DeadlockScanner implements GenerationMonitor.WaitGraphs {
   private final WaitingAgentsReader reader;
   private final TimeSource time;
   private final Map<Space, WaitGraphSnapshot> newest = new ConcurrentHashMap<>();
-  private final Set<Space> asked = ConcurrentHashMap.newKeySet();
+  final Set<Space> asked = ConcurrentHashMap.newKeySet();
   private final ScheduledThreadPoolExecutor looking = thread();
   private volatile long notBefore = System.nanoTime();
   private volatile boolean unreadable;
@@ -46,8 +46,8 @@ final class DeadlockScanner implements GenerationMonitor.WaitGraphs {
     this.time = time;
   }
 
-  @Override
-  public Optional<WaitGraphSnapshot> newest(Space space) {
+  /** Returns the newest snapshot of a space, and asks for a newer one. Never waits for it. */
+  Optional<WaitGraphSnapshot> newest(Space space) {
     if (asked.add(space)) {
       lookLater(space);
     }
@@ -69,6 +69,11 @@ final class DeadlockScanner implements GenerationMonitor.WaitGraphs {
       lookLater(space);
       return;
     }
+    scan(space);
+  }
+
+  /** Takes a snapshot now. */
+  void scan(Space space) {
     long start = System.nanoTime();
     try {
       Moment began = time.now();

@@ -1,7 +1,6 @@
 package io.agentsync.internal.session;
 
 import io.agentsync.internal.deadlock.FailFastMonitor;
-import io.agentsync.internal.deadlock.WaitGraphSnapshot;
 import io.agentsync.internal.syncpoint.CauseFacts;
 import io.agentsync.internal.syncpoint.Deadline;
 import io.agentsync.internal.syncpoint.DeadlineClock;
@@ -11,7 +10,6 @@ import io.agentsync.internal.syncpoint.SyncRecord.Abort;
 import io.agentsync.internal.syncpoint.SyncRecord.Arrive;
 import io.agentsync.internal.syncpoint.SyncRecord.Lost;
 import io.agentsync.journal.JournalName;
-import io.agentsync.journal.Space;
 import io.agentsync.model.CauseKind;
 import io.agentsync.model.Moment;
 import java.time.Duration;
@@ -26,16 +24,6 @@ import java.util.stream.Stream;
  * <p>One thread at a time may use it.
  */
 final class GenerationMonitor {
-
-  /** Knows which agents wait for each other. */
-  interface WaitGraphs {
-
-    /**
-     * Returns the newest snapshot of a space, and makes sure that there will be a newer one. Never
-     * waits for it.
-     */
-    Optional<WaitGraphSnapshot> newest(Space space);
-  }
 
   /** Most generations are complete by then: looking for a deadlock costs a read of all journals. */
   private static final Duration YOUNG = Duration.ofSeconds(1);
@@ -58,26 +46,19 @@ final class GenerationMonitor {
   private final DeadlineClock deadlines = new DeadlineClock();
   private final LostAgentMonitor losses;
   private final EarlierBoots earlierBoots;
-  private final WaitGraphs waitGraphs;
+  private final DeadlockScanner scanner;
   private final FailFastMonitor deadlocks;
   private final WaitCauses causes;
   private final OperationIds ids;
 
-  /** Creates a monitor for one sync point. */
-  GenerationMonitor(
-      JournalName name,
-      LostAgentMonitor losses,
-      EarlierBoots earlierBoots,
-      WaitGraphs waitGraphs,
-      WaitCauses causes,
-      OperationIds ids) {
-    this.causes = causes;
+  GenerationMonitor(StoreSession session, JournalName name, WaitCauses causes) {
     this.name = name;
-    this.losses = losses;
-    this.earlierBoots = earlierBoots;
-    this.waitGraphs = waitGraphs;
+    this.causes = causes;
+    this.losses = new LostAgentMonitor(session.lives);
+    this.earlierBoots = new EarlierBoots(session.impatientStore);
+    this.scanner = session.deadlocks;
     this.deadlocks = new FailFastMonitor(name.id());
-    this.ids = ids;
+    this.ids = session.ids;
   }
 
   DeadlineClock deadlines() {
@@ -139,7 +120,7 @@ final class GenerationMonitor {
     if (first == null || first.at().elapsedUntil(now).compareTo(YOUNG) < 0) {
       return Optional.empty();
     }
-    return waitGraphs
+    return scanner
         .newest(name.space())
         .flatMap(snapshot -> deadlocks.judge(open, snapshot, ids.next(), now));
   }

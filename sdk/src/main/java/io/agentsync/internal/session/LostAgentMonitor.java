@@ -1,6 +1,6 @@
 package io.agentsync.internal.session;
 
-import io.agentsync.internal.registry.AgentLife;
+import io.agentsync.internal.session.AgentLives.AgentLife;
 import io.agentsync.internal.syncpoint.Generation;
 import io.agentsync.internal.syncpoint.SyncRecord.Lost;
 import io.agentsync.model.Moment;
@@ -18,18 +18,6 @@ import org.slf4j.LoggerFactory;
 
 /** Finds out whether a generation waits for an agent that is gone, by asking the registry. */
 final class LostAgentMonitor {
-
-  /** Tells whether an agent lives. */
-  interface AgentLives {
-
-    /**
-     * Reads what is known of an agent.
-     *
-     * @param since the opening of the generation: an agent that has not lived since is not lost
-     * @throws StoreException if the registry cannot be read
-     */
-    AgentLife of(String agent, Moment since);
-  }
 
   private static final Logger LOG = LoggerFactory.getLogger(LostAgentMonitor.class);
   private static final Duration PAUSE = Duration.ofSeconds(1);

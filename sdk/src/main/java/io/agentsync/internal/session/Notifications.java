@@ -11,19 +11,41 @@ import java.util.Map;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ForkJoinWorkerThread;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
- * The notifications of other processes. The thread that {@link #listen listens} wakes the {@link
- * SyncPointWorker} of a sync point when it was notified, when a deadline passes, and once a second
- * while an agent waits there.
+ * Notifies other processes, and listens to them. The thread that listens is the leader: it wakes
+ * the {@link SyncPointWorker} of a sync point when it was notified, when a deadline passes, and
+ * once a second while an agent waits there.
+ *
+ * <p>An agent that blocks becomes the leader if there is none, so that a notification wakes it
+ * directly. For all other calls, a thread of this class is the leader. {@code
+ * LeaderExplorationTest} explores the order of the steps.
  */
-final class Notifications {
+final class Notifications implements Runnable {
+
+  private static final Logger LOG = LoggerFactory.getLogger(Notifications.class);
+  private static final Duration PAUSE = Duration.ofSeconds(1);
+  private static final long CLOSING_NANOS = Duration.ofMillis(1).toNanos();
 
   private final JournalStore store;
   private final Session session;
   private final Map<JournalName, SyncPointWorker> workers;
   private final Set<Space> spaces = ConcurrentHashMap.newKeySet();
+  private final Thread thread = new DaemonThreads("agent-sync-notifications").newThread(this);
+  private final AtomicReference<@Nullable Thread> leader = new AtomicReference<>(thread);
+  private final AtomicInteger waits = new AtomicInteger();
+
+  /** The calls of the threads that wait here; one of them is the leader. */
+  private final Set<SyncFuture> followers = ConcurrentHashMap.newKeySet();
+
+  private volatile boolean stopped;
   private volatile @Nullable Notifier notifier;
   private volatile @Nullable RegisteredAgents agents;
   private volatile long wakesAt;
@@ -41,7 +63,10 @@ final class Notifications {
     this.wakesAt = System.nanoTime();
   }
 
-  /** Opens the notifier. Reads what other processes could not notify this one of until then. */
+  /**
+   * Opens the notifier as the first leader. Reads what other processes could not notify this one of
+   * until then.
+   */
   void open() {
     try {
       notifier();
@@ -50,6 +75,7 @@ final class Notifications {
         worker.notified();
       }
     }
+    leader.set(null);
   }
 
   private synchronized Notifier notifier() {
@@ -70,7 +96,7 @@ final class Notifications {
     OptionalLong look = worker.nextLookAt();
     if (look.isPresent() && look.getAsLong() - wakesAt < 0) {
       expectedSooner = true;
-      wake();
+      wakeLeader();
     }
   }
 
@@ -88,46 +114,186 @@ final class Notifications {
   void listenFor(RegisteredAgents registered) {
     agents = registered;
     listenTo(AgentJournals.SPACE);
+    LockSupport.unpark(thread);
   }
 
-  /** Returns whether notifications matter although no call waits. */
-  boolean concernAgents() {
-    return agents != null;
-  }
-
+  /** Tells other processes that a journal has changed, without waiting for them. */
   void notifySessions(Set<String> sessions, JournalName journal) {
     notifier().notifySessions(sessions, journal);
   }
 
   /** Ends the present {@link #listen}, or else the next one. */
-  void wake() {
+  private void wakeLeader() {
     Notifier open = notifier;
     if (open != null) {
       open.wake();
     }
   }
 
-  void close() {
+  void start() {
+    BestEffort.load();
+    thread.start();
+  }
+
+  /** Notes that a call waits, until {@link #stopWaiting}. */
+  void beginWaiting() {
+    waits.incrementAndGet();
+  }
+
+  void stopWaiting() {
+    waits.decrementAndGet();
+  }
+
+  /** Makes sure that there is a leader for the calls that wait. */
+  void ensureLeader() {
+    if (leader.get() == null) {
+      LockSupport.unpark(thread);
+    }
+  }
+
+  /**
+   * Waits on the thread of an agent until its call is settled, as the leader if there is no other.
+   *
+   * @return false if the thread has to wait in another way
+   * @throws InterruptedException if the thread is interrupted first
+   */
+  boolean await(SyncFuture call) throws InterruptedException {
+    Thread agent = Thread.currentThread();
+    if (isShared(agent)) {
+      ensureLeader();
+      return false;
+    }
+    followers.add(call);
+    try {
+      while (!call.isSettled() && !stopped) {
+        if (leader.compareAndSet(null, agent)) {
+          lead(call);
+        } else {
+          LockSupport.park(this);
+        }
+        if (Thread.interrupted()) {
+          throw new InterruptedException();
+        }
+      }
+      return call.isSettled();
+    } catch (RuntimeException | Error e) {
+      BestEffort.log(
+          LOG, "unexpected error while an agent listened; another thread listens now", e);
+      return false;
+    } finally {
+      followers.remove(call);
+      if (waits.get() > 0 && leader.get() == null && !wakeFollower()) {
+        LockSupport.unpark(thread);
+      }
+    }
+  }
+
+  private void lead(SyncFuture call) {
+    try {
+      while (!call.isSettled() && !stopped && !Thread.currentThread().isInterrupted()) {
+        listen(PAUSE);
+      }
+    } finally {
+      leader.set(null);
+    }
+  }
+
+  /** Wakes a call that can become the leader; returns false if there is none. */
+  private boolean wakeFollower() {
+    for (SyncFuture follower : followers) {
+      if (!follower.isSettled()) {
+        LockSupport.unpark(follower.caller());
+        return true;
+      }
+    }
+    return false;
+  }
+
+  /** Threads of pools and virtual threads have to be free for other agents meanwhile. */
+  private static boolean isShared(Thread agent) {
+    return agent instanceof ForkJoinWorkerThread
+        || agent.getClass().getName().equals("java.lang.VirtualThread");
+  }
+
+  /** Wakes the thread of a call that another thread has settled. */
+  void wake(Thread agent) {
+    if (leader.get() == agent) {
+      wakeLeader();
+    } else {
+      LockSupport.unpark(agent);
+    }
+  }
+
+  void stop() {
+    stopped = true;
+    wakeLeader();
+    LockSupport.unpark(thread);
+    BestEffort.join(thread);
+    long deadline = System.nanoTime() + PAUSE.toNanos();
+    while (leader.get() != null && System.nanoTime() - deadline < 0) {
+      LockSupport.parkNanos(CLOSING_NANOS);
+    }
     Notifier open = notifier;
     if (open != null) {
       open.close();
     }
   }
 
+  @Override
+  public void run() {
+    boolean failing = false;
+    boolean open = false;
+    while (!stopped) {
+      try {
+        if (!open) {
+          open();
+          open = true;
+        }
+        listenOrRest();
+        failing = false;
+      } catch (RuntimeException | Error e) {
+        // Goes on whatever happens: no other thread ends the waits of agents at their deadline.
+        if (!failing) {
+          BestEffort.log(
+              LOG, "unexpected error while waiting for notifications; looks once a second", e);
+        }
+        failing = true;
+        LockSupport.parkNanos(this, PAUSE.toNanos());
+      }
+    }
+  }
+
+  /** Listens while calls wait without a leader. Otherwise, looks once a second for its agents. */
+  private void listenOrRest() {
+    boolean needed = waits.get() > 0 && leader.get() == null && !wakeFollower();
+    if (!needed && agents != null) {
+      LockSupport.parkNanos(this, PAUSE.toNanos());
+    } else if (!needed) {
+      LockSupport.park(this);
+    }
+    if (leader.compareAndSet(null, thread)) {
+      try {
+        listen(needed ? PAUSE : Duration.ZERO);
+      } finally {
+        leader.set(null);
+      }
+    }
+  }
+
   /**
-   * Waits for a notification or the next time to look, and wakes workers. One thread at a time may
-   * call this.
+   * Waits for a notification or the next time to look, and wakes workers. Only the leader calls
+   * this.
    *
    * @param patience the maximum wait
    */
-  void listen(Duration patience) {
+  private void listen(Duration patience) {
     long now = System.nanoTime();
     // Otherwise the last plan holds, also for workers that have nothing to do at this moment: an
     // agent that arrives again need not wake this thread.
     if (expectedSooner || now - wakesAt >= 0) {
       expectedSooner = false;
       // Set before the workers are asked: an agent that begins to wait meanwhile wakes the thread.
-      wakesAt = LookPlan.nextTick();
+      wakesAt = nextTick();
       wakesAt = nextLook();
     }
     long wait = Math.min(patience.toNanos(), Math.max(0, wakesAt - now));
@@ -171,8 +337,16 @@ final class Notifications {
     }
   }
 
+  /**
+   * Returns the next full second by {@link System#nanoTime}, so that all workers share a wake-up.
+   */
+  static long nextTick() {
+    long tick = PAUSE.toNanos();
+    return (Math.floorDiv(System.nanoTime(), tick) + 1) * tick;
+  }
+
   private long nextLook() {
-    long next = LookPlan.nextTick();
+    long next = nextTick();
     for (SyncPointWorker worker : workers.values()) {
       OptionalLong look = worker.nextLookAt();
       if (look.isPresent() && look.getAsLong() - next < 0) {

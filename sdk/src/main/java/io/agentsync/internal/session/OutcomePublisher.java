@@ -8,6 +8,7 @@ import io.agentsync.internal.syncpoint.SyncPoint;
 import io.agentsync.internal.syncpoint.SyncRecord;
 import io.agentsync.internal.syncpoint.SyncRecord.Arrive;
 import io.agentsync.internal.syncpoint.SyncRecord.Ended;
+import io.agentsync.journal.JournalName;
 import io.agentsync.model.AgentSyncException;
 import io.agentsync.model.Durability;
 import io.agentsync.model.Moment;
@@ -29,34 +30,25 @@ import org.slf4j.LoggerFactory;
  */
 final class OutcomePublisher {
 
-  /** Tells other processes of a change at the sync point. */
-  interface Notifier {
-    /** Notifies sessions, without waiting for them. */
-    void notifySessions(Set<String> sessions);
-  }
-
   private static final Logger LOG = LoggerFactory.getLogger(OutcomePublisher.class);
 
   private final JournalFollower<SyncRecord, SyncPoint> journal;
   private final Durability durability;
   private final OperationIds ids;
   private final String session;
-  private final Notifier notifier;
+  private final Notifications notifications;
+  private final JournalName point;
   private long settled;
   private @Nullable Publication publication;
 
-  /** Creates a publisher for one sync point. */
   OutcomePublisher(
-      JournalFollower<SyncRecord, SyncPoint> journal,
-      Durability durability,
-      OperationIds ids,
-      String session,
-      Notifier notifier) {
+      StoreSession of, JournalName point, JournalFollower<SyncRecord, SyncPoint> journal) {
+    this.point = point;
     this.journal = journal;
-    this.durability = durability;
-    this.ids = ids;
-    this.session = session;
-    this.notifier = notifier;
+    this.durability = of.durability;
+    this.ids = of.ids;
+    this.session = of.id();
+    this.notifications = of.notifications;
   }
 
   /**
@@ -177,7 +169,7 @@ final class OutcomePublisher {
     others.remove(session);
     if (!others.isEmpty()) {
       LOG.debug("notifies sessions {}", others);
-      notifier.notifySessions(others);
+      notifications.notifySessions(others, point);
     }
   }
 

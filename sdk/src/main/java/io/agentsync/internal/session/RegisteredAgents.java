@@ -50,25 +50,13 @@ public final class RegisteredAgents {
   private final TimeSource time;
   private final OperationIds ids;
   private final JournalReader<AgentRecord, AgentState> reader;
-  private final AgentNotifier notifier;
+  private final Notifications notifications;
   private final SlotPool slots = new SlotPool();
   private final Heartbeats heartbeats;
   private final HeartbeatThread thread;
   private final Set<String> executed = ConcurrentHashMap.newKeySet();
   private final ReentrantLock moving = new ReentrantLock();
   private volatile String heldBy;
-
-  /** Notifies sessions of changes to agents. */
-  interface AgentNotifier {
-
-    /**
-     * Passes notifications for agents on to {@link RegisteredAgents#journalChanged} from now on.
-     */
-    void listenFor(RegisteredAgents agents);
-
-    /** Notifies the session that holds an agent. */
-    void notifySession(String session, JournalName agent);
-  }
 
   /** The slots for the heartbeats of a session: each agent that it holds has its own. */
   private static final class SlotPool {
@@ -90,13 +78,13 @@ public final class RegisteredAgents {
       Session session,
       TimeSource time,
       OperationIds ids,
-      AgentNotifier notifier) {
+      Notifications notifications) {
     this.store = store;
     this.session = session;
     this.heldBy = session.id();
     this.time = time;
     this.ids = ids;
-    this.notifier = notifier;
+    this.notifications = notifications;
     this.reader = new JournalReader<>(AgentJournals.KIND, store);
     this.thread = new HeartbeatThread(this::writeHeartbeats);
     this.heartbeats = new Heartbeats(session, time, thread::wake);
@@ -120,7 +108,7 @@ public final class RegisteredAgents {
       Registration made =
           run(agent, RegisterAgent.of(agent, store.location(), Optional.of(holder), profile));
       used = made.slot().filter(taken -> taken == slot).isPresent();
-      notifier.listenFor(this);
+      notifications.listenFor(this);
       heartbeats.hold(agent, made);
       return made;
     } finally {
@@ -259,7 +247,7 @@ public final class RegisteredAgents {
     } else {
       ended
           .flatMap(Registration::session)
-          .ifPresent(other -> notifier.notifySession(other, AgentJournals.of(agent)));
+          .ifPresent(other -> notifications.notifySessions(Set.of(other), AgentJournals.of(agent)));
     }
     return ended.isPresent();
   }

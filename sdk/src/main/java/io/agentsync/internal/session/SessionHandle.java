@@ -69,9 +69,11 @@ public final class SessionHandle {
     this.results = results;
   }
 
-  /** Returns what receives the results of agents, if anything does. */
-  Optional<? extends BiConsumer<String, SyncResult>> results() {
-    return results;
+  /** Passes the result of an agent on to the listeners, if there are any. */
+  void tell(String agent, SyncResult result) {
+    if (results.isPresent()) {
+      results.get().accept(agent, result);
+    }
   }
 
   /** Returns the session, if this handle has used it. */
@@ -129,7 +131,7 @@ public final class SessionHandle {
     synchronized (BY_STORE) {
       SharedSession shared = BY_STORE.get(store.location());
       if (shared == null) {
-        shared = new SharedSession(store, new StoreSession(store, time, began));
+        shared = new SharedSession(store, StoreSession.open(store, time, began));
         closeOnExit(shared);
         BY_STORE.put(store.location(), shared);
       }

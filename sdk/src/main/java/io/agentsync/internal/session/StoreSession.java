@@ -1,20 +1,16 @@
 package io.agentsync.internal.session;
 
 import io.agentsync.internal.codec.SyncRecordCodec;
-import io.agentsync.internal.follow.JournalFollower;
-import io.agentsync.internal.follow.SyncPointJournals;
 import io.agentsync.internal.registry.Profile;
+import io.agentsync.internal.session.WaitCauses.ToldCauses;
 import io.agentsync.internal.syncpoint.AfterGeneration;
 import io.agentsync.internal.syncpoint.ArriveOperation;
 import io.agentsync.internal.syncpoint.Generation;
-import io.agentsync.internal.syncpoint.JoinOperation.FindGeneration;
 import io.agentsync.internal.syncpoint.JoinRequest;
 import io.agentsync.internal.syncpoint.Lookback;
 import io.agentsync.internal.syncpoint.NamedRound;
 import io.agentsync.internal.syncpoint.Operation;
 import io.agentsync.internal.syncpoint.Spec;
-import io.agentsync.internal.syncpoint.SyncPoint;
-import io.agentsync.internal.syncpoint.SyncRecord;
 import io.agentsync.internal.syncpoint.WaitingOperation;
 import io.agentsync.journal.JournalName;
 import io.agentsync.journal.JournalStore;
@@ -31,65 +27,77 @@ import io.agentsync.model.TimeSource;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.Executor;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.locks.ReentrantLock;
-import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The presence of this process in one store. All synchronizers of the process that use the store
  * share it.
  *
- * <p>It keeps a {@link SyncPointWorker} for each sync point in use, a {@link NotificationThread}
- * that wakes them, and the heartbeats of the {@link RegisteredAgents}.
+ * <p>It keeps a {@link SyncPointWorker} for each sync point in use, the {@link Notifications} that
+ * wake them, and the heartbeats of the {@link RegisteredAgents}.
  */
 public final class StoreSession {
 
   private static final long LONGEST_JOURNAL = 4L * 1024 * 1024;
 
-  private final JournalStore store;
-  private final JournalStore impatientStore;
-  private final TimeSource time;
-  private final Session session;
-  private final Durability durability;
-  private final OperationIds ids;
-  private final DeliveredOutcomes delivered;
-  private final SyncPointWorkers workers = new SyncPointWorkers(this::newWorker);
-  private final OngoingWork work = new OngoingWork();
-  private final ThreadPoolExecutor callbacks = new CallbackThread();
-  private final RegisteredAgents agents;
-  private final Notifications notifications;
-  private final NotificationThread notificationThread;
-  private final RegistryLifeReader lives;
-  private final DeadlockScanner deadlocks;
-  private final WaitExplainer explainer;
-  private final List<BiConsumer<JournalName, List<Cause>>> causeListeners =
-      new CopyOnWriteArrayList<>();
+  // What the workers and calls of this session share.
+  final JournalStore impatientStore;
+  final TimeSource time;
+  final Durability durability;
+  final long longestJournal;
+  final OperationIds ids;
+  final DeliveredOutcomes delivered;
+  final SyncPointWorkers workers = new SyncPointWorkers(this::newWorker);
+  final OngoingWork work = new OngoingWork();
+  final ThreadPoolExecutor callbacks = new CallbackThread();
+  final RegisteredAgents agents;
+  final Notifications notifications;
+  final AgentLives lives;
+  final DeadlockScanner deadlocks;
+  final WaitExplainer explainer;
+  final List<ToldCauses> causeListeners = new CopyOnWriteArrayList<>();
+
+  private final Session signOfLife;
   private final ReentrantLock closing = new ReentrantLock();
   private boolean closed;
 
-  StoreSession(JournalStore store, TimeSource time, Moment began) {
-    this.store = store;
+  /** Opens a session, and begins to listen for notifications. */
+  static StoreSession open(JournalStore store, TimeSource time, Moment began) {
+    WaitExplainer explainer = new WaitExplainer(store.withShortTimeout(), time);
+    StoreSession session = new StoreSession(store, time, began, LONGEST_JOURNAL, explainer);
+    session.notifications.start();
+    return session;
+  }
+
+  StoreSession(
+      JournalStore store,
+      TimeSource time,
+      Moment began,
+      long longestJournal,
+      WaitExplainer explainer) {
     this.impatientStore = store.withShortTimeout();
     this.time = time;
+    this.longestJournal = longestJournal;
+    this.explainer = explainer;
     this.delivered = new DeliveredOutcomes(began);
-    this.session = store.openSession(began);
-    this.ids = new OperationIds(session.id());
+    this.signOfLife = store.openSession(began);
+    this.ids = new OperationIds(id());
     this.durability = store.durability();
-    this.lives = new RegistryLifeReader(impatientStore, time);
+    this.lives = new AgentLives(impatientStore, time);
     this.deadlocks = new DeadlockScanner(store, time);
-    this.explainer = new WaitExplainer(impatientStore, time);
-    this.notifications = new Notifications(store, session, workers.all());
-    this.notificationThread = new NotificationThread(notifications);
-    this.agents = new RegisteredAgents(store, session, time, ids, notificationThread);
-    notificationThread.start();
+    this.notifications = new Notifications(store, signOfLife, workers.all());
+    this.agents = new RegisteredAgents(store, signOfLife, time, ids, notifications);
+  }
+
+  /** Returns the id by which other processes know this one at present. */
+  String id() {
+    return signOfLife.id();
   }
 
   /** Lets the waits of an owner go on for a while after the JVM has begun to exit. */
@@ -119,13 +127,7 @@ public final class StoreSession {
 
   /** Passes the new causes of this process's waits at a sync point on, while some work is done. */
   public <T> T tellingCauses(JournalName point, Consumer<Cause> listener, Supplier<T> waiting) {
-    ToldCauses news = new ToldCauses(listener);
-    BiConsumer<JournalName, List<Cause>> own =
-        (where, causes) -> {
-          if (where.equals(point)) {
-            news.accept(causes);
-          }
-        };
+    ToldCauses own = new ToldCauses(point, listener);
     causeListeners.add(own);
     try {
       return waiting.get();
@@ -154,10 +156,8 @@ public final class StoreSession {
       SyncOptions options) {
     SyncPointWorker worker = workers.enter(point);
     try {
-      SyncFuture future = begin(worker, owner, point, agent, expected, options, callbacks);
-      future.enqueue();
-      notificationThread.ensureLeader();
-      work.withdrawIfOver(future, owner);
+      SyncFuture future = new SyncFuture(worker, owner, agent, expected, options, null);
+      future.arrive();
       return future;
     } finally {
       worker.leave();
@@ -180,44 +180,12 @@ public final class StoreSession {
       throws InterruptedException {
     SyncPointWorker worker = workers.enter(point);
     try {
-      SyncFuture future = begin(worker, owner, point, agent, expected, options, null);
-      long delay = future.enqueue();
-      work.withdrawIfOver(future, owner);
-      return future.await(delay);
+      SyncFuture future =
+          new SyncFuture(worker, owner, agent, expected, options, Thread.currentThread());
+      return future.await(future.arrive());
     } finally {
       worker.leave();
     }
-  }
-
-  private SyncFuture begin(
-      SyncPointWorker worker,
-      SessionHandle owner,
-      JournalName point,
-      String agent,
-      Optional<Spec> expected,
-      SyncOptions options,
-      @Nullable Executor callbacks) {
-    DeliveredOutcomes.Told told = delivered.of(point, agent);
-    JoinRequest request =
-        request(point, agent, Optional.of(session.id()), told.lookback(options), expected, options);
-    SyncFuture future =
-        new SyncFuture(
-            worker,
-            new FindGeneration(request),
-            options,
-            callbacks,
-            new Participation(this, owner, agent, told, time.now()));
-    work.begin(future, owner);
-    notificationThread.beginWaiting();
-    try {
-      agents.waitAt(future, agent, point.id());
-    } catch (RuntimeException | Error e) {
-      // Closing must not wait for a call that has never begun.
-      notificationThread.stopWaiting();
-      work.end(future);
-      throw e;
-    }
-    return future;
   }
 
   /** Lets an agent arrive without waiting. The arrival stays when this process ends (SP-17). */
@@ -232,7 +200,7 @@ public final class StoreSession {
         ArriveOperation.of(request(point, agent, Optional.empty(), lookback, expected, options)));
   }
 
-  private JoinRequest request(
+  JoinRequest request(
       JournalName point,
       String agent,
       Optional<String> holder,
@@ -241,7 +209,7 @@ public final class StoreSession {
       SyncOptions options) {
     return new JoinRequest(
         point.id(),
-        point.space().in(store.location()),
+        point.space().in(impatientStore.location()),
         agent,
         holder,
         lookback,
@@ -253,45 +221,6 @@ public final class StoreSession {
             ? SyncRecordCodec.payload(options.payload().get())
             : Optional.empty(),
         options.blocking());
-  }
-
-  /** What the session remembers of one call. */
-  private record Participation(
-      StoreSession session,
-      SessionHandle owner,
-      String agent,
-      DeliveredOutcomes.Told told,
-      Moment start)
-      implements SyncFuture.Listener {
-
-    @Override
-    public SyncResult deliver(SyncResult result) {
-      if (result.outcome().ofGeneration()) {
-        told.tell(result.generation());
-      }
-      SyncResult own = result.withWaited(start.elapsedUntil(session.time.now()));
-      if (owner.results().isPresent()) {
-        owner.results().get().accept(agent, own);
-      }
-      return own;
-    }
-
-    @Override
-    public void ended(SyncFuture call) {
-      session.notificationThread.stopWaiting();
-      session.work.end(call);
-      session.agents.stopWaiting(call, agent);
-    }
-
-    @Override
-    public boolean await(SyncFuture call) throws InterruptedException {
-      return session.notificationThread.await(call);
-    }
-
-    @Override
-    public void wake(Thread waiting) {
-      session.notificationThread.wake(waiting);
-    }
   }
 
   /**
@@ -309,14 +238,14 @@ public final class StoreSession {
     try {
       BlockingCall<T> call = new BlockingCall<>(worker, operation);
       work.begin(call, owner);
-      notificationThread.beginWaiting();
+      notifications.beginWaiting();
       try {
         call.begin();
-        notificationThread.ensureLeader();
+        notifications.ensureLeader();
         work.withdrawIfOver(call, owner);
         return call.await(patience);
       } finally {
-        notificationThread.stopWaiting();
+        notifications.stopWaiting();
         work.end(call);
       }
     } finally {
@@ -328,7 +257,7 @@ public final class StoreSession {
   public <T> T run(JournalName point, Operation<T> operation) {
     SyncPointWorker worker = workers.enter(point);
     try {
-      return BlockingCall.run(worker, operation, notificationThread);
+      return BlockingCall.run(worker, operation, notifications);
     } finally {
       worker.leave();
     }
@@ -370,7 +299,7 @@ public final class StoreSession {
         closed = true;
         BestEffort all = new BestEffort();
         all.run(work::close);
-        all.run(notificationThread::stop);
+        all.run(notifications::stop);
         all.run(deadlocks::close);
         all.run(explainer::close);
         all.run(workers::releaseAll);
@@ -385,56 +314,14 @@ public final class StoreSession {
 
   private void endSession() {
     if (agents.stop()) {
-      session.end(time.now());
+      signOfLife.end(time.now());
     } else {
-      session.close();
+      signOfLife.close();
     }
   }
 
   private SyncPointWorker newWorker(JournalName point) {
     notifications.listenTo(point.space());
-    JournalFollower<SyncRecord, SyncPoint> journal =
-        new JournalFollower<>(SyncPointJournals.KIND, impatientStore, point);
-    PointHost host = new PointHost(this, point);
-    OutcomePublisher outcomes = new OutcomePublisher(journal, durability, ids, session.id(), host);
-    JournalRotation rotation = new JournalRotation(journal, time, ids, LONGEST_JOURNAL);
-    PastGenerations past = new PastGenerations(impatientStore, point);
-    WaitCauses causes =
-        new WaitCauses(
-            point,
-            impatientStore,
-            explainer,
-            urgent -> causeListeners.forEach(each -> each.accept(point, urgent)));
-    GenerationMonitor monitor =
-        new GenerationMonitor(
-            point,
-            new LostAgentMonitor(lives),
-            new EarlierBoots(impatientStore),
-            deadlocks,
-            causes,
-            ids);
-    OperationRunner operations =
-        new OperationRunner(journal, outcomes, rotation, past, causes, ids);
-    return new SyncPointWorker(journal, operations, monitor, outcomes, rotation, time, host);
-  }
-
-  /** What the worker of one sync point needs of the session. */
-  private record PointHost(StoreSession session, JournalName point)
-      implements SyncPointWorker.Host, OutcomePublisher.Notifier {
-
-    @Override
-    public void journalOpened() {
-      session.workers.journalOpened(point);
-    }
-
-    @Override
-    public void schedule(SyncPointWorker worker) {
-      session.notifications.schedule(worker);
-    }
-
-    @Override
-    public void notifySessions(Set<String> sessions) {
-      session.notifications.notifySessions(sessions, point);
-    }
+    return new SyncPointWorker(this, point);
   }
 }

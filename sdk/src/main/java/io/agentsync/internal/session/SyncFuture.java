@@ -1,11 +1,15 @@
 package io.agentsync.internal.session;
 
 import io.agentsync.internal.session.OngoingWork.Withdrawable;
-import io.agentsync.internal.syncpoint.JoinOperation;
+import io.agentsync.internal.syncpoint.JoinOperation.FindGeneration;
+import io.agentsync.internal.syncpoint.JoinRequest;
+import io.agentsync.internal.syncpoint.Spec;
 import io.agentsync.model.AgentSyncException;
+import io.agentsync.model.Moment;
 import io.agentsync.model.SyncOptions;
 import io.agentsync.model.SyncOutcome;
 import io.agentsync.model.SyncResult;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CountDownLatch;
@@ -31,74 +35,91 @@ import org.jspecify.annotations.Nullable;
 public final class SyncFuture extends AwaitedFuture<SyncResult>
     implements PendingOperation.Sink<SyncResult>, Withdrawable {
 
-  /** What the session does when a call ends. */
-  interface Listener {
-
-    /** Returns the result as the caller gets it. */
-    SyncResult deliver(SyncResult result);
-
-    /** Forgets the call; called before the future completes. */
-    void ended(SyncFuture call);
-
-    /**
-     * Waits until the call is settled, and listens for notifications meanwhile.
-     *
-     * @return false if this thread has to wait in another way
-     */
-    boolean await(SyncFuture call) throws InterruptedException;
-
-    /** Wakes a thread that waits in {@link #await}. */
-    void wake(Thread waiting);
-  }
-
+  private final StoreSession session;
+  private final SessionHandle owner;
+  private final String agent;
+  private final DeliveredOutcomes.Told told;
+  private final Moment start;
   private final SyncPointWorker worker;
-  private final @Nullable Executor callbacks;
-  private final Listener listener;
   private final PendingOperation<SyncResult> operation;
-  private final CountDownLatch told = new CountDownLatch(1);
+  private final CountDownLatch settled = new CountDownLatch(1);
   private final AtomicInteger blocked = new AtomicInteger();
   private volatile @Nullable Runnable completion;
   private volatile @Nullable Runnable instead;
 
-  /** The only thread that waits in {@link Listener#await}; null if this is not a blocking call. */
+  /**
+   * The only thread that waits in {@link Notifications#await}; null if this is not a blocking call.
+   */
   private final @Nullable Thread caller;
 
   /**
-   * Creates the future of a call that is not queued yet.
+   * Creates the future of a call that has not begun.
    *
-   * @param callbacks completes dependent futures; null if only the calling thread has this one
+   * @param expected the spec that the agent expects; empty to accept the newest one
+   * @param caller the only thread that has this future; null if it is handed out
    */
   SyncFuture(
       SyncPointWorker worker,
-      JoinOperation join,
+      SessionHandle owner,
+      String agent,
+      Optional<Spec> expected,
       SyncOptions options,
-      @Nullable Executor callbacks,
-      Listener listener) {
+      @Nullable Thread caller) {
     super(null);
     this.worker = worker;
-    this.callbacks = callbacks;
-    this.caller = callbacks == null ? Thread.currentThread() : null;
-    this.listener = listener;
+    this.session = worker.session;
+    this.owner = owner;
+    this.agent = agent;
+    this.caller = caller;
+    this.told = session.delivered.of(worker.point, agent);
+    JoinRequest request =
+        session.request(
+            worker.point,
+            agent,
+            Optional.of(session.id()),
+            told.lookback(options),
+            expected,
+            options);
     this.operation =
-        new PendingOperation<>(join, this, options.lossGrace().orElse(null), options.failFast());
+        new PendingOperation<>(
+            new FindGeneration(request),
+            this,
+            options.lossGrace().orElse(null),
+            options.failFast());
+    this.start = session.time.now();
   }
 
   /**
-   * Queues the arrival. Unless the calling thread waits for it, the arrival is written then.
+   * Lets the agent arrive. The arrival of a blocking call is written by {@link #await}, any other
+   * at once.
    *
    * @return the delay for {@link #await}
    */
-  long enqueue() {
+  long arrive() {
+    long delay = 0;
+    session.work.begin(this, owner);
+    session.notifications.beginWaiting();
     try {
-      if (callbacks == null) {
-        return worker.enqueue(operation);
+      session.agents.waitAt(this, agent, worker.point.id());
+      if (caller != null) {
+        delay = worker.enqueue(operation);
+      } else {
+        worker.submit(operation);
+        session.notifications.ensureLeader();
       }
-      worker.submit(operation);
-      return 0;
     } catch (RuntimeException | Error e) {
-      listener.ended(this);
+      // Closing must not wait for a call that has never begun.
+      stopWaiting();
       throw e;
     }
+    session.work.withdrawIfOver(this, owner);
+    return delay;
+  }
+
+  private void stopWaiting() {
+    session.notifications.stopWaiting();
+    session.work.end(this);
+    session.agents.stopWaiting(this, agent);
   }
 
   /**
@@ -136,7 +157,11 @@ public final class SyncFuture extends AwaitedFuture<SyncResult>
 
   @Override
   public void done(SyncResult result) {
-    SyncResult outcome = listener.deliver(result);
+    if (result.outcome().ofGeneration()) {
+      told.tell(result.generation());
+    }
+    SyncResult outcome = result.withWaited(start.elapsedUntil(session.time.now()));
+    owner.tell(agent, outcome);
     Runnable otherwise = instead;
     if (otherwise != null && outcome.outcome() == SyncOutcome.WITHDRAWN) {
       settle(otherwise);
@@ -203,16 +228,16 @@ public final class SyncFuture extends AwaitedFuture<SyncResult>
   private void settle(Runnable how) {
     completion = how;
     try {
-      listener.ended(this);
+      stopWaiting();
     } finally {
-      told.countDown();
+      settled.countDown();
       if (caller != null && caller != Thread.currentThread()) {
-        listener.wake(caller);
+        session.notifications.wake(caller);
       }
     }
     // A thread that is blocked here completes the future when it wakes.
-    if (blocked.get() == 0 && callbacks != null) {
-      callbacks.execute(how);
+    if (blocked.get() == 0 && caller == null) {
+      session.callbacks.execute(how);
     }
   }
 
@@ -221,13 +246,13 @@ public final class SyncFuture extends AwaitedFuture<SyncResult>
   }
 
   boolean isSettled() {
-    return told.getCount() == 0;
+    return settled.getCount() == 0;
   }
 
   private void completeIfSettled() {
-    Runnable settled = completion;
-    if (settled != null) {
-      settled.run();
+    Runnable how = completion;
+    if (how != null) {
+      how.run();
     }
   }
 
@@ -236,12 +261,14 @@ public final class SyncFuture extends AwaitedFuture<SyncResult>
     blocked.incrementAndGet();
     try {
       // A thread that closes the synchronizer waits for the calls of other threads here, too.
-      if (Thread.currentThread() == caller && nanos == Long.MAX_VALUE && listener.await(this)) {
+      if (Thread.currentThread() == caller
+          && nanos == Long.MAX_VALUE
+          && session.notifications.await(this)) {
         return true;
       }
       return Thread.currentThread() instanceof ForkJoinWorkerThread
           ? blockInPool(nanos)
-          : told.await(nanos, TimeUnit.NANOSECONDS);
+          : settled.await(nanos, TimeUnit.NANOSECONDS);
     } finally {
       blocked.decrementAndGet();
       completeIfSettled();
@@ -256,7 +283,7 @@ public final class SyncFuture extends AwaitedFuture<SyncResult>
       return blocker.released;
     } catch (RejectedExecutionException e) {
       // The pool has no thread left that could take the place of this one.
-      return told.await(nanos, TimeUnit.NANOSECONDS);
+      return settled.await(nanos, TimeUnit.NANOSECONDS);
     }
   }
 
@@ -302,13 +329,13 @@ public final class SyncFuture extends AwaitedFuture<SyncResult>
 
     @Override
     public boolean isReleasable() {
-      released = told.getCount() == 0;
+      released = settled.getCount() == 0;
       return released;
     }
 
     @Override
     public boolean block() throws InterruptedException {
-      released = told.await(nanos, TimeUnit.NANOSECONDS);
+      released = settled.await(nanos, TimeUnit.NANOSECONDS);
       return true;
     }
   }

@@ -1,10 +1,13 @@
 package io.agentsync.internal.session;
 
 import io.agentsync.internal.follow.JournalFollower;
+import io.agentsync.internal.follow.SyncPointJournals;
 import io.agentsync.internal.session.SyncPointWorkers.Release;
 import io.agentsync.internal.syncpoint.Generation;
 import io.agentsync.internal.syncpoint.SyncPoint;
 import io.agentsync.internal.syncpoint.SyncRecord;
+import io.agentsync.journal.JournalName;
+import io.agentsync.journal.JournalStore;
 import io.agentsync.model.AgentSyncException;
 import io.agentsync.model.InvalidRequestException;
 import io.agentsync.model.Moment;
@@ -14,8 +17,8 @@ import io.agentsync.model.TimeSource;
 import java.time.Duration;
 import java.util.List;
 import java.util.OptionalLong;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -23,29 +26,26 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Does all that this process does at one sync point. Callers submit operations, such as the arrival
- * of an agent; {@link #work} reads the journal, runs them, and appends their records.
+ * of an agent. The thread that gets the lock takes a turn for all of them ({@link #work}):
  *
- * <p>A waiting process is woken in three steps. The worker that ended the generation notifies the
- * sessions of the other agents. Their {@link NotificationThread} calls {@link #notified}. Their
- * worker reads the journal, and completes the futures of its operations.
+ * <ol>
+ *   <li>Reads the journal.
+ *   <li>Ends the open generation if the {@link GenerationMonitor} says so, as at its deadline.
+ *   <li>Lets the {@link OutcomePublisher} make ends durable, and notify other processes.
+ *   <li>Lets each operation take a step, {@link #append appends} their records, and goes on at 2.
+ * </ol>
  *
- * <p>If an append fails, such as with a full disk, {@link #append} fails the call. All other errors
- * of the store go to {@link StoreFailureHandler}.
+ * <p>Futures complete after the lock is released. {@link Notifications} asks for the next turn.
+ *
+ * <p>If an append fails, as with a full disk, its caller gets the {@code StoreException}. For all
+ * other failures of the store, {@link StoreFailureHandler} decides.
  */
-final class SyncPointWorker implements SerialExecutor.Turn {
-
-  /** What a worker needs of its session. */
-  interface Host {
-
-    /** Notes that the worker holds its journal open again. */
-    void journalOpened();
-
-    /** Makes sure that {@link #look} is called when {@link #nextLookAt} says. */
-    void schedule(SyncPointWorker worker);
-  }
+final class SyncPointWorker {
 
   private static final Logger LOG = LoggerFactory.getLogger(SyncPointWorker.class);
+  private static final String UNEXPECTED = "unexpected error at a sync point; it is read again";
   private static final int RETIRED = Integer.MIN_VALUE;
+  private static final long SHORTEST_PAUSE_NANOS = 1_000_000;
   private static final Duration PATIENT = JournalFollower.PATIENCE;
 
   /** A thread that works for many sync points waits no longer for another process. */
@@ -62,11 +62,13 @@ final class SyncPointWorker implements SerialExecutor.Turn {
   private final OutageTimer outage;
   private final StoreFailureHandler failures;
   private final TimeSource time;
-  private final Host host;
-  private final SerialExecutor executor = new SerialExecutor(this);
+  final StoreSession session;
+  final JournalName point;
+  private final ReentrantLock lock = new ReentrantLock();
   private final GroupCommit groupCommit = new GroupCommit();
   private final AtomicInteger users = new AtomicInteger();
-  private final LookPlan nextLook = new LookPlan();
+  private volatile long nextLook;
+  private volatile boolean requested;
   private volatile boolean awaited;
   private volatile boolean notified;
   private volatile boolean checkCurrent;
@@ -79,30 +81,34 @@ final class SyncPointWorker implements SerialExecutor.Turn {
   private boolean journalClosed = true;
   private int openings;
 
-  SyncPointWorker(
-      JournalFollower<SyncRecord, SyncPoint> journal,
-      OperationRunner operations,
-      GenerationMonitor monitor,
-      OutcomePublisher outcomes,
-      JournalRotation rotation,
-      TimeSource time,
-      Host host) {
-    this.journal = journal;
-    this.operations = operations;
-    this.monitor = monitor;
-    this.outcomes = outcomes;
-    this.rotation = rotation;
+  SyncPointWorker(StoreSession session, JournalName point) {
+    JournalStore store = session.impatientStore;
+    WaitCauses causes = new WaitCauses(session, point);
+    this.session = session;
+    this.point = point;
+    this.time = session.time;
+    this.journal = new JournalFollower<>(SyncPointJournals.KIND, store, point);
+    this.monitor = new GenerationMonitor(session, point, causes);
+    this.outcomes = new OutcomePublisher(session, point, journal);
+    this.rotation = new JournalRotation(journal, time, session.ids, session.longestJournal);
+    PastGenerations past = new PastGenerations(store, point);
+    this.operations = new OperationRunner(journal, outcomes, rotation, past, causes, session.ids);
     this.outage = new OutageTimer(monitor.deadlines());
     this.failures = new StoreFailureHandler(journal, operations, outage, time);
-    this.time = time;
-    this.host = host;
     this.now = time.now();
   }
 
-  /** Runs an operation; its sink is told the result by this or another thread. */
+  /** Runs an operation until it is done or waits; this or another thread passes its result on. */
   void submit(PendingOperation<?> operation) {
     operations.submit(operation);
-    executor.requestAndWait(PATIENT);
+    requested = true;
+    lock.lock();
+    if (requested) {
+      takeTurnAndUnlock(PATIENT);
+    } else {
+      lock.unlock();
+    }
+    takeTurns(PATIENT);
   }
 
   /**
@@ -113,31 +119,34 @@ final class SyncPointWorker implements SerialExecutor.Turn {
    */
   long enqueue(PendingOperation<?> operation) {
     operations.submit(operation);
-    executor.request();
+    requested = true;
     return groupCommit.delay(System.nanoTime());
   }
 
   /** Runs all queued operations, unless another thread does that. */
   void runQueued() {
-    executor.run(PATIENT);
+    takeTurns(PATIENT);
   }
 
   /** Gives an operation up; its sink is told what came of it. */
   void cancel(PendingOperation<?> operation) {
     operations.cancel(operation);
-    executor.request(PATIENT);
+    requested = true;
+    takeTurns(PATIENT);
   }
 
   /** Reads what another process has notified this one of. */
   void notified() {
     notified = true;
-    executor.request(IMPATIENT);
+    requested = true;
+    takeTurns(IMPATIENT);
   }
 
   /** Reads the journal, and looks whether it is still the current one. */
   void look() {
     checkCurrent = true;
-    executor.request(IMPATIENT);
+    requested = true;
+    takeTurns(IMPATIENT);
   }
 
   /**
@@ -146,24 +155,58 @@ final class SyncPointWorker implements SerialExecutor.Turn {
    * @return whether this call removed it
    */
   boolean remove(Predicate<Generation> wanted, Duration patience) {
-    AtomicBoolean removed = new AtomicBoolean();
+    lock.lock();
     try {
-      executor.runNow(
-          () -> {
-            holdJournal();
-            journal.waitAtMost(PATIENT);
-            journal.readOn();
-            removed.set(rotation.remove(false, wanted, patience));
-          },
-          PATIENT);
+      holdJournal();
+      journal.waitAtMost(PATIENT);
+      journal.readOn();
+      boolean removed = rotation.remove(false, wanted, patience);
+      requested = true;
+      return removed;
     } finally {
-      executor.run(PATIENT);
+      unlockAndCatchUp();
     }
-    return removed.get();
   }
 
-  @Override
-  public @Nullable Runnable take(Duration patience) {
+  /** Releases the lock, and does what other threads have left to this one meanwhile. */
+  private void unlockAndCatchUp() {
+    lock.unlock();
+    session.notifications.schedule(this);
+    takeTurns(PATIENT);
+  }
+
+  /**
+   * Takes turns until none is requested, unless another thread does that already.
+   *
+   * @param patience how long the thread may wait for other processes
+   */
+  private void takeTurns(Duration patience) {
+    boolean good = true;
+    while (good && requested && lock.tryLock()) {
+      good = takeTurnAndUnlock(patience);
+    }
+  }
+
+  /** Logs an unexpected error and returns false: it may belong to the request of another thread. */
+  private boolean takeTurnAndUnlock(Duration patience) {
+    try {
+      try {
+        Runnable completions = workAndUnlock(patience);
+        if (completions != null) {
+          completions.run();
+        }
+        return true;
+      } finally {
+        session.notifications.schedule(this);
+      }
+    } catch (RuntimeException | Error e) {
+      BestEffort.log(LOG, UNEXPECTED, e);
+      return false;
+    }
+  }
+
+  private @Nullable Runnable workAndUnlock(Duration patience) {
+    requested = false;
     try {
       holdJournal();
       journal.waitAtMost(patience);
@@ -173,16 +216,24 @@ final class SyncPointWorker implements SerialExecutor.Turn {
         groupCommit.completed(outcomes.completed(), journal.roundTrip(), System.nanoTime());
       }
       return outcomes.takePublication();
+    } catch (RuntimeException | Error e) {
+      // The next turn finds what is left.
+      requested = true;
+      throw e;
     } finally {
-      planNextLook();
+      try {
+        planNextLook();
+      } finally {
+        lock.unlock();
+      }
     }
   }
 
-  /** Tells the host that the journal is about to be opened, so that it is closed when unused. */
+  /** Tells the session that the journal is about to be opened, so that it is closed when unused. */
   private void holdJournal() {
     if (journalClosed) {
       journalClosed = false;
-      host.journalOpened();
+      session.workers.journalOpened(point);
     }
   }
 
@@ -333,20 +384,16 @@ final class SyncPointWorker implements SerialExecutor.Turn {
 
   private void planNextLook() {
     awaited = !isIdle();
-    nextLook.lookAtNextTick();
+    nextLook = Notifications.nextTick();
     try {
       Duration due = awaited ? outage.untilDue(journal.state(), time.now()).orElse(null) : null;
-      if (due != null) {
-        nextLook.lookWithin(due);
+      if (due != null && due.toSeconds() <= 0) {
+        long pause = Math.max(SHORTEST_PAUSE_NANOS, due.toNanos());
+        nextLook = Math.min(System.nanoTime() + pause, nextLook);
       }
     } catch (RuntimeException | Error e) {
-      BestEffort.log(LOG, "unexpected error; the sync point is read again within a second", e);
+      BestEffort.log(LOG, UNEXPECTED, e);
     }
-  }
-
-  @Override
-  public void ended() {
-    host.schedule(this);
   }
 
   /**
@@ -354,10 +401,10 @@ final class SyncPointWorker implements SerialExecutor.Turn {
    * waits. During a turn that is the next tick: the thread says afterwards if it has to be sooner.
    */
   OptionalLong nextLookAt() {
-    if (!awaited && !executor.isRequested()) {
+    if (!awaited && !requested) {
       return OptionalLong.empty();
     }
-    return OptionalLong.of(executor.isRunning() ? LookPlan.nextTick() : nextLook.next());
+    return OptionalLong.of(lock.isLocked() ? Notifications.nextTick() : nextLook);
   }
 
   /** Keeps the worker in use until {@link #leave}; returns false if it has retired. */
@@ -381,17 +428,19 @@ final class SyncPointWorker implements SerialExecutor.Turn {
 
   /** Closes the journal if it is not needed. */
   Release release() {
-    Release[] release = {Release.IN_USE};
-    executor.tryRun(
-        () -> {
-          if (isIdle() && !executor.isRequested()) {
-            operations.forgetPast();
-            journal.close();
-            journalClosed = true;
-            release[0] = journal.remembersNothing() ? Release.FORGETTABLE : Release.CLOSED;
-          }
-        });
-    executor.run(PATIENT);
-    return release[0];
+    if (!lock.tryLock()) {
+      return Release.IN_USE;
+    }
+    try {
+      if (!isIdle() || requested) {
+        return Release.IN_USE;
+      }
+      operations.forgetPast();
+      journal.close();
+      journalClosed = true;
+      return journal.remembersNothing() ? Release.FORGETTABLE : Release.CLOSED;
+    } finally {
+      unlockAndCatchUp();
+    }
   }
 }

@@ -66,7 +66,7 @@ final class WaitCauses {
   private final JournalName point;
   private final JournalStore store;
   private final WaitExplainer explainer;
-  private final Consumer<List<Cause>> listener;
+  private final List<ToldCauses> listeners;
   private final ToldCauses log;
   private String nonce = "";
   private @Nullable Moment askedAt;
@@ -75,22 +75,14 @@ final class WaitCauses {
   private boolean replayLogged;
   private volatile @Nullable Answer newest;
 
-  /**
-   * Creates the causes of one sync point.
-   *
-   * @param listener receives the urgent causes every few seconds while agents wait, on any thread
-   */
-  WaitCauses(
-      JournalName point,
-      JournalStore store,
-      WaitExplainer explainer,
-      Consumer<List<Cause>> listener) {
+  WaitCauses(StoreSession session, JournalName point) {
     this.point = point;
-    this.store = store;
-    this.explainer = explainer;
-    this.listener = listener;
+    this.store = session.impatientStore;
+    this.explainer = session.explainer;
+    this.listeners = session.causeListeners;
     this.log =
         new ToldCauses(
+            point,
             cause ->
                 LOG.warn("still waiting at {}: {}", point.id(), String.join(" ", cause.summary())));
   }
@@ -136,7 +128,9 @@ final class WaitCauses {
     newest = answer;
     List<Cause> causes = answer.news().stream().map(this::namingTheStore).toList();
     log.accept(causes);
-    listener.accept(causes);
+    listeners.stream()
+        .filter(each -> each.point.equals(point))
+        .forEach(each -> each.accept(causes));
   }
 
   private Cause namingTheStore(Cause cause) {
@@ -262,5 +256,23 @@ final class WaitCauses {
         .map(
             agent ->
                 CauseFacts.of(CauseKind.DUPLICATE_AGENT, Set.of(agent)).with(Fact.NAME, agent));
+  }
+
+  /** Receives the causes of a wait again and again, and passes each on once while it lasts. */
+  static final class ToldCauses {
+
+    private final JournalName point;
+    private final Consumer<Cause> listener;
+    private List<String> told = List.of();
+
+    ToldCauses(JournalName point, Consumer<Cause> listener) {
+      this.point = point;
+      this.listener = listener;
+    }
+
+    synchronized void accept(List<Cause> causes) {
+      causes.stream().filter(cause -> !told.contains(cause.message())).forEach(listener);
+      told = causes.stream().map(Cause::message).toList();
+    }
   }
 }

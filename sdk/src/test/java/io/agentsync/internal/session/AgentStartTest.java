@@ -6,9 +6,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.agentsync.internal.follow.AgentReader;
 import io.agentsync.internal.follow.ProcessTable;
 import io.agentsync.internal.inspect.AgentCleanup;
-import io.agentsync.internal.registry.AgentLife;
 import io.agentsync.internal.registry.AgentProcess;
 import io.agentsync.internal.registry.Profile;
+import io.agentsync.internal.session.AgentLives.AgentLife;
 import io.agentsync.model.AgentConflictException;
 import io.agentsync.model.AgentInfo;
 import io.agentsync.model.AgentStatus;
@@ -142,7 +142,7 @@ class AgentStartTest {
 
   @Test
   void sp13_anAgentIsGoneWithItsProcess() throws Exception {
-    RegistryLifeReader lives = new RegistryLifeReader(store.plain(), time);
+    AgentLives lives = new AgentLives(store.plain(), time);
     Process process = start("sleep", "60");
     time.advance(DAY);
     Moment opening = time.now();

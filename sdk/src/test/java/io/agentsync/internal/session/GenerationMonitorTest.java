@@ -2,25 +2,28 @@ package io.agentsync.internal.session;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.agentsync.internal.deadlock.WaitGraphSnapshot;
-import io.agentsync.internal.deadlock.WaitingAgents;
-import io.agentsync.internal.registry.AgentLife;
+import io.agentsync.internal.codec.SyncRecordCodec;
+import io.agentsync.internal.syncpoint.CompletionRule;
+import io.agentsync.internal.syncpoint.ExpectedSpec;
 import io.agentsync.internal.syncpoint.Generation;
+import io.agentsync.internal.syncpoint.Spec;
 import io.agentsync.internal.syncpoint.SyncPoint;
 import io.agentsync.internal.syncpoint.SyncRecord.Abort;
+import io.agentsync.internal.syncpoint.SyncRecord.Arrive;
 import io.agentsync.internal.syncpoint.SyncRecord.Head;
+import io.agentsync.journal.Journal;
 import io.agentsync.journal.JournalStore;
 import io.agentsync.journal.JournalStore.Life;
-import io.agentsync.journal.Space;
+import io.agentsync.model.ArrivalStatus;
 import io.agentsync.model.Domain;
 import io.agentsync.model.Moment;
 import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -29,43 +32,40 @@ import org.junit.jupiter.api.Test;
 class GenerationMonitorTest {
 
   private final ManualClock time = new ManualClock("boot");
-  private final OperationIds ids = new OperationIds("s");
-  private final List<Space> asked = new ArrayList<>();
-  private Optional<WaitGraphSnapshot> snapshot = Optional.empty();
+  private final JournalStore store = new ScriptedStore().plain();
+  private final StoreSession session = new TestProcess("mine", store, time).real;
   private final GenerationMonitor monitor =
-      new GenerationMonitor(
-          TestProcess.POINT,
-          new LostAgentMonitor((agent, since) -> AgentLife.UNREGISTERED),
-          boots(true, Life.UNKNOWN),
-          space -> {
-            asked.add(space);
-            return snapshot;
-          },
-          TestProcess.unexplained(time),
-          ids);
+      new GenerationMonitor(session, TestProcess.POINT, new WaitCauses(session, TestProcess.POINT));
+
+  @BeforeEach
+  void scanOnlyByHand() {
+    session.deadlocks.close();
+  }
 
   @Test
   void sp15_noOtherSyncPointIsReadInTheFirstSecond() {
     Generation open = openedAt(time.now());
     time.advance(Duration.ofMillis(999));
     assertThat(monitor.deadlock(open, time.now())).isEmpty();
-    assertThat(asked).isEmpty();
+    assertThat(session.deadlocks.asked).isEmpty();
 
     time.advance(Duration.ofMillis(1));
     assertThat(monitor.deadlock(open, time.now())).isEmpty();
-    assertThat(asked).containsExactly(TestProcess.POINT.space());
+    assertThat(session.deadlocks.asked).containsExactly(TestProcess.POINT.space());
   }
 
   @Test
   void sp15_aDeadlockThatTwoSnapshotsShowEndsTheGeneration() {
     Generation open = openedAt(time.now());
+    block("p", "a");
+    block("q", "b");
     time.advance(Duration.ofSeconds(2));
-    takeSnapshot(open);
+    session.deadlocks.scan(TestProcess.POINT.space());
     assertThat(monitor.deadlock(open, time.now())).isEmpty();
     assertThat(monitor.deadlock(open, time.now())).isEmpty();
 
     time.advance(Duration.ofSeconds(1));
-    takeSnapshot(open);
+    session.deadlocks.scan(TestProcess.POINT.space());
 
     assertThat(monitor.deadlock(open, time.now()).orElseThrow().claims()).containsExactly("a1");
   }
@@ -124,22 +124,24 @@ class GenerationMonitorTest {
     return new ManualClock("next").now();
   }
 
-  private void takeSnapshot(Generation open) {
-    Moment now = time.now();
-    snapshot =
-        Optional.of(
-            new WaitGraphSnapshot(
-                now,
-                now,
-                List.of(
-                    blocked("p", open.nonce(), "a", "b", "a1"),
-                    blocked("q", "n", "b", "a", "b1"))));
-  }
-
-  private static WaitingAgents blocked(
-      String point, String nonce, String agent, String other, String op) {
-    return new WaitingAgents(
-        point, nonce, Set.of(agent), Set.of(agent), Set.of(other), 0, Set.of(op));
+  private void block(String point, String agent) {
+    Spec both = new Spec(Set.of("a", "b"), CompletionRule.ALL, TestProcess.TIMEOUT);
+    Arrive call =
+        new Arrive(
+            agent + "1",
+            1,
+            agent,
+            Optional.of("other"),
+            new ExpectedSpec(Optional.of(both), Optional.empty()),
+            Optional.empty(),
+            Optional.empty(),
+            ArrivalStatus.OK,
+            Optional.empty(),
+            true,
+            time.now());
+    try (Journal journal = store.create(TestProcess.POINT.space().journal(point))) {
+      journal.append(List.of(SyncRecordCodec.encode(Head.FIRST), SyncRecordCodec.encode(call)));
+    }
   }
 
   private static Generation openedAt(Moment at) {

@@ -188,7 +188,7 @@ class JournalRotationTest {
   void j08_agentsArriveOnceInAFullJournal_andItsGenerationCanBeForced() {
     other.declare("a", "b", "c");
     SyncFuture first = mine.future("a", "b", "c");
-    first.enqueue();
+    first.arrive();
     mine.worker().runQueued();
     first.withdraw();
 

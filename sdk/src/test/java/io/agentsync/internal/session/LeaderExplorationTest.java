@@ -15,7 +15,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
- * Explores all orders of the steps of {@link NotificationThread}: whatever the order, each agent is
+ * Explores all orders of the steps of {@link Notifications}: whatever the order, each agent is
  * woken, without the look once a second that would hide a lost wake-up.
  */
 class LeaderExplorationTest {

@@ -2,20 +2,12 @@ package io.agentsync.internal.session;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.agentsync.internal.registry.AgentLife;
 import io.agentsync.internal.syncpoint.Generation;
 import io.agentsync.internal.syncpoint.SyncPoint;
 import io.agentsync.internal.syncpoint.SyncRecord.Head;
 import io.agentsync.internal.syncpoint.SyncRecord.Lost;
 import io.agentsync.internal.syncpoint.SyncRecord.Withdraw;
-import io.agentsync.model.StoreException;
 import java.time.Duration;
-import java.util.ArrayDeque;
-import java.util.ArrayList;
-import java.util.Deque;
-import java.util.HashMap;
-import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -27,29 +19,32 @@ class LostAgentMonitorTest {
   private static final Duration GRACE = Duration.ofSeconds(15);
 
   private final ManualClock time = new ManualClock("boot");
-  private final Map<String, AgentLife> lives = new HashMap<>();
-  private final LostAgentMonitor monitor = new LostAgentMonitor((agent, since) -> life(agent));
+  private final ScriptedStore store = new ScriptedStore();
+  private final AgentLives lives = new AgentLives(store.scripted(), time);
+  private final LostAgentMonitor monitor = new LostAgentMonitor(lives);
   private final OperationIds ids = new OperationIds("s");
 
   @Test
   void sp13_anAgentThatIsGoneForLongerThanTheGraceIsLost() {
     Generation open = waitingFor("b");
-    lives.put("b", gone());
+    die("b");
     time.advance(GRACE.minusMillis(1));
-    assertThat(lost(monitor, open)).isEmpty();
+    assertThat(lost(open)).isEmpty();
 
     time.advance(Duration.ofMillis(1));
 
-    assertThat(lost(monitor, open).orElseThrow().agents()).containsExactly("b");
-    assertThat(lost(monitor, open).orElseThrow().reason())
-        .contains("b is lost", "its process is gone", "1970-01-01T01:00:00Z");
+    assertThat(lost(open).orElseThrow().agents()).containsExactly("b");
+    assertThat(lost(open).orElseThrow().reason())
+        .contains("b is lost", "is gone", "1970-01-01T01:00:00Z");
   }
 
   @Test
   void sp13_withFailFast_anAgentThatHadDiedBeforeIsLost_butNotOneThatHadLeft() {
+    die("b");
+    live("c").agents.deregister("c");
+    lives.of("c", time.now());
+    time.advance(GRACE);
     Generation open = waitingFor("b", "c");
-    lives.put("b", AgentLife.gone(time.now(), false, "its process is gone"));
-    lives.put("c", AgentLife.gone(time.now(), false, AgentLife.DEREGISTERED));
     time.advance(GRACE);
 
     assertThat(monitor.lost(open, GRACE, true, ids, time.now()).orElseThrow().agents())
@@ -58,76 +53,69 @@ class LostAgentMonitorTest {
 
   @Test
   void sp13_anAgentThatHasNotLivedSinceTheOpeningIsNotLost() {
+    die("b");
+    time.advance(GRACE);
     Generation open = waitingFor("b");
-    lives.put("b", AgentLife.gone(time.now(), false, "its process is gone"));
     time.advance(GRACE.multipliedBy(2));
 
-    assertThat(lost(monitor, open)).isEmpty();
+    assertThat(lost(open)).isEmpty();
   }
 
   @Test
   void sp13_unregisteredAndLivingAgentsAreNotLost() {
     Generation open = waitingFor("b", "c");
-    lives.put("c", AgentLife.alive(true, "was seen just now"));
+    live("c");
     time.advance(GRACE.multipliedBy(2));
 
-    assertThat(lost(monitor, open)).isEmpty();
+    assertThat(lost(open)).isEmpty();
   }
 
   @Test
   void sp13_anAgentThatIsBackBeforeTheRecordIsWrittenIsNotLost() {
     Generation open = waitingFor("b");
-    Deque<AgentLife> answers = new ArrayDeque<>(List.of(gone(), AgentLife.alive(true, "is back")));
+    die("b");
+    store.before("open", 2, () -> live("b"));
     time.advance(GRACE);
 
-    assertThat(lost(new LostAgentMonitor((agent, since) -> answers.remove()), open)).isEmpty();
-    assertThat(answers).isEmpty();
+    assertThat(lost(open)).isEmpty();
+    assertThat(store.playedOut()).isTrue();
   }
 
   @Test
   void sp13_anAgentThatArrivesAndWithdrawsIsWaitedForAnew() {
     SyncPoint point = waitingPoint("a", "b", "c");
-    lives.put("b", gone());
+    die("b");
     time.advance(GRACE.dividedBy(2));
     point.accept(StoreContent.arrival("b1", 1, "b", time.now(), "b"));
     point.accept(new Withdraw("w", 1, "a1", "b1", "b", time.now()));
     Generation open = point.open().orElseThrow();
     time.advance(GRACE.minusMillis(1));
-    assertThat(lost(monitor, open)).isEmpty();
+    assertThat(lost(open)).isEmpty();
 
     time.advance(Duration.ofMillis(1));
-    assertThat(lost(monitor, open)).isPresent();
+    assertThat(lost(open)).isPresent();
   }
 
   @Test
   void sp13_fiftyMissingAgentsAreReadAtATime() {
     String[] missing = IntStream.range(0, 120).mapToObj(i -> "m" + i).toArray(String[]::new);
     Generation open = waitingFor(missing);
-    lives.put("m99", gone());
+    die("m99");
     time.advance(GRACE);
-    List<String> asked = new ArrayList<>();
-    LostAgentMonitor asks =
-        new LostAgentMonitor(
-            (agent, since) -> {
-              asked.add(agent);
-              return life(agent);
-            });
+    int before = store.calls("open");
 
-    assertThat(lost(asks, open)).isEmpty();
-    assertThat(lost(asks, open)).isEmpty();
-    assertThat(asked).hasSize(100).doesNotHaveDuplicates();
-    assertThat(lost(asks, open).orElseThrow().agents()).containsExactly("m99");
+    assertThat(lost(open)).isEmpty();
+    assertThat(lost(open)).isEmpty();
+    assertThat(store.calls("open") - before).isEqualTo(100);
+    assertThat(lost(open).orElseThrow().agents()).containsExactly("m99");
   }
 
   @Test
   void sp13_anUnreadableRegistryProvesNothing() {
-    LostAgentMonitor blind =
-        new LostAgentMonitor(
-            (agent, since) -> {
-              throw new StoreException("there", "cannot be read", null);
-            });
+    die("b");
+    store.breakDown("open");
 
-    assertThat(blind.lost(waitingFor("b"), Duration.ZERO, false, ids, time.now())).isEmpty();
+    assertThat(monitor.lost(waitingFor("b"), Duration.ZERO, false, ids, time.now())).isEmpty();
   }
 
   @Test
@@ -142,16 +130,20 @@ class LostAgentMonitorTest {
     assertThat(monitor.isDue(open, time.now())).isTrue();
   }
 
-  private AgentLife life(String agent) {
-    return lives.getOrDefault(agent, AgentLife.UNREGISTERED);
+  private TestRegistry live(String agent) {
+    TestRegistry process = new TestRegistry(store.plain(), time);
+    process.register(agent);
+    return process;
   }
 
-  private AgentLife gone() {
-    return AgentLife.gone(time.now(), true, "its process is gone");
+  /** Lets an agent die, and this process notice it. */
+  private void die(String agent) {
+    live(agent).close();
+    lives.of(agent, time.now());
   }
 
-  private Optional<Lost> lost(LostAgentMonitor by, Generation open) {
-    return by.lost(open, GRACE, false, ids, time.now());
+  private Optional<Lost> lost(Generation open) {
+    return monitor.lost(open, GRACE, false, ids, time.now());
   }
 
   private Generation waitingFor(String... missing) {

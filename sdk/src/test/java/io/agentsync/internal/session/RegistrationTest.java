@@ -8,10 +8,10 @@ import io.agentsync.internal.follow.AgentJournals;
 import io.agentsync.internal.follow.AgentReader;
 import io.agentsync.internal.inspect.AgentCleanup;
 import io.agentsync.internal.inspect.StoreCleanup;
-import io.agentsync.internal.registry.AgentLife;
 import io.agentsync.internal.registry.AgentRecord.Head;
 import io.agentsync.internal.registry.Profile;
 import io.agentsync.internal.registry.Registration;
+import io.agentsync.internal.session.AgentLives.AgentLife;
 import io.agentsync.journal.Journal;
 import io.agentsync.journal.JournalStore;
 import io.agentsync.journal.JournalStore.Life;
@@ -212,7 +212,7 @@ class RegistrationTest {
     one.register("a");
     assertThat(one.agents.heartbeat("a")).isTrue();
     assertThat(other.agents.deregister("a")).isTrue();
-    assertThat(other.notified).containsExactly(one.session.id());
+    assertThat(other.notifier.notified).containsExactly(one.session.id());
 
     one.agents.journalChanged(AgentJournals.of("a"));
     assertThat(one.agents.heartbeat("a")).isFalse();
@@ -352,7 +352,7 @@ class RegistrationTest {
 
   @Test
   void sp13_anAgentIsGoneAfterItsProcess_notAfterALateHeartbeat() {
-    RegistryLifeReader lives = new RegistryLifeReader(store.plain(), time);
+    AgentLives lives = new AgentLives(store.plain(), time);
     Moment before = time.now();
     assertThat(lives.of("a", before)).isEqualTo(AgentLife.UNREGISTERED);
     time.advance(SECOND);
@@ -370,12 +370,12 @@ class RegistrationTest {
     time.advance(SECOND);
     assertThat(lives.of("a", time.now()).goneSince()).hasValue(seen);
     assertThat(lives.of("a", time.now()).livedAfter()).isFalse();
-    assertThat(new RegistryLifeReader(store.plain(), time).of("a", before).livedAfter()).isTrue();
+    assertThat(new AgentLives(store.plain(), time).of("a", before).livedAfter()).isTrue();
   }
 
   @Test
   void sp13_aDeregisteredAgentIsGoneUntilItIsRegisteredAgain() {
-    RegistryLifeReader lives = new RegistryLifeReader(store.plain(), time);
+    AgentLives lives = new AgentLives(store.plain(), time);
     Moment opening = time.now();
     one.register("a");
     one.agents.deregister("a");
@@ -420,7 +420,7 @@ class RegistrationTest {
   /** Removes agents, and no sync points. */
   private CleanupReport clean(Optional<Duration> staleAgents) {
     CleanupOptions options = new CleanupOptions(DAY, Set.of(SyncState.ERROR), staleAgents, false);
-    StoreSession session = new StoreSession(store.plain(), time, time.now());
+    StoreSession session = StoreSession.open(store.plain(), time, time.now());
     try {
       return new StoreCleanup(
               store.plain(), List.of(TestProcess.POINT.space()), options, () -> session, time.now())

@@ -34,7 +34,7 @@ class StoreSessionTest {
     ManualClock time = new ManualClock("here");
     Spec both = new Spec(Set.of("a", "b"), CompletionRule.ALL, TestProcess.TIMEOUT);
     try (JournalStore store = Engines.open("memory://" + UUID.randomUUID(), Durability.PROCESS)) {
-      StoreSession session = new StoreSession(store, time, time.now());
+      StoreSession session = StoreSession.open(store, time, time.now());
       session.close();
 
       SessionHandle owner = new SessionHandle(store, time, Duration.ZERO, Optional.empty());
@@ -53,7 +53,7 @@ class StoreSessionTest {
             Set.of("a", "b", "c", "d", "e", "f", "late"), CompletionRule.ALL, TestProcess.TIMEOUT);
     ExecutorService threads = Executors.newCachedThreadPool();
     try (JournalStore store = Engines.open("memory://" + UUID.randomUUID(), Durability.PROCESS)) {
-      StoreSession session = new StoreSession(store, time, time.now());
+      StoreSession session = StoreSession.open(store, time, time.now());
       SessionHandle owner = new SessionHandle(store, time, Duration.ZERO, Optional.empty());
       List<Future<SyncResult>> calls = new ArrayList<>();
       for (String agent : agents) {

@@ -22,7 +22,7 @@ class SyncFutureTest {
   @Test
   void anArrivalThatNoOtherAgentAppendsIsAppendedByItsCaller() throws Exception {
     SyncFuture alone = process.future("a");
-    alone.enqueue();
+    alone.arrive();
 
     assertThat(content.records(Arrive.class)).isEmpty();
     assertThat(alone.await(SHORT).success()).isTrue();
@@ -31,7 +31,7 @@ class SyncFutureTest {
   @Test
   void anotherAgentAppendsBothArrivals() throws Exception {
     SyncFuture first = process.future("a", "b");
-    first.enqueue();
+    first.arrive();
     process.call("b", "a").result();
 
     assertThat(first.await(LONG).success()).isTrue();
@@ -41,7 +41,7 @@ class SyncFutureTest {
   @Test
   void sp06_anAgentThatIsInterruptedBeforeTheAppendHasNeverArrived() {
     SyncFuture first = process.future("a", "b");
-    first.enqueue();
+    first.arrive();
     Thread.currentThread().interrupt();
 
     assertThatThrownBy(() -> first.await(LONG)).isInstanceOf(InterruptedException.class);
@@ -52,7 +52,7 @@ class SyncFutureTest {
   void anInterruptIsKept_whereTheStoreFailsToWithdraw() {
     TestProcess scripted = new TestProcess("scripted", store.scripted(), new ManualClock("here"));
     SyncFuture a = scripted.future("a", "b");
-    a.enqueue();
+    a.arrive();
     scripted.worker().runQueued();
     store.breakDown("append");
     Thread.currentThread().interrupt();

@@ -1,9 +1,5 @@
 package io.agentsync.internal.session;
 
-import io.agentsync.internal.deadlock.WaitGraphSnapshot;
-import io.agentsync.internal.follow.JournalFollower;
-import io.agentsync.internal.follow.SyncPointJournals;
-import io.agentsync.internal.follow.WaitingAgentsReader;
 import io.agentsync.internal.syncpoint.CompletionRule;
 import io.agentsync.internal.syncpoint.DeclareOperation;
 import io.agentsync.internal.syncpoint.JoinOperation.FindGeneration;
@@ -11,29 +7,33 @@ import io.agentsync.internal.syncpoint.JoinRequest;
 import io.agentsync.internal.syncpoint.Operation;
 import io.agentsync.internal.syncpoint.RepairOperation;
 import io.agentsync.internal.syncpoint.Spec;
-import io.agentsync.internal.syncpoint.SyncPoint;
-import io.agentsync.internal.syncpoint.SyncRecord;
 import io.agentsync.journal.Engines;
 import io.agentsync.journal.JournalName;
 import io.agentsync.journal.JournalStore;
+import io.agentsync.journal.Notifier;
 import io.agentsync.journal.Space;
 import io.agentsync.model.AgentSyncException;
 import io.agentsync.model.ArrivalStatus;
 import io.agentsync.model.Durability;
-import io.agentsync.model.Moment;
 import io.agentsync.model.RepairReport;
 import io.agentsync.model.SyncOptions;
 import io.agentsync.model.SyncRepair;
 import io.agentsync.model.SyncResult;
 import io.agentsync.model.TimeSource;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** One process at one sync point: the real worker, on the thread of the test. */
+/** One process at one sync point: the real session and worker, on the thread of the test. */
 public final class TestProcess {
 
   public static final JournalName POINT = new JournalName(Space.of("syncpoints"), "p");
@@ -42,8 +42,8 @@ public final class TestProcess {
   private static final long LONG = 4L * 1024 * 1024;
 
   private final String session;
-  private final DeliveredOutcomes delivered;
-  private final Set<String> notified = new HashSet<>();
+  final StoreSession real;
+  final ScriptedNotifier notifier = new ScriptedNotifier();
   private final SyncPointWorker worker;
   private @Nullable PendingOperation<?> newestCall;
 
@@ -58,50 +58,39 @@ public final class TestProcess {
       Durability durability,
       long longestJournal) {
     this.session = session;
-    this.delivered = new DeliveredOutcomes(time.now());
-    OperationIds ids = new OperationIds(session);
-    JournalFollower<SyncRecord, SyncPoint> journal =
-        new JournalFollower<>(SyncPointJournals.KIND, store, POINT);
-    OutcomePublisher outcomes =
-        new OutcomePublisher(journal, durability, ids, session, notified::addAll);
-    JournalRotation rotation = new JournalRotation(journal, time, ids, longestJournal);
-    PastGenerations past = new PastGenerations(store, POINT);
-    WaitCauses causes = unexplained(time);
-    GenerationMonitor monitor =
-        new GenerationMonitor(
-            POINT,
-            new LostAgentMonitor(new RegistryLifeReader(store, time)),
-            new EarlierBoots(store),
-            space -> look(store, time, space),
-            causes,
-            ids);
-    OperationRunner operations =
-        new OperationRunner(journal, outcomes, rotation, past, causes, ids);
-    this.worker =
-        new SyncPointWorker(journal, operations, monitor, outcomes, rotation, time, host());
-  }
-
-  /** Looks for causes in an empty store, so that no other thread meets the faults of a test. */
-  static WaitCauses unexplained(TimeSource time) {
+    // Causes are looked for in an empty store, so that no other thread meets the faults of a test.
     JournalStore empty = Engines.open("memory://unexplained", Durability.PROCESS);
-    return new WaitCauses(POINT, empty, new WaitExplainer(empty, time), cause -> {});
+    this.real =
+        new StoreSession(
+            named(store, durability),
+            time,
+            time.now(),
+            longestJournal,
+            new WaitExplainer(empty, time));
+    this.worker = real.workers.enter(POINT);
   }
 
-  private SyncPointWorker.Host host() {
-    return new SyncPointWorker.Host() {
-      @Override
-      public void journalOpened() {}
-
-      @Override
-      public void schedule(SyncPointWorker waits) {}
-    };
+  /** Returns the store with a session that has the name of this process, and leaves no trace. */
+  private JournalStore named(JournalStore store, Durability durability) {
+    return proxy(
+        JournalStore.class,
+        (self, method, arguments) -> {
+          try {
+            return switch (method.getName()) {
+              case "openSession" -> proxy(JournalStore.Session.class, (any, id, none) -> session);
+              case "durability" -> durability;
+              case "withShortTimeout" -> store;
+              case "notifier" -> notifier;
+              default -> method.invoke(store, arguments);
+            };
+          } catch (InvocationTargetException e) {
+            throw e.getCause();
+          }
+        });
   }
 
-  /** Returns a new snapshot for each call. */
-  private static Optional<WaitGraphSnapshot> look(
-      JournalStore store, TimeSource time, Space space) {
-    Moment now = time.now();
-    return Optional.of(new WaitGraphSnapshot(now, now, new WaitingAgentsReader(store).read(space)));
+  static <T> T proxy(Class<T> type, InvocationHandler answers) {
+    return type.cast(Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, answers));
   }
 
   /** Lets an agent arrive and wait for others. */
@@ -186,33 +175,15 @@ public final class TestProcess {
 
   /** Returns the sessions that were notified. */
   Set<String> notified() {
-    return notified;
+    return Set.copyOf(notifier.notified);
   }
 
   /** Returns the future of an agent that has not arrived yet. */
   SyncFuture future(String agent, String... others) {
+    SessionHandle owner =
+        new SessionHandle(real.impatientStore, real.time, Duration.ZERO, Optional.empty());
     return new SyncFuture(
-        worker,
-        new FindGeneration(request(agent, view(agent, others), Optional.empty(), Optional.empty())),
-        SyncOptions.none(),
-        null,
-        new SyncFuture.Listener() {
-          @Override
-          public SyncResult deliver(SyncResult result) {
-            return result;
-          }
-
-          @Override
-          public void ended(SyncFuture call) {}
-
-          @Override
-          public boolean await(SyncFuture call) {
-            return false;
-          }
-
-          @Override
-          public void wake(Thread waiting) {}
-        });
+        worker, owner, agent, view(agent, others), SyncOptions.none(), Thread.currentThread());
   }
 
   private static Optional<Spec> view(String agent, String... others) {
@@ -254,7 +225,7 @@ public final class TestProcess {
       Optional<Duration> timeout,
       Optional<Integer> least,
       Optional<Object> payload) {
-    DeliveredOutcomes.Told told = delivered.of(POINT, agent);
+    DeliveredOutcomes.Told told = real.delivered.of(POINT, agent);
     return new JoinRequest(
         "p",
         "memory",
@@ -273,11 +244,36 @@ public final class TestProcess {
     RecordingSink<SyncResult> sink =
         new RecordingSink<>(
             result ->
-                delivered
+                real.delivered
                     .of(POINT, request.agent())
                     .tell(result.outcome().ofGeneration() ? result.generation() : 0));
     newestCall = new PendingOperation<>(new FindGeneration(request), sink);
     worker.enqueue(newestCall);
     return sink;
+  }
+
+  /** Notes which sessions are notified, and does something when a thread begins to listen. */
+  static final class ScriptedNotifier implements Notifier {
+    final List<String> notified = new CopyOnWriteArrayList<>();
+    Supplier<Set<JournalName>> answer = Set::of;
+
+    @Override
+    public void notifySessions(Set<String> sessions, JournalName journal) {
+      notified.addAll(sessions);
+    }
+
+    @Override
+    public void watch(Space space) {}
+
+    @Override
+    public Set<JournalName> await(Duration patience) {
+      return answer.get();
+    }
+
+    @Override
+    public void wake() {}
+
+    @Override
+    public void close() {}
   }
 }

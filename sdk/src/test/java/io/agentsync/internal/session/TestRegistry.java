@@ -2,12 +2,9 @@ package io.agentsync.internal.session;
 
 import io.agentsync.internal.registry.Profile;
 import io.agentsync.internal.registry.Registration;
-import io.agentsync.journal.JournalName;
 import io.agentsync.journal.JournalStore;
 import io.agentsync.journal.JournalStore.Session;
 import io.agentsync.model.TimeSource;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
@@ -18,26 +15,16 @@ final class TestRegistry implements AutoCloseable {
 
   final Session session;
   final RegisteredAgents agents;
-  final List<String> notified = new ArrayList<>();
+  final TestProcess.ScriptedNotifier notifier = new TestProcess.ScriptedNotifier();
   private final TimeSource time;
 
   TestRegistry(JournalStore store, TimeSource time) {
     this.time = time;
     this.session = store.openSession(time.now());
-    RegisteredAgents.AgentNotifier notifier =
-        new RegisteredAgents.AgentNotifier() {
-          @Override
-          public void listenFor(RegisteredAgents registered) {
-            // Tests call journalChanged instead.
-          }
-
-          @Override
-          public void notifySession(String other, JournalName agent) {
-            notified.add(other);
-          }
-        };
+    JournalStore notifying = TestProcess.proxy(JournalStore.class, (any, asked, own) -> notifier);
+    Notifications notifications = new Notifications(notifying, session, Map.of());
     this.agents =
-        new RegisteredAgents(store, session, time, new OperationIds(session.id()), notifier);
+        new RegisteredAgents(store, session, time, new OperationIds(session.id()), notifications);
   }
 
   Registration register(String agent) {

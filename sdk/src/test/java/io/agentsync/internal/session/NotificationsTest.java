@@ -3,22 +3,18 @@ package io.agentsync.internal.session;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.agentsync.journal.JournalName;
-import io.agentsync.journal.JournalStore;
-import io.agentsync.journal.Notifier;
-import io.agentsync.journal.Space;
-import java.lang.reflect.Proxy;
 import java.time.Duration;
-import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 
 /** The thread that ends the waits of all agents at their deadline, unless one of them does that. */
-class NotificationThreadTest {
+class NotificationsTest {
 
   private final ScriptedStore store = new ScriptedStore();
   private final ManualClock time = new ManualClock("here");
@@ -29,7 +25,7 @@ class NotificationThreadTest {
   void sp12_aFailingNotifierNeitherEndsTheThreadNorKeepsItBusy() throws Exception {
     AtomicInteger asked = new AtomicInteger();
     CountDownLatch askedAgain = new CountDownLatch(3);
-    NotificationThread thread =
+    Notifications thread =
         thread(
             () -> {
               asked.incrementAndGet();
@@ -48,14 +44,14 @@ class NotificationThreadTest {
 
   @Test
   void w1_anAgentThatBlocksIsWokenByTheNotificationItself() throws Exception {
-    NotificationThread thread =
+    Notifications thread =
         thread(
             () -> {
               other.call("b", "a");
               return Set.of(TestProcess.POINT);
             });
     SyncFuture call = mine.future("a", "b");
-    call.enqueue();
+    call.arrive();
     mine.worker().runQueued();
 
     thread.open();
@@ -67,9 +63,9 @@ class NotificationThreadTest {
   void w1_theThreadListensForCallsThatAnAgentLeavesBehind() throws Exception {
     BlockingQueue<Thread> listeners = new LinkedBlockingQueue<>();
     SyncFuture call = mine.future("a", "b");
-    call.enqueue();
+    call.arrive();
     mine.worker().runQueued();
-    NotificationThread thread =
+    Notifications thread =
         thread(
             () -> {
               listeners.add(Thread.currentThread());
@@ -87,42 +83,8 @@ class NotificationThreadTest {
     thread.stop();
   }
 
-  private NotificationThread thread(Answer await) {
-    JournalStore notifying =
-        (JournalStore)
-            Proxy.newProxyInstance(
-                JournalStore.class.getClassLoader(),
-                new Class<?>[] {JournalStore.class},
-                (store, asked, session) -> new ScriptedNotifier(await));
-    return new NotificationThread(
-        new Notifications(
-            notifying,
-            store.plain().openSession(time.now()),
-            Map.of(TestProcess.POINT, mine.worker())));
-  }
-
-  private interface Answer {
-    Set<JournalName> get();
-  }
-
-  /** A notifier that does something when a thread begins to listen. */
-  private record ScriptedNotifier(Answer answer) implements Notifier {
-
-    @Override
-    public void notifySessions(Set<String> sessions, JournalName journal) {}
-
-    @Override
-    public void watch(Space space) {}
-
-    @Override
-    public Set<JournalName> await(Duration patience) {
-      return answer.get();
-    }
-
-    @Override
-    public void wake() {}
-
-    @Override
-    public void close() {}
+  private Notifications thread(Supplier<Set<JournalName>> answer) {
+    mine.notifier.answer = answer;
+    return mine.real.notifications;
   }
 }

@@ -3,7 +3,6 @@ package io.agentsync.internal.session;
 import io.agentsync.internal.follow.AgentJournals;
 import io.agentsync.internal.follow.JournalReader;
 import io.agentsync.internal.follow.SessionStatusReader;
-import io.agentsync.internal.registry.AgentLife;
 import io.agentsync.internal.registry.AgentLiveness;
 import io.agentsync.internal.registry.AgentRecord;
 import io.agentsync.internal.registry.AgentState;
@@ -22,14 +21,14 @@ import java.util.stream.Stream;
 /**
  * Tells whether agents live: by the registry, and by what this process has seen at earlier calls.
  */
-final class RegistryLifeReader implements LostAgentMonitor.AgentLives {
+final class AgentLives {
 
   private final JournalStore store;
   private final TimeSource time;
   private final JournalReader<AgentRecord, AgentState> reader;
   private final Map<String, Observation> observations = new ConcurrentHashMap<>();
 
-  RegistryLifeReader(JournalStore store, TimeSource time) {
+  AgentLives(JournalStore store, TimeSource time) {
     this.store = store;
     this.time = time;
     this.reader = new JournalReader<>(AgentJournals.KIND, store);
@@ -51,8 +50,13 @@ final class RegistryLifeReader implements LostAgentMonitor.AgentLives {
     }
   }
 
-  @Override
-  public AgentLife of(String agent, Moment since) {
+  /**
+   * Reads what is known of an agent.
+   *
+   * @param since the opening of the generation: an agent that has not lived since is not lost
+   * @throws io.agentsync.model.StoreException if the registry cannot be read
+   */
+  AgentLife of(String agent, Moment since) {
     AgentState state =
         reader
             .read(AgentJournals.of(agent))
@@ -101,5 +105,31 @@ final class RegistryLifeReader implements LostAgentMonitor.AgentLives {
 
   private static boolean after(Moment since, Moment moment) {
     return since.until(moment).map(gap -> !gap.isNegative()).orElse(false);
+  }
+
+  /**
+   * Whether an agent that others wait for is gone. A generation ends as {@code AGENT_LOST} only if
+   * the agent is gone, and was alive after the generation was opened (SP-13).
+   *
+   * @param goneSince since when this process knows that the agent is gone; empty if that is not
+   *     proven
+   * @param livedAfter whether the agent was alive after that generation was opened
+   * @param evidence the reason for the state, in words
+   */
+  record AgentLife(Optional<Moment> goneSince, boolean livedAfter, String evidence) {
+
+    /** The evidence for an agent that has left, and has not died. */
+    static final String DEREGISTERED = "was deregistered";
+
+    static final AgentLife UNREGISTERED =
+        new AgentLife(Optional.empty(), false, "is not registered");
+
+    static AgentLife alive(boolean livedAfter, String evidence) {
+      return new AgentLife(Optional.empty(), livedAfter, evidence);
+    }
+
+    static AgentLife gone(Moment since, boolean livedAfter, String evidence) {
+      return new AgentLife(Optional.of(since), livedAfter, evidence);
+    }
   }
 }

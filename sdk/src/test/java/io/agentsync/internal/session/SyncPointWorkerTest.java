@@ -1,0 +1,47 @@
+package io.agentsync.internal.session;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.agentsync.internal.syncpoint.EndIfOverdue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Phaser;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+class SyncPointWorkerTest {
+
+  private static final int ROUNDS = 20_000;
+
+  @Test
+  @Timeout(120)
+  void aRequestThatComesDuringATurnIsTakenBeforeBothThreadsReturn() {
+    SyncPointWorker worker =
+        new TestProcess("mine", new ScriptedStore().plain(), new ManualClock("here")).worker();
+    AtomicInteger done = new AtomicInteger();
+    AtomicInteger left = new AtomicInteger();
+    Phaser rounds =
+        new Phaser(2) {
+          @Override
+          protected boolean onAdvance(int round, int threads) {
+            left.addAndGet(threads * (round + 1) - done.get());
+            return round == ROUNDS;
+          }
+        };
+    Runnable requests =
+        () -> {
+          do {
+            worker.enqueue(
+                new PendingOperation<>(
+                    new EndIfOverdue(), new RecordingSink<>(open -> done.incrementAndGet())));
+            worker.runQueued();
+          } while (rounds.arriveAndAwaitAdvance() >= 0);
+        };
+
+    CompletableFuture<Void> other = CompletableFuture.runAsync(requests);
+    requests.run();
+    other.join();
+
+    assertThat(left).hasValue(0);
+  }
+}
