@@ -71,10 +71,9 @@ final class GenerationMonitor {
 
   /** Returns the record that ends the generation; empty if it goes on. */
   Optional<? extends SyncRecord> end(Generation open, OperationRunner operations, Moment now) {
-    WaitingOperations waiting = operations.waiting();
     Duration left = deadlines.untilNext(open, now).orElse(null);
     if (left != null && left.compareTo(Duration.ZERO) > 0) {
-      causes.observe(open, left, !waiting.isEmpty(), now);
+      causes.observe(open, left, operations.anyWaiting(), now);
     } else if (left != null && !operations.sparesOverdue()) {
       Deadline passed = deadlines.judge(open, now).orElseThrow();
       Optional<CauseFacts> cause = causes.ofEnd(open, now.wallAfter(left), any -> true);
@@ -83,11 +82,11 @@ final class GenerationMonitor {
     if (earlierBoots.left(open, now)) {
       return earlierBoots.end(open, ids.next(), now);
     }
-    if (waiting.isEmpty()) {
+    if (!operations.anyWaiting()) {
       return Optional.empty();
     }
-    boolean failFast = waiting.failFast(open.number());
-    Duration grace = losses.isDue(open, now) ? waiting.shortestGrace(open.number()) : null;
+    boolean failFast = operations.failFast(open.number());
+    Duration grace = losses.isDue(open, now) ? operations.shortestGrace(open.number()) : null;
     Lost lost =
         grace == null || losses.rests(grace)
             ? null

@@ -7,15 +7,19 @@ import io.agentsync.internal.syncpoint.Operation.Step;
 import io.agentsync.internal.syncpoint.SyncPoint;
 import io.agentsync.internal.syncpoint.SyncRecord;
 import io.agentsync.internal.syncpoint.SyncRecord.Arrive;
+import io.agentsync.internal.syncpoint.SyncRecord.Declare;
 import io.agentsync.model.AgentSyncException;
 import io.agentsync.model.Moment;
 import io.agentsync.model.StoreException;
 import io.agentsync.model.StoreUnreachableException;
 import io.agentsync.model.SyncResult;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.LongPredicate;
 import org.jspecify.annotations.Nullable;
@@ -26,7 +30,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>One thread at a time may use it; {@link #submit} and {@link #cancel} are for all threads.
  */
-public final class OperationRunner {
+final class OperationRunner {
 
   private final JournalFollower<SyncRecord, SyncPoint> journal;
   private final OutcomePublisher outcomes;
@@ -42,7 +46,12 @@ public final class OperationRunner {
   /** Unlike an ArrayDeque, it loses nothing if there is no memory for one more. */
   private final List<PendingOperation<?>> active = new ArrayList<>();
 
-  private final WaitingOperations waiting = new WaitingOperations();
+  /** By the generation that they wait for; no list is empty. */
+  private final Map<Long, List<PendingOperation<?>>> waiting = new HashMap<>();
+
+  /** Spares each arrival a look at all waiting operations, as few callers ask for it. */
+  private boolean failFastUsed;
+
   private @Nullable String unusedId;
 
   OperationRunner(
@@ -89,9 +98,11 @@ public final class OperationRunner {
   }
 
   private void giveUp(PendingOperation<?> operation) {
-    if (waiting.contains(operation)) {
+    List<PendingOperation<?>> others = waitingFor(operation.waitsFor());
+    if (others.contains(operation)) {
       active.add(operation);
-      waiting.remove(operation);
+      others.remove(operation);
+      waiting.remove(operation.waitsFor(), List.of());
     } else if (!active.contains(operation)) {
       return;
     }
@@ -106,8 +117,29 @@ public final class OperationRunner {
     return !active.isEmpty();
   }
 
-  WaitingOperations waiting() {
-    return waiting;
+  boolean anyWaiting() {
+    return !waiting.isEmpty();
+  }
+
+  private List<PendingOperation<?>> waitingFor(long generation) {
+    return waiting.getOrDefault(generation, List.of());
+  }
+
+  /** Returns whether a deadlock ends the wait of one of the operations. */
+  boolean failFast(long generation) {
+    return failFastUsed && waitingFor(generation).stream().anyMatch(PendingOperation::failFast);
+  }
+
+  /** Returns the shortest loss grace of the operations; null if none has one. */
+  @Nullable Duration shortestGrace(long generation) {
+    Duration shortest = null;
+    for (PendingOperation<?> operation : waitingFor(generation)) {
+      Duration grace = operation.lossGrace();
+      if (grace != null && (shortest == null || grace.compareTo(shortest) < 0)) {
+        shortest = grace;
+      }
+    }
+    return shortest;
   }
 
   /** Returns whether an active operation asks for more time than the deadline that has passed. */
@@ -115,12 +147,15 @@ public final class OperationRunner {
     return active.stream().anyMatch(operation -> operation.operation().sparesOverdue());
   }
 
-  /** Returns arrivals of active operations, up to the first one that would do anything else. */
-  RecordBatch arrivals(Moment now) {
+  /**
+   * Lets active operations take the step to their arrival, up to the first one that would do
+   * anything else.
+   */
+  RecordBatch stepToArrivals(Moment now) {
     SyncPoint point = journal.state();
     RecordBatch arrivals = new RecordBatch(point);
     for (PendingOperation<?> operation : active) {
-      SyncRecord arrival = operation.arrival(point, now, unusedId());
+      SyncRecord arrival = operation.stepToArrival(point, now, unusedId());
       if (arrival == null) {
         break;
       }
@@ -180,7 +215,8 @@ public final class OperationRunner {
       }
       if (step instanceof Step.Wait<T> wait) {
         operation.waitWith(wait.then());
-        waiting.add(operation);
+        waiting.computeIfAbsent(operation.waitsFor(), none -> new ArrayList<>()).add(operation);
+        failFastUsed |= operation.failFast();
       } else if (step instanceof Step.Done<T> done) {
         complete(operation, done.result(), now);
       }
@@ -236,11 +272,16 @@ public final class OperationRunner {
 
   /** Makes the operations active that have waited for a generation that has ended. */
   void resumeEnded() {
-    for (long generation : waiting.generations()) {
+    for (long generation : List.copyOf(waiting.keySet())) {
       if (!isOpen(generation)) {
-        waiting.moveTo(active, generation);
+        resume(generation);
       }
     }
+  }
+
+  private void resume(long generation) {
+    active.addAll(waitingFor(generation));
+    waiting.remove(generation);
   }
 
   /**
@@ -272,8 +313,8 @@ public final class OperationRunner {
 
   /** Lets all operations begin anew, in another journal. */
   void restart() {
-    for (long generation : waiting.generations()) {
-      waiting.moveTo(active, generation);
+    for (long generation : List.copyOf(waiting.keySet())) {
+      resume(generation);
     }
     for (PendingOperation<?> operation : active) {
       operation.restart();
@@ -286,10 +327,10 @@ public final class OperationRunner {
   }
 
   void failWaiting(LongPredicate generations, AgentSyncException failure) {
-    for (long generation : waiting.generations()) {
+    for (long generation : List.copyOf(waiting.keySet())) {
       if (generations.test(generation)) {
-        waiting.of(generation).forEach(operation -> outcomes.fail(operation, failure));
-        waiting.removeAll(generation);
+        waitingFor(generation).forEach(operation -> outcomes.fail(operation, failure));
+        waiting.remove(generation);
       }
     }
   }
@@ -302,5 +343,66 @@ public final class OperationRunner {
   /** Frees what was read of earlier generations. */
   void forgetPast() {
     past.forget();
+  }
+
+  /** The records of one append, with the operation that each of them belongs to. */
+  static final class RecordBatch {
+
+    static final RecordBatch NONE = new RecordBatch(0);
+
+    private static final int MOST_RECORDS = 512;
+
+    private final List<SyncRecord> records = new ArrayList<>();
+    private final List<PendingOperation<?>> writers = new ArrayList<>();
+    private final long nextGeneration;
+    private boolean hasSpec;
+
+    RecordBatch(SyncPoint point) {
+      this(point.nextNumber());
+    }
+
+    private RecordBatch(long nextGeneration) {
+      this.nextGeneration = nextGeneration;
+    }
+
+    void add(SyncRecord record, PendingOperation<?> writer) {
+      records.add(record);
+      writers.add(writer);
+      hasSpec |= record instanceof Declare || (record instanceof Arrive arrive && opens(arrive));
+    }
+
+    boolean isEmpty() {
+      return records.isEmpty();
+    }
+
+    /**
+     * A spec is the last record of its batch: later arrivals refer to it instead of repeating it.
+     */
+    boolean isFull() {
+      return hasSpec || records.size() == MOST_RECORDS;
+    }
+
+    List<SyncRecord> records() {
+      return records;
+    }
+
+    List<PendingOperation<?>> writers() {
+      return writers;
+    }
+
+    /** Returns a batch for each record. */
+    List<RecordBatch> oneByOne() {
+      List<RecordBatch> each = new ArrayList<>(records.size());
+      for (int i = 0; i < records.size(); i++) {
+        RecordBatch single = new RecordBatch(nextGeneration);
+        single.add(records.get(i), writers.get(i));
+        each.add(single);
+      }
+      return each;
+    }
+
+    private boolean opens(Arrive arrive) {
+      return arrive.generation() == nextGeneration && arrive.view().spec().isPresent();
+    }
   }
 }

@@ -88,10 +88,10 @@ final class PendingOperation<T> implements Runnable {
   }
 
   /**
-   * Returns the arrival that the operation would append now; null if it would do anything else.
+   * Takes the next step if that is to append an arrival, and returns the record; else null.
    * Refusals are ignored, as the journal may have changed.
    */
-  @Nullable SyncRecord arrival(SyncPoint point, Moment now, String id) {
+  @Nullable SyncRecord stepToArrival(SyncPoint point, Moment now, String id) {
     if (!(operation instanceof FindGeneration)) {
       return null;
     }

@@ -2,6 +2,7 @@ package io.agentsync.internal.session;
 
 import io.agentsync.internal.follow.JournalFollower;
 import io.agentsync.internal.follow.SyncPointJournals;
+import io.agentsync.internal.session.OperationRunner.RecordBatch;
 import io.agentsync.internal.session.SyncPointWorkers.Release;
 import io.agentsync.internal.syncpoint.Generation;
 import io.agentsync.internal.syncpoint.SyncPoint;
@@ -38,7 +39,7 @@ import org.slf4j.LoggerFactory;
  * <p>Futures complete after the lock is released. {@link Notifications} asks for the next turn.
  *
  * <p>If an append fails, as with a full disk, its caller gets the {@code StoreException}. For all
- * other failures of the store, {@link StoreFailureHandler} decides.
+ * other failures of the store, {@link StoreOutage} decides.
  */
 final class SyncPointWorker {
 
@@ -59,8 +60,7 @@ final class SyncPointWorker {
   private final GenerationMonitor monitor;
   private final OutcomePublisher outcomes;
   private final JournalRotation rotation;
-  private final OutageTimer outage;
-  private final StoreFailureHandler failures;
+  final StoreOutage outage;
   private final TimeSource time;
   final StoreSession session;
   final JournalName point;
@@ -93,8 +93,7 @@ final class SyncPointWorker {
     this.rotation = new JournalRotation(journal, time, session.ids, session.longestJournal);
     PastGenerations past = new PastGenerations(store, point);
     this.operations = new OperationRunner(journal, outcomes, rotation, past, causes, session.ids);
-    this.outage = new OutageTimer(monitor.deadlines());
-    this.failures = new StoreFailureHandler(journal, operations, outage, time);
+    this.outage = new StoreOutage(journal, operations, monitor.deadlines());
     this.now = time.now();
   }
 
@@ -271,7 +270,7 @@ final class SyncPointWorker {
     } catch (RuntimeException | Error e) {
       justRead = false;
       checkCurrent = true;
-      failures.handle(e, patient);
+      outage.failed(e, patient, time.now());
     }
   }
 
@@ -292,7 +291,7 @@ final class SyncPointWorker {
     Duration since = now.until(start).orElse(JUST_NOW);
     return since.compareTo(JUST_NOW) >= 0 || (open != null && monitor.isOverdue(open, start))
         ? RecordBatch.NONE
-        : operations.arrivals(start);
+        : operations.stepToArrivals(start);
   }
 
   private void readJournal(boolean onlyNotified) {

@@ -2,7 +2,6 @@ package io.agentsync.internal.session;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.agentsync.internal.syncpoint.DeadlineClock;
 import io.agentsync.internal.syncpoint.Generation;
 import io.agentsync.internal.syncpoint.SyncPoint;
 import io.agentsync.internal.syncpoint.SyncRecord.Removed;
@@ -10,13 +9,13 @@ import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
 /** When a sync point has to be read again without a notification. */
-class OutageTimerTest {
+class NextLookTest {
 
   private final ManualClock time = new ManualClock("here");
   private final ScriptedStore store = new ScriptedStore();
   private final StoreContent content = new StoreContent(store.plain());
   private final TestProcess mine = new TestProcess("mine", store.plain(), time);
-  private final OutageTimer outage = new OutageTimer(new DeadlineClock());
+  private final StoreOutage outage = mine.worker().outage;
 
   @Test
   void w1_aDeclaredSyncPointHasNoDeadline() {

@@ -1,0 +1,148 @@
+package io.agentsync.internal.session;
+
+import io.agentsync.internal.follow.JournalFollower;
+import io.agentsync.internal.syncpoint.DeadlineClock;
+import io.agentsync.internal.syncpoint.Generation;
+import io.agentsync.internal.syncpoint.SyncPoint;
+import io.agentsync.internal.syncpoint.SyncRecord;
+import io.agentsync.model.AgentSyncException;
+import io.agentsync.model.JournalAlteredException;
+import io.agentsync.model.Moment;
+import io.agentsync.model.StoreBusyException;
+import io.agentsync.model.StoreException;
+import io.agentsync.model.StoreUnreachableException;
+import java.time.Duration;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Decides which operations of a sync point fail when its store has ended a turn with an error. The
+ * others stay, and the next turn tries again.
+ *
+ * <ul>
+ *   <li>Where a store refuses, such as with an unreadable file, operations with steps to take fail
+ *       at once. Agents that have arrived wait on until shortly after their deadline.
+ *   <li>Where a store does not answer, all operations wait for it, until shortly after their
+ *       deadline, or for ten seconds.
+ * </ul>
+ */
+final class StoreOutage {
+
+  /** How long after its deadline an agent waits for a failing store to tell the outcome. */
+  private static final Duration GRACE = Duration.ofSeconds(1);
+
+  /** As a rule, a ZooKeeper ensemble that has lost its leader is back before that. */
+  private static final Duration LONGEST_OUTAGE = Duration.ofSeconds(10);
+
+  private final JournalFollower<SyncRecord, SyncPoint> journal;
+  private final OperationRunner operations;
+  private final DeadlineClock deadlines;
+  private @Nullable Moment lastGood;
+  private @Nullable Moment busySince;
+  private @Nullable Moment cutOffSince;
+  private @Nullable Duration untilDeadlineWhenGood;
+  private boolean failing;
+
+  StoreOutage(
+      JournalFollower<SyncRecord, SyncPoint> journal,
+      OperationRunner operations,
+      DeadlineClock deadlines) {
+    this.journal = journal;
+    this.operations = operations;
+    this.deadlines = deadlines;
+  }
+
+  /** Notes that the store works. */
+  void good(SyncPoint point, Moment now) {
+    lastGood = now;
+    failing = false;
+    busySince = null;
+    cutOffSince = null;
+    untilDeadlineWhenGood = untilDeadline(point, now);
+  }
+
+  /**
+   * Fails the operations that cannot wait for the store any longer.
+   *
+   * @param patient whether the thread has waited seconds for another process, not milliseconds
+   */
+  void failed(Throwable error, boolean patient, Moment now) {
+    if (error instanceof JournalAlteredException altered) {
+      // The outcome of the open generation may have been among the lost records.
+      operations.failActive(altered);
+      operations.failWaiting(any -> true, altered);
+      journal.abandon(journal.state().salvaged());
+      return;
+    }
+    failing = true;
+    if (error instanceof StoreBusyException busy && !patient) {
+      busySince = busySince == null ? now : busySince;
+      if (busySince.elapsedUntil(now).compareTo(JournalFollower.PATIENCE) >= 0) {
+        refused(busy, now);
+      }
+    } else if (error instanceof StoreUnreachableException unreachable) {
+      notAnswered(unreachable, now);
+    } else if (error instanceof AgentSyncException refusal) {
+      refused(refusal, now);
+    } else {
+      // Such as a heap that is full for a moment: the journal is read again from its beginning.
+      // Without Formatter, which stays unusable if the heap was full when it was first needed.
+      notAnswered(
+          new StoreException(journal.place(), "could not be read (" + error + ")", error), now);
+    }
+  }
+
+  private void refused(AgentSyncException failure, Moment now) {
+    operations.failActive(failure);
+    boolean overdue = isGivenUp(journal.state(), now);
+    operations.failWaiting(number -> overdue || !operations.isOpen(number), failure);
+  }
+
+  private void notAnswered(StoreException failure, Moment now) {
+    cutOffSince = cutOffSince == null ? now : cutOffSince;
+    SyncPoint point = journal.state();
+    boolean hasDeadline = untilDeadline(point, now) != null || untilDeadlineWhenGood != null;
+    boolean overdue = hasDeadline && isGivenUp(point, now);
+    boolean tooLong = cutOffSince.elapsedUntil(now).compareTo(LONGEST_OUTAGE) >= 0;
+    if (overdue || tooLong) {
+      operations.failActive(failure);
+    }
+    if (overdue || (tooLong && !hasDeadline)) {
+      operations.failWaiting(any -> true, failure);
+    }
+  }
+
+  /** Returns whether the agents stop waiting for a failing store: a second after their deadline. */
+  private boolean isGivenUp(SyncPoint point, Moment now) {
+    Duration left = untilGivenUp(point, now);
+    return left.isZero() || left.isNegative();
+  }
+
+  /**
+   * Returns the time until the next deadline; while the store fails, until the agents stop waiting
+   * for it. Empty if that has passed, or there is no deadline.
+   */
+  Optional<Duration> untilDue(SyncPoint point, Moment now) {
+    if (!failing) {
+      // No process sends a notification when a closed journal has been removed.
+      boolean closed = untilDeadlineWhenGood == null && point.removed().isPresent();
+      return closed ? Optional.of(Duration.ZERO) : Optional.ofNullable(untilDeadlineWhenGood);
+    }
+    return Optional.of(untilGivenUp(point, now)).filter(left -> !left.isNegative());
+  }
+
+  private Duration untilGivenUp(SyncPoint point, Moment now) {
+    Duration left = untilDeadline(point, now);
+    if (left == null) {
+      Duration sinceGood = lastGood == null ? GRACE : lastGood.until(now).orElse(GRACE);
+      left =
+          (untilDeadlineWhenGood == null ? Duration.ZERO : untilDeadlineWhenGood).minus(sinceGood);
+    }
+    return left.plus(GRACE);
+  }
+
+  private @Nullable Duration untilDeadline(SyncPoint point, Moment now) {
+    Generation open = point.open().orElse(null);
+    return open == null ? null : deadlines.untilNext(open, now).orElse(null);
+  }
+}
