@@ -2,7 +2,7 @@ package io.agentsync;
 
 import io.agentsync.admin.NewCauses;
 import io.agentsync.admin.StoreAdmin;
-import io.agentsync.internal.session.DaemonThreads;
+import io.agentsync.internal.thread.Threads;
 import io.agentsync.model.Cause;
 import io.agentsync.model.SyncResult;
 import io.agentsync.model.TimeSource;
@@ -27,14 +27,12 @@ final class ListenerThread implements AutoCloseable, BiConsumer<String, SyncResu
   private final List<SyncListener> listeners;
   private final NewCauses causes = new NewCauses();
   private boolean failed;
-  private final ScheduledThreadPoolExecutor thread =
-      new ScheduledThreadPoolExecutor(
-          1,
-          new DaemonThreads(NAME),
-          (work, closed) -> LOG.warn("a result came after its synchronizer was closed"));
+  private final ScheduledThreadPoolExecutor thread = Threads.scheduler(NAME);
 
   private ListenerThread(List<SyncListener> listeners) {
     this.listeners = listeners;
+    thread.setRejectedExecutionHandler(
+        (work, closed) -> LOG.warn("a result came after its synchronizer was closed"));
   }
 
   /** Returns a thread for listeners; empty if there are none. */

@@ -1,5 +1,6 @@
 package io.agentsync.internal.session;
 
+import io.agentsync.internal.thread.Threads;
 import java.util.Set;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
@@ -224,17 +225,6 @@ class AwaitedFuture<T> extends CompletableFuture<T> {
 
   /** Blocks until the future is done, and keeps an interrupt for later. */
   final void blockUninterruptibly() {
-    boolean interrupted = false;
-    boolean done = false;
-    while (!done) {
-      try {
-        done = block(Long.MAX_VALUE);
-      } catch (InterruptedException e) {
-        interrupted = true;
-      }
-    }
-    if (interrupted) {
-      Thread.currentThread().interrupt();
-    }
+    Threads.uninterruptibly(Long.MAX_VALUE, (time, unit) -> block(Long.MAX_VALUE));
   }
 }

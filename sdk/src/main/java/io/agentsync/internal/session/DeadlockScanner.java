@@ -3,6 +3,7 @@ package io.agentsync.internal.session;
 import io.agentsync.internal.deadlock.WaitGraphSnapshot;
 import io.agentsync.internal.deadlock.WaitingAgents;
 import io.agentsync.internal.follow.WaitingAgentsReader;
+import io.agentsync.internal.thread.Threads;
 import io.agentsync.journal.JournalStore;
 import io.agentsync.journal.Space;
 import io.agentsync.model.Moment;
@@ -15,7 +16,6 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
-import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -37,7 +37,7 @@ final class DeadlockScanner {
   private final TimeSource time;
   private final Map<Space, WaitGraphSnapshot> newest = new ConcurrentHashMap<>();
   final Set<Space> asked = ConcurrentHashMap.newKeySet();
-  private final ScheduledThreadPoolExecutor looking = thread();
+  private final ScheduledThreadPoolExecutor looking = Threads.scheduler("agent-sync-deadlocks");
   private volatile long notBefore = System.nanoTime();
   private volatile boolean unreadable;
 
@@ -96,14 +96,5 @@ final class DeadlockScanner {
 
   private static boolean isOld(WaitGraphSnapshot snapshot, Moment now) {
     return snapshot.ended().elapsedUntil(now).compareTo(FORGOTTEN_AFTER) > 0;
-  }
-
-  private static ScheduledThreadPoolExecutor thread() {
-    ScheduledThreadPoolExecutor executor =
-        new ScheduledThreadPoolExecutor(
-            1, new DaemonThreads("agent-sync-deadlocks"), new ThreadPoolExecutor.DiscardPolicy());
-    executor.setKeepAliveTime(5, TimeUnit.SECONDS);
-    executor.allowCoreThreadTimeOut(true);
-    return executor;
   }
 }

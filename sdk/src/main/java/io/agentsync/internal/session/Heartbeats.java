@@ -4,6 +4,8 @@ import io.agentsync.internal.codec.AgentRecordCodec;
 import io.agentsync.internal.registry.AgentLiveness;
 import io.agentsync.internal.registry.CellHeartbeat;
 import io.agentsync.internal.registry.Registration;
+import io.agentsync.internal.thread.BestEffort;
+import io.agentsync.internal.thread.Threads;
 import io.agentsync.journal.JournalStore.Session;
 import io.agentsync.model.Moment;
 import io.agentsync.model.TimeSource;
@@ -16,18 +18,27 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Future;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
- * The heartbeats of the agents that a session holds. Writes them together, at most once a second.
+ * Writes the heartbeats of the agents that a session holds into its notes: together, and at most
+ * once a second.
  *
- * <p>Agents that wait or are executed have automatic heartbeats. Others have one for each call of
- * {@link #record}.
+ * <p>Agents that wait or are executed have an automatic heartbeat every ten seconds. Others have
+ * one for each call of {@link #record}.
  */
 final class Heartbeats {
 
+  private static final Logger LOG = LoggerFactory.getLogger(Heartbeats.class);
+  private static final Optional<Duration> AFTER_FAILURE = Optional.of(Duration.ofSeconds(1));
   private static final long EVERY = AgentLiveness.HEARTBEAT.toNanos();
   private static final long PACE = Duration.ofSeconds(1).toNanos();
 
@@ -38,31 +49,37 @@ final class Heartbeats {
 
   private final Session session;
   private final TimeSource time;
-  private final Runnable wake;
+  private final ScheduledExecutorService thread;
+  private final Runnable followSession;
 
   /** The calls that wait, also those of agents that the session does not hold yet. */
   private final Map<Object, Wait> waits = new ConcurrentHashMap<>();
 
-  private final ReentrantLock lock = new ReentrantLock();
   private final ReentrantLock writing = new ReentrantLock();
   private final Map<String, HeldAgent> agents = new HashMap<>();
   private volatile boolean inUse;
   private boolean anyUnwritten;
   private long lastRound;
 
+  // The rest belongs to the thread.
+  private @Nullable Future<?> planned;
+  private boolean failing;
+
   /**
    * Creates heartbeats without agents.
    *
-   * @param wake called when {@link #round} has something new to do
+   * @param followSession registers the agents anew if the session has expired
    */
-  Heartbeats(Session session, TimeSource time, Runnable wake) {
+  Heartbeats(
+      Session session, TimeSource time, ScheduledExecutorService thread, Runnable followSession) {
     this.session = session;
     this.time = time;
-    this.wake = wake;
+    this.thread = thread;
+    this.followSession = followSession;
     this.lastRound = time.now().nanos() - PACE;
   }
 
-  /** An agent that the session holds; guarded by the lock. */
+  /** An agent that the session holds; guarded by the map of them. */
   private static final class HeldAgent {
     private final Map<Object, String> waitsAt = new LinkedHashMap<>();
     private Registration registration;
@@ -121,12 +138,9 @@ final class Heartbeats {
   void hold(String agent, Registration registration) {
     long trustedUntil = time.now().nanos() + TRUST;
     boolean isNew;
-    lock.lock();
-    try {
+    synchronized (agents) {
       inUse = true;
       isNew = agents.putIfAbsent(agent, new HeldAgent(registration, trustedUntil)) == null;
-    } finally {
-      lock.unlock();
     }
     if (isNew) {
       waits.forEach(
@@ -142,29 +156,20 @@ final class Heartbeats {
 
   /** Stops the heartbeats of an agent; returns the registration by which it was held. */
   Optional<Registration> release(String agent) {
-    lock.lock();
-    try {
+    synchronized (agents) {
       return Optional.ofNullable(agents.remove(agent)).map(held -> held.registration);
-    } finally {
-      lock.unlock();
     }
   }
 
   Optional<Registration> held(String agent) {
-    lock.lock();
-    try {
+    synchronized (agents) {
       return Optional.ofNullable(agents.get(agent)).map(held -> held.registration);
-    } finally {
-      lock.unlock();
     }
   }
 
   Set<String> heldAgents() {
-    lock.lock();
-    try {
+    synchronized (agents) {
       return Set.copyOf(agents.keySet());
-    } finally {
-      lock.unlock();
     }
   }
 
@@ -233,12 +238,9 @@ final class Heartbeats {
   }
 
   private boolean isDoubtful(String agent) {
-    lock.lock();
-    try {
+    synchronized (agents) {
       HeldAgent held = agents.get(agent);
       return held == null || held.doubted || time.now().nanos() - held.trustedUntil >= 0;
-    } finally {
-      lock.unlock();
     }
   }
 
@@ -258,8 +260,32 @@ final class Heartbeats {
     return untilNext(now);
   }
 
-  /** Writes the heartbeats that are due. */
-  void flush() {
+  private void writeAndPlan() {
+    Optional<Duration> next = AFTER_FAILURE;
+    try {
+      followSession.run();
+      Optional<Duration> due = round();
+      // An engine finds out that the session has expired only when something is written.
+      followSession.run();
+      next = due;
+      failing = false;
+    } catch (RuntimeException | Error e) {
+      if (!failing) {
+        BestEffort.log(LOG, "cannot write heartbeats: agents of this process will seem late", e);
+      }
+      failing = true;
+    }
+    if (planned != null) {
+      planned.cancel(false);
+    }
+    if (next.isPresent()) {
+      planned = thread.schedule(this::writeAndPlan, next.get().toNanos(), TimeUnit.NANOSECONDS);
+    }
+  }
+
+  /** Ends the thread, and writes the heartbeats that are due. */
+  void stop() {
+    Threads.stop(thread);
     write(time.now());
   }
 
@@ -280,8 +306,7 @@ final class Heartbeats {
 
   private SortedMap<Integer, byte[]> cells(Moment now) {
     SortedMap<Integer, byte[]> cells = new TreeMap<>();
-    lock.lock();
-    try {
+    synchronized (agents) {
       lastRound = now.nanos();
       anyUnwritten = false;
       // All automatic heartbeats go out together, so that the process wakes once for all.
@@ -296,32 +321,24 @@ final class Heartbeats {
               cells.put(slot, AgentRecordCodec.encode(held.toWrite(agent), Session.MAX_NOTE_BYTES));
             }
           });
-    } finally {
-      lock.unlock();
     }
     return cells;
   }
 
   /** After a failure, any part may have been written. */
   private void writeAllAgain() {
-    lock.lock();
-    try {
+    synchronized (agents) {
       agents.values().forEach(held -> held.unwritten = true);
       lastRound = time.now().nanos();
       anyUnwritten = true;
-    } finally {
-      lock.unlock();
     }
   }
 
   private Optional<Duration> untilNext(Moment now) {
-    lock.lock();
-    try {
+    synchronized (agents) {
       long earliest = lastRound + PACE;
       Optional<Long> next = anyUnwritten ? Optional.of(earliest) : nextDue();
       return next.map(at -> Duration.ofNanos(Math.max(0, Math.max(at, earliest) - now.nanos())));
-    } finally {
-      lock.unlock();
     }
   }
 
@@ -338,8 +355,7 @@ final class Heartbeats {
   /** Changes what is known of an agent that the session holds. */
   private void change(String agent, Consumer<HeldAgent> change) {
     boolean news = false;
-    lock.lock();
-    try {
+    synchronized (agents) {
       HeldAgent held = agents.get(agent);
       if (held != null) {
         boolean wasAutomatic = held.isAutomatic();
@@ -347,11 +363,9 @@ final class Heartbeats {
         news = (held.unwritten && !anyUnwritten) || (held.isAutomatic() && !wasAutomatic);
         anyUnwritten |= held.unwritten;
       }
-    } finally {
-      lock.unlock();
     }
     if (news) {
-      wake.run();
+      thread.execute(this::writeAndPlan);
     }
   }
 }

@@ -1,6 +1,8 @@
 package io.agentsync.internal.session;
 
 import io.agentsync.internal.follow.AgentJournals;
+import io.agentsync.internal.thread.BestEffort;
+import io.agentsync.internal.thread.Threads;
 import io.agentsync.journal.JournalName;
 import io.agentsync.journal.JournalStore;
 import io.agentsync.journal.JournalStore.Session;
@@ -38,7 +40,7 @@ final class Notifications implements Runnable {
   private final Session session;
   private final Map<JournalName, SyncPointWorker> workers;
   private final Set<Space> spaces = ConcurrentHashMap.newKeySet();
-  private final Thread thread = new DaemonThreads("agent-sync-notifications").newThread(this);
+  private final Thread thread = Threads.daemon("agent-sync-notifications", this);
   private final AtomicReference<@Nullable Thread> leader = new AtomicReference<>(thread);
   private final AtomicInteger waits = new AtomicInteger();
 
@@ -228,7 +230,7 @@ final class Notifications implements Runnable {
     stopped = true;
     wakeLeader();
     LockSupport.unpark(thread);
-    BestEffort.join(thread);
+    Threads.join(thread);
     long deadline = System.nanoTime() + PAUSE.toNanos();
     while (leader.get() != null && System.nanoTime() - deadline < 0) {
       LockSupport.parkNanos(CLOSING_NANOS);

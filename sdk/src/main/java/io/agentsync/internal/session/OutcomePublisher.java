@@ -8,6 +8,7 @@ import io.agentsync.internal.syncpoint.SyncPoint;
 import io.agentsync.internal.syncpoint.SyncRecord;
 import io.agentsync.internal.syncpoint.SyncRecord.Arrive;
 import io.agentsync.internal.syncpoint.SyncRecord.Ended;
+import io.agentsync.internal.thread.BestEffort;
 import io.agentsync.journal.JournalName;
 import io.agentsync.model.AgentSyncException;
 import io.agentsync.model.Durability;

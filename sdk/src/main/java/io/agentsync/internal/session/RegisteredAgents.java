@@ -14,6 +14,7 @@ import io.agentsync.internal.registry.RegisterAgent;
 import io.agentsync.internal.registry.RegisterAgent.Holder;
 import io.agentsync.internal.registry.Registration;
 import io.agentsync.internal.registry.UpdateAgent;
+import io.agentsync.internal.thread.Threads;
 import io.agentsync.journal.JournalName;
 import io.agentsync.journal.JournalStore;
 import io.agentsync.journal.JournalStore.Session;
@@ -53,7 +54,6 @@ public final class RegisteredAgents {
   private final Notifications notifications;
   private final SlotPool slots = new SlotPool();
   private final Heartbeats heartbeats;
-  private final HeartbeatThread thread;
   private final Set<String> executed = ConcurrentHashMap.newKeySet();
   private final ReentrantLock moving = new ReentrantLock();
   private volatile String heldBy;
@@ -86,8 +86,9 @@ public final class RegisteredAgents {
     this.ids = ids;
     this.notifications = notifications;
     this.reader = new JournalReader<>(AgentJournals.KIND, store);
-    this.thread = new HeartbeatThread(this::writeHeartbeats);
-    this.heartbeats = new Heartbeats(session, time, thread::wake);
+    this.heartbeats =
+        new Heartbeats(
+            session, time, Threads.scheduler("agent-sync-heartbeats"), this::moveToPresentSession);
   }
 
   /**
@@ -290,17 +291,8 @@ public final class RegisteredAgents {
    * @return whether this session still holds an agent
    */
   boolean stop() {
-    thread.stop();
-    heartbeats.flush();
+    heartbeats.stop();
     return !heartbeats.heldAgents().isEmpty();
-  }
-
-  private Optional<Duration> writeHeartbeats() {
-    moveToPresentSession();
-    Optional<Duration> next = heartbeats.round();
-    // An engine finds out that the session has expired only when something is written.
-    moveToPresentSession();
-    return next;
   }
 
   /** Registers the agents anew after the session has expired and another one has begun. */

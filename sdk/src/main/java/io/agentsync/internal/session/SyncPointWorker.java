@@ -7,6 +7,7 @@ import io.agentsync.internal.session.SyncPointWorkers.Release;
 import io.agentsync.internal.syncpoint.Generation;
 import io.agentsync.internal.syncpoint.SyncPoint;
 import io.agentsync.internal.syncpoint.SyncRecord;
+import io.agentsync.internal.thread.BestEffort;
 import io.agentsync.journal.JournalName;
 import io.agentsync.journal.JournalStore;
 import io.agentsync.model.AgentSyncException;

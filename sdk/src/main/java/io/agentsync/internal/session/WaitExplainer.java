@@ -9,6 +9,7 @@ import io.agentsync.internal.follow.Subject;
 import io.agentsync.internal.follow.Surroundings;
 import io.agentsync.internal.syncpoint.CauseFacts;
 import io.agentsync.internal.syncpoint.Generation;
+import io.agentsync.internal.thread.Threads;
 import io.agentsync.journal.JournalName;
 import io.agentsync.journal.JournalStore;
 import io.agentsync.journal.Space;
@@ -27,15 +28,11 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Queue;
 import java.util.Set;
-import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
-import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -70,7 +67,7 @@ final class WaitExplainer {
 
   private final JournalStore store;
   private final TimeSource time;
-  private final ScheduledThreadPoolExecutor thread;
+  private final ScheduledThreadPoolExecutor thread = Threads.scheduler("agent-sync-causes");
   private final Queue<Question> questions = new ConcurrentLinkedQueue<>();
   private volatile long cost = -1;
   private volatile long patientFrom = System.nanoTime();
@@ -121,12 +118,6 @@ final class WaitExplainer {
   WaitExplainer(JournalStore store, TimeSource time) {
     this.store = store;
     this.time = time;
-    this.thread =
-        new ScheduledThreadPoolExecutor(
-            1, new DaemonThreads("agent-sync-causes"), new ThreadPoolExecutor.DiscardPolicy());
-    thread.setKeepAliveTime(10, TimeUnit.SECONDS);
-    thread.allowCoreThreadTimeOut(true);
-    thread.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
   }
 
   /**
@@ -158,22 +149,12 @@ final class WaitExplainer {
     if (System.nanoTime() - patientFrom < 0) {
       return Optional.empty();
     }
-    boolean interrupted = Thread.interrupted();
-    try {
-      return Optional.of(
-          ask(wait, Optional.of(end), Duration.ZERO).get(PATIENCE.toNanos(), TimeUnit.NANOSECONDS));
-    } catch (TimeoutException e) {
+    CompletableFuture<Answer> answer = ask(wait, Optional.of(end), Duration.ZERO);
+    if (!Threads.await(PATIENCE.toNanos(), answer)) {
       patientFrom = System.nanoTime() + 10 * PATIENCE.toNanos();
-    } catch (InterruptedException e) {
-      interrupted = true;
-    } catch (ExecutionException | CancellationException e) {
-      LOG.debug("cannot find the cause at {}", wait.point(), e);
-    } finally {
-      if (interrupted) {
-        Thread.currentThread().interrupt();
-      }
+      return Optional.empty();
     }
-    return Optional.empty();
+    return answer.isCompletedExceptionally() ? Optional.empty() : Optional.of(answer.join());
   }
 
   /** Returns whether the next answer will be slow, since it has to load the code for it. */

@@ -21,6 +21,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
 import org.junit.jupiter.api.Test;
 
 /** When a session writes the heartbeats of its agents, and what they tell. */
@@ -31,7 +32,14 @@ class HeartbeatsTest {
   private final ManualClock time = new ManualClock("here");
   private final NotedSession session = new NotedSession();
   private int woken;
-  private final Heartbeats heartbeats = new Heartbeats(session, time, () -> woken++);
+  private final Heartbeats heartbeats = new Heartbeats(session, time, countingThread(), () -> {});
+
+  /** Returns a thread that only counts its work: the tests run the rounds. */
+  private ScheduledThreadPoolExecutor countingThread() {
+    ScheduledThreadPoolExecutor thread = new ScheduledThreadPoolExecutor(1, (work, of) -> woken++);
+    thread.shutdown();
+    return thread;
+  }
 
   @Test
   void r03_aRegisteredAgentHasNoHeartbeatUnasked() {

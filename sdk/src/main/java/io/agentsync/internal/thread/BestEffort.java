@@ -1,4 +1,4 @@
-package io.agentsync.internal.session;
+package io.agentsync.internal.thread;
 
 import java.time.Duration;
 import java.util.concurrent.locks.LockSupport;
@@ -6,25 +6,22 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
 /** Runs several pieces of work, of which an error in one must not keep the others from running. */
-final class BestEffort {
+public final class BestEffort {
 
   private static final int MOST_ATTEMPTS = 100;
   private static final long PAUSE_NANOS = Duration.ofMillis(10).toNanos();
 
-  /** A thread that is stuck in a dead file system must not keep a process from exiting. */
-  private static final Duration JOIN_PATIENCE = Duration.ofSeconds(10);
-
   private @Nullable Throwable last;
 
   /** Does nothing but load this class, which Java cannot do later if the heap is full. */
-  static void load() {}
+  public static void load() {}
 
-  void run(Runnable work) {
+  public void run(Runnable work) {
     note(errorOf(work));
   }
 
   /** Runs work that has to happen; while the heap is full, tries again for a second. */
-  void insist(Runnable work) {
+  public void insist(Runnable work) {
     Throwable error = errorOf(work);
     for (int i = 1; i < MOST_ATTEMPTS && error instanceof OutOfMemoryError; i++) {
       LockSupport.parkNanos(PAUSE_NANOS);
@@ -47,7 +44,7 @@ final class BestEffort {
   }
 
   /** Throws the last error, if there was one. */
-  void throwLast() {
+  public void throwLast() {
     if (last instanceof Error error) {
       throw error;
     } else if (last != null) {
@@ -56,30 +53,11 @@ final class BestEffort {
   }
 
   /** Logs an unexpected error; a full heap does not end the calling thread. */
-  static void log(Logger log, String message, Throwable error) {
+  public static void log(Logger log, String message, Throwable error) {
     try {
       log.error(message, error);
     } catch (OutOfMemoryError | LinkageError again) {
       // There is no memory left to say it, or was none to load the logger.
-    }
-  }
-
-  /** Waits at most ten seconds for a thread to end. Keeps an interrupt for the caller. */
-  static void join(Thread thread) {
-    if (thread == Thread.currentThread()) {
-      return;
-    }
-    long deadline = System.nanoTime() + JOIN_PATIENCE.toNanos();
-    boolean interrupted = false;
-    while (thread.isAlive() && System.nanoTime() - deadline < 0) {
-      try {
-        thread.join(Math.max(1, Duration.ofNanos(deadline - System.nanoTime()).toMillis()));
-      } catch (InterruptedException e) {
-        interrupted = true;
-      }
-    }
-    if (interrupted) {
-      Thread.currentThread().interrupt();
     }
   }
 }

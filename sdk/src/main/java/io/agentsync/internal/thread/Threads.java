@@ -1,0 +1,120 @@
+package io.agentsync.internal.thread;
+
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Future;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.ThreadFactory;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+
+/** Creates daemon threads, and waits in spite of interrupts. */
+public final class Threads {
+
+  private static final long IDLE_SECONDS = 10;
+
+  /** A thread that is stuck in a dead file system must not keep a process from exiting. */
+  private static final long END_NANOS = TimeUnit.SECONDS.toNanos(10);
+
+  private Threads() {}
+
+  /** A wait that an interrupt ends. */
+  public interface Wait {
+    /** Waits for at most so long; returns false if that was in vain. */
+    boolean await(long time, TimeUnit unit) throws InterruptedException;
+  }
+
+  private record Daemons(String name) implements ThreadFactory {
+    @Override
+    public Thread newThread(Runnable work) {
+      return daemon(name, work);
+    }
+  }
+
+  /** Returns a thread that is not started, and does not keep the JVM from exiting. */
+  public static Thread daemon(String name, Runnable work) {
+    Thread thread = new Thread(work, name);
+    thread.setDaemon(true);
+    return thread;
+  }
+
+  /** Returns one thread that exists only while it has work, and drops work after its shutdown. */
+  public static ScheduledThreadPoolExecutor scheduler(String name) {
+    ScheduledThreadPoolExecutor thread =
+        new ScheduledThreadPoolExecutor(
+            1, new Daemons(name), new ThreadPoolExecutor.DiscardPolicy());
+    thread.setKeepAliveTime(IDLE_SECONDS, TimeUnit.SECONDS);
+    thread.allowCoreThreadTimeOut(true);
+    thread.setRemoveOnCancelPolicy(true);
+    thread.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
+    return thread;
+  }
+
+  /** As {@link #scheduler}, but after its shutdown the calling thread does the work. */
+  public static ExecutorService executor(String name) {
+    return new ThreadPoolExecutor(
+        0,
+        1,
+        IDLE_SECONDS,
+        TimeUnit.SECONDS,
+        new LinkedBlockingQueue<>(),
+        new Daemons(name),
+        (work, closed) -> work.run());
+  }
+
+  /** Waits also while the thread is interrupted, and keeps the interrupt for the caller. */
+  public static boolean uninterruptibly(long nanos, Wait wait) {
+    long start = System.nanoTime();
+    boolean interrupted = false;
+    try {
+      while (true) {
+        try {
+          return wait.await(nanos - (System.nanoTime() - start), TimeUnit.NANOSECONDS);
+        } catch (InterruptedException e) {
+          interrupted = true;
+        }
+      }
+    } finally {
+      if (interrupted) {
+        Thread.currentThread().interrupt();
+      }
+    }
+  }
+
+  /** Waits uninterruptibly for a future; returns whether it is done. */
+  public static boolean await(long nanos, Future<?> future) {
+    return uninterruptibly(
+        nanos,
+        (time, unit) -> {
+          try {
+            future.get(time, unit);
+            return true;
+          } catch (ExecutionException | CancellationException | TimeoutException e) {
+            return future.isDone();
+          }
+        });
+  }
+
+  /** Shuts an executor down, and waits at most ten seconds for its work. */
+  public static void stop(ExecutorService executor) {
+    executor.shutdown();
+    if (!executor.isTerminated()) {
+      uninterruptibly(END_NANOS, executor::awaitTermination);
+    }
+  }
+
+  /** Waits at most ten seconds for another thread to end. */
+  public static void join(Thread thread) {
+    if (thread != Thread.currentThread()) {
+      uninterruptibly(
+          END_NANOS,
+          (time, unit) -> {
+            unit.timedJoin(thread, time);
+            return !thread.isAlive();
+          });
+    }
+  }
+}
