@@ -6,6 +6,7 @@ import io.agentsync.internal.session.SessionHandle;
 import io.agentsync.internal.session.StoreSession;
 import io.agentsync.internal.syncpoint.DeclareOperation;
 import io.agentsync.internal.syncpoint.Spec;
+import io.agentsync.internal.syncpoint.WatchOperation;
 import io.agentsync.internal.syncpoint.WithdrawOperation;
 import io.agentsync.journal.JournalName;
 import io.agentsync.journal.JournalStore;
@@ -17,6 +18,7 @@ import io.agentsync.model.Check;
 import io.agentsync.model.CleanupOptions;
 import io.agentsync.model.CleanupReport;
 import io.agentsync.model.InvalidRequestException;
+import io.agentsync.model.Moment;
 import io.agentsync.model.Names;
 import io.agentsync.model.RepairReport;
 import io.agentsync.model.StoreDiagnosis;
@@ -40,6 +42,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Synchronizes agents of any number of processes at named sync points, and explains why agents
@@ -62,7 +65,8 @@ public final class AgentSynchronizer implements AutoCloseable {
   private final String location;
   private final Space space;
   private final Duration timeout;
-  private final OutcomeWaits outcomes;
+  private final JournalStore store;
+  private final TimeSource time;
   private final ExpectedSpecs specs;
   private final SessionHandle session;
   private final Lazy<SynchronizedAgentRegistry> registry;
@@ -74,14 +78,14 @@ public final class AgentSynchronizer implements AutoCloseable {
       Optional<String> run,
       Supplier<RemedyCommands> remedies,
       SynchronizerBuilder settings) {
-    TimeSource time = settings.time;
+    this.store = store;
+    this.time = settings.time;
     this.location = store.location();
     this.space = new Space("syncpoints", run);
     this.timeout = settings.timeout;
     this.specs = new ExpectedSpecs(run);
     this.listener = ListenerThread.of(settings.listeners);
     this.session = new SessionHandle(store, time, settings.shutdownGrace, listener);
-    this.outcomes = new OutcomeWaits(store, session, time);
     this.registry = new Lazy<>(() -> new SynchronizedAgentRegistry(store, time, session, false));
     String operator = settings.operator();
     this.admin =
@@ -279,8 +283,7 @@ public final class AgentSynchronizer implements AutoCloseable {
   /** As {@link #awaitSyncPoint(String, Duration)}, without a limit. */
   public SyncResult awaitSyncPoint(String syncId) throws InterruptedException {
     admin().status(syncId);
-    return outcomes
-        .await(point(syncId), 0, Optional.empty())
+    return await(point(syncId), 0, Optional.empty())
         .orElseThrow(
             () ->
                 new AgentSyncException(
@@ -298,7 +301,7 @@ public final class AgentSynchronizer implements AutoCloseable {
       throws InterruptedException {
     Optional<Duration> most = Optional.of(Timeouts.require(patience));
     admin().status(syncId);
-    return outcomes.await(point(syncId), 0, most);
+    return await(point(syncId), 0, most);
   }
 
   /**
@@ -308,7 +311,33 @@ public final class AgentSynchronizer implements AutoCloseable {
    */
   public Optional<SyncResult> awaitSyncPoint(String syncId, long generation, Duration patience)
       throws InterruptedException {
-    return outcomes.awaitGeneration(point(syncId), generation, Timeouts.require(patience));
+    JournalName point = point(syncId);
+    Timeouts.require(patience);
+    if (generation < 1) {
+      throw new InvalidRequestException(
+          "Generation %d: generations count from 1.".formatted(generation));
+    }
+    if (!store.exists()) {
+      throw new UnknownSyncPointException(point.id(), location);
+    }
+    return await(point, generation, Optional.of(patience));
+  }
+
+  /**
+   * Waits for the end of a generation.
+   *
+   * @param generation its number; 0 for the newest one
+   * @return the outcome; empty if there was none in time, or the session was closed
+   */
+  private Optional<SyncResult> await(
+      JournalName point, long generation, Optional<Duration> patience) throws InterruptedException {
+    Moment start = time.now();
+    WatchOperation watch = WatchOperation.of(point.id(), point.space().in(location), generation);
+    Optional<SyncResult> seen = session().watch(session, point, watch, patience);
+    if (seen.isEmpty() && Thread.interrupted()) {
+      throw new InterruptedException("interrupted while waiting at " + point.id());
+    }
+    return seen.map(result -> result.withWaited(start.elapsedUntil(time.now())));
   }
 
   /** Returns the newest generation of a sync point. */
@@ -480,5 +509,23 @@ public final class AgentSynchronizer implements AutoCloseable {
 
   private StoreSession session() {
     return session.session();
+  }
+
+  /** A value that is made when it is first needed. */
+  private static final class Lazy<T> implements Supplier<T> {
+
+    private final Supplier<T> maker;
+    private @Nullable T value;
+
+    Lazy(Supplier<T> maker) {
+      this.maker = maker;
+    }
+
+    @Override
+    public synchronized T get() {
+      T made = value == null ? maker.get() : value;
+      value = made;
+      return made;
+    }
   }
 }

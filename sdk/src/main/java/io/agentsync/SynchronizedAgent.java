@@ -1,5 +1,6 @@
 package io.agentsync;
 
+import io.agentsync.AgentExecution.RememberedResults;
 import io.agentsync.model.AgentConflictException;
 import io.agentsync.model.AgentSyncException;
 import io.agentsync.model.Arguments;

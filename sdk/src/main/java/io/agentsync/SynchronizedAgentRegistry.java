@@ -7,7 +7,6 @@ import io.agentsync.internal.follow.SystemTime;
 import io.agentsync.internal.inspect.AgentCleanup;
 import io.agentsync.internal.registry.Profile;
 import io.agentsync.internal.session.AgentLease;
-import io.agentsync.internal.session.AgentStart;
 import io.agentsync.internal.session.RegisteredAgents;
 import io.agentsync.internal.session.SessionHandle;
 import io.agentsync.journal.Engines;
@@ -173,7 +172,7 @@ public final class SynchronizedAgentRegistry implements AutoCloseable {
     Names.require("agent id", agentId);
     Profile profile = profile(role, List.of(), Map.of());
     Arguments.require("command", command);
-    return new AgentStart(agentsOfSession(), agentId, profile).start(command);
+    return agentsOfSession().start(agentId, profile, command);
   }
 
   /**

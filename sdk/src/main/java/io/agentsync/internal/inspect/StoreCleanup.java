@@ -11,8 +11,8 @@ import io.agentsync.internal.session.EarlierBoots;
 import io.agentsync.internal.session.StoreSession;
 import io.agentsync.internal.state.JournalState;
 import io.agentsync.internal.syncpoint.DeadlineClock;
-import io.agentsync.internal.syncpoint.EndIfOverdue;
 import io.agentsync.internal.syncpoint.Generation;
+import io.agentsync.internal.syncpoint.IsOpenOperation;
 import io.agentsync.internal.syncpoint.SyncPoint;
 import io.agentsync.journal.JournalName;
 import io.agentsync.journal.JournalStore;
@@ -169,7 +169,7 @@ public final class StoreCleanup {
     if (overdue || earlierBoot) {
       String why = overdue ? "was overdue" : "was left from an earlier boot";
       if (!options.dryRun()) {
-        session.get().run(name, new EndIfOverdue());
+        session.get().run(name, new IsOpenOperation());
       }
       String then = options.dryRun() ? " and would be ended" : " and has just been ended";
       log.skipped(Kind.SYNC_POINT, name.id(), why + then);

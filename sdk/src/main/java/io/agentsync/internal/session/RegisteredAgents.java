@@ -20,9 +20,11 @@ import io.agentsync.journal.JournalStore;
 import io.agentsync.journal.JournalStore.Session;
 import io.agentsync.model.AgentConflictException;
 import io.agentsync.model.AgentStatus;
+import io.agentsync.model.AgentSyncException;
 import io.agentsync.model.Moment;
 import io.agentsync.model.Proposal;
 import io.agentsync.model.TimeSource;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.BitSet;
 import java.util.Optional;
@@ -135,6 +137,31 @@ public final class RegisteredAgents {
       String agent, Optional<AgentProcess> process, UnaryOperator<Profile> profile) {
     return run(
         agent, RegisterAgent.of(agent, store.location(), Optional.empty(), process, profile));
+  }
+
+  /**
+   * Registers the agent, and starts its process. The agent keeps what the profile leaves empty.
+   * This process holds the name until the new one is registered. If it is killed in between, the
+   * agent is not taken for dead, since its process may run.
+   *
+   * @throws IOException if the process cannot be started; the agent is not registered then
+   */
+  public Process start(String agent, Profile profile, ProcessBuilder command) throws IOException {
+    Optional<AgentProcess> self = ProcessTable.describe(ProcessHandle.current().pid());
+    register(agent, self.map(AgentProcess::asStarter), profile::or);
+    Process started;
+    try {
+      started = command.start();
+    } catch (IOException e) {
+      deregister(agent);
+      throw e;
+    }
+    try {
+      register(agent, ProcessTable.describe(started.pid()), profile::or);
+    } catch (AgentSyncException e) {
+      // The process runs already, so the call succeeds. This process goes on standing for it.
+    }
+    return started;
   }
 
   /**

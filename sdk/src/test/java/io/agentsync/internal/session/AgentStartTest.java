@@ -106,8 +106,8 @@ class AgentStartTest {
     Profile profile = new Profile("role", Set.of("x"), Map.of("k", "v"));
     registry.agents.registerUnattended("a", profile);
     started.add(
-        new AgentStart(registry.agents, "a", new Profile("", Set.of(), Map.of()))
-            .start(new ProcessBuilder("sleep", "60")));
+        registry.agents.start(
+            "a", new Profile("", Set.of(), Map.of()), new ProcessBuilder("sleep", "60")));
 
     assertThat(info().role()).isEqualTo("role");
     assertThat(info().syncCapabilities()).containsExactly("x");
@@ -155,8 +155,7 @@ class AgentStartTest {
   }
 
   private Process start(String... command) throws IOException {
-    Process process =
-        new AgentStart(registry.agents, "a", PROFILE).start(new ProcessBuilder(command));
+    Process process = registry.agents.start("a", PROFILE, new ProcessBuilder(command));
     started.add(process);
     return process;
   }

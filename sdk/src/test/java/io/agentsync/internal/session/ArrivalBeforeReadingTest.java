@@ -2,7 +2,7 @@ package io.agentsync.internal.session;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.agentsync.internal.syncpoint.EndIfOverdue;
+import io.agentsync.internal.syncpoint.IsOpenOperation;
 import io.agentsync.internal.syncpoint.SyncRecord.Arrive;
 import io.agentsync.internal.syncpoint.SyncRecord.Timeout;
 import io.agentsync.model.InvalidRequestException;
@@ -188,7 +188,7 @@ class ArrivalBeforeReadingTest {
     complete();
     RecordingSink<SyncResult> a = mine.enqueue("a", "b");
     store.before("read", () -> assertThat(content.records(Arrive.class)).hasSize(3));
-    assertThat(mine.run(new EndIfOverdue()).result()).isTrue();
+    assertThat(mine.run(new IsOpenOperation()).result()).isTrue();
 
     assertThat(store.playedOut()).isTrue();
     assertThat(a.waits()).isTrue();

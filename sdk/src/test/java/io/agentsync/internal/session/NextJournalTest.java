@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.agentsync.internal.codec.SyncRecordCodec;
 import io.agentsync.internal.follow.JournalFollower;
 import io.agentsync.internal.syncpoint.End;
-import io.agentsync.internal.syncpoint.EndIfOverdue;
 import io.agentsync.internal.syncpoint.Generation;
+import io.agentsync.internal.syncpoint.IsOpenOperation;
 import io.agentsync.internal.syncpoint.SyncRecord.Arrive;
 import io.agentsync.internal.syncpoint.SyncRecord.Head;
 import io.agentsync.internal.syncpoint.SyncRecord.Removed;
@@ -317,7 +317,7 @@ class NextJournalTest {
   @Test
   void j07_twoProcessesArchiveAClosedJournalOnce() {
     leaveClosedJournal();
-    store.before("lock", () -> other.run(new EndIfOverdue()));
+    store.before("lock", () -> other.run(new IsOpenOperation()));
 
     assertCompleted(mine.call("a"), 2);
   }

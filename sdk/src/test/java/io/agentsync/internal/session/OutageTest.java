@@ -2,7 +2,7 @@ package io.agentsync.internal.session;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.agentsync.internal.syncpoint.EndIfOverdue;
+import io.agentsync.internal.syncpoint.IsOpenOperation;
 import io.agentsync.internal.syncpoint.SyncRecord.Arrive;
 import io.agentsync.internal.syncpoint.SyncRecord.Timeout;
 import io.agentsync.model.StoreUnreachableException;
@@ -164,7 +164,7 @@ class OutageTest {
   void sp12_anOperationWaitsForTheEndOfTheOutage() {
     mine.call("a", "b");
     store.cutOff();
-    RecordingSink<Boolean> glance = mine.run(new EndIfOverdue());
+    RecordingSink<Boolean> glance = mine.run(new IsOpenOperation());
     assertThat(glance.waits()).isTrue();
     store.heal();
     mine.look();

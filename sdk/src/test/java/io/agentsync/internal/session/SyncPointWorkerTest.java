@@ -2,7 +2,7 @@ package io.agentsync.internal.session;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.agentsync.internal.syncpoint.EndIfOverdue;
+import io.agentsync.internal.syncpoint.IsOpenOperation;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Phaser;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -33,7 +33,7 @@ class SyncPointWorkerTest {
           do {
             worker.enqueue(
                 new PendingOperation<>(
-                    new EndIfOverdue(), new RecordingSink<>(open -> done.incrementAndGet())));
+                    new IsOpenOperation(), new RecordingSink<>(open -> done.incrementAndGet())));
             worker.runQueued();
           } while (rounds.arriveAndAwaitAdvance() >= 0);
         };

@@ -2,7 +2,7 @@ package io.agentsync.internal.session;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.agentsync.internal.syncpoint.EndIfOverdue;
+import io.agentsync.internal.syncpoint.IsOpenOperation;
 import io.agentsync.internal.syncpoint.SyncRecord.Ended;
 import io.agentsync.internal.syncpoint.SyncRecord.Head;
 import io.agentsync.internal.syncpoint.SyncRecord.Timeout;
@@ -102,7 +102,7 @@ class WaitingTest {
   void sp12_theNextCallEndsAnOverdueGeneration() {
     RecordingSink<SyncResult> a = mine.call("a", "b");
     time.advance(TestProcess.TIMEOUT.minus(MOMENT));
-    assertThat(other.run(new EndIfOverdue()).result()).isTrue();
+    assertThat(other.run(new IsOpenOperation()).result()).isTrue();
     time.advance(MOMENT);
     RecordingSink<SyncResult> b = other.call("b", "a");
 
@@ -192,7 +192,7 @@ class WaitingTest {
     mine.call("b", "a", "c");
     time.advance(TestProcess.TIMEOUT);
 
-    new TestProcess("new", store.plain(), time).run(new EndIfOverdue());
+    new TestProcess("new", store.plain(), time).run(new IsOpenOperation());
     far.look();
     assertThat(a.result().outcome()).isEqualTo(SyncOutcome.TIMED_OUT);
   }
@@ -235,7 +235,7 @@ class WaitingTest {
 
     TestProcess elsewhere =
         new TestProcess("elsewhere", store.plain(), time, Durability.POWER, 1 << 20);
-    elsewhere.run(new EndIfOverdue());
+    elsewhere.run(new IsOpenOperation());
     SyncResult told = durable.call("a", "b").result();
     assertThat(told.generation()).isEqualTo(1);
     assertThat(told.late()).isTrue();

@@ -3,11 +3,8 @@ package io.agentsync.internal.syncpoint;
 import io.agentsync.internal.syncpoint.Operation.Step;
 import io.agentsync.model.Moment;
 
-/**
- * Ends the generation if it is overdue, as the worker does before every operation. Returns whether
- * a generation is open.
- */
-public record EndIfOverdue() implements Operation<Boolean> {
+/** Asks whether a generation is open. The worker ends an overdue one before every operation. */
+public record IsOpenOperation() implements Operation<Boolean> {
 
   @Override
   public Step<Boolean> next(SyncPoint point, Moment now, String freshOp) {
