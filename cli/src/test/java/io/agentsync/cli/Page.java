@@ -46,10 +46,8 @@ record Page(Path file, List<String> prose, List<Block> blocks) {
   static List<Page> all() {
     return Stream.concat(
             forUsers().stream().map(Page::file),
-            Stream.concat(
-                pagesIn("docs/decisions"),
-                Stream.of("ARCHITECTURE.md", "CHANGELOG.md", "shared-state/README.md")
-                    .map(ROOT::resolve)))
+            Stream.of("ARCHITECTURE.md", "CHANGELOG.md", "shared-state/README.md")
+                .map(ROOT::resolve))
         .map(Page::of)
         .toList();
   }
