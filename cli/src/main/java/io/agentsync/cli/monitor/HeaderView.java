@@ -73,13 +73,13 @@ record HeaderView(
     ScreenRow row = new ScreenRow(size, style);
     if (filtering()) {
       row.put(Tone.WAITING, "filter: " + controls.filter() + (controls.typing() ? "_" : ""));
-      row.gap(ListColumns.GAP);
+      row.gap(ScreenRow.GAP);
       row.put(Tone.PLAIN, matching + " of " + state.points().size());
     } else {
       if (overdue() > 0) {
         row.put(Tone.BAD, overdue() + " overdue").put(Tone.PLAIN, " of ");
       }
-      int room = row.room() - (modes.isEmpty() ? 0 : TextWidth.of(modes) + ListColumns.GAP);
+      int room = row.room() - (modes.isEmpty() ? 0 : TextWidth.of(modes) + ScreenRow.GAP);
       row.cell(Tone.PLAIN, counts(), Math.min(room, TextWidth.of(counts())));
     }
     return row.right(controls.paused() ? Tone.WAITING : Tone.MUTED, modes).text();

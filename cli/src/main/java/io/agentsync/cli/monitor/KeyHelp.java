@@ -42,7 +42,8 @@ record KeyHelp(ViewControls controls, ScreenSize size, TextStyle style) {
           "?         show this page",
           "",
           "ARRIVED   arrived and required agents",
-          "TIME      time until the deadline, or since the end",
+          "SINCE     time since the start, or since the end",
+          "LEFT      time until the deadline",
           "",
           "The monitor never changes the store.");
 
@@ -54,7 +55,7 @@ record KeyHelp(ViewControls controls, ScreenSize size, TextStyle style) {
     }
     for (Hint hint : hints()) {
       if (row.room() >= hint.key().length() + hint.does().length() + 1) {
-        row.put(Tone.STRONG, hint.key()).gap(1).put(Tone.MUTED, hint.does()).gap(ListColumns.GAP);
+        row.put(Tone.STRONG, hint.key()).gap(1).put(Tone.MUTED, hint.does()).gap(ScreenRow.GAP);
       }
     }
     return row.text();

@@ -38,11 +38,11 @@ record LogView(List<StoreChange> log, ScreenSize size, TextStyle style) {
 
   private String line(StoreChange change, int id, int number) {
     ScreenRow row = new ScreenRow(size, style);
-    row.put(Tone.MUTED, HeaderView.clock(change.at())).gap(ListColumns.GAP);
+    row.put(Tone.MUTED, HeaderView.clock(change.at())).gap(ScreenRow.GAP);
     if (change.point().isPresent()) {
-      row.cell(Tone.PLAIN, change.label(), id).gap(ListColumns.GAP);
+      row.cell(Tone.PLAIN, change.label(), id).gap(ScreenRow.GAP);
       if (size.columns() >= 60) {
-        row.cell(Tone.MUTED, number(change), number).gap(ListColumns.GAP);
+        row.cell(Tone.MUTED, number(change), number).gap(ScreenRow.GAP);
       }
     }
     return row.cell(change.tone(), change.words(), row.room()).text();

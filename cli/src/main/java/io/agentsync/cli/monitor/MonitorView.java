@@ -1,6 +1,9 @@
 package io.agentsync.cli.monitor;
 
 import io.agentsync.cli.render.DiagnosisText;
+import io.agentsync.cli.render.ListColumns;
+import io.agentsync.cli.render.SyncPointMark;
+import io.agentsync.cli.render.Table;
 import io.agentsync.cli.render.TextStyle;
 import io.agentsync.cli.render.TextWrapper;
 import io.agentsync.cli.render.Tone;
@@ -13,6 +16,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** The whole screen. Not safe for several threads. */
@@ -20,6 +25,11 @@ public final class MonitorView {
 
   private static final int MIN_LOG = 3;
   private static final int ROOMY = 16;
+  private static final int MIN_COLUMNS_FOR_STATE = 60;
+  private static final int MIN_COLUMNS_FOR_WAITING = 36;
+
+  /** The columns that a narrow screen does without: a live view keeps the time that is left. */
+  private static final String[] DISPENSABLE = {"SINCE", "GEN", "LEFT", "RUN"};
 
   private final MonitorState state;
   private final ViewControls controls;
@@ -113,15 +123,56 @@ public final class MonitorView {
     return lines;
   }
 
+  /** Returns the table of {@code list}, scrolled to the selected sync point. */
   private List<String> table(List<SyncStatus> points, int height) {
     // On a low screen, a sync point is worth more than a header.
     boolean header = height >= 6;
     int room = height - (header ? 1 : 0);
     int position = controls.position(ids(points));
     int top = Math.max(0, position - room + 1);
+    List<SyncStatus> visible = window(points, top, room);
     WaitingFor waits = new WaitingFor(state.points(), state.causes());
-    return new SyncPointsView(points, waits, top, position, state::fresh, now, size, style)
-        .lines(height, header);
+    List<ListColumns.Row> rows = new ArrayList<>();
+    List<String> margins = new ArrayList<>(List.of(" ".repeat(marginWidth())));
+    for (SyncStatus point : visible) {
+      boolean selected = top + rows.size() == position;
+      Tone tone = selected || state.fresh(point) ? Tone.STRONG : Tone.PLAIN;
+      rows.add(new ListColumns.Row(List.of(point), tone));
+      margins.add(margin(selected, SyncPointMark.of(point, waits, now)));
+    }
+    List<String> table = fitted(new ListColumns(points, waits, now, style).table(rows));
+    return IntStream.range(header ? 0 : 1, table.size())
+        .mapToObj(i -> margins.get(i) + table.get(i))
+        .toList();
+  }
+
+  /** Returns the lines of the table, none wider than the room beside the margin. */
+  private List<String> fitted(Table table) {
+    if (narrow()) {
+      table.hide("STATE");
+    }
+    if (size.columns() < MIN_COLUMNS_FOR_WAITING) {
+      table.hide("WAITING FOR");
+    }
+    int room = size.columns() - marginWidth();
+    TextStyle beside = new TextStyle(style.colour(), style.unicode(), OptionalInt.of(room));
+    return table.lines(beside, DISPENSABLE).stream()
+        .map(line -> TextWrapper.of(line, room).get(0))
+        .toList();
+  }
+
+  /** Returns the cursor, and on a narrow screen the symbol that stands in for the state. */
+  private String margin(boolean selected, SyncPointMark mark) {
+    String cursor = selected ? style.paint(Tone.STRONG, style.unicode() ? "▸" : ">") : " ";
+    return cursor + (narrow() ? style.paint(mark.tone(), mark.symbol(style)) : "") + " ";
+  }
+
+  private int marginWidth() {
+    return narrow() ? 3 : 2;
+  }
+
+  private boolean narrow() {
+    return size.columns() < MIN_COLUMNS_FOR_STATE;
   }
 
   private String nothingMatches() {
@@ -181,7 +232,7 @@ public final class MonitorView {
     return Math.max(0, size.rows() - foot - head().size());
   }
 
-  private static List<String> window(List<String> lines, int top, int height) {
+  private static <T> List<T> window(List<T> lines, int top, int height) {
     int from = Math.max(0, Math.min(top, lines.size() - height));
     return lines.subList(from, Math.min(lines.size(), from + height));
   }

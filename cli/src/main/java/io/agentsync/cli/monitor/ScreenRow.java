@@ -7,6 +7,8 @@ import io.agentsync.cli.render.Tone;
 /** Builds one row of the screen, never wider than the screen. */
 final class ScreenRow {
 
+  static final int GAP = 2;
+
   private final StringBuilder painted = new StringBuilder();
   private final int columns;
   private final TextStyle style;
@@ -41,12 +43,6 @@ final class ScreenRow {
       used += fitting;
     }
     return this;
-  }
-
-  /** Appends a bar of which some cells are filled. */
-  ScreenRow bar(Tone tone, int filled, int width) {
-    return put(tone, (style.unicode() ? "█" : "#").repeat(filled))
-        .put(Tone.MUTED, (style.unicode() ? "░" : "-").repeat(width - filled));
   }
 
   /** Appends the text at the right end, if it fits. */

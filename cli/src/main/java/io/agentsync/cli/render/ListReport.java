@@ -4,7 +4,6 @@ import io.agentsync.model.Cause;
 import io.agentsync.model.Problem;
 import io.agentsync.model.SyncState;
 import io.agentsync.model.SyncStatus;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -14,7 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Sync points, one per line.
+ * Sync points, one per line, in the {@link ListColumns}.
  *
  * @param causes why agents wait, or have waited in vain, the worst first
  * @param points the sync points to show, in order
@@ -99,42 +98,15 @@ public record ListReport(
 
   private Table table(List<SyncStatus> shown, TextStyle style) {
     WaitingFor waits = new WaitingFor(points, causes);
-    boolean runs = points.stream().anyMatch(point -> point.run().isPresent());
-    boolean generations = points.stream().anyMatch(point -> point.generation() > 1);
-    List<String> header = new ArrayList<>(List.of("STATE", "SYNC POINT"));
-    if (runs) {
-      header.add("RUN");
-    }
-    if (generations) {
-      header.add("GEN");
-    }
-    header.addAll(List.of("ARRIVED", "WAITING FOR", "SINCE", "LEFT"));
-    Table table = new Table(header.toArray(String[]::new));
-    for (List<SyncStatus> same : rows(shown, waits, style)) {
-      SyncStatus point = same.get(0);
-      List<Table.Cell> row = new ArrayList<>();
-      row.add(SyncPointMark.of(point, waits, now).cell(point, style));
-      row.add(
-          same.size() == 1
-              ? Table.shortened(Tone.STRONG, point.syncId())
-              : Table.names(same.stream().map(SyncStatus::syncId).toList()));
-      if (runs) {
-        row.add(Table.cell(point.run().orElse("-")));
-      }
-      if (generations) {
-        row.add(Table.cell(Long.toString(point.generation())));
-      }
-      row.add(Table.cell(ModelFields.arrivals(point)));
-      row.add(waits.cell(point));
-      row.add(Table.cell(since(point)));
-      row.add(Table.cell(left(point)));
-      table.row(row.toArray(Table.Cell[]::new));
-    }
-    return table;
+    List<ListColumns.Row> rows =
+        alike(shown, waits, style).stream()
+            .map(alike -> new ListColumns.Row(alike, Tone.STRONG))
+            .toList();
+    return new ListColumns(points, waits, now, style).table(rows);
   }
 
   /** Returns the sync points of each row: on a terminal, those that wait for the same share one. */
-  private Collection<List<SyncStatus>> rows(
+  private Collection<List<SyncStatus>> alike(
       List<SyncStatus> shown, WaitingFor waits, TextStyle style) {
     if (style.width().isEmpty()) {
       return shown.stream().map(List::of).toList();
@@ -153,23 +125,5 @@ public record ListReport(
       rows.computeIfAbsent(row, its -> new ArrayList<>()).add(point);
     }
     return rows.values();
-  }
-
-  private String since(SyncStatus point) {
-    return SyncPointOrder.since(point)
-        .map(then -> point.open() ? TimeText.since(then, now) : TimeText.ago(then, now))
-        .orElse("-");
-  }
-
-  private String left(SyncStatus point) {
-    return point
-        .deadline()
-        .filter(deadline -> point.open())
-        .map(
-            deadline ->
-                deadline.isBefore(now)
-                    ? "overdue"
-                    : TimeText.length(Duration.between(now, deadline)))
-        .orElse("-");
   }
 }

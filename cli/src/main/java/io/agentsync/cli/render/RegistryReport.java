@@ -1,5 +1,6 @@
 package io.agentsync.cli.render;
 
+import io.agentsync.cli.render.Table.Column;
 import io.agentsync.model.AgentInfo;
 import io.agentsync.model.AgentStatus;
 import io.agentsync.model.Liveness;
@@ -37,8 +38,6 @@ public record RegistryReport(
   /** The columns that a narrow terminal does without. */
   private static final String[] DISPENSABLE = {"CAPABILITIES", "ROLE"};
 
-  private record Column(String header, Function<AgentInfo, Table.Cell> cell) {}
-
   /** Sorts the agents: those with problems come first. */
   public RegistryReport {
     agents = agents.stream().sorted(PROBLEMS_FIRST).toList();
@@ -50,7 +49,7 @@ public record RegistryReport(
       return List.of();
     }
     List<String> lines = style.pageOf(store);
-    lines.addAll(rows(style).lines(style, DISPENSABLE));
+    lines.addAll(Table.of(columns(style), agents).lines(style, DISPENSABLE));
     lines.add("");
     lines.add(style.plain(counts()));
     return lines;
@@ -90,35 +89,25 @@ public record RegistryReport(
     return staleAfter.map(limit -> Duration.between(agent.lastSeen(), now).compareTo(limit) >= 0);
   }
 
-  private Table rows(TextStyle style) {
-    List<Column> columns = columns(style);
-    Table table = new Table(columns.stream().map(Column::header).toArray(String[]::new));
-    for (AgentInfo agent : agents) {
-      table.row(
-          columns.stream().map(column -> column.cell().apply(agent)).toArray(Table.Cell[]::new));
-    }
-    return table;
-  }
-
-  private List<Column> columns(TextStyle style) {
-    List<Column> columns = new ArrayList<>();
-    columns.add(new Column("LIVENESS", agent -> LivenessMark.of(agent.liveness()).cell(style)));
-    columns.add(new Column("AGENT", agent -> Table.cell(Tone.STRONG, agent.agentId())));
-    columns.add(new Column("STATUS", RegistryReport::status));
-    columns.add(new Column("LAST-SEEN", this::lastSeen));
+  private List<Column<AgentInfo>> columns(TextStyle style) {
+    List<Column<AgentInfo>> columns = new ArrayList<>();
+    columns.add(new Column<>("LIVENESS", agent -> LivenessMark.of(agent.liveness()).cell(style)));
+    columns.add(new Column<>("AGENT", agent -> Table.cell(Tone.STRONG, agent.agentId())));
+    columns.add(new Column<>("STATUS", RegistryReport::status));
+    columns.add(new Column<>("LAST-SEEN", this::lastSeen));
     if (any(AgentInfo::waitingAt)) {
-      columns.add(new Column("WAITING-AT", agent -> text(agent.waitingAt())));
+      columns.add(new Column<>("WAITING-AT", agent -> text(agent.waitingAt())));
     }
     if (any(AgentInfo::needs)) {
-      columns.add(new Column("NEEDS", agent -> text(agent.needs())));
+      columns.add(new Column<>("NEEDS", agent -> text(agent.needs())));
     }
-    columns.add(new Column("ROLE", agent -> text(Optional.of(agent.role()))));
-    columns.add(new Column("CAPABILITIES", agent -> Table.names(agent.syncCapabilities())));
+    columns.add(new Column<>("ROLE", agent -> text(Optional.of(agent.role()))));
+    columns.add(new Column<>("CAPABILITIES", agent -> Table.names(agent.syncCapabilities())));
     if (any(AgentInfo::lastAction)) {
-      columns.add(new Column("LAST-ACTION", agent -> text(agent.lastAction())));
+      columns.add(new Column<>("LAST-ACTION", agent -> text(agent.lastAction())));
     }
     if (any(AgentInfo::process)) {
-      columns.add(new Column("PROCESS", agent -> Table.cell(agent.process().orElse("-"))));
+      columns.add(new Column<>("PROCESS", agent -> Table.cell(agent.process().orElse("-"))));
     }
     return columns;
   }

@@ -2,7 +2,10 @@ package io.agentsync.cli.render;
 
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
+import java.util.function.Function;
 import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
@@ -10,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * A table with aligned columns and a header. On a terminal that is too narrow, it leaves out
  * columns, then shortens single cells.
  */
-final class Table {
+public final class Table {
 
   private static final String GAP = "  ";
 
@@ -18,6 +21,7 @@ final class Table {
   private static final int LEAST = 24;
 
   private final List<List<Cell>> rows = new ArrayList<>();
+  private final Set<String> hidden = new HashSet<>();
 
   /**
    * A cell.
@@ -26,8 +30,24 @@ final class Table {
    */
   record Cell(Tone tone, String text, @Nullable IntFunction<String> shorter) {}
 
+  /** A column: its header, and its cell for an item. */
+  record Column<T>(String header, Function<T, Cell> cell) {}
+
   Table(String... header) {
     rows.add(List.of(header).stream().map(text -> cell(Tone.MUTED, text)).toList());
+  }
+
+  /** Returns a table with one row per item. */
+  static <T> Table of(List<Column<T>> columns, List<T> items) {
+    Table table = new Table(columns.stream().map(Column::header).toArray(String[]::new));
+    for (T item : items) {
+      List<Cell> row = new ArrayList<>();
+      for (Column<T> column : columns) {
+        row.add(column.cell().apply(item));
+      }
+      table.rows.add(row);
+    }
+    return table;
   }
 
   static Cell cell(String text) {
@@ -57,18 +77,24 @@ final class Table {
     return this;
   }
 
+  /** Leaves out a column, even if there is room for it. */
+  public void hide(String header) {
+    hidden.add(header);
+  }
+
   /**
-   * Returns the lines.
+   * Returns the lines, the header first.
    *
    * @param dispensable the headers of the columns that a narrow terminal does without, the first
    *     one first
    */
-  List<String> lines(TextStyle style, String... dispensable) {
+  public List<String> lines(TextStyle style, String... dispensable) {
     List<Integer> columns = new ArrayList<>();
     for (int i = 0; i < rows.get(0).size(); i++) {
       columns.add(i);
     }
     int[] widths = new int[columns.size()];
+    columns.removeIf(column -> hidden.contains(header(column)));
     for (List<Cell> row : rows) {
       for (int column : columns) {
         widths[column] = Math.max(widths[column], width(row.get(column).text(), style));

@@ -79,7 +79,7 @@ public final class WaitingFor {
   }
 
   /** Returns the missing agents with the reasons, as far as the columns allow. */
-  public String fitting(SyncStatus point, int columns) {
+  private String fitting(SyncStatus point, int columns) {
     String full = sentence(point);
     return TextWidth.of(full) <= columns
         ? full
@@ -87,7 +87,7 @@ public final class WaitingFor {
   }
 
   /** Returns such as {@code b (not seen yet), c (at q)}. */
-  public String sentence(SyncStatus point) {
+  String sentence(SyncStatus point) {
     if (point.missing().isEmpty()) {
       return "-";
     }

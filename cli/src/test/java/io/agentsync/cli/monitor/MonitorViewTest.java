@@ -12,6 +12,7 @@ import static io.agentsync.cli.monitor.Snapshots.troubled;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.agentsync.cli.monitor.ViewControls.Page;
+import io.agentsync.cli.render.ListReport;
 import io.agentsync.cli.render.SyncPointOrder;
 import io.agentsync.cli.render.TextStyle;
 import io.agentsync.cli.render.TextWidth;
@@ -120,7 +121,7 @@ class MonitorViewTest {
   }
 
   @Test
-  void anAsciiTerminalGetsAsciiBars() throws IOException {
+  void anAsciiTerminalGetsAsciiSymbols() throws IOException {
     List<String> lines = screen(busy(), ViewControls.initial(), 80, 24, ASCII);
     check("80x24-ascii", lines);
     assertThat(String.join("\n", lines)).matches("[\\p{Print}\n]*");
@@ -195,7 +196,8 @@ class MonitorViewTest {
     MonitorState state = busy().take(seen(REVIEW, REVIEW.inRun(Optional.of("r7"))));
     assertThat(screen(state, 80, 24))
         .anyMatch(line -> line.contains("review (run r7)"))
-        .anyMatch(line -> line.contains("review         "));
+        .anyMatch(line -> line.matches(".* SYNCING +review +r7 .*"))
+        .anyMatch(line -> line.matches(".* SYNCING +review +- .*"));
     assertThat(screen(state, ViewControls.initial().filtered("r7", false), 80, 24, UNICODE).get(1))
         .startsWith("filter: r7  1 of 2");
   }
@@ -298,10 +300,14 @@ class MonitorViewTest {
     assertThat(String.join("", coloured)).contains("\u001b[31m! OVERDUE");
   }
 
-  @ParameterizedTest
-  @CsvSource({"0,4,8,0", "1,4,8,2", "1,100,8,1", "99,100,8,7", "4,4,8,8", "0,0,8,8", "3,4,4,3"})
-  void barsAreFullOnlyIfAllHaveArrived(int there, int all, int width, int filled) {
-    assertThat(SyncPointsView.filled(there, all, width)).isEqualTo(filled);
+  @Test
+  void theTableIsThatOfList() {
+    List<SyncStatus> points = SyncPointOrder.PROBLEMS.sort(List.of(BUSY), List.of(), NOW);
+    List<String> list = new ListReport("", NOW, List.of(), points, List.of()).table(UNICODE);
+    int rows = 1 + points.size();
+    assertThat(screen(busy(), 200, 50).subList(3, 3 + rows))
+        .map(line -> line.substring("▸ ".length()))
+        .isEqualTo(list.subList(2, 2 + rows));
   }
 
   @Test
