@@ -74,7 +74,7 @@ class ArchitectureTest {
           .resideInAPackage("io.agentsync.cli..")
           .and()
           .haveNameNotMatching(
-              ".*\\.(live\\.(FullScreen|TerminalScreen|Keyboard|SignalHandlers)|render\\.TextWidth)")
+              ".*\\.(live\\.(TerminalScreen|Keyboard|SignalHandlers)|render\\.TextWidth)")
           .should()
           .dependOnClassesThat()
           .resideInAPackage("org.jline..");

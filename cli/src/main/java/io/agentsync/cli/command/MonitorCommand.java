@@ -2,11 +2,11 @@ package io.agentsync.cli.command;
 
 import io.agentsync.AgentSynchronizer;
 import io.agentsync.cli.live.CauseNotifier;
-import io.agentsync.cli.live.FullScreen;
 import io.agentsync.cli.live.LineLoop;
 import io.agentsync.cli.live.MonitorLimits;
 import io.agentsync.cli.live.PollInterval;
 import io.agentsync.cli.live.PollingThread;
+import io.agentsync.cli.live.ScreenLoop;
 import io.agentsync.cli.live.StorePoller;
 import io.agentsync.cli.monitor.MonitorEnd;
 import io.agentsync.cli.monitor.MonitorNotice;
@@ -118,7 +118,7 @@ final class MonitorCommand extends Mode<ExitCode> {
     MonitorLimits limits = new MonitorLimits(count, duration);
     if (call.hasScreen()) {
       Optional<MonitorEnd> end =
-          new FullScreen(polling, limits, call.time(), call.style()).run(store, call.charset());
+          new ScreenLoop(polling, limits, call.time(), call.style(), store).run(call.charset());
       if (end.isPresent()) {
         printLast(end.get());
         return end.get();

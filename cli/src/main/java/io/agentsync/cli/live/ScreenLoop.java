@@ -7,40 +7,62 @@ import io.agentsync.cli.monitor.MonitorState;
 import io.agentsync.cli.monitor.MonitorView;
 import io.agentsync.cli.monitor.PollResult;
 import io.agentsync.cli.monitor.ViewControls;
+import io.agentsync.cli.render.TextStyle;
 import io.agentsync.model.Moment;
+import io.agentsync.model.TimeSource;
 import java.io.IOException;
+import java.nio.charset.Charset;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Optional;
 
 /** Shows the store on a terminal, and reacts to keys. */
-final class ScreenLoop {
+public final class ScreenLoop {
 
   /** How long a result may wait for a key. A key is handled at once. */
   private static final long KEY_WAIT_MILLIS = 100;
 
-  private final FullScreen monitor;
-  private final TerminalScreen screen;
+  private final PollingThread polling;
+  private final MonitorLimits limits;
+  private final TimeSource time;
+  private final TextStyle style;
   private MonitorState state;
   private ViewControls controls = ViewControls.initial();
   private Instant shown = Instant.MIN;
   private int polls;
 
-  ScreenLoop(FullScreen monitor, TerminalScreen screen, String store) {
-    this.monitor = monitor;
-    this.screen = screen;
+  /** Prepares one run of the monitor. */
+  public ScreenLoop(
+      PollingThread polling, MonitorLimits limits, TimeSource time, TextStyle style, String store) {
+    this.polling = polling;
+    this.limits = limits;
+    this.time = time;
+    this.style = style;
     this.state = MonitorState.of(store);
   }
 
-  MonitorEnd run() throws IOException {
-    Moment began = monitor.time().now();
+  /** Runs until the user or a limit ends it; returns empty if there is no usable terminal. */
+  public Optional<MonitorEnd> run(Charset charset) throws IOException {
+    Optional<TerminalScreen> screen = TerminalScreen.open(charset);
+    return screen.isPresent() ? Optional.of(runOn(screen.get())) : Optional.empty();
+  }
+
+  /** Runs on a screen, and closes it. */
+  MonitorEnd runOn(TerminalScreen screen) throws IOException {
+    try (screen) {
+      return loop(screen);
+    }
+  }
+
+  private MonitorEnd loop(TerminalScreen screen) throws IOException {
+    Moment began = time.now();
     try {
       while (true) {
         boolean updated = take();
-        MonitorView view = show(updated);
-        Duration left = monitor.limits().left(began, monitor.time().now());
-        Optional<MonitorEnd.Cause> cause = ending(left);
+        MonitorView view = show(screen, updated);
+        Duration left = limits.left(began, time.now());
+        Optional<MonitorEnd.Cause> cause = ending(screen, left);
         if (cause.isPresent()) {
           return new MonitorEnd(cause.get(), state);
         }
@@ -50,7 +72,7 @@ final class ScreenLoop {
         } else if (key.isPresent()) {
           controls = new KeyBindings(controls, view.range()).press(key.get());
           controls.copied().ifPresent(screen::copy);
-          monitor.polling().focus(controls.focus());
+          polling.focus(controls.focus());
           shown = Instant.MIN;
         }
       }
@@ -61,7 +83,7 @@ final class ScreenLoop {
   }
 
   private boolean take() throws InterruptedException {
-    Optional<PollResult> result = monitor.polling().next(Duration.ZERO);
+    Optional<PollResult> result = polling.next(Duration.ZERO);
     result.ifPresent(
         latest -> {
           state = controls.paused() ? state.withDiagnosisOf(latest) : state.take(latest);
@@ -71,12 +93,11 @@ final class ScreenLoop {
   }
 
   /** Paints if there is a new result, a new size or a new second. */
-  private MonitorView show(boolean updated) {
-    Instant second = monitor.time().now().wall().truncatedTo(ChronoUnit.SECONDS);
+  private MonitorView show(TerminalScreen screen, boolean updated) {
+    Instant second = time.now().wall().truncatedTo(ChronoUnit.SECONDS);
     boolean changed = screen.changed();
-    Instant now = controls.paused() ? pausedAt() : monitor.time().now().wall();
-    MonitorView view =
-        new MonitorView(state, controls, now, pace(), screen.size(), monitor.style());
+    Instant now = controls.paused() ? pausedAt() : time.now().wall();
+    MonitorView view = new MonitorView(state, controls, now, pace(), screen.size(), style);
     if (changed || updated || !second.equals(shown)) {
       shown = second;
       screen.show(view.lines());
@@ -86,24 +107,24 @@ final class ScreenLoop {
 
   /** Returns the time of the paused display. */
   private Instant pausedAt() {
-    return state.seen().map(PollResult.Snapshot::at).orElseGet(() -> monitor.time().now().wall());
+    return state.seen().map(PollResult.Snapshot::at).orElseGet(() -> time.now().wall());
   }
 
-  private Optional<MonitorEnd.Cause> ending(Duration left) {
+  private Optional<MonitorEnd.Cause> ending(TerminalScreen screen, Duration left) {
     if (screen.terminated()) {
       return Optional.of(MonitorEnd.Cause.TERMINATED);
     }
     if (screen.interrupted()) {
       return Optional.of(MonitorEnd.Cause.INTERRUPTED);
     }
-    boolean reached = left.isZero() || left.isNegative() || monitor.limits().reached(polls);
+    boolean reached = left.isZero() || left.isNegative() || limits.reached(polls);
     return controls
         .ending()
         .or(() -> reached ? Optional.of(MonitorEnd.Cause.REACHED) : Optional.empty());
   }
 
   private String pace() {
-    Duration interval = monitor.polling().interval();
+    Duration interval = polling.interval();
     return "every "
         + (interval.toMillisPart() == 0 ? interval.toSeconds() + "s" : interval.toMillis() + "ms");
   }

@@ -3,6 +3,7 @@ package io.agentsync.cli.live;
 import io.agentsync.cli.monitor.Key;
 import io.agentsync.cli.monitor.ScreenSize;
 import java.io.IOException;
+import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.LinkedHashMap;
@@ -14,6 +15,8 @@ import org.jline.terminal.Attributes;
 import org.jline.terminal.Size;
 import org.jline.terminal.Terminal;
 import org.jline.terminal.Terminal.Signal;
+import org.jline.terminal.TerminalBuilder;
+import org.jline.terminal.TerminalBuilder.SystemOutput;
 import org.jline.utils.AttributedString;
 import org.jline.utils.Display;
 import org.jline.utils.InfoCmp.Capability;
@@ -51,6 +54,28 @@ final class TerminalScreen implements AutoCloseable {
     terminal.handle(Signal.WINCH, signal -> repaint.set(true));
     this.before = terminal.enterRawMode();
     enter();
+  }
+
+  /** Takes over the terminal; returns empty if none is usable, such as when input is a file. */
+  static Optional<TerminalScreen> open(Charset charset) throws IOException {
+    Terminal terminal =
+        TerminalBuilder.builder()
+            .name("sync-diag")
+            .system(true)
+            .systemOutput(SystemOutput.SysOut)
+            .encoding(charset)
+            // Avoids queries to the terminal: their answers could end up in the shell.
+            .graphemeCluster(false)
+            // Avoids a warning on stderr if there is no terminal.
+            .dumb(true)
+            // Leaves other signals to the JVM.
+            .nativeSignals(false)
+            .build();
+    if (terminal.getType().startsWith(Terminal.TYPE_DUMB)) {
+      terminal.close();
+      return Optional.empty();
+    }
+    return Optional.of(new TerminalScreen(terminal));
   }
 
   boolean interrupted() {

@@ -67,8 +67,8 @@ class ScreenLoopTest {
     return CompletableFuture.supplyAsync(
         () -> {
           try {
-            return new FullScreen(polling, limits, time, style)
-                .on(virtual.terminal(), "/srv/agents");
+            return new ScreenLoop(polling, limits, time, style, "/srv/agents")
+                .runOn(new TerminalScreen(virtual.terminal()));
           } catch (IOException e) {
             throw new CompletionException(e);
           }
