@@ -4,7 +4,7 @@ import io.agentsync.cli.command.CommandException;
 import io.agentsync.cli.command.CommandTree;
 import io.agentsync.cli.command.Console;
 import io.agentsync.cli.command.ExitCode;
-import io.agentsync.cli.command.Formats;
+import io.agentsync.cli.command.Format;
 import io.agentsync.cli.command.GlobalOptions;
 import io.agentsync.cli.command.OutputException;
 import io.agentsync.cli.command.TypedArguments;
@@ -112,7 +112,7 @@ public final class Main {
       throw new ParameterException(
           parsed.commandSpec().commandLine(), "--json contradicts the other format given by -o");
     }
-    Formats.check(options, parsed);
+    Format.check(options, parsed);
     if (options.verbose()) {
       // Must be set before the SDK creates the first logger.
       System.setProperty(LOG_LEVEL, "info");

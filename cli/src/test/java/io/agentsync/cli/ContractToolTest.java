@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.agentsync.cli.Contract.Row;
 import io.agentsync.cli.command.ExitCode;
 import io.agentsync.cli.command.Format;
-import io.agentsync.cli.command.Formats;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -63,7 +62,7 @@ class ContractToolTest {
   @Test
   void everyFormIsInTheTable() {
     assertThat(fromTable("forms"))
-        .isEqualTo(fromModes(mode -> Formats.of(mode).stream().map(Format::toString)));
+        .isEqualTo(fromModes(mode -> Format.offeredBy(mode).stream().map(Format::toString)));
     assertThat(Contract.rows("Forms").stream().flatMap(row -> row.code("form").stream()))
         .containsExactlyInAnyOrder(
             "table", "plain", "json", "jsonl", "prometheus", "nagios", "html");

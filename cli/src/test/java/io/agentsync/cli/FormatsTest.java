@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.agentsync.cli.Tool.Ran;
 import io.agentsync.cli.command.Format;
-import io.agentsync.cli.command.Formats;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -59,7 +58,7 @@ class FormatsTest {
     Modes.all()
         .forEach(
             (name, mode) -> {
-              Set<Format> offered = Formats.of(mode);
+              Set<Format> offered = Format.offeredBy(mode);
               for (Format format : Format.values()) {
                 String[] output = {"-o", format.toString()};
                 Ran ran = Tool.on(directory).run(Tool.plus(output, call(name)));

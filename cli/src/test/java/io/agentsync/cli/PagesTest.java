@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 
 import io.agentsync.cli.command.CommandTree;
 import io.agentsync.cli.command.Console;
-import io.agentsync.cli.command.Formats;
+import io.agentsync.cli.command.Format;
 import io.agentsync.cli.command.GlobalOptions;
 import java.io.IOException;
 import java.io.InputStream;
@@ -258,7 +258,7 @@ class PagesTest {
             .map(word -> word.equals("D") ? "5m" : word)
             .skip(1)
             .toList();
-    Formats.check(options, line.parseArgs(Main.words(line, words).toArray(String[]::new)));
+    Format.check(options, line.parseArgs(Main.words(line, words).toArray(String[]::new)));
   }
 
   private static CommandLine tree(GlobalOptions options) {

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.agentsync.cli.Tool.Ran;
 import io.agentsync.cli.command.Format;
-import io.agentsync.cli.command.Formats;
 import io.agentsync.model.AgentStatus;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -69,7 +68,7 @@ class UserTextTest {
             "explain p",
             "wait p",
             "cleanup --state error --dry-run")) {
-      for (Format format : Formats.of(Modes.all().get(call.split(" ", -1)[0]))) {
+      for (Format format : Format.offeredBy(Modes.all().get(call.split(" ", -1)[0]))) {
         answers.add(Arguments.of(call, format));
       }
     }
