@@ -7,18 +7,10 @@ import io.agentsync.cli.command.ExitCode;
 import io.agentsync.cli.command.Format;
 import io.agentsync.cli.command.GlobalOptions;
 import io.agentsync.cli.command.OutputException;
-import io.agentsync.cli.command.TypedArguments;
 import java.io.PrintWriter;
 import java.io.StringWriter;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
-import java.util.Set;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import picocli.CommandLine;
-import picocli.CommandLine.Model.PositionalParamSpec;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.ParseResult;
 import picocli.CommandLine.RunLast;
@@ -74,7 +66,7 @@ public final class Main {
     line.setExecutionStrategy(this::execute);
     line.setExecutionExceptionHandler((failure, command, parsed) -> errors.codeOf(failure));
     try {
-      int code = line.execute(words(line, args).toArray(String[]::new));
+      int code = line.execute(ArgumentRewriter.rewrite(line, args).toArray(String[]::new));
       if (!help.toString().isEmpty()) {
         console.write(help.toString(), console.charset());
       }
@@ -82,22 +74,6 @@ public final class Main {
     } catch (CommandException | OutputException e) {
       return errors.codeOf(e);
     }
-  }
-
-  /**
-   * Returns the arguments with the mode as a word, {@code list} for {@code --list}, and {@code --}
-   * before the command of {@code exec}.
-   */
-  static List<String> words(CommandLine line, List<String> args) {
-    List<String> separated = args;
-    CommandLine exec = line.getSubcommands().get("exec");
-    if (exec != null) {
-      separated =
-          ExecArguments.withSeparator(args, withValue(exec), line.getSubcommands().keySet());
-    }
-    int end = separated.indexOf("--");
-    TypedArguments.refuseLost(end < 0 ? separated : separated.subList(0, end));
-    return new ModeFlags(modes(line), withValue(line)).toWords(separated);
   }
 
   private int execute(ParseResult parsed) {
@@ -119,21 +95,5 @@ public final class Main {
     }
     int code = new RunLast().execute(parsed);
     return mode.getExecutionResult() instanceof ExitCode result ? result.code() : code;
-  }
-
-  private static Set<String> withValue(CommandLine line) {
-    return line.getCommandSpec().options().stream()
-        .filter(option -> option.arity().min() > 0)
-        .flatMap(option -> Stream.of(option.names()))
-        .collect(Collectors.toSet());
-  }
-
-  private static Map<String, Optional<PositionalParamSpec>> modes(CommandLine line) {
-    Map<String, Optional<PositionalParamSpec>> modes = new HashMap<>();
-    line.getSubcommands()
-        .forEach(
-            (name, mode) ->
-                modes.put(name, mode.getCommandSpec().positionalParameters().stream().findFirst()));
-    return modes;
   }
 }

@@ -258,7 +258,8 @@ class PagesTest {
             .map(word -> word.equals("D") ? "5m" : word)
             .skip(1)
             .toList();
-    Format.check(options, line.parseArgs(Main.words(line, words).toArray(String[]::new)));
+    Format.check(
+        options, line.parseArgs(ArgumentRewriter.rewrite(line, words).toArray(String[]::new)));
   }
 
   private static CommandLine tree(GlobalOptions options) {

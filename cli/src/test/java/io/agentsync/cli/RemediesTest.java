@@ -164,7 +164,8 @@ class RemediesTest {
 
   private static void assertMeant(List<String> words, Path store) {
     ParseResult tool =
-        Modes.tool().parseArgs(Main.words(Modes.tool(), words).toArray(String[]::new));
+        Modes.tool()
+            .parseArgs(ArgumentRewriter.rewrite(Modes.tool(), words).toArray(String[]::new));
     ParseResult mode = tool.subcommand();
     Optional<String> named = tool.matchedOptionValue("--store", Optional.empty());
     assertThat(named.map(Path::of)).contains(store);

@@ -1,18 +1,23 @@
 package io.agentsync.cli;
 
 import io.agentsync.cli.command.CommandException;
+import io.agentsync.cli.command.TypedArguments;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import picocli.CommandLine;
 import picocli.CommandLine.Model.PositionalParamSpec;
 
 /**
- * Turns a mode that is spelled as a flag into a word: {@code --list} becomes {@code list}. The flag
- * may stand anywhere among the options; the word has to come first.
+ * Rewrites the arguments into the form that the parser reads. Users may spell a mode as a flag
+ * anywhere among the options, and omit {@code --} before the command of {@code exec}.
  */
-final class ModeFlags {
+final class ArgumentRewriter {
 
   private static final String END_OF_OPTIONS = "--";
 
@@ -25,9 +30,56 @@ final class ModeFlags {
   private final List<String> front = new ArrayList<>();
   private final List<String> rest = new ArrayList<>();
 
-  ModeFlags(Map<String, Optional<PositionalParamSpec>> modes, Set<String> withValue) {
+  private ArgumentRewriter(
+      Map<String, Optional<PositionalParamSpec>> modes, Set<String> withValue) {
     this.modes = modes;
     this.withValue = withValue;
+  }
+
+  /**
+   * Returns the arguments with the mode as a word, {@code list} for {@code --list}, and {@code --}
+   * before the command of {@code exec}.
+   */
+  static List<String> rewrite(CommandLine line, List<String> args) {
+    List<String> separated = args;
+    CommandLine exec = line.getSubcommands().get("exec");
+    if (exec != null) {
+      separated = withSeparator(args, withValue(exec), line.getSubcommands().keySet());
+    }
+    int end = separated.indexOf(END_OF_OPTIONS);
+    TypedArguments.refuseLost(end < 0 ? separated : separated.subList(0, end));
+    return new ArgumentRewriter(modes(line), withValue(line)).toWords(separated);
+  }
+
+  /**
+   * Returns the arguments with {@code --} before the command. The first word after the agent that
+   * is no option begins it, and what follows is its own.
+   *
+   * @param withValue the options that take the next argument as their value
+   * @param modes the names of all modes, which may also be given as {@code --MODE}
+   */
+  private static List<String> withSeparator(
+      List<String> arguments, Set<String> withValue, Set<String> modes) {
+    // Where the mode, the agent, the command and its arguments are.
+    List<Integer> words = new ArrayList<>();
+    for (int i = 0; i < arguments.size() && !arguments.get(i).equals(END_OF_OPTIONS); i++) {
+      String argument = arguments.get(i);
+      if (withValue.contains(argument)) {
+        i++;
+      } else if (argument.startsWith("--exec=")) {
+        words.addAll(List.of(i, i));
+      } else if (argument.equals("--exec") || !argument.startsWith("-")) {
+        words.add(i);
+      } else if (words.isEmpty() && modes.contains(argument.replaceAll("(?s)^--|=.*", ""))) {
+        return arguments;
+      }
+    }
+    if (words.size() < 3 || !arguments.get(words.get(0)).matches("(?s)exec|--exec(=.*)?")) {
+      return arguments;
+    }
+    List<String> separated = new ArrayList<>(arguments);
+    separated.add(words.get(2), END_OF_OPTIONS);
+    return separated;
   }
 
   /**
@@ -35,7 +87,7 @@ final class ModeFlags {
    *
    * @throws CommandException if there are two modes, or a required id is missing
    */
-  List<String> toWords(List<String> arguments) {
+  private List<String> toWords(List<String> arguments) {
     int end = arguments.indexOf(END_OF_OPTIONS);
     int options = end < 0 ? arguments.size() : end;
     for (int i = 0; i < options; i++) {
@@ -102,5 +154,21 @@ final class ModeFlags {
               .formatted(flag, ofAgent ? "id of an AGENT" : "ID of a sync point"));
     }
     return idFollows;
+  }
+
+  private static Set<String> withValue(CommandLine line) {
+    return line.getCommandSpec().options().stream()
+        .filter(option -> option.arity().min() > 0)
+        .flatMap(option -> Stream.of(option.names()))
+        .collect(Collectors.toSet());
+  }
+
+  private static Map<String, Optional<PositionalParamSpec>> modes(CommandLine line) {
+    Map<String, Optional<PositionalParamSpec>> modes = new HashMap<>();
+    line.getSubcommands()
+        .forEach(
+            (name, mode) ->
+                modes.put(name, mode.getCommandSpec().positionalParameters().stream().findFirst()));
+    return modes;
   }
 }
