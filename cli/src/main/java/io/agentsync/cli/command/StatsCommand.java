@@ -2,10 +2,10 @@ package io.agentsync.cli.command;
 
 import io.agentsync.AgentSynchronizer;
 import io.agentsync.cli.render.HealthProblem;
+import io.agentsync.cli.render.HealthProblem.WaitLimits;
 import io.agentsync.cli.render.NagiosLine;
 import io.agentsync.cli.render.StatsReport;
 import io.agentsync.cli.render.TextEscaper;
-import io.agentsync.cli.render.WaitLimits;
 import io.agentsync.model.AgentSyncException;
 import io.agentsync.model.Cause;
 import io.agentsync.model.Problem;
