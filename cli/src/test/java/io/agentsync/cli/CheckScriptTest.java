@@ -1,0 +1,139 @@
+package io.agentsync.cli;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Runs {@code scripts/check} with programs that replay the output of Maven and of its steps. */
+class CheckScriptTest {
+
+  private static final String PASSING =
+      """
+      Apache Maven 3.8.7
+      Java version: 17.0.15, vendor: Debian, runtime: /opt/jdk
+      [INFO] --------------------< io.agentsync:agent-sync-sdk >---------------------
+      [INFO] -----------------< io.agentsync:agent-sync-any-other >------------------
+      SLF4J(W): No SLF4J providers were found.
+      [INFO] Tests run: 7, Failures: 0, Errors: 0, Skipped: 0, Time elapsed: 1 s -- in a.OneIT
+      [WARNING] Tests run: 2, Failures: 0, Errors: 0, Skipped: 2, Time elapsed: 0 s -- in a.LiveTest
+      [INFO] Tests run: 2, Failures: 0, Errors: 0, Skipped: 2
+      [INFO] Tests run: 7, Failures: 0, Errors: 0, Skipped: 0
+      """;
+
+  @TempDir Path root;
+
+  @BeforeEach
+  void copyTheScript() throws IOException {
+    program("scripts/check", Files.readString(Page.ROOT.resolve("scripts/check")));
+  }
+
+  @Test
+  void stepsAreNamed_andOnlyThisRunIsCounted() throws Exception {
+    replay("bin/mvn", PASSING, 0);
+    check(0);
+
+    assertThat(check(0, "-Dtest=a b"))
+        .isEqualTo(
+            """
+            Left out without --all: slow tests, packages, clients, release, speed
+            Checking modules
+              Java 17.0.15 in /opt/jdk
+              sdk
+              any-other
+            Skipped: LiveTest(2)
+            7 passed, 0 failed, 2 skipped
+            """);
+    assertThat(root.resolve("check.log")).content().contains(PASSING);
+    assertThat(root.resolve("bin/mvn.arguments")).content().endsWith("\n-Dtest=a b\n");
+  }
+
+  @Test
+  void aFailedTestIsShownWhole_evenIfMavenIgnoresIt() throws Exception {
+    String failure =
+        """
+        [ERROR] a.TwoTest.fails -- Time elapsed: 0.007 s <<< FAILURE!
+        java.lang.AssertionError: one
+
+        [INFO] two
+        \tat a.TwoTest.fails(TwoTest.java:20)
+        Caused by: java.lang.IllegalStateException: deep
+        \t... 1 more
+        """;
+    String total = "[INFO] Results:\n[ERROR] Tests run: 3, Failures: 1, Errors: 1, Skipped: 0\n";
+    for (int code : List.of(0, 1)) {
+      replay("bin/mvn", PASSING + failure + "SLF4J(W): noise\n" + total, code);
+
+      assertThat(check(code))
+          .contains(failure, "check.log", "\nFAILED")
+          .doesNotContain("SLF4J")
+          .endsWith(": 8 passed, 2 failed, 2 skipped\n");
+    }
+  }
+
+  @Test
+  void aFailedBuildWithoutFailedTestsIsNoSuccess() throws Exception {
+    String failure =
+        """
+        [WARNING] /a/One.java:[3,9] [UnusedVariable] The local variable 'x' is never read.
+          Did you mean to remove this line?
+        [ERROR] /a/One.java: warnings found and -Werror specified
+        """;
+    replay("bin/mvn", PASSING + failure, 1);
+
+    assertThat(check(1, "--all"))
+        .contains(failure)
+        .endsWith("\nFAILED at modules, and stopped there: 7 passed, 0 failed, 2 skipped\n");
+  }
+
+  @Test
+  void laterStepsSayWhatTheyLeaveOut_keepTheirExitCode_andCountNoTestTwice() throws Exception {
+    replay("bin/mvn", PASSING, 0);
+    replay("scripts/check-packages", "check-packages: skipped, since there is no npm\n", 0);
+    replay(
+        "scripts/check-clients",
+        """
+        [INFO] Tests run: 2, Failures: 0, Errors: 0, Skipped: 0, Time elapsed: 9 s -- in a.LiveTest
+        [INFO] Tests run: 2, Failures: 0, Errors: 0, Skipped: 0
+        """,
+        0);
+    replay("scripts/release", "release: no section\n", 3);
+
+    assertThat(check(3, "--all"))
+        .contains("Checking packages\n  skipped, since there is no npm\n", "release: no section")
+        .endsWith("\nFAILED at release, and stopped there: 9 passed, 0 failed, 0 skipped\n");
+
+    replay("scripts/release", "", 0);
+    replay("bin/java", "the cost\n", 0);
+    assertThat(check(0, "--all")).endsWith("  the cost\n9 passed, 0 failed, 0 skipped\n");
+  }
+
+  private void replay(String name, String output, int code) throws IOException {
+    String start = "#!/bin/sh\nprintf '%s\\n' \"$@\" >\"$0.arguments\"\n";
+    program(name, start + "cat <<'END'\n" + output + "END\nexit " + code + "\n");
+  }
+
+  private void program(String name, String text) throws IOException {
+    Path file = root.resolve(name);
+    Files.createDirectories(file.getParent());
+    Checkout.makeExecutable(Files.writeString(file, text));
+  }
+
+  private String check(int code, String... arguments) throws Exception {
+    ProcessBuilder builder = new ProcessBuilder(root.resolve("scripts/check").toString());
+    builder.command().addAll(List.of(arguments));
+    builder.environment().put("PATH", root.resolve("bin") + ":" + System.getenv("PATH"));
+    builder.environment().put("JAVA_HOME", root.toString());
+    builder.environment().put("LC_ALL", "C");
+    Process process = builder.redirectErrorStream(true).start();
+    String output = new String(process.getInputStream().readAllBytes(), UTF_8);
+    assertThat(process.waitFor()).as(output).isEqualTo(code);
+    return output;
+  }
+}
