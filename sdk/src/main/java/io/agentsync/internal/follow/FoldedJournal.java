@@ -13,6 +13,8 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Deque;
 import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * An open journal and the state that its records lead to.
@@ -33,11 +35,30 @@ public final class FoldedJournal<R, S extends JournalState<R>> {
   private long lastTook;
   private long trip;
   private boolean whole = true;
+  private @Nullable Transcriber<R> transcriber;
+
+  /** Receives each line of a journal, in order. */
+  public interface Transcriber<R> {
+
+    void accepted(R record);
+
+    /** Receives a line that is damaged, or a valid record that is {@code unused}. */
+    void refused(Entry entry, String reason, boolean unused);
+  }
 
   FoldedJournal(JournalKind<R, S> kind, Journal journal) {
     this.kind = kind;
     this.journal = journal;
     this.state = kind.empty();
+  }
+
+  /** Reads a whole journal, passes on each line, and returns the state. */
+  public static <R, S extends JournalState<R>> S transcribe(
+      JournalKind<R, S> kind, Journal journal, Transcriber<R> transcriber) {
+    FoldedJournal<R, S> folded = new FoldedJournal<>(kind, journal);
+    folded.transcriber = transcriber;
+    folded.readOn();
+    return folded.state;
   }
 
   Journal journal() {
@@ -159,7 +180,12 @@ public final class FoldedJournal<R, S extends JournalState<R>> {
     try {
       R record = decode(entry.bytes());
       state.accept(record);
-      kind.objection(record, () -> state).ifPresent(reason -> report(entry, reason, true));
+      Optional<String> objection = kind.objection(record, state);
+      if (objection.isPresent()) {
+        report(entry, objection.get(), true);
+      } else if (transcriber != null) {
+        transcriber.accepted(record);
+      }
     } catch (DamagedRecordException e) {
       report(entry, e.reason(), false);
     } catch (UnknownFormatException e) {
@@ -182,7 +208,9 @@ public final class FoldedJournal<R, S extends JournalState<R>> {
   }
 
   private void report(Entry entry, String reason, boolean unused) {
-    if (problems.size() < MOST_PROBLEMS) {
+    if (transcriber != null) {
+      transcriber.refused(entry, reason, unused);
+    } else if (problems.size() < MOST_PROBLEMS) {
       problems.add(problem(journal, entry, reason, unused));
     }
   }

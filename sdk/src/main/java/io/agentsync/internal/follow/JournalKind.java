@@ -5,7 +5,6 @@ import io.agentsync.internal.codec.UnknownFormatException;
 import io.agentsync.internal.state.JournalHead;
 import io.agentsync.internal.state.JournalState;
 import java.util.Optional;
-import java.util.function.Supplier;
 
 /**
  * What differs between the journals of sync points and those of agents. How one journal follows the
@@ -46,7 +45,7 @@ public interface JournalKind<R, S extends JournalState<R>> {
    *
    * @param after the state after the record
    */
-  default Optional<String> objection(R record, Supplier<S> after) {
+  default Optional<String> objection(R record, S after) {
     return Optional.empty();
   }
 }

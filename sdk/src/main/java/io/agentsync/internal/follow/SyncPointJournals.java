@@ -10,7 +10,6 @@ import io.agentsync.internal.syncpoint.SyncRecord;
 import io.agentsync.internal.syncpoint.SyncRecord.Arrive;
 import io.agentsync.internal.syncpoint.SyncRecord.Head;
 import java.util.Optional;
-import java.util.function.Supplier;
 
 /** The journals of sync points. */
 public enum SyncPointJournals implements JournalKind<SyncRecord, SyncPoint> {
@@ -42,10 +41,10 @@ public enum SyncPointJournals implements JournalKind<SyncRecord, SyncPoint> {
   }
 
   @Override
-  public Optional<String> objection(SyncRecord record, Supplier<SyncPoint> after) {
+  public Optional<String> objection(SyncRecord record, SyncPoint after) {
     return record instanceof Arrive arrival
             && arrival.view().spec().filter(spec -> !requires(spec, arrival)).isPresent()
-            && after.get().fate(arrival.op(), arrival.generation()) == ArrivalFate.IGNORED
+            && after.fate(arrival.op(), arrival.generation()) == ArrivalFate.IGNORED
         ? Optional.of(
             "has no effect: %s is not among its required agents".formatted(arrival.agent()))
         : Optional.empty();

@@ -1,7 +1,5 @@
 package io.agentsync.internal.inspect;
 
-import io.agentsync.internal.codec.DamagedRecordException;
-import io.agentsync.internal.codec.UnknownFormatException;
 import io.agentsync.internal.diagnosis.JournalExplainer;
 import io.agentsync.internal.diagnosis.JournalTranscript;
 import io.agentsync.internal.diagnosis.JournalTranscript.Damaged;
@@ -140,9 +138,10 @@ final class JournalHistory {
   private static void readArchived(
       Journal journal, List<JournalTranscript> journals, List<Problem> unreadable) {
     try {
-      List<Line> lines = lines(journal);
+      Lines lines = new Lines(journal);
+      SyncPoint point = FoldedJournal.transcribe(KIND, journal, lines);
       // A journal that was archived without having been closed never counted (J-7).
-      journals.add(new JournalTranscript(journal.place(), lines, fold(lines).closed()));
+      journals.add(lines.finish(point.closed()));
     } catch (StoreException e) {
       unreadable.add(new Problem(e.place(), e.reason()));
     }
@@ -151,12 +150,11 @@ final class JournalHistory {
   private void readCurrent(
       Journal journal, List<JournalTranscript> journals, List<Problem> unreadable) {
     try {
-      List<Line> lines = lines(journal);
-      SyncPoint point = fold(lines);
+      Lines lines = new Lines(journal);
+      SyncPoint point = FoldedJournal.transcribe(KIND, journal, lines);
       boolean stale = tombstones.stale(point, tombstones.expected(journal.name()));
-      journals.add(new JournalTranscript(journal.place(), lines, !stale));
-      boolean explained = lines.stream().anyMatch(Damaged.class::isInstance);
-      if (point.blank() && !explained) {
+      journals.add(lines.finish(!stale));
+      if (point.blank() && lines.damaged == 0) {
         journal
             .damage()
             .filter(damage -> journal.read().isEmpty())
@@ -177,35 +175,35 @@ final class JournalHistory {
     return point;
   }
 
-  private static List<Line> lines(Journal journal) {
-    List<Line> lines = new ArrayList<>();
-    int damaged = 0;
-    List<Entry> entries = journal.read();
-    while (!entries.isEmpty()) {
-      for (Entry entry : entries) {
-        Optional<String> reason = Optional.empty();
-        boolean unused = false;
-        try {
-          SyncRecord record = KIND.decode(entry.bytes());
-          lines.add(new Written(record));
-          reason = KIND.objection(record, () -> fold(lines));
-          unused = reason.isPresent();
-          reason.ifPresent(ignored -> lines.remove(lines.size() - 1));
-        } catch (DamagedRecordException e) {
-          reason = Optional.of(e.reason());
-        } catch (UnknownFormatException e) {
-          throw new StoreException(journal.place(), String.valueOf(e.getMessage()), e);
-        }
-        if (reason.isPresent() && ++damaged <= MOST_DAMAGED) {
-          lines.add(new Damaged(FoldedJournal.problem(journal, entry, reason.get(), unused)));
-        }
+  /** Collects the lines of one journal. */
+  private static final class Lines implements FoldedJournal.Transcriber<SyncRecord> {
+
+    private final Journal journal;
+    private final List<Line> lines = new ArrayList<>();
+    private int damaged;
+
+    Lines(Journal journal) {
+      this.journal = journal;
+    }
+
+    @Override
+    public void accepted(SyncRecord record) {
+      lines.add(new Written(record));
+    }
+
+    @Override
+    public void refused(Entry entry, String reason, boolean unused) {
+      if (++damaged <= MOST_DAMAGED) {
+        lines.add(new Damaged(FoldedJournal.problem(journal, entry, reason, unused)));
       }
-      entries = journal.read();
     }
-    if (damaged > MOST_DAMAGED) {
-      String more = "%d more records are damaged".formatted(damaged - MOST_DAMAGED);
-      lines.add(new Damaged(new Problem(journal.place(), more)));
+
+    JournalTranscript finish(boolean counts) {
+      if (damaged > MOST_DAMAGED) {
+        String more = "%d more records are damaged".formatted(damaged - MOST_DAMAGED);
+        lines.add(new Damaged(new Problem(journal.place(), more)));
+      }
+      return new JournalTranscript(journal.place(), lines, counts);
     }
-    return lines;
   }
 }
