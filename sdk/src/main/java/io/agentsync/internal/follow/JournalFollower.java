@@ -38,7 +38,6 @@ public final class JournalFollower<R, S extends JournalState<R>> {
   private final JournalKind<R, S> kind;
   private final JournalStore store;
   private final JournalName name;
-  private final Tombstones<R, S> tombstones;
   private R expected;
   private @Nullable R salvaged;
   private @Nullable FoldedJournal<R, S> current;
@@ -50,7 +49,6 @@ public final class JournalFollower<R, S extends JournalState<R>> {
     this.kind = kind;
     this.store = store;
     this.name = name;
-    this.tombstones = new Tombstones<>(kind, store);
     this.expected = kind.firstHead();
   }
 
@@ -249,7 +247,7 @@ public final class JournalFollower<R, S extends JournalState<R>> {
   }
 
   private R expectedHead() {
-    R left = tombstones.expected(name);
+    R left = kind.expectedHead(store, name);
     return salvaged == null || kind.head(left).epoch() > kind.head(salvaged).epoch()
         ? left
         : salvaged;
@@ -299,7 +297,7 @@ public final class JournalFollower<R, S extends JournalState<R>> {
           // It may have been written and closed before the tombstone was read.
           next.readOn();
         }
-        kept = !next.closed() && !tombstones.stale(next.state(), expected);
+        kept = !next.closed() && !kind.stale(next.state(), expected);
         if (kept) {
           return next;
         }
@@ -341,7 +339,7 @@ public final class JournalFollower<R, S extends JournalState<R>> {
     }
     expected = expectedHead();
     target.readOn();
-    if (tombstones.stale(target.state(), expected)) {
+    if (kind.stale(target.state(), expected)) {
       reopen();
     }
   }

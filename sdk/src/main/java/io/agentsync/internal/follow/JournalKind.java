@@ -4,11 +4,14 @@ import io.agentsync.internal.codec.DamagedRecordException;
 import io.agentsync.internal.codec.UnknownFormatException;
 import io.agentsync.internal.state.JournalHead;
 import io.agentsync.internal.state.JournalState;
+import io.agentsync.journal.JournalName;
+import io.agentsync.journal.JournalStore;
+import io.agentsync.model.StoreException;
 import java.util.Optional;
 
 /**
- * What differs between the journals of sync points and those of agents. How one journal follows the
- * other is the same for both.
+ * A kind of journals, those of sync points or those of agents: its records, its state, and the head
+ * with which one journal follows the other.
  *
  * @param <R> the records
  * @param <S> the state that the records of one journal lead to
@@ -47,5 +50,35 @@ public interface JournalKind<R, S extends JournalState<R>> {
    */
   default Optional<String> objection(R record, S after) {
     return Optional.empty();
+  }
+
+  /**
+   * Returns the head that the current journal of a name has to begin with. When a journal is
+   * archived, its tombstone keeps that head, so that generations go on being counted. To be called
+   * after the journal was opened, so that the answer is not older than the journal.
+   */
+  default R expectedHead(JournalStore store, JournalName name) {
+    Optional<byte[]> left = store.tombstone(name);
+    if (left.isEmpty()) {
+      return firstHead();
+    }
+    String place = store.location() + ": the tombstone of " + name;
+    try {
+      R record = decode(left.get());
+      if (record instanceof JournalHead) {
+        return record;
+      }
+      throw new StoreException(place, "is not the head of a journal", null);
+    } catch (DamagedRecordException | UnknownFormatException e) {
+      throw new StoreException(place, String.valueOf(e.getMessage()), e);
+    }
+  }
+
+  /**
+   * Returns whether a journal begins where an archived one did, and is to be ignored. A process
+   * creates one if it looked before the removal and wrote after it. A closed journal is not stale.
+   */
+  default boolean stale(S state, R expected) {
+    return !state.blank() && !state.closed() && state.epoch() < head(expected).epoch();
   }
 }

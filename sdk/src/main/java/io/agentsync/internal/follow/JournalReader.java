@@ -21,12 +21,10 @@ public class JournalReader<R, S extends JournalState<R>> {
 
   final JournalStore store;
   private final JournalKind<R, S> kind;
-  private final Tombstones<R, S> tombstones;
 
   public JournalReader(JournalKind<R, S> kind, JournalStore store) {
     this.kind = kind;
     this.store = store;
-    this.tombstones = new Tombstones<>(kind, store);
   }
 
   /**
@@ -44,7 +42,7 @@ public class JournalReader<R, S extends JournalState<R>> {
    * @return empty if there is none, or if it is being removed for good
    */
   public Optional<Reading<S>> read(JournalName name) {
-    return read(name, () -> tombstones.expected(name), closed -> {});
+    return read(name, () -> kind.expectedHead(store, name), closed -> {});
   }
 
   /**
@@ -62,7 +60,7 @@ public class JournalReader<R, S extends JournalState<R>> {
    * @return empty if there is no current one, or if it is being removed for good
    */
   public Optional<Reading<S>> readAll(JournalName name, Consumer<Reading<S>> past) {
-    Optional<Reading<S>> present = read(name, () -> tombstones.expected(name), past);
+    Optional<Reading<S>> present = read(name, () -> kind.expectedHead(store, name), past);
     store.history(name, journal -> past.accept(removed(journal)));
     return present;
   }
@@ -84,7 +82,7 @@ public class JournalReader<R, S extends JournalState<R>> {
       if (folded.blank()) {
         return betweenJournals(expected, damage);
       }
-      return tombstones.stale(folded.state(), expected)
+      return kind.stale(folded.state(), expected)
           ? betweenJournals(expected, folded.problems())
           : Optional.of(reading(folded));
     }

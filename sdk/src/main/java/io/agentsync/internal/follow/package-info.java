@@ -5,7 +5,6 @@
  *   <li>{@code FoldedJournal} is one open journal, with the state that its records lead to.
  *   <li>{@code JournalFollower} goes on to the next journal when one is closed. Only these two
  *       write; the readers below do not.
- *   <li>{@code Tombstones} tell with which record the next journal begins.
  *   <li>{@code JournalReader} reads the current and all archived journals of a name. {@code
  *       SyncPointReader} and {@code AgentReader} do so for sync points and agents.
  * </ul>

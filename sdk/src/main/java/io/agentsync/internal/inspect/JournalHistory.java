@@ -8,7 +8,6 @@ import io.agentsync.internal.diagnosis.JournalTranscript.Written;
 import io.agentsync.internal.follow.FoldedJournal;
 import io.agentsync.internal.follow.JournalReader.Reading;
 import io.agentsync.internal.follow.SyncPointJournals;
-import io.agentsync.internal.follow.Tombstones;
 import io.agentsync.internal.syncpoint.End;
 import io.agentsync.internal.syncpoint.Generation;
 import io.agentsync.internal.syncpoint.SyncPoint;
@@ -34,11 +33,9 @@ final class JournalHistory {
   private static final int MOST_DAMAGED = 100;
 
   private final JournalStore store;
-  private final Tombstones<SyncRecord, SyncPoint> tombstones;
 
   JournalHistory(JournalStore store) {
     this.store = store;
-    this.tombstones = new Tombstones<>(KIND, store);
   }
 
   /**
@@ -152,7 +149,7 @@ final class JournalHistory {
     try {
       Lines lines = new Lines(journal);
       SyncPoint point = FoldedJournal.transcribe(KIND, journal, lines);
-      boolean stale = tombstones.stale(point, tombstones.expected(journal.name()));
+      boolean stale = KIND.stale(point, KIND.expectedHead(store, journal.name()));
       journals.add(lines.finish(!stale));
       if (point.blank() && lines.damaged == 0) {
         journal

@@ -2,9 +2,7 @@ package io.agentsync.internal.inspect;
 
 import io.agentsync.internal.follow.SyncPointJournals;
 import io.agentsync.internal.follow.SyncPointReader;
-import io.agentsync.internal.follow.Tombstones;
 import io.agentsync.internal.syncpoint.Generation;
-import io.agentsync.internal.syncpoint.SyncRecord;
 import io.agentsync.journal.JournalName;
 import io.agentsync.journal.JournalStore;
 import io.agentsync.journal.Space;
@@ -27,7 +25,6 @@ final class RunsInUse {
 
   private final JournalStore store;
   private final SyncPointReader reader;
-  private final Tombstones<SyncRecord, ?> tombstones;
   private final Duration quiet;
   private final Moment now;
   private final Map<Space, Boolean> known = new HashMap<>();
@@ -40,7 +37,6 @@ final class RunsInUse {
   RunsInUse(JournalStore store, Duration quiet, Moment now) {
     this.store = store;
     this.reader = new SyncPointReader(store);
-    this.tombstones = new Tombstones<>(SyncPointJournals.KIND, store);
     this.quiet = quiet;
     this.now = now;
   }
@@ -67,7 +63,7 @@ final class RunsInUse {
 
   private boolean recentlyRemoved(JournalName name) {
     return SyncPointJournals.KIND
-        .head(tombstones.expected(name))
+        .head(SyncPointJournals.KIND.expectedHead(store, name))
         .at()
         .map(this::recent)
         .orElse(true);

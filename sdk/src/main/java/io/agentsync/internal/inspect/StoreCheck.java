@@ -1,9 +1,7 @@
 package io.agentsync.internal.inspect;
 
 import io.agentsync.internal.follow.SyncPointJournals;
-import io.agentsync.internal.follow.Tombstones;
 import io.agentsync.internal.syncpoint.SyncPoint;
-import io.agentsync.internal.syncpoint.SyncRecord;
 import io.agentsync.journal.JournalName;
 import io.agentsync.journal.JournalStore;
 import io.agentsync.journal.JournalStore.Life;
@@ -109,14 +107,14 @@ public record StoreCheck(JournalStore store, String kind, TimeSource time) {
   }
 
   private Check tombstones() {
-    Tombstones<SyncRecord, SyncPoint> tombstones = new Tombstones<>(SyncPointJournals.KIND, store);
     List<Problem> problems = new ArrayList<>();
     int known = 0;
     try {
       for (Space space : store.spaces(kind)) {
         for (JournalName name : store.tombstones(space)) {
           try {
-            SyncPoint next = SyncPointJournals.KIND.startingAt(tombstones.expected(name));
+            SyncPoint next =
+                SyncPointJournals.KIND.startingAt(SyncPointJournals.KIND.expectedHead(store, name));
             known += next.blank() ? 0 : 1;
           } catch (StoreException e) {
             problems.add(new Problem(e.place(), e.reason()));

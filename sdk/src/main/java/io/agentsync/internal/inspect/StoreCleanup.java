@@ -6,7 +6,6 @@ import io.agentsync.internal.follow.JournalKind;
 import io.agentsync.internal.follow.JournalReader.Reading;
 import io.agentsync.internal.follow.SyncPointJournals;
 import io.agentsync.internal.follow.SyncPointReader;
-import io.agentsync.internal.follow.Tombstones;
 import io.agentsync.internal.session.EarlierBoots;
 import io.agentsync.internal.session.StoreSession;
 import io.agentsync.internal.state.JournalState;
@@ -250,11 +249,10 @@ public final class StoreCleanup {
 
   private <R, S extends JournalState<R>> void findRemovals(
       JournalKind<R, S> kind, Space space, Map<JournalName, Moment> removals) {
-    Tombstones<R, S> tombstones = new Tombstones<>(kind, store);
     Set<JournalName> current = Set.copyOf(store.list(space));
     for (JournalName name : store.tombstones(space)) {
       try {
-        R head = tombstones.expected(name);
+        R head = kind.expectedHead(store, name);
         // After a rotation, and until the next record, only the tombstone has the state.
         if (!kind.startingAt(head).known() || current.contains(name)) {
           removals.put(name, kind.head(head).at().orElse(now));
