@@ -5,7 +5,6 @@ import io.agentsync.internal.inspect.OperatorRepairs;
 import io.agentsync.internal.inspect.StoreCheck;
 import io.agentsync.internal.inspect.StoreCleanup;
 import io.agentsync.internal.inspect.StoreInspector;
-import io.agentsync.internal.inspect.TimelineCollector;
 import io.agentsync.internal.session.SessionHandle;
 import io.agentsync.journal.JournalName;
 import io.agentsync.journal.JournalStore;
@@ -130,7 +129,7 @@ public final class StoreAdmin {
    * @param syncId the sync point; empty for all
    */
   public StoreTimeline timeline(Optional<String> syncId) {
-    return new TimelineCollector(inspector.statistics(spaces())).take(syncId);
+    return inspector.statistics(spaces()).timeline(syncId);
   }
 
   /**

@@ -74,7 +74,7 @@ final class FailureCollector {
   }
 
   private void add(JournalName name, Generation ended, Failure failure) {
-    Duration cost = TimelineCollector.times(name, ended).cost(failure.due());
+    Duration cost = StatisticsCollector.times(name, ended).cost(failure.due());
     failures.put(ended.nonce(), new FailedGeneration(ended.number(), failure.cause(), cost));
   }
 

@@ -3,24 +3,42 @@ package io.agentsync.internal.inspect;
 import io.agentsync.internal.diagnosis.Statistics;
 import io.agentsync.internal.follow.JournalReader.Reading;
 import io.agentsync.internal.follow.SyncPointReader;
+import io.agentsync.internal.syncpoint.End;
+import io.agentsync.internal.syncpoint.Generation;
 import io.agentsync.internal.syncpoint.SyncPoint;
+import io.agentsync.internal.syncpoint.SyncRecord.Arrive;
+import io.agentsync.internal.syncpoint.SyncStatuses;
 import io.agentsync.journal.JournalName;
 import io.agentsync.journal.JournalStore;
 import io.agentsync.journal.JournalStore.Life;
 import io.agentsync.journal.Space;
+import io.agentsync.model.GenerationTimes;
+import io.agentsync.model.Moment;
 import io.agentsync.model.Problem;
 import io.agentsync.model.StoreException;
 import io.agentsync.model.StoreHealth;
+import io.agentsync.model.StoreTimeline;
 import io.agentsync.model.SyncStatistics;
+import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 
-/** Collects the statistics of some spaces from all their journals, archived ones included. */
+/**
+ * Collects the statistics and the timeline of some spaces from all their journals, archived ones
+ * included.
+ */
 public final class StatisticsCollector {
+
+  private static final int MOST_GENERATIONS = 500;
 
   private final JournalStore store;
   private final List<Space> spaces;
@@ -51,7 +69,8 @@ public final class StatisticsCollector {
    * @param wanted decides which sync points count
    * @param each receives what was read
    */
-  SyncStatistics take(Predicate<JournalName> wanted, BiConsumer<JournalName, SyncPoint> each) {
+  private SyncStatistics take(
+      Predicate<JournalName> wanted, BiConsumer<JournalName, SyncPoint> each) {
     for (Space space : spaces) {
       Set<JournalName> current = new TreeSet<>(store.list(space));
       Set<JournalName> names = new TreeSet<>(store.archived(space));
@@ -92,5 +111,59 @@ public final class StatisticsCollector {
   private void count(Reading<SyncPoint> reading) {
     statistics.accept(reading.state());
     reading.problems().stream().filter(problem -> !problem.unused()).forEach(problems::add);
+  }
+
+  /** Puts the generations of all sync points, or of one, on one clock. */
+  public StoreTimeline timeline(Optional<String> syncId) {
+    // By nonce: a journal that is archived meanwhile is read twice.
+    Map<String, GenerationTimes> times = new HashMap<>();
+    SyncStatistics all =
+        take(
+            name -> syncId.filter(id -> !id.equals(name.id())).isEmpty(),
+            (name, journal) -> addTimes(name, journal, times));
+    List<GenerationTimes> newest =
+        times.values().stream()
+            .sorted(
+                Comparator.comparing(StatisticsCollector::interest)
+                    .thenComparing(StatisticsCollector::began)
+                    .reversed())
+            .limit(MOST_GENERATIONS)
+            .sorted(Comparator.comparing(StatisticsCollector::began))
+            .toList();
+    return new StoreTimeline(newest, all);
+  }
+
+  /** Keeps a flood of completed generations from hiding the open and the failed ones. */
+  private static int interest(GenerationTimes generation) {
+    return generation.outcome().map(outcome -> outcome.success() ? 0 : 1).orElse(2);
+  }
+
+  private static Instant began(GenerationTimes generation) {
+    return generation.arrivals().values().iterator().next();
+  }
+
+  private static void addTimes(
+      JournalName name, SyncPoint journal, Map<String, GenerationTimes> times) {
+    for (Generation generation : journal.generations()) {
+      if (generation.first().isPresent()) {
+        times.put(generation.nonce(), times(name, generation));
+      }
+    }
+  }
+
+  static GenerationTimes times(JournalName name, Generation generation) {
+    Map<String, Instant> arrivals = new LinkedHashMap<>();
+    for (Arrive claim : generation.claims()) {
+      arrivals.putIfAbsent(claim.agent(), claim.at().wall());
+    }
+    return new GenerationTimes(
+        name.id(),
+        name.space().run(),
+        generation.number(),
+        arrivals,
+        generation.missing(),
+        generation.end().map(End::at).map(Moment::wall),
+        generation.end().map(End::outcome),
+        generation.end().map(End::due).or(() -> SyncStatuses.deadline(generation)));
   }
 }
