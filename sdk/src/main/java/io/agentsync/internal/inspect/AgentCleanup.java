@@ -3,6 +3,7 @@ package io.agentsync.internal.inspect;
 import io.agentsync.internal.follow.AgentJournals;
 import io.agentsync.internal.follow.JournalReader;
 import io.agentsync.internal.follow.SessionStatusReader;
+import io.agentsync.internal.inspect.StoreCleanup.CleanupLog;
 import io.agentsync.internal.registry.AgentRecord;
 import io.agentsync.internal.registry.AgentRecord.Deregister;
 import io.agentsync.internal.registry.AgentState;

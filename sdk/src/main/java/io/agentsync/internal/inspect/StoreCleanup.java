@@ -22,12 +22,17 @@ import io.agentsync.journal.PrunedHistory;
 import io.agentsync.journal.Space;
 import io.agentsync.model.CleanupOptions;
 import io.agentsync.model.CleanupReport;
+import io.agentsync.model.CleanupReport.Item;
 import io.agentsync.model.CleanupReport.Kind;
 import io.agentsync.model.Moment;
+import io.agentsync.model.Problem;
 import io.agentsync.model.StoreBusyException;
 import io.agentsync.model.StoreException;
 import io.agentsync.model.SyncOutcome;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -36,6 +41,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Removes sync points that have ended, old agents, old history, and what dead processes left (W-3).
@@ -268,5 +275,95 @@ public final class StoreCleanup {
         .began()
         .map(began -> began.until(removal).map(age -> !age.isNegative()).orElse(true))
         .orElse(true);
+  }
+
+  /** Notes what a cleanup did, and which sessions are still in use. */
+  static final class CleanupLog {
+
+    final List<Item> removed = new ArrayList<>();
+    final List<Item> skipped = new ArrayList<>();
+    final List<Problem> problems = new ArrayList<>();
+
+    /** The sessions that journals still refer to. */
+    final Set<String> sessionsInUse = new HashSet<>();
+
+    /** Whether a journal could not be read, which may refer to any session. */
+    boolean unreadJournals;
+
+    void removed(Kind kind, String id, String reason) {
+      removed.add(new Item(kind, id, reason));
+    }
+
+    void skipped(Kind kind, String id, String reason) {
+      skipped.add(new Item(kind, id, reason));
+    }
+
+    void problem(StoreException e) {
+      problems.add(new Problem(e.place(), e.reason()));
+    }
+
+    void unreadJournal(StoreException e) {
+      unreadJournals = true;
+      problem(e);
+    }
+  }
+
+  /**
+   * Finds the runs with agents that may still need the history: a sync point is open there, or one
+   * has ended or was removed not long ago (SP-4).
+   */
+  static final class RunsInUse {
+
+    private static final Logger LOG = LoggerFactory.getLogger(RunsInUse.class);
+
+    private final JournalStore store;
+    private final SyncPointReader reader;
+    private final Duration quiet;
+    private final Moment now;
+    private final Map<Space, Boolean> known = new HashMap<>();
+
+    /**
+     * Creates a finder that reads each run once.
+     *
+     * @param quiet the time without events from which on a run is no longer in use
+     */
+    RunsInUse(JournalStore store, Duration quiet, Moment now) {
+      this.store = store;
+      this.reader = new SyncPointReader(store);
+      this.quiet = quiet;
+      this.now = now;
+    }
+
+    /** Returns whether a space belongs to a run in use; true if it cannot be read. */
+    boolean contains(Space space) {
+      return space.run().isPresent() && known.computeIfAbsent(space, this::read);
+    }
+
+    private boolean read(Space space) {
+      try {
+        return store.list(space).stream().anyMatch(this::openOrRecent)
+            || store.tombstones(space).stream().anyMatch(this::recentlyRemoved);
+      } catch (StoreException e) {
+        LOG.debug("{} may be in use", space, e);
+        return true;
+      }
+    }
+
+    private boolean openOrRecent(JournalName name) {
+      Optional<Generation> newest = reader.read(name).flatMap(reading -> reading.state().newest());
+      return newest.isPresent() && newest.get().end().map(end -> recent(end.at())).orElse(true);
+    }
+
+    private boolean recentlyRemoved(JournalName name) {
+      return SyncPointJournals.KIND
+          .head(SyncPointJournals.KIND.expectedHead(store, name))
+          .at()
+          .map(this::recent)
+          .orElse(true);
+    }
+
+    private boolean recent(Moment moment) {
+      return moment.elapsedUntil(now).compareTo(quiet) < 0;
+    }
   }
 }
