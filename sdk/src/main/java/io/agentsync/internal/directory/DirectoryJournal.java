@@ -70,8 +70,7 @@ final class DirectoryJournal implements Journal {
   private @Nullable IOException refused;
   private @Nullable DirectoryChanges changes;
 
-  /** Reads an open file. */
-  DirectoryJournal(JournalName name, Path path, JournalFile file) {
+  private DirectoryJournal(JournalName name, Path path, JournalFile file) {
     this.name = name;
     this.path = path;
     this.file = file;
@@ -79,7 +78,7 @@ final class DirectoryJournal implements Journal {
 
   /** Opens the file that the path names; empty if it names none. */
   static Optional<DirectoryJournal> open(JournalName name, Path path) {
-    return open(name, path, OpenJournalFile::open);
+    return open(name, path, JournalFile::new);
   }
 
   /** As {@link #open(JournalName, Path)}, with another way to open the file. */

@@ -61,7 +61,7 @@ final class DirectoryStore implements JournalStore, StoreCheckup {
    * @param boot the boot id of the machine, if it is known
    */
   DirectoryStore(DirectoryLayout layout, Durability wanted, Optional<String> boot) {
-    this(layout, wanted, boot, OpenJournalFile::open, InstantSource.system());
+    this(layout, wanted, boot, JournalFile::new, InstantSource.system());
   }
 
   /**

@@ -5,7 +5,7 @@
  * <ul>
  *   <li><b>How a record gets to the disk:</b> {@link
  *       io.agentsync.internal.directory.DirectoryJournal} appends it to the journal's file in one
- *       write, by {@link io.agentsync.internal.directory.OpenJournalFile}. {@code sync} makes it
+ *       write, by {@link io.agentsync.internal.directory.JournalFile}. {@code sync} makes it
  *       outlive a power cut.
  *   <li><b>How a waiting process is notified:</b> {@link
  *       io.agentsync.internal.directory.SocketNotifier} sends the name of the journal to the socket

@@ -32,10 +32,9 @@ class DirectoryJournalTest {
       IntStream.range(0, 1000).mapToObj("record %d"::formatted).toList();
 
   @Test
-  void j01_aReadThatFailsHalfwayLosesAndRepeatsNoRecord() {
-    byte[] file = (String.join("\n", records) + "\n").getBytes(StandardCharsets.UTF_8);
-    DirectoryJournal journal =
-        new DirectoryJournal(POINT, Path.of("p.journal"), new FailingTwice(file));
+  void j01_aReadThatFailsHalfwayLosesAndRepeatsNoRecord() throws IOException {
+    Path path = Files.write(directory.resolve("p.jsonl"), records);
+    DirectoryJournal journal = DirectoryJournal.open(POINT, path, FailingTwice::new).orElseThrow();
 
     List<Entry> before = new ArrayList<>(journal.read());
     assertThat(before).isNotEmpty();
@@ -44,6 +43,7 @@ class DirectoryJournalTest {
         .isInstanceOf(StoreException.class)
         .hasMessageContaining("cannot be read");
     before.addAll(journal.read());
+    journal.close();
     assertThat(before)
         .extracting(entry -> new String(entry.bytes(), StandardCharsets.UTF_8))
         .isEqualTo(records);
@@ -81,49 +81,21 @@ class DirectoryJournalTest {
     }
   }
 
-  /** Fails twice behind the first 2048 bytes, then works. */
-  private static final class FailingTwice implements JournalFile {
+  /** Fails twice behind the first read, then works. */
+  private static final class FailingTwice extends JournalFile {
 
-    private final byte[] content;
     private int failures = 2;
 
-    FailingTwice(byte[] content) {
-      this.content = content;
+    FailingTwice(Path path, Object key) throws IOException {
+      super(path, key);
     }
 
     @Override
-    public int read(long from, byte[] buffer) throws IOException {
+    int read(long from, byte[] buffer) throws IOException {
       if (from > 0 && failures-- > 0) {
         throw new IOException("Input/output error");
       }
-      int length = Math.min(buffer.length, content.length - (int) from);
-      System.arraycopy(content, (int) from, buffer, 0, length);
-      return length;
-    }
-
-    @Override
-    public boolean append(byte[] bytes) {
-      throw new UnsupportedOperationException();
-    }
-
-    @Override
-    public boolean isCurrent() {
-      return true;
-    }
-
-    @Override
-    public void sync() {
-      throw new UnsupportedOperationException();
-    }
-
-    @Override
-    public void syncEntry() {
-      throw new UnsupportedOperationException();
-    }
-
-    @Override
-    public void close() {
-      // Nothing is held.
+      return super.read(from, buffer);
     }
   }
 }

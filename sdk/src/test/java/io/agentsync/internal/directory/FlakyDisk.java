@@ -30,7 +30,7 @@ public final class FlakyDisk implements AutoCloseable {
 
   private final Path root;
   private final Map<Object, Inode> inodes = new HashMap<>();
-  private final List<JournalFile> open = new ArrayList<>();
+  private final List<Descriptor> open = new ArrayList<>();
   private int firstRefused;
   private int lastRefused;
   private int writes;
@@ -98,8 +98,8 @@ public final class FlakyDisk implements AutoCloseable {
 
   @Override
   public void close() throws IOException {
-    for (JournalFile file : open) {
-      file.close();
+    for (Descriptor file : open) {
+      file.release();
     }
   }
 
@@ -113,10 +113,10 @@ public final class FlakyDisk implements AutoCloseable {
   }
 
   private JournalFile open(Path path, Object key) throws IOException {
-    JournalFile file = OpenJournalFile.open(path, key);
+    Descriptor file = new Descriptor(path, key, inodes.computeIfAbsent(key, any -> new Inode()));
     // Held until the end, so that no other file is given its inode.
     open.add(file);
-    return new Descriptor(path, file, inodes.computeIfAbsent(key, any -> new Inode()));
+    return file;
   }
 
   private static final class Inode {
@@ -136,16 +136,15 @@ public final class FlakyDisk implements AutoCloseable {
     }
   }
 
-  private final class Descriptor implements JournalFile {
+  private final class Descriptor extends JournalFile {
 
     private final Path path;
-    private final JournalFile file;
     private final Inode inode;
     private long known;
 
-    Descriptor(Path path, JournalFile file, Inode inode) {
+    Descriptor(Path path, Object key, Inode inode) throws IOException {
+      super(path, key);
       this.path = path;
-      this.file = file;
       this.inode = inode;
       this.known = inode.reported ? inode.failures : -1;
     }
@@ -153,18 +152,13 @@ public final class FlakyDisk implements AutoCloseable {
     @Override
     public int read(long from, byte[] buffer) throws IOException {
       count();
-      return file.read(from, buffer);
+      return super.read(from, buffer);
     }
 
     @Override
     public boolean append(byte[] bytes) throws IOException {
       count();
-      return file.append(bytes);
-    }
-
-    @Override
-    public boolean isCurrent() {
-      return file.isCurrent();
+      return super.append(bytes);
     }
 
     @Override
@@ -195,6 +189,10 @@ public final class FlakyDisk implements AutoCloseable {
     @Override
     public void close() {
       // The disk does.
+    }
+
+    void release() throws IOException {
+      super.close();
     }
 
     private void count() throws IOException {
