@@ -2,6 +2,7 @@ package io.agentsync.internal.directory;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.agentsync.internal.directory.DirectoryLayout.FileNames;
 import io.agentsync.model.Names;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
