@@ -1,5 +1,6 @@
 package io.agentsync.internal.directory;
 
+import io.agentsync.internal.directory.SessionFiles.SessionProperties;
 import io.agentsync.journal.JournalStore.Session;
 import io.agentsync.journal.NoteRules;
 import io.agentsync.model.Moment;
@@ -26,7 +27,7 @@ final class DirectorySession implements Session {
   private final String id;
   private final SessionFiles files;
   private final SessionProperties properties;
-  private final SessionNotes notes;
+  private final HeartbeatFile notes;
   private final ReentrantLock guard = new ReentrantLock();
   private FileChannel lock;
   private Object lockKey;
@@ -38,16 +39,18 @@ final class DirectorySession implements Session {
     this.id = id;
     this.files = files;
     this.properties = properties;
-    this.notes = new SessionNotes(files.notes(id));
+    this.notes = new HeartbeatFile(files.notes(id));
     this.lock = lock;
     this.lockKey = StateFiles.key(files.unpublishedLock(id)).orElseThrow();
   }
 
   /** Takes the lock before it writes the properties, so a living session always seems alive. */
-  static DirectorySession open(String id, SessionFiles files, SessionProperties properties) {
+  static DirectorySession open(SessionFiles files, Moment began) {
+    String id = Long.toUnsignedString(Machine.random() | Long.MIN_VALUE, 36);
+    SessionProperties properties = SessionProperties.ofThisProcess(began, files.boot());
     Path unpublished = files.unpublishedLock(id);
-    FileChannel lock = SessionLock.take(unpublished);
-    SessionLock.remember(id, lock);
+    FileChannel lock = LivenessLock.take(unpublished);
+    LivenessLock.remember(id, lock);
     DirectorySession session = new DirectorySession(id, files, properties, lock);
     boolean published = false;
     try {
@@ -125,9 +128,9 @@ final class DirectorySession implements Session {
   /** Takes the new lock before it closes the old one, so that the session never seems dead. */
   private void restoreLock() {
     Path replacement = files.replacementLock(id);
-    FileChannel taken = SessionLock.take(replacement);
+    FileChannel taken = LivenessLock.take(replacement);
     Object key = StateFiles.key(replacement).orElseThrow();
-    SessionLock.remember(id, taken);
+    LivenessLock.remember(id, taken);
     FileChannel before = lock;
     lock = taken;
     lockKey = key;
@@ -178,7 +181,7 @@ final class DirectorySession implements Session {
   }
 
   private void free() {
-    SessionLock.forget(id);
+    LivenessLock.forget(id);
     try {
       notes.close();
     } finally {

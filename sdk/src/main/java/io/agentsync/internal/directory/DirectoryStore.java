@@ -47,7 +47,7 @@ final class DirectoryStore implements JournalStore, StoreCheckup {
 
   private final DirectoryLayout layout;
   private final Durability wanted;
-  private final DirectorySessions sessions;
+  private final SessionFiles sessions;
   private final JournalArchive archive;
   private final InstantSource clock;
   private final DirectoryChanges changes;
@@ -85,7 +85,7 @@ final class DirectoryStore implements JournalStore, StoreCheckup {
       throw new StoreException(
           location(), "is a file, not a directory; name a directory as the store", null);
     }
-    this.sessions = new DirectorySessions(layout.sessions(), boot);
+    this.sessions = new SessionFiles(layout.sessions(), boot);
     this.archive = new JournalArchive(layout, clock);
     DirectorySettings.read(layout.settings());
   }
@@ -288,7 +288,7 @@ final class DirectoryStore implements JournalStore, StoreCheckup {
   @Override
   public Session openSession(Moment began) {
     createStore();
-    return sessions.open(began);
+    return DirectorySession.open(sessions, began);
   }
 
   @Override
@@ -298,12 +298,12 @@ final class DirectoryStore implements JournalStore, StoreCheckup {
 
   @Override
   public Life probe(String session) {
-    return sessions.probe(session);
+    return LivenessLock.probe(sessions, session);
   }
 
   @Override
   public List<byte[]> notes(String session) {
-    return sessions.notes(session);
+    return sessions.readNotes(session);
   }
 
   @Override

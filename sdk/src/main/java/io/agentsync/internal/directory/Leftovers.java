@@ -1,5 +1,6 @@
 package io.agentsync.internal.directory;
 
+import io.agentsync.internal.directory.SessionFiles.SessionProperties;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
@@ -76,7 +77,7 @@ final class Leftovers {
         Path lock = layout.sessions().resolve(id + SessionFiles.LOCK);
         Path properties = layout.sessions().resolve(id + SessionFiles.PROPERTIES);
         // A session that recorded its end is deleted by name, when no record refers to it any more.
-        if (!SessionLock.isOwn(id) && !StateFiles.isThere(lock) && !hasEnded(properties)) {
+        if (!LivenessLock.isOwn(id) && !StateFiles.isThere(lock) && !hasEnded(properties)) {
           found.add(file);
         }
       }

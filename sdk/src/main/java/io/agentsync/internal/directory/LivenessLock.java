@@ -1,5 +1,6 @@
 package io.agentsync.internal.directory;
 
+import io.agentsync.internal.directory.SessionFiles.SessionProperties;
 import io.agentsync.journal.JournalStore.Life;
 import io.agentsync.model.StoreException;
 import java.io.IOException;
@@ -12,18 +13,20 @@ import java.nio.file.StandardOpenOption;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.ReentrantLock;
 
 /**
- * Locks of the kernel on the lock files of sessions. A process holds one for each of its sessions,
- * and the kernel frees it when that process ends, whatever ends it.
+ * Proves that the process of a session is alive or dead, as {@code docs/engines.md} lists it. A
+ * process holds a lock on a file for each of its sessions, and the kernel frees it when that
+ * process ends, whatever ends it.
  *
  * <p>The kernel also frees a lock when its process closes any other descriptor of the file. So a
  * process must not open the lock files of its own sessions. It looks them up in a table here, and
  * those of other copies of this library in the system properties, which all class loaders share.
  */
-final class SessionLock {
+final class LivenessLock {
 
   private static final String PROPERTY = "agentsync.session.";
   private static final String PID = Long.toString(Machine.pid());
@@ -40,7 +43,7 @@ final class SessionLock {
   /** Even two shared locks of one process are an error, so one thread probes at a time. */
   private static final ReentrantLock PROBING = new ReentrantLock();
 
-  private SessionLock() {}
+  private LivenessLock() {}
 
   /** Creates a file and locks it. */
   static FileChannel take(Path file) {
@@ -74,11 +77,43 @@ final class SessionLock {
     return OWN.containsKey(id) || PID.equals(System.getProperty(PROPERTY + id));
   }
 
+  /** Returns whether a session is proven alive or dead. */
+  static Life probe(SessionFiles files, String id) {
+    if (!SessionFiles.isId(id)) {
+      return Life.UNKNOWN;
+    }
+    return isOwn(id) ? Life.ALIVE : probeOther(files, id);
+  }
+
+  /**
+   * Probes the lock file under each name that it may have. A session publishes its properties after
+   * taking the lock and before giving the file its final name, so that name is probed twice.
+   */
+  private static Life probeOther(SessionFiles files, String id) {
+    Life life = probe(files.lock(id));
+    if (life == Life.UNKNOWN && StateFiles.isThere(files.properties(id))) {
+      life = probe(files.unpublishedLock(id));
+    }
+    if (life == Life.UNKNOWN) {
+      life = probe(files.lock(id));
+    }
+    return life == Life.UNKNOWN
+        ? lifeWithoutLock(files.boot(), SessionProperties.read(files.properties(id)))
+        : life;
+  }
+
+  /** A missing lock file proves nothing by itself, since it may have been deleted by mistake. */
+  private static Life lifeWithoutLock(Optional<String> boot, SessionProperties properties) {
+    boolean earlierBoot =
+        boot.isPresent() && properties.boot().isPresent() && !boot.equals(properties.boot());
+    return properties.ended().isPresent() || earlierBoot ? Life.DEAD : Life.UNKNOWN;
+  }
+
   /**
    * Returns whether any process holds the lock on a file; {@link Life#UNKNOWN} if there is no file.
    * Must not be called for a session of this process.
    */
-  static Life probe(Path file) {
+  private static Life probe(Path file) {
     PROBING.lock();
     try (InterruptGuard guard = new InterruptGuard()) {
       return probeOnce(file);

@@ -14,10 +14,11 @@ import java.util.SortedMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The notes of a session, such as heartbeats of its agents, in a file that only its process writes.
- * Each note is a line of fixed length, rewritten in place; neighbouring notes take one write.
+ * Writes and reads the notes of a session, which are the heartbeats of its agents, in a file that
+ * only its process writes. Each note is a line of fixed length, rewritten in place; neighbouring
+ * notes take one write.
  */
-final class SessionNotes implements AutoCloseable {
+final class HeartbeatFile implements AutoCloseable {
 
   private static final int CELL = Session.MAX_NOTE_BYTES + 1;
   private static final int MAX_BYTES = Session.MAX_NOTES * CELL;
@@ -25,7 +26,7 @@ final class SessionNotes implements AutoCloseable {
   private final Path file;
   private @Nullable RandomAccessFile open;
 
-  SessionNotes(Path file) {
+  HeartbeatFile(Path file) {
     this.file = file;
   }
 
