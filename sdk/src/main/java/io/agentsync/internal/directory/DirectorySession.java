@@ -1,17 +1,24 @@
 package io.agentsync.internal.directory;
 
 import io.agentsync.internal.directory.SessionFiles.SessionProperties;
+import io.agentsync.journal.JournalName;
 import io.agentsync.journal.JournalStore.Session;
 import io.agentsync.journal.NoteRules;
+import io.agentsync.journal.Notifier;
+import io.agentsync.journal.Space;
 import io.agentsync.model.Moment;
+import io.agentsync.model.StoreException;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -89,7 +96,7 @@ final class DirectorySession implements Session {
    * Restores files of this session that have been deleted: without them other processes cannot tell
    * that it is alive. Does nothing if the whole store has been deleted.
    */
-  void restoreFiles() {
+  private void restoreFiles() {
     guard.lock();
     try {
       long version = StateFiles.version(files.directory(), System.currentTimeMillis());
@@ -202,6 +209,69 @@ final class DirectorySession implements Session {
       Files.move(from, to, StandardCopyOption.ATOMIC_MOVE);
     } catch (IOException e) {
       throw FileErrors.of(to, "cannot be put in its place", e);
+    }
+  }
+
+  /** Returns a notifier that also restores deleted files of this session. */
+  Notifier restoringFiles(Notifier notifier) {
+    return new RestoringNotifier(notifier);
+  }
+
+  /**
+   * Restores deleted files every four seconds, on the thread that waits for notifications. So a
+   * waiting process needs no other thread for that.
+   */
+  private final class RestoringNotifier implements Notifier {
+
+    private static final long INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(4);
+
+    private final Notifier notifier;
+    private final OnceLogger failure;
+    private long nextCheck = System.nanoTime() + INTERVAL_NANOS;
+
+    RestoringNotifier(Notifier notifier) {
+      this.notifier = notifier;
+      this.failure =
+          new OnceLogger(
+              LOG,
+              "the files of session "
+                  + id
+                  + " cannot be checked; other processes may not know that it is alive");
+    }
+
+    @Override
+    public void notifySessions(Set<String> sessions, JournalName journal) {
+      notifier.notifySessions(sessions, journal);
+    }
+
+    @Override
+    public void watch(Space space) {
+      notifier.watch(space);
+    }
+
+    @Override
+    public Set<JournalName> await(Duration patience) {
+      long now = System.nanoTime();
+      if (now - nextCheck >= 0) {
+        nextCheck = now + INTERVAL_NANOS;
+        try {
+          restoreFiles();
+          failure.ends();
+        } catch (StoreException e) {
+          failure.begins(e);
+        }
+      }
+      return notifier.await(patience);
+    }
+
+    @Override
+    public void wake() {
+      notifier.wake();
+    }
+
+    @Override
+    public void close() {
+      notifier.close();
     }
   }
 }

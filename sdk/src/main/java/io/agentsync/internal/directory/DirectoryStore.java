@@ -318,9 +318,7 @@ final class DirectoryStore implements JournalStore, StoreCheckup {
     StateFiles.createDirectories(layout.sockets());
     Optional<Notifier> socket = SocketNotifier.open(layout.sockets(), session.id());
     Notifier notifier = socket.isPresent() ? socket.get() : new FileWatchNotifier(layout);
-    return session instanceof DirectorySession own
-        ? new SessionKeepingNotifier(notifier, own)
-        : notifier;
+    return session instanceof DirectorySession own ? own.restoringFiles(notifier) : notifier;
   }
 
   @Override
