@@ -3,6 +3,7 @@ package io.agentsync.internal.directory;
 import io.agentsync.journal.JournalName;
 import io.agentsync.journal.Notifier;
 import io.agentsync.journal.Space;
+import io.agentsync.model.StoreException;
 import java.io.IOException;
 import java.net.StandardProtocolFamily;
 import java.net.UnixDomainSocketAddress;
@@ -14,11 +15,15 @@ import java.nio.channels.SocketChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.HashSet;
+import java.util.Iterator;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.locks.LockSupport;
+import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -202,6 +207,158 @@ final class SocketNotifier implements Notifier {
     } catch (IOException e) {
       LOG.debug("a connection to {} broke off", socket, e);
       PeerSockets.close(peer);
+    }
+  }
+
+  /**
+   * Connections to the sockets of other sessions, for sending notifications.
+   *
+   * <p>No call blocks, so a suspended process cannot hold up others. A notification that cannot be
+   * sent is dropped: its session looks for changes once a second.
+   */
+  static final class PeerSockets {
+
+    private static final int MAX_CONNECTIONS = 256;
+
+    private final Path directory;
+    private final Map<String, SocketChannel> connections = new HashMap<>();
+    private final ReentrantLock guard = new ReentrantLock();
+    private boolean closed;
+
+    PeerSockets(Path directory) {
+      this.directory = directory;
+    }
+
+    /** Sends the name of a changed journal to sessions. */
+    void send(Set<String> sessions, JournalName journal) {
+      ByteBuffer text = NotificationText.of(journal);
+      guard.lock();
+      try {
+        for (String session : sessions) {
+          if (!closed) {
+            send(session, text.rewind());
+          }
+        }
+      } finally {
+        guard.unlock();
+      }
+    }
+
+    void close() {
+      guard.lock();
+      try {
+        closed = true;
+        connections.values().forEach(PeerSockets::close);
+        connections.clear();
+      } finally {
+        guard.unlock();
+      }
+    }
+
+    /** Closes a connection that is no longer needed, whether that succeeds or not. */
+    static void close(@Nullable SocketChannel channel) {
+      try {
+        if (channel != null) {
+          channel.close();
+        }
+      } catch (IOException e) {
+        LOG.debug("a connection could not be closed", e);
+      }
+    }
+
+    private void send(String session, ByteBuffer text) {
+      SocketChannel connection = null;
+      try {
+        connection = connection(session);
+        if (connection != null && (connection.write(text) == 0 || text.hasRemaining())) {
+          LOG.debug("{} does not read its notifications", session);
+          connections.remove(session);
+          connection.close();
+        }
+      } catch (IOException | StoreException e) {
+        LOG.debug("{} cannot be notified", session, e);
+        connections.remove(session);
+        close(connection);
+      }
+    }
+
+    private @Nullable SocketChannel connection(String session) throws IOException {
+      SocketChannel known = connections.get(session);
+      if (known != null) {
+        return known;
+      }
+      if (!SessionFiles.isId(session)) {
+        return null;
+      }
+      if (connections.size() >= MAX_CONNECTIONS) {
+        closeOne();
+      }
+      Path socket = SocketNotifier.socket(directory, session);
+      SocketChannel connection = SocketChannel.open(StandardProtocolFamily.UNIX);
+      try {
+        connection.configureBlocking(false);
+        if (connection.connect(UnixDomainSocketAddress.of(socket))) {
+          connections.put(session, connection);
+          return connection;
+        }
+      } catch (IOException e) {
+        close(connection);
+        throw e;
+      }
+      close(connection);
+      return null;
+    }
+
+    private void closeOne() {
+      Iterator<SocketChannel> any = connections.values().iterator();
+      close(any.next());
+      any.remove();
+    }
+  }
+
+  /**
+   * The text of notifications: a line for each changed journal, with its kind, its id and, if it is
+   * in one, its run. None of the three can contain the blank that separates them.
+   *
+   * <p>An instance reads the text of one connection, which may arrive in any number of parts.
+   */
+  static final class NotificationText {
+
+    private static final int MAX_UNFINISHED = 512;
+
+    private String unfinished = "";
+
+    static ByteBuffer of(JournalName journal) {
+      Optional<String> run = journal.space().run();
+      String text = journal.space().kind() + " " + journal.id();
+      String line = run.isPresent() ? text + " " + run.get() + "\n" : text + "\n";
+      return ByteBuffer.wrap(line.getBytes(StandardCharsets.UTF_8));
+    }
+
+    /** Adds the journals of all lines that are complete. */
+    void read(ByteBuffer bytes, Set<JournalName> changed) {
+      byte[] part = new byte[bytes.remaining()];
+      bytes.get(part);
+      String text = unfinished + new String(part, StandardCharsets.UTF_8);
+      int start = 0;
+      int end = text.indexOf('\n');
+      while (end >= 0) {
+        parse(text.substring(start, end), changed);
+        start = end + 1;
+        end = text.indexOf('\n', start);
+      }
+      unfinished = text.substring(start, Math.min(text.length(), start + MAX_UNFINISHED));
+    }
+
+    private static void parse(String line, Set<JournalName> changed) {
+      int id = line.indexOf(' ') + 1;
+      int run = line.indexOf(' ', id) + 1;
+      if (id > 0 && run == 0) {
+        changed.add(Space.of(line.substring(0, id - 1)).journal(line.substring(id)));
+      } else if (id > 0 && line.indexOf(' ', run) < 0) {
+        Space space = new Space(line.substring(0, id - 1), Optional.of(line.substring(run)));
+        changed.add(space.journal(line.substring(id, run - 1)));
+      }
     }
   }
 }

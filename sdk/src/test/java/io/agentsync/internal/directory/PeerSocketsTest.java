@@ -2,6 +2,7 @@ package io.agentsync.internal.directory;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.agentsync.internal.directory.SocketNotifier.PeerSockets;
 import io.agentsync.journal.JournalName;
 import io.agentsync.journal.Notifier;
 import io.agentsync.journal.Space;
