@@ -75,7 +75,7 @@ class ForeignOwnerTest {
 
   @Test
   void theDoctorWarnsRoot() throws IOException {
-    Check check = new PermissionsCheck(directory).check("permissions");
+    Check check = new DirectoryCheckup(new DirectoryLayout(directory)).permissions("permissions");
     assertThat(check.grade()).isEqualTo(Check.Grade.WARNING);
     assertThat(check.remedy()).isEqualTo(Optional.of("run as " + owner.getName()));
   }
