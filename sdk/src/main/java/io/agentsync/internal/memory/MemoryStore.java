@@ -1,9 +1,10 @@
 package io.agentsync.internal.memory;
 
-import io.agentsync.internal.memory.MemoryJournal.Records;
+import io.agentsync.journal.Entry;
 import io.agentsync.journal.Journal;
 import io.agentsync.journal.JournalName;
 import io.agentsync.journal.JournalStore;
+import io.agentsync.journal.NoteRules;
 import io.agentsync.journal.Notifier;
 import io.agentsync.journal.PrunedHistory;
 import io.agentsync.journal.Space;
@@ -11,12 +12,18 @@ import io.agentsync.model.Durability;
 import io.agentsync.model.Moment;
 import io.agentsync.model.StoreBusyException;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -24,6 +31,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** A store in the memory of one JVM. */
 final class MemoryStore implements JournalStore {
@@ -78,12 +86,12 @@ final class MemoryStore implements JournalStore {
   @Override
   public Optional<Journal> open(JournalName name) {
     Records records = journals.get(name);
-    return records == null ? Optional.empty() : Optional.of(open(name, records));
+    return records == null ? Optional.empty() : Optional.of(new MemoryJournal(name, records));
   }
 
   @Override
   public Journal create(JournalName name) {
-    return open(name, journals.computeIfAbsent(name, absent -> new Records()));
+    return new MemoryJournal(name, journals.computeIfAbsent(name, absent -> new Records()));
   }
 
   @Override
@@ -111,7 +119,7 @@ final class MemoryStore implements JournalStore {
   public void history(JournalName name, Consumer<Journal> reader) {
     archived
         .getOrDefault(name, List.of())
-        .forEach(past -> reader.accept(open(name, past.records())));
+        .forEach(past -> reader.accept(new MemoryJournal(name, past.records())));
   }
 
   @Override
@@ -125,8 +133,8 @@ final class MemoryStore implements JournalStore {
       tombstones.put(journal.name(), tombstone.clone());
       archived
           .computeIfAbsent(journal.name(), absent -> new CopyOnWriteArrayList<>())
-          .add(new Archived(journal.name(), mine.records(), System.nanoTime()));
-      journals.remove(journal.name(), mine.records());
+          .add(new Archived(journal.name(), mine.records, System.nanoTime()));
+      journals.remove(journal.name(), mine.records);
     }
   }
 
@@ -158,7 +166,7 @@ final class MemoryStore implements JournalStore {
   @Override
   public Session openSession(Moment began) {
     String id = "m" + sessionCount.incrementAndGet();
-    MemorySession session = new MemorySession(id, began, () -> sessions.remove(id));
+    MemorySession session = new MemorySession(id, began);
     sessions.put(id, session);
     return session;
   }
@@ -189,7 +197,7 @@ final class MemoryStore implements JournalStore {
 
   @Override
   public Notifier notifier(Session session) {
-    return new MemoryNotifier(session.id(), notifiers);
+    return new MemoryNotifier(session.id());
   }
 
   @Override
@@ -218,11 +226,6 @@ final class MemoryStore implements JournalStore {
     // Other callers in this JVM go on using the store.
   }
 
-  private Journal open(JournalName name, Records records) {
-    return new MemoryJournal(
-        name, location + "/" + name, records, () -> journals.get(name) == records);
-  }
-
   private static List<JournalName> in(Space space, Map<JournalName, ?> names) {
     return names.keySet().stream().filter(name -> name.space().equals(space)).toList();
   }
@@ -242,6 +245,202 @@ final class MemoryStore implements JournalStore {
       if (interrupted) {
         Thread.currentThread().interrupt();
       }
+    }
+  }
+
+  /** The records of a journal. All objects that are open on it share them. */
+  private static final class Records {
+
+    private final List<Entry> entries = new ArrayList<>();
+
+    private synchronized void append(List<byte[]> records) {
+      for (byte[] record : records) {
+        entries.add(new Entry(record.clone(), entries.size()));
+      }
+    }
+
+    private synchronized List<Entry> from(int position) {
+      return List.copyOf(entries.subList(position, entries.size()));
+    }
+  }
+
+  /** An open journal in memory. */
+  private final class MemoryJournal implements Journal {
+
+    private final JournalName name;
+    private final Records records;
+    private int position;
+
+    MemoryJournal(JournalName name, Records records) {
+      this.name = name;
+      this.records = records;
+    }
+
+    @Override
+    public JournalName name() {
+      return name;
+    }
+
+    @Override
+    public String place() {
+      return location + "/" + name;
+    }
+
+    @Override
+    public List<Entry> read() {
+      List<Entry> entries = records.from(position);
+      position += entries.size();
+      return entries;
+    }
+
+    @Override
+    public boolean append(List<byte[]> added) {
+      records.append(added);
+      return isCurrent();
+    }
+
+    @Override
+    public boolean isCurrent() {
+      return journals.get(name) == records;
+    }
+
+    @Override
+    public void sync() {
+      // Nothing outlives the JVM.
+    }
+
+    @Override
+    public void close() {
+      // Nothing is held.
+    }
+  }
+
+  /** A session in memory. It lives until it is ended, as its JVM does. */
+  private final class MemorySession implements Session {
+
+    private final String id;
+    private final Moment began;
+    private final List<byte[]> notes = new ArrayList<>();
+    private @Nullable Moment ended;
+    private boolean over;
+
+    MemorySession(String id, Moment began) {
+      this.id = id;
+      this.began = began;
+    }
+
+    @Override
+    public String id() {
+      return id;
+    }
+
+    @Override
+    public synchronized void note(SortedMap<Integer, byte[]> changed) {
+      NoteRules.require(changed);
+      if (over) {
+        return;
+      }
+      changed.forEach(
+          (slot, note) -> {
+            while (notes.size() <= slot) {
+              notes.add(new byte[0]);
+            }
+            notes.set(slot, note.clone());
+          });
+    }
+
+    @Override
+    public synchronized void end(Moment at) {
+      if (!over) {
+        over = true;
+        ended = at;
+      }
+    }
+
+    @Override
+    public synchronized void close() {
+      if (!over) {
+        over = true;
+        sessions.remove(id);
+      }
+    }
+
+    synchronized List<byte[]> notes() {
+      return notes.stream().map(byte[]::clone).toList();
+    }
+
+    synchronized SessionInfo info() {
+      return new SessionInfo(
+          id,
+          Optional.of(began),
+          Optional.ofNullable(ended),
+          Optional.of(new Holder(ProcessHandle.current().pid(), "this-jvm")),
+          life());
+    }
+
+    /** A closed session has deleted its data, so nothing proves that it is dead. */
+    private Life life() {
+      if (ended != null) {
+        return Life.DEAD;
+      }
+      return over ? Life.UNKNOWN : Life.ALIVE;
+    }
+  }
+
+  /** Notifies other sessions in the same JVM. */
+  private final class MemoryNotifier implements Notifier {
+
+    private final String session;
+    private final BlockingQueue<Optional<JournalName>> changes = new LinkedBlockingQueue<>();
+
+    MemoryNotifier(String session) {
+      this.session = session;
+      notifiers.put(session, this);
+    }
+
+    @Override
+    public void notifySessions(Set<String> sessions, JournalName journal) {
+      for (String notified : sessions) {
+        MemoryNotifier notifier = notifiers.get(notified);
+        if (notifier != null) {
+          notifier.changes.add(Optional.of(journal));
+        }
+      }
+    }
+
+    @Override
+    public void watch(Space space) {
+      // Threads that change a journal notify this session.
+    }
+
+    @Override
+    public Set<JournalName> await(Duration patience) {
+      Set<JournalName> journals = new HashSet<>();
+      boolean interrupted = Thread.interrupted();
+      try {
+        Optional<JournalName> next = changes.poll(patience.toNanos(), TimeUnit.NANOSECONDS);
+        while (next != null) {
+          next.ifPresent(journals::add);
+          next = changes.poll();
+        }
+      } catch (InterruptedException e) {
+        interrupted = true;
+      } finally {
+        if (interrupted) {
+          Thread.currentThread().interrupt();
+        }
+      }
+      return journals;
+    }
+
+    @Override
+    public void wake() {
+      changes.add(Optional.empty());
+    }
+
+    @Override
+    public void close() {
+      notifiers.remove(session, this);
     }
   }
 }
