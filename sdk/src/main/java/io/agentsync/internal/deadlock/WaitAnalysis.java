@@ -1,13 +1,17 @@
 package io.agentsync.internal.deadlock;
 
-import io.agentsync.internal.deadlock.BlockedAgents.Blocked;
-import io.agentsync.internal.deadlock.Deadlocks.Deadlock;
 import io.agentsync.internal.deadlock.GraphReduction.Blocking;
+import io.agentsync.model.Names;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Deque;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.TreeSet;
 
 /**
  * Finds deadlocks and the agents that block others, among the sync points of one run or of no run.
@@ -39,42 +43,116 @@ public final class WaitAnalysis {
   public List<WaitRoot> blockers() {
     List<WaitRoot> found = new ArrayList<>();
     Set<String> circular = new HashSet<>();
-    for (Deadlock deadlock : deadlocks.all()) {
-      found.add(blocker(WaitRoot.Kind.DEADLOCK, deadlock));
+    for (List<Integer> points : deadlocks.all()) {
+      found.add(deadlock(WaitRoot.Kind.DEADLOCK, deadlocks, points));
     }
-    for (Deadlock deadlock : possibleDeadlocks.all()) {
-      if (!deadlocks.contains(graph.pointNumber(deadlock.syncId()))) {
-        found.add(blocker(WaitRoot.Kind.POSSIBLE_DEADLOCK, deadlock));
-        circular.addAll(deadlock.agents());
+    for (List<Integer> points : possibleDeadlocks.all()) {
+      if (!deadlocks.contains(points.get(0))) {
+        WaitRoot root = deadlock(WaitRoot.Kind.POSSIBLE_DEADLOCK, possibleDeadlocks, points);
+        found.add(root);
+        circular.addAll(root.agents());
       }
     }
     for (int agent = 0; agent < graph.agents(); agent++) {
-      String name = graph.agent(agent);
-      boolean free = !reduction.blocked(agent) && !circular.contains(name);
-      boolean missing = !graph.missingAt(agent).isEmpty();
-      Blocked blocked = free && missing ? BlockedAgents.by(agent, graph, reduction) : Blocked.NONE;
-      if (!blocked.syncIds().isEmpty()) {
-        String where =
-            graph.missingAt(agent).stream()
-                .map(point -> graph.point(point).syncId())
-                .filter(blocked.syncIds()::contains)
-                .findFirst()
-                .orElseThrow();
-        found.add(
-            new WaitRoot(
-                WaitRoot.Kind.MISSING_AGENT,
-                Set.of(name),
-                blocked.agents(),
-                blocked.syncIds(),
-                where));
+      boolean free = !reduction.blocked(agent) && !circular.contains(graph.agent(agent));
+      if (free && !graph.missingAt(agent).isEmpty()) {
+        BlockedAgents blocked = new BlockedAgents(reduction);
+        blocked.blockWhereMissing(agent);
+        if (!blocked.points.isEmpty()) {
+          found.add(
+              blocked.root(WaitRoot.Kind.MISSING_AGENT, Set.of(agent), graph.missingAt(agent)));
+        }
       }
     }
     return found;
   }
 
-  private static WaitRoot blocker(WaitRoot.Kind kind, Deadlock deadlock) {
-    Blocked blocked = deadlock.blocked();
-    return new WaitRoot(
-        kind, deadlock.agents(), blocked.agents(), blocked.syncIds(), deadlock.syncId());
+  private WaitRoot deadlock(WaitRoot.Kind kind, Deadlocks among, List<Integer> points) {
+    BlockedAgents blocked = new BlockedAgents(among.reduction());
+    points.forEach(blocked::block);
+    return blocked.root(kind, among.agents(points), points);
+  }
+
+  private Set<String> names(Set<Integer> agents) {
+    Set<String> names = new TreeSet<>();
+    agents.forEach(agent -> names.add(graph.agent(agent)));
+    return names;
+  }
+
+  /**
+   * The root of waits: an agent that does not arrive, or agents that wait for each other.
+   *
+   * @param kind what they are
+   * @param agents the agent, or the agents that wait for each other, sorted
+   * @param blocked the other agents that cannot continue because of them, sorted
+   * @param syncIds the sync points at which all of them wait, sorted
+   * @param syncId the sync point to look at first: there the agent is missing, or the cycle begins
+   */
+  public record WaitRoot(
+      Kind kind, Set<String> agents, Set<String> blocked, Set<String> syncIds, String syncId) {
+
+    public WaitRoot {
+      agents = Names.sorted(agents);
+      blocked = Names.sorted(blocked);
+      syncIds = Names.sorted(syncIds);
+    }
+
+    /** The kinds of blockers. */
+    public enum Kind {
+      /** Agents wait for each other. */
+      DEADLOCK,
+      /** The same, unless an agent that waits at several sync points arrives nevertheless. */
+      POSSIBLE_DEADLOCK,
+      /** An agent is missing that does not wait itself. */
+      MISSING_AGENT
+    }
+  }
+
+  /** Finds the agents that cannot go on until one agent arrives, or until a deadlock is broken. */
+  private final class BlockedAgents {
+
+    private final GraphReduction reduction;
+    private final Set<Integer> points = new HashSet<>();
+    private final Set<Integer> agents = new HashSet<>();
+    private final Map<Integer, Integer> blockedWaits = new HashMap<>();
+    private final Deque<Integer> next = new ArrayDeque<>();
+
+    BlockedAgents(GraphReduction reduction) {
+      this.reduction = reduction;
+    }
+
+    /** Follows the waits from the sync points that are blocked so far. */
+    WaitRoot root(WaitRoot.Kind kind, Set<Integer> blockers, List<Integer> candidates) {
+      while (!next.isEmpty()) {
+        for (int agent : graph.waiting(next.remove())) {
+          agents.add(agent);
+          boolean everywhere =
+              blockedWaits.merge(agent, 1, Integer::sum) == graph.waitsAt(agent).size();
+          if (everywhere && reduction.blocked(agent)) {
+            blockWhereMissing(agent);
+          }
+        }
+      }
+      agents.removeAll(blockers);
+      Set<String> syncIds = new TreeSet<>();
+      points.forEach(point -> syncIds.add(graph.point(point).syncId()));
+      int first = candidates.stream().filter(points::contains).findFirst().orElseThrow();
+      return new WaitRoot(
+          kind, names(blockers), names(agents), syncIds, graph.point(first).syncId());
+    }
+
+    void blockWhereMissing(int agent) {
+      for (int point : graph.missingAt(agent)) {
+        if (graph.needsAll(point)) {
+          block(point);
+        }
+      }
+    }
+
+    void block(int point) {
+      if (points.add(point)) {
+        next.add(point);
+      }
+    }
   }
 }

@@ -2,7 +2,7 @@ package io.agentsync.internal.diagnosis;
 
 import static io.agentsync.internal.diagnosis.Phrases.some;
 
-import io.agentsync.internal.deadlock.WaitRoot;
+import io.agentsync.internal.deadlock.WaitAnalysis.WaitRoot;
 import io.agentsync.model.CauseKind;
 import io.agentsync.model.Remedy;
 import io.agentsync.model.SyncStatus;

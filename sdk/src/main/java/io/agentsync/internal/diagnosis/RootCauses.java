@@ -1,7 +1,7 @@
 package io.agentsync.internal.diagnosis;
 
 import io.agentsync.internal.deadlock.WaitAnalysis;
-import io.agentsync.internal.deadlock.WaitRoot;
+import io.agentsync.internal.deadlock.WaitAnalysis.WaitRoot;
 import io.agentsync.internal.deadlock.WaitingAgents;
 import io.agentsync.internal.diagnosis.AbsentAgents.Absence;
 import io.agentsync.internal.syncpoint.CauseFacts;

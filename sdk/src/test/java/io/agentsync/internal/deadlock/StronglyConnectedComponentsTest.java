@@ -2,6 +2,7 @@ package io.agentsync.internal.deadlock;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.agentsync.internal.deadlock.Deadlocks.StronglyConnectedComponents;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
