@@ -1,6 +1,7 @@
 package io.agentsync.internal.diagnosis;
 
 import io.agentsync.internal.diagnosis.Facts.AgentEnd;
+import io.agentsync.internal.diagnosis.Sightings.Sighting;
 import io.agentsync.internal.syncpoint.CauseFacts;
 import io.agentsync.internal.syncpoint.CauseFacts.Fact;
 import io.agentsync.internal.syncpoint.End;

@@ -3,9 +3,6 @@ package io.agentsync.internal.diagnosis;
 import static io.agentsync.internal.diagnosis.Phrases.list;
 import static io.agentsync.internal.diagnosis.Phrases.listOr;
 
-import io.agentsync.internal.diagnosis.JournalTranscript.Damaged;
-import io.agentsync.internal.diagnosis.JournalTranscript.Line;
-import io.agentsync.internal.diagnosis.JournalTranscript.Written;
 import io.agentsync.internal.diagnosis.RecordExplainer.Explanation;
 import io.agentsync.internal.syncpoint.End;
 import io.agentsync.internal.syncpoint.Generation;
@@ -60,10 +57,10 @@ public final class JournalExplainer {
                   .formatted(journal.place(), journal.lines().size())));
     }
     JournalExplainer explainer = new JournalExplainer();
-    for (Line line : journal.lines()) {
-      if (line instanceof Written written) {
+    for (JournalTranscript.Line line : journal.lines()) {
+      if (line instanceof JournalTranscript.Written written) {
         explainer.explainWithEnd(written.record());
-      } else if (line instanceof Damaged damaged) {
+      } else if (line instanceof JournalTranscript.Damaged damaged) {
         explainer.lines.add(remark("damaged", text(damaged.problem()) + "; ignored"));
       }
     }
@@ -180,5 +177,29 @@ public final class JournalExplainer {
         null,
         now,
         Explanation.effect("not ended yet, %s missing".formatted(missing)));
+  }
+
+  /**
+   * The lines of one journal of a sync point, in order.
+   *
+   * @param place the path of the journal, as reports show it
+   * @param lines its lines
+   * @param counts whether the journal counts; false if its writer had not seen that the journal
+   *     before it was closed
+   */
+  public record JournalTranscript(String place, List<Line> lines, boolean counts) {
+
+    public JournalTranscript {
+      lines = List.copyOf(lines);
+    }
+
+    /** One line. */
+    public sealed interface Line {}
+
+    /** A record. */
+    public record Written(SyncRecord record) implements Line {}
+
+    /** A line that is not a record, and the reason. */
+    public record Damaged(Problem problem) implements Line {}
   }
 }

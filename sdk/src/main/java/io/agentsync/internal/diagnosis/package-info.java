@@ -3,8 +3,9 @@
  *
  * <ul>
  *   <li>Facts: {@link io.agentsync.internal.diagnosis.Facts}.
- *   <li>Rules: one method each in the {@code …Rules} classes, listed in {@link
- *       io.agentsync.internal.diagnosis.Diagnosis}.
+ *   <li>Causes: {@code RootCauses} finds them, with {@code AbsentAgents} for the state of one
+ *       agent. {@code CauseText} and {@code Remedies} put them in words.
+ *   <li>The story of a journal: {@code JournalExplainer}.
  *   <li>Wording that they share: {@code Phrases}.
  * </ul>
  *

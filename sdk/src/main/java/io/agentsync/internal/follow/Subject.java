@@ -1,6 +1,6 @@
 package io.agentsync.internal.follow;
 
-import io.agentsync.internal.diagnosis.Sighting;
+import io.agentsync.internal.diagnosis.Sightings.Sighting;
 import io.agentsync.internal.diagnosis.TrackRecord;
 import io.agentsync.internal.follow.JournalReader.Reading;
 import io.agentsync.internal.syncpoint.Generation;

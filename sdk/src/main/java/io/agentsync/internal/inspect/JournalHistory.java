@@ -1,10 +1,10 @@
 package io.agentsync.internal.inspect;
 
 import io.agentsync.internal.diagnosis.JournalExplainer;
-import io.agentsync.internal.diagnosis.JournalTranscript;
-import io.agentsync.internal.diagnosis.JournalTranscript.Damaged;
-import io.agentsync.internal.diagnosis.JournalTranscript.Line;
-import io.agentsync.internal.diagnosis.JournalTranscript.Written;
+import io.agentsync.internal.diagnosis.JournalExplainer.JournalTranscript;
+import io.agentsync.internal.diagnosis.JournalExplainer.JournalTranscript.Damaged;
+import io.agentsync.internal.diagnosis.JournalExplainer.JournalTranscript.Line;
+import io.agentsync.internal.diagnosis.JournalExplainer.JournalTranscript.Written;
 import io.agentsync.internal.follow.FoldedJournal;
 import io.agentsync.internal.follow.JournalReader.Reading;
 import io.agentsync.internal.follow.SyncPointJournals;

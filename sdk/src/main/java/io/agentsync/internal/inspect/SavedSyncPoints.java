@@ -2,7 +2,7 @@ package io.agentsync.internal.inspect;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.agentsync.internal.diagnosis.Sighting;
+import io.agentsync.internal.diagnosis.Sightings.Sighting;
 import io.agentsync.internal.diagnosis.TrackRecord;
 import io.agentsync.internal.follow.Subject;
 import io.agentsync.internal.inspect.KnownSyncPoints.Known;

@@ -3,6 +3,7 @@ package io.agentsync.internal.diagnosis;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.agentsync.internal.codec.SyncRecordCodec;
+import io.agentsync.internal.diagnosis.JournalExplainer.JournalTranscript;
 import io.agentsync.model.Moment;
 import io.agentsync.model.Problem;
 import io.agentsync.model.StoryLine;
