@@ -10,6 +10,6 @@ public final class JsonPayloadReader implements PayloadReader {
 
   @Override
   public <T> T read(Class<T> type, Object payload, String what) {
-    return SyncRecordCodec.payloadAs(type, payload, what);
+    return type.isInstance(payload) ? type.cast(payload) : PayloadMapper.read(type, payload, what);
   }
 }

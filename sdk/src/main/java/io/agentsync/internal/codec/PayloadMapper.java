@@ -2,13 +2,39 @@ package io.agentsync.internal.codec;
 
 import io.agentsync.model.AgentSyncException;
 import io.agentsync.model.InvalidRequestException;
+import java.lang.invoke.MethodType;
+import java.lang.reflect.Constructor;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
+import java.lang.reflect.ParameterizedType;
+import java.lang.reflect.RecordComponent;
+import java.lang.reflect.Type;
+import java.math.BigDecimal;
+import java.math.BigInteger;
+import java.net.URI;
+import java.nio.file.Path;
 import java.time.DateTimeException;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.LocalDateTime;
+import java.time.LocalTime;
+import java.time.OffsetDateTime;
+import java.time.ZonedDateTime;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import java.util.function.Function;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.JsonGenerator;
 import tools.jackson.databind.BeanDescription;
@@ -93,5 +119,118 @@ final class PayloadMapper {
     return new AgentSyncException(
         "A payload of %s needs jackson-annotations 2.21 or later, which is not on the class path. Add that version, or use maps, lists, text, numbers or records."
             .formatted(type.getName()));
+  }
+
+  /**
+   * Reads records, and what is usually in them, as the JSON library's mapper does. It stands in for
+   * the mapper beside annotations of Jackson that are too old for it.
+   */
+  static final class ValueReader {
+
+    private static final Map<Class<?>, Function<String, Object>> FROM_TEXT =
+        Map.ofEntries(
+            Map.entry(Byte.class, Byte::valueOf),
+            Map.entry(Short.class, Short::valueOf),
+            Map.entry(Integer.class, Integer::valueOf),
+            Map.entry(Long.class, Long::valueOf),
+            Map.entry(Float.class, Float::valueOf),
+            Map.entry(Double.class, Double::valueOf),
+            Map.entry(BigInteger.class, BigInteger::new),
+            Map.entry(BigDecimal.class, BigDecimal::new),
+            Map.entry(Character.class, text -> text.charAt(0)),
+            Map.entry(UUID.class, UUID::fromString),
+            Map.entry(URI.class, URI::create),
+            Map.entry(Path.class, uri -> Path.of(URI.create(uri))),
+            Map.entry(Duration.class, Duration::parse),
+            Map.entry(Instant.class, Instant::parse),
+            Map.entry(LocalDate.class, LocalDate::parse),
+            Map.entry(LocalTime.class, LocalTime::parse),
+            Map.entry(LocalDateTime.class, LocalDateTime::parse),
+            Map.entry(OffsetDateTime.class, OffsetDateTime::parse),
+            Map.entry(ZonedDateTime.class, ZonedDateTime::parse));
+
+    private static final Set<Type> GENERIC =
+        Set.of(Optional.class, Collection.class, List.class, Set.class, Map.class);
+
+    private ValueReader() {}
+
+    /**
+     * Converts JDK values that were read from a journal.
+     *
+     * @throws IllegalArgumentException if the value has another form
+     * @throws java.time.DateTimeException if it should be a time, and is none
+     * @throws UnsupportedOperationException if only the mapper knows the type
+     */
+    static @Nullable Object read(Type type, @Nullable Object value) {
+      if (type instanceof ParameterizedType generic) {
+        return read(generic, value);
+      }
+      if (!(type instanceof Class<?> simple)) {
+        throw new UnsupportedOperationException(type.getTypeName());
+      }
+      if (value == null && !simple.isPrimitive()) {
+        return null;
+      }
+      if (simple.isRecord() && value instanceof Map<?, ?> fields) {
+        return record(simple, fields);
+      }
+      Class<?> boxed = MethodType.methodType(simple).wrap().returnType();
+      return boxed.isInstance(value) ? value : ofText(boxed, String.valueOf(value));
+    }
+
+    private static @Nullable Object read(ParameterizedType type, @Nullable Object value) {
+      if (!GENERIC.contains(type.getRawType())) {
+        throw new UnsupportedOperationException(type.getTypeName());
+      }
+      Type[] of = type.getActualTypeArguments();
+      if (type.getRawType() == Optional.class) {
+        return Optional.ofNullable(read(of[0], value));
+      } else if (value instanceof Collection<?> values) {
+        List<@Nullable Object> read = new ArrayList<>();
+        values.forEach(each -> read.add(read(of[0], each)));
+        return type.getRawType() == Set.class ? new LinkedHashSet<>(read) : read;
+      } else if (value instanceof Map<?, ?> fields) {
+        Map<@Nullable Object, @Nullable Object> read = new LinkedHashMap<>();
+        fields.forEach((name, each) -> read.put(read(of[0], name), read(of[1], each)));
+        return read;
+      } else if (value == null) {
+        return null;
+      }
+      throw new IllegalArgumentException(value + " is no " + type);
+    }
+
+    private static Object record(Class<?> type, Map<?, ?> fields) {
+      if (!PlainTypes.contain(type)) {
+        throw new UnsupportedOperationException(type.getName());
+      }
+      RecordComponent[] components = type.getRecordComponents();
+      Class<?>[] types = new Class<?>[components.length];
+      Object[] values = new Object[components.length];
+      for (int i = 0; i < components.length; i++) {
+        types[i] = components[i].getType();
+        values[i] = read(components[i].getGenericType(), fields.get(components[i].getName()));
+      }
+      try {
+        Constructor<?> constructor = type.getDeclaredConstructor(types);
+        constructor.setAccessible(true);
+        return constructor.newInstance(values);
+      } catch (ReflectiveOperationException e) {
+        throw new IllegalArgumentException(e);
+      }
+    }
+
+    private static Object ofText(Class<?> type, String text) {
+      if (type.isEnum()) {
+        return Arrays.stream(type.getEnumConstants())
+            .filter(constant -> constant.toString().equals(text))
+            .findFirst()
+            .orElseThrow(() -> new IllegalArgumentException(text));
+      }
+      Function<String, Object> parser = FROM_TEXT.get(type);
+      if (parser == null) {
+        throw new UnsupportedOperationException(type.getName());
+      }
+      return parser.apply(text);
+    }
   }
 }

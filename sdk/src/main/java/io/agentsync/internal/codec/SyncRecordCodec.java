@@ -1,5 +1,8 @@
 package io.agentsync.internal.codec;
 
+import io.agentsync.internal.syncpoint.CauseFacts;
+import io.agentsync.internal.syncpoint.CauseFacts.Fact;
+import io.agentsync.internal.syncpoint.CauseFacts.Wait;
 import io.agentsync.internal.syncpoint.ExpectedSpec;
 import io.agentsync.internal.syncpoint.SyncRecord;
 import io.agentsync.internal.syncpoint.SyncRecord.Abort;
@@ -16,10 +19,17 @@ import io.agentsync.internal.syncpoint.SyncRecord.Removed;
 import io.agentsync.internal.syncpoint.SyncRecord.Timeout;
 import io.agentsync.internal.syncpoint.SyncRecord.Withdraw;
 import io.agentsync.model.ArrivalStatus;
+import io.agentsync.model.CauseKind;
 import io.agentsync.model.InvalidRequestException;
 import io.agentsync.model.SyncOutcome;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 
 /**
  * Converts the records of a sync point's journal to JSON and back. Each kind is read and written in
@@ -75,16 +85,6 @@ public final class SyncRecordCodec {
    */
   public static Optional<Object> payload(Object value) {
     return Optional.ofNullable(Json.throughJson(value));
-  }
-
-  /**
-   * Returns a payload as a value of a class.
-   *
-   * @param what names it in the error
-   * @throws io.agentsync.model.AgentSyncException if it has another form
-   */
-  public static <T> T payloadAs(Class<T> type, Object payload, String what) {
-    return type.isInstance(payload) ? type.cast(payload) : PayloadMapper.read(type, payload, what);
   }
 
   /** Reads a record. Too long to be inlined, so it is compiled only once. */
@@ -305,5 +305,60 @@ public final class SyncRecordCodec {
 
   private static void begin(FieldWriter out, String kind, String op, long number, String nonce) {
     out.put("kind", kind).put("op", op).put("generation", number).put("nonce", nonce);
+  }
+
+  /** Converts the field {@code cause} of the records that end a generation. */
+  private static final class CauseCodec {
+
+    private CauseCodec() {}
+
+    static FieldWriter write(FieldWriter out, Optional<CauseFacts> known) {
+      if (known.isEmpty()) {
+        return out;
+      }
+      CauseFacts cause = known.get();
+      out.begin("cause").put("kind", cause.kind().name()).put("agents", cause.agents());
+      cause.facts().forEach((fact, value) -> out.put(name(fact), value));
+      if (!cause.waits().isEmpty()) {
+        out.put("waits", (Object) cause.waits().stream().map(CauseCodec::fields).toList());
+      }
+      return out.end();
+    }
+
+    private static Map<String, Object> fields(Wait wait) {
+      return new TreeMap<>(
+          Map.of("syncId", wait.syncId(), "arrived", wait.arrived(), "missing", wait.missing()));
+    }
+
+    /**
+     * Reads the cause; none if it is not understood. Its record counts all the same, as it does for
+     * processes that do not know the field.
+     */
+    static Optional<CauseFacts> read(FieldReader record) throws DamagedRecordException {
+      if (!(record.find("cause") instanceof Map<?, ?> fields)) {
+        return Optional.empty();
+      }
+      try {
+        FieldReader in = FieldReader.of(fields);
+        Map<Fact, String> facts = new HashMap<>();
+        for (Fact fact : Fact.values()) {
+          in.optionalText(name(fact)).ifPresent(value -> facts.put(fact, value));
+        }
+        List<Wait> waits = new ArrayList<>();
+        for (Object each : fields.get("waits") instanceof List<?> list ? list : List.of()) {
+          FieldReader wait = FieldReader.of(each instanceof Map<?, ?> object ? object : Map.of());
+          waits.add(new Wait(wait.agent("syncId"), wait.agents("arrived"), wait.agents("missing")));
+        }
+        return Optional.of(
+            new CauseFacts(
+                in.constant("kind", CauseKind.values(), null), in.agents("agents"), facts, waits));
+      } catch (DamagedRecordException notUnderstood) {
+        return Optional.empty();
+      }
+    }
+
+    private static String name(Fact fact) {
+      return fact.name().toLowerCase(Locale.ROOT);
+    }
   }
 }

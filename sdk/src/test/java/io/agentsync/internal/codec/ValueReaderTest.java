@@ -3,6 +3,7 @@ package io.agentsync.internal.codec;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.agentsync.internal.codec.PayloadMapper.ValueReader;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.net.URI;
