@@ -2,7 +2,7 @@ package io.agentsync;
 
 import io.agentsync.admin.RemedyCommands;
 import io.agentsync.admin.StoreAdmin;
-import io.agentsync.internal.session.SessionHandle;
+import io.agentsync.internal.session.StoreHandle;
 import io.agentsync.internal.session.StoreSession;
 import io.agentsync.internal.syncpoint.DeclareOperation;
 import io.agentsync.internal.syncpoint.Spec;
@@ -68,7 +68,7 @@ public final class AgentSynchronizer implements AutoCloseable {
   private final JournalStore store;
   private final TimeSource time;
   private final ExpectedSpecs specs;
-  private final SessionHandle session;
+  private final StoreHandle handle;
   private final Lazy<SynchronizedAgentRegistry> registry;
   private final Lazy<StoreAdmin> admin;
   private final Optional<ListenerThread> listener;
@@ -85,11 +85,11 @@ public final class AgentSynchronizer implements AutoCloseable {
     this.timeout = settings.timeout;
     this.specs = new ExpectedSpecs(run);
     this.listener = ListenerThread.of(settings.listeners);
-    this.session = new SessionHandle(store, time, settings.shutdownGrace, listener);
-    this.registry = new Lazy<>(() -> new SynchronizedAgentRegistry(store, time, session, false));
+    this.handle = new StoreHandle(store, time, settings.shutdownGrace, listener);
+    this.registry = new Lazy<>(() -> new SynchronizedAgentRegistry(store, time, handle, false));
     String operator = settings.operator();
     this.admin =
-        new Lazy<>(() -> new StoreAdmin(store, space, time, remedies.get(), session, operator));
+        new Lazy<>(() -> new StoreAdmin(store, space, time, remedies.get(), handle, operator));
     listener.ifPresent(thread -> thread.lookForCauses(admin(), time));
   }
 
@@ -178,7 +178,7 @@ public final class AgentSynchronizer implements AutoCloseable {
     JournalName point = point(syncId);
     Names.require("agent id", agent);
     specs.requireRunForRound(options);
-    return session().join(session, point, agent, Optional.empty(), options);
+    return session().join(handle, point, agent, Optional.empty(), options);
   }
 
   /** Joins a sync point with the default options, creating it if necessary. */
@@ -223,7 +223,7 @@ public final class AgentSynchronizer implements AutoCloseable {
       String syncId, String agent, Set<String> agents, SyncOptions options) {
     JournalName point = point(syncId);
     Spec expected = specs.of(agent, agents, options, timeout);
-    return session().join(session, point, agent, Optional.of(expected), options);
+    return session().join(handle, point, agent, Optional.of(expected), options);
   }
 
   /**
@@ -247,7 +247,7 @@ public final class AgentSynchronizer implements AutoCloseable {
     JournalName point = point(syncId);
     Spec expected = specs.of(agent, agents, options, timeout);
     return session()
-        .joinAndWait(session, point, agent, Optional.of(expected), options.whileBlocking());
+        .joinAndWait(handle, point, agent, Optional.of(expected), options.whileBlocking());
   }
 
   /** As {@link #meet(String, String, Set, SyncOptions)}, with the default options. */
@@ -333,7 +333,7 @@ public final class AgentSynchronizer implements AutoCloseable {
       JournalName point, long generation, Optional<Duration> patience) throws InterruptedException {
     Moment start = time.now();
     WatchOperation watch = WatchOperation.of(point.id(), point.space().in(location), generation);
-    Optional<SyncResult> seen = session().watch(session, point, watch, patience);
+    Optional<SyncResult> seen = session().watch(handle, point, watch, patience);
     if (seen.isEmpty() && Thread.interrupted()) {
       throw new InterruptedException("interrupted while waiting at " + point.id());
     }
@@ -493,7 +493,7 @@ public final class AgentSynchronizer implements AutoCloseable {
   @Override
   public void close() {
     try {
-      session.close();
+      handle.close();
     } finally {
       listener.ifPresent(ListenerThread::close);
     }
@@ -508,7 +508,7 @@ public final class AgentSynchronizer implements AutoCloseable {
   }
 
   private StoreSession session() {
-    return session.session();
+    return handle.session();
   }
 
   /** A value that is made when it is first needed. */

@@ -8,7 +8,7 @@ import io.agentsync.internal.inspect.AgentCleanup;
 import io.agentsync.internal.registry.Profile;
 import io.agentsync.internal.session.AgentLease;
 import io.agentsync.internal.session.RegisteredAgents;
-import io.agentsync.internal.session.SessionHandle;
+import io.agentsync.internal.session.StoreHandle;
 import io.agentsync.journal.Engines;
 import io.agentsync.journal.JournalStore;
 import io.agentsync.journal.Location;
@@ -50,7 +50,7 @@ public final class SynchronizedAgentRegistry implements AutoCloseable {
   private final JournalStore store;
   private final TimeSource time;
   private final AgentReader reader;
-  private final SessionHandle sessionHandle;
+  private final StoreHandle sessionHandle;
   private final boolean ownsSession;
 
   /**
@@ -59,7 +59,7 @@ public final class SynchronizedAgentRegistry implements AutoCloseable {
    * @param ownsSession false if a synchronizer closes the store and the session
    */
   SynchronizedAgentRegistry(
-      JournalStore store, TimeSource time, SessionHandle sessionHandle, boolean ownsSession) {
+      JournalStore store, TimeSource time, StoreHandle sessionHandle, boolean ownsSession) {
     this.store = store;
     this.time = time;
     this.reader = new AgentReader(store, time);
@@ -87,7 +87,7 @@ public final class SynchronizedAgentRegistry implements AutoCloseable {
     JournalStore store = Engines.open(location, Durability.POWER);
     TimeSource time = SystemTime.INSTANCE;
     return new SynchronizedAgentRegistry(
-        store, time, new SessionHandle(store, time, Duration.ZERO, Optional.empty()), true);
+        store, time, new StoreHandle(store, time, Duration.ZERO, Optional.empty()), true);
   }
 
   /** Returns the location of the store. */
@@ -259,7 +259,7 @@ public final class SynchronizedAgentRegistry implements AutoCloseable {
     boolean held =
         sessionHandle
             .present()
-            .filter(session -> session.agents().heartbeatIfHeld(agentId))
+            .filter(handle -> handle.agents().heartbeatIfHeld(agentId))
             .isPresent();
     return held || (isRegistered(agentId) && agentsOfSession().heartbeat(agentId));
   }

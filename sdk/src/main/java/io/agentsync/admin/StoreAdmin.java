@@ -5,7 +5,7 @@ import io.agentsync.internal.inspect.OperatorRepairs;
 import io.agentsync.internal.inspect.StoreCheck;
 import io.agentsync.internal.inspect.StoreCleanup;
 import io.agentsync.internal.inspect.StoreInspector;
-import io.agentsync.internal.session.SessionHandle;
+import io.agentsync.internal.session.StoreHandle;
 import io.agentsync.journal.JournalName;
 import io.agentsync.journal.JournalStore;
 import io.agentsync.journal.Space;
@@ -52,7 +52,7 @@ public final class StoreAdmin {
   private final Space space;
   private final TimeSource time;
   private final RemedyCommands remedies;
-  private final SessionHandle session;
+  private final StoreHandle handle;
   private final AgentReader agents;
   private final StoreInspector inspector;
   private final OperatorRepairs repairs;
@@ -67,16 +67,16 @@ public final class StoreAdmin {
       Space space,
       TimeSource time,
       RemedyCommands remedies,
-      SessionHandle session,
+      StoreHandle handle,
       String operator) {
     this.store = store;
     this.space = space;
     this.time = time;
     this.remedies = remedies;
-    this.session = session;
+    this.handle = handle;
     this.agents = new AgentReader(store, time);
     this.inspector = new StoreInspector(store, time);
-    this.repairs = new OperatorRepairs(store, inspector, session, time, operator);
+    this.repairs = new OperatorRepairs(store, inspector, handle, time, operator);
   }
 
   /**
@@ -197,7 +197,7 @@ public final class StoreAdmin {
     List<Space> spaces = spaces();
     // A script may have written journals by hand, without a store around them.
     return store.exists() || spaces.stream().anyMatch(any -> !store.list(any).isEmpty())
-        ? new StoreCleanup(store, spaces, options, session::session, time.now()).run()
+        ? new StoreCleanup(store, spaces, options, handle::session, time.now()).run()
         : new CleanupReport(options.dryRun(), List.of(), List.of(), List.of(), List.of());
   }
 
@@ -236,7 +236,7 @@ public final class StoreAdmin {
   public boolean remove(String syncId) {
     JournalName point = point(syncId);
     return inspector.hasEnded(point)
-        && session.session().remove(point, generation -> true, REMOVAL_PATIENCE);
+        && handle.session().remove(point, generation -> true, REMOVAL_PATIENCE);
   }
 
   /**
@@ -245,7 +245,7 @@ public final class StoreAdmin {
    * @param listener is called by a thread of the library, and must not block it
    */
   public <T> T tellingCauses(String syncId, Consumer<Cause> listener, Supplier<T> waiting) {
-    return session.session().tellingCauses(point(syncId), listener, waiting);
+    return handle.session().tellingCauses(point(syncId), listener, waiting);
   }
 
   private StoreCheck check() {

@@ -5,12 +5,12 @@ import static io.agentsync.internal.diagnosis.Phrases.time;
 import static io.agentsync.internal.diagnosis.RecordExplainer.Explanation.effect;
 import static io.agentsync.internal.diagnosis.RecordExplainer.Explanation.ignored;
 
-import io.agentsync.internal.syncpoint.ArrivalFate;
 import io.agentsync.internal.syncpoint.CompletionRule;
 import io.agentsync.internal.syncpoint.Deadline;
 import io.agentsync.internal.syncpoint.Generation;
 import io.agentsync.internal.syncpoint.Spec;
 import io.agentsync.internal.syncpoint.SyncPoint;
+import io.agentsync.internal.syncpoint.SyncPoint.ArrivalFate;
 import io.agentsync.internal.syncpoint.SyncRecord;
 import io.agentsync.internal.syncpoint.SyncRecord.Abort;
 import io.agentsync.internal.syncpoint.SyncRecord.Arrive;

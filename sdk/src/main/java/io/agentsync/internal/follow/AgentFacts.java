@@ -5,8 +5,8 @@ import io.agentsync.internal.diagnosis.Facts.AgentEnd;
 import io.agentsync.internal.registry.AgentLiveness;
 import io.agentsync.internal.registry.AgentProcess;
 import io.agentsync.internal.registry.AgentState;
-import io.agentsync.internal.registry.Need;
 import io.agentsync.internal.registry.Registration;
+import io.agentsync.internal.registry.Registration.Need;
 import io.agentsync.internal.syncpoint.Generation;
 import io.agentsync.internal.syncpoint.SyncRecord.Arrive;
 import io.agentsync.journal.JournalName;
@@ -44,7 +44,7 @@ public final class AgentFacts implements Facts.Registry {
   private final JournalStore store;
   private final TimeSource time;
   private final AgentReader reader;
-  private final SessionStatusReader statuses;
+  private final SignsOfLifeReader statuses;
   private final Map<String, Optional<AgentInfo>> agents = new TreeMap<>();
   private final Map<String, AgentHistory> histories = new HashMap<>();
   private final Set<Problem> problems = new LinkedHashSet<>();
@@ -59,7 +59,7 @@ public final class AgentFacts implements Facts.Registry {
     this.store = store;
     this.time = time;
     this.reader = new AgentReader(store, time);
-    this.statuses = new SessionStatusReader(store);
+    this.statuses = new SignsOfLifeReader(store);
   }
 
   /** Reads all agents at once, with their proposals. */
@@ -121,7 +121,7 @@ public final class AgentFacts implements Facts.Registry {
     if (written) {
       registrations.clear();
     }
-    SessionStatusReader now = new SessionStatusReader(store);
+    SignsOfLifeReader now = new SignsOfLifeReader(store);
     for (Map.Entry<String, List<?>> asked : states.entrySet()) {
       if (!asked.getValue().equals(state(info(asked.getKey(), now)))) {
         return false;
@@ -131,7 +131,7 @@ public final class AgentFacts implements Facts.Registry {
         && statuses.areUnchanged();
   }
 
-  private Optional<AgentInfo> info(String id, SessionStatusReader sessions) {
+  private Optional<AgentInfo> info(String id, SignsOfLifeReader sessions) {
     return read(
         () ->
             registrations

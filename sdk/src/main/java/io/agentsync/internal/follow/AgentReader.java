@@ -3,7 +3,7 @@ package io.agentsync.internal.follow;
 import io.agentsync.internal.registry.AgentRecord;
 import io.agentsync.internal.registry.AgentState;
 import io.agentsync.internal.registry.Registration;
-import io.agentsync.internal.registry.SessionStatus;
+import io.agentsync.internal.registry.SignsOfLife;
 import io.agentsync.journal.JournalName;
 import io.agentsync.journal.JournalStore;
 import io.agentsync.model.AgentInfo;
@@ -37,7 +37,7 @@ public final class AgentReader {
    * @throws StoreException if it cannot be read, or only damaged records are left
    */
   public Optional<AgentInfo> info(String agent) {
-    return registration(agent).flatMap(held -> info(agent, held, new SessionStatusReader(store)));
+    return registration(agent).flatMap(held -> info(agent, held, new SignsOfLifeReader(store)));
   }
 
   Optional<Registration> registration(String agent) {
@@ -67,14 +67,14 @@ public final class AgentReader {
         problems.add(new Problem(e.place(), e.reason()));
       }
     }
-    SessionStatusReader statuses = new SessionStatusReader(store);
+    SignsOfLifeReader statuses = new SignsOfLifeReader(store);
     List<AgentInfo> agents = new ArrayList<>();
     standing.forEach((agent, held) -> info(agent, held, statuses).ifPresent(agents::add));
     return new RegistrySurvey(agents, problems);
   }
 
-  Optional<AgentInfo> info(String agent, Registration standing, SessionStatusReader statuses) {
-    SessionStatus status = statuses.of(agent, standing);
+  Optional<AgentInfo> info(String agent, Registration standing, SignsOfLifeReader statuses) {
+    SignsOfLife status = statuses.of(agent, standing);
     if (standing.endedWithClient(status)) {
       return Optional.empty();
     }

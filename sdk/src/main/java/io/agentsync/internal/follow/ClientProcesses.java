@@ -1,10 +1,10 @@
 package io.agentsync.internal.follow;
 
 import io.agentsync.internal.registry.AgentProcess;
-import io.agentsync.internal.registry.Need;
-import io.agentsync.internal.registry.ProcessLife;
 import io.agentsync.internal.registry.Registration;
-import io.agentsync.internal.registry.SessionStatus;
+import io.agentsync.internal.registry.Registration.Need;
+import io.agentsync.internal.registry.SignsOfLife;
+import io.agentsync.internal.registry.SignsOfLife.ProcessLife;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -54,7 +54,7 @@ public final class ClientProcesses {
    * Returns whether the command runs that an agent has asked a person to permit. Its client reports
    * the permission only when the command has ended.
    */
-  static boolean runsPermittedCommand(Registration agent, SessionStatus status) {
+  static boolean runsPermittedCommand(Registration agent, SignsOfLife status) {
     boolean seen = status.named() == ProcessLife.RUNNING || status.named() == ProcessLife.OWN;
     Need need = agent.need().filter(it -> it.what().startsWith(REQUEST)).orElse(null);
     if (!seen || need == null) {

@@ -2,8 +2,8 @@ package io.agentsync.internal.follow;
 
 import io.agentsync.internal.codec.DamagedRecordException;
 import io.agentsync.internal.codec.UnknownFormatException;
-import io.agentsync.internal.state.JournalHead;
 import io.agentsync.internal.state.JournalState;
+import io.agentsync.internal.state.JournalState.JournalHead;
 import io.agentsync.journal.JournalName;
 import io.agentsync.journal.JournalStore;
 import io.agentsync.model.StoreException;

@@ -1,7 +1,7 @@
 package io.agentsync.internal.follow;
 
 import io.agentsync.internal.registry.AgentProcess;
-import io.agentsync.internal.registry.ProcessLife;
+import io.agentsync.internal.registry.SignsOfLife.ProcessLife;
 import io.agentsync.model.Domain;
 import io.agentsync.model.Moment;
 import java.io.FileInputStream;

@@ -2,14 +2,14 @@ package io.agentsync.internal.inspect;
 
 import io.agentsync.internal.follow.AgentJournals;
 import io.agentsync.internal.follow.JournalReader;
-import io.agentsync.internal.follow.SessionStatusReader;
+import io.agentsync.internal.follow.SignsOfLifeReader;
 import io.agentsync.internal.inspect.StoreCleanup.CleanupLog;
 import io.agentsync.internal.registry.AgentRecord;
 import io.agentsync.internal.registry.AgentRecord.Deregister;
 import io.agentsync.internal.registry.AgentState;
 import io.agentsync.internal.registry.Registration;
-import io.agentsync.internal.registry.SessionLife;
-import io.agentsync.internal.registry.SessionStatus;
+import io.agentsync.internal.registry.SignsOfLife;
+import io.agentsync.internal.registry.SignsOfLife.SessionLife;
 import io.agentsync.internal.session.RegisteredAgents;
 import io.agentsync.journal.JournalName;
 import io.agentsync.journal.JournalStore;
@@ -110,7 +110,7 @@ public final class AgentCleanup {
     if (agent.deregistered().isPresent()) {
       return old(agent.deregistered().get().at());
     }
-    SessionStatus session = new SessionStatusReader(store).of(name.id(), newest);
+    SignsOfLife session = new SignsOfLifeReader(store).of(name.id(), newest);
     boolean mayLive = session.life().map(life -> life != SessionLife.DEAD).orElse(false);
     return !mayLive && !session.provenAlive() && old(session.lastSeen(newest));
   }

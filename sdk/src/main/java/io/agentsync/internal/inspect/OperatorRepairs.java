@@ -3,7 +3,7 @@ package io.agentsync.internal.inspect;
 import io.agentsync.internal.follow.JournalReader.Reading;
 import io.agentsync.internal.follow.SyncPointReader;
 import io.agentsync.internal.session.EarlierBoots;
-import io.agentsync.internal.session.SessionHandle;
+import io.agentsync.internal.session.StoreHandle;
 import io.agentsync.internal.syncpoint.DeadlineClock;
 import io.agentsync.internal.syncpoint.Generation;
 import io.agentsync.internal.syncpoint.Operation.Step;
@@ -24,7 +24,7 @@ import java.util.Optional;
 public record OperatorRepairs(
     JournalStore store,
     StoreInspector storeInspector,
-    SessionHandle sessionHandle,
+    StoreHandle sessionHandle,
     TimeSource time,
     String operator) {
 

@@ -1,5 +1,6 @@
 package io.agentsync.internal.registry;
 
+import io.agentsync.internal.registry.SignsOfLife.ProcessLife;
 import io.agentsync.model.Domain;
 import io.agentsync.model.Liveness;
 import io.agentsync.model.Moment;
@@ -23,7 +24,7 @@ public record AgentLiveness(Liveness liveness, String evidence) {
   /** Without a heartbeat for longer than this, an agent is {@link Liveness#SUSPECT}. */
   public static final Duration SUSPECT = HEARTBEAT.multipliedBy(6);
 
-  public static AgentLiveness of(Registration registration, SessionStatus session, Moment now) {
+  public static AgentLiveness of(Registration registration, SignsOfLife session, Moment now) {
     Moment lastSeen = session.lastSeen(registration);
     if (session.life().isEmpty()) {
       if (registration.profile().conversation().isPresent() && session.provenAlive()) {

@@ -1,6 +1,6 @@
 package io.agentsync.internal.registry;
 
-import io.agentsync.internal.state.JournalHead;
+import io.agentsync.internal.state.JournalState.JournalHead;
 import io.agentsync.model.AgentStatus;
 import io.agentsync.model.Moment;
 import io.agentsync.model.Proposal;

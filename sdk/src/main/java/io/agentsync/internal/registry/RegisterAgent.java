@@ -2,6 +2,7 @@ package io.agentsync.internal.registry;
 
 import io.agentsync.internal.registry.AgentOperation.Step;
 import io.agentsync.internal.registry.AgentRecord.Register;
+import io.agentsync.internal.registry.SignsOfLife.ProcessLife;
 import io.agentsync.model.AgentConflictException;
 import io.agentsync.model.Liveness;
 import io.agentsync.model.Moment;
@@ -121,7 +122,7 @@ public record RegisterAgent(
             agentId, store, holder, process, profile, Optional.empty(), Optional.of(record)));
   }
 
-  private RegisterAgent judge(Registration held, SessionStatus session, Moment now) {
+  private RegisterAgent judge(Registration held, SignsOfLife session, Moment now) {
     AgentLiveness liveness = AgentLiveness.of(held, session, now);
     boolean gone =
         liveness.liveness() == Liveness.DEAD
@@ -137,7 +138,7 @@ public record RegisterAgent(
         agentId, store, session.process(), held.since().wall(), liveness.evidence());
   }
 
-  private boolean isSameAgent(Registration held, SessionStatus session, Profile next) {
+  private boolean isSameAgent(Registration held, SignsOfLife session, Profile next) {
     if (held.openConversation().isPresent()) {
       return held.openConversation().equals(next.conversation());
     }

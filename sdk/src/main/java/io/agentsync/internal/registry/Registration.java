@@ -2,6 +2,8 @@ package io.agentsync.internal.registry;
 
 import io.agentsync.internal.registry.AgentRecord.Register;
 import io.agentsync.internal.registry.AgentRecord.StatusChange;
+import io.agentsync.internal.registry.SignsOfLife.CellHeartbeat;
+import io.agentsync.internal.registry.SignsOfLife.ProcessLife;
 import io.agentsync.model.AgentInfo;
 import io.agentsync.model.AgentStatus;
 import io.agentsync.model.Liveness;
@@ -36,7 +38,7 @@ public record Registration(
     Moment lastSeen) {
 
   /** Returns the agent as users see it. */
-  public AgentInfo info(String id, SessionStatus session, Moment now) {
+  public AgentInfo info(String id, SignsOfLife session, Moment now) {
     AgentLiveness liveness = AgentLiveness.of(this, session, now);
     return new AgentInfo(
         id,
@@ -64,7 +66,7 @@ public record Registration(
   }
 
   /** Returns whether a coding client has closed the agent's conversation and then ended. */
-  public boolean endedWithClient(SessionStatus session) {
+  public boolean endedWithClient(SignsOfLife session) {
     return status == AgentStatus.INACTIVE
         && session.named() == ProcessLife.GONE
         && profile.metadata().containsKey(Profile.CLIENT);
@@ -97,4 +99,7 @@ public record Registration(
     return new Registration(
         op, number, session, slot, process, profile, since, status, action, need, proposal, at);
   }
+
+  /** Something that an agent needs from a person, such as a permission, and since when. */
+  public record Need(String what, Moment since) {}
 }

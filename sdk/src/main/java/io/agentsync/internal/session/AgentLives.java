@@ -2,12 +2,12 @@ package io.agentsync.internal.session;
 
 import io.agentsync.internal.follow.AgentJournals;
 import io.agentsync.internal.follow.JournalReader;
-import io.agentsync.internal.follow.SessionStatusReader;
+import io.agentsync.internal.follow.SignsOfLifeReader;
 import io.agentsync.internal.registry.AgentLiveness;
 import io.agentsync.internal.registry.AgentRecord;
 import io.agentsync.internal.registry.AgentState;
 import io.agentsync.internal.registry.Registration;
-import io.agentsync.internal.registry.SessionStatus;
+import io.agentsync.internal.registry.SignsOfLife;
 import io.agentsync.journal.JournalStore;
 import io.agentsync.model.Liveness;
 import io.agentsync.model.Moment;
@@ -75,7 +75,7 @@ final class AgentLives {
               || after(since, state.deregistered().get().at());
       return AgentLife.gone(observed.gone().orElse(now), lived, AgentLife.DEREGISTERED);
     }
-    SessionStatus session = new SessionStatusReader(store).of(agent, newest);
+    SignsOfLife session = new SignsOfLifeReader(store).of(agent, newest);
     AgentLiveness liveness = AgentLiveness.of(newest, session, now);
     boolean dead = liveness.liveness() == Liveness.DEAD;
     boolean alive = session.provenAlive();

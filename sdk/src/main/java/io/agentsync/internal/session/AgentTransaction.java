@@ -2,7 +2,7 @@ package io.agentsync.internal.session;
 
 import io.agentsync.internal.follow.AgentJournals;
 import io.agentsync.internal.follow.JournalFollower;
-import io.agentsync.internal.follow.SessionStatusReader;
+import io.agentsync.internal.follow.SignsOfLifeReader;
 import io.agentsync.internal.registry.AgentOperation;
 import io.agentsync.internal.registry.AgentOperation.Step;
 import io.agentsync.internal.registry.AgentRecord;
@@ -115,7 +115,7 @@ final class AgentTransaction {
 
   private <T> AgentOperation<T> take(Step<T> step) {
     if (step instanceof Step.Look<T> look) {
-      return look.then().apply(new SessionStatusReader(store).of(agent, look.held()));
+      return look.then().apply(new SignsOfLifeReader(store).of(agent, look.held()));
     }
     Step.Append<T> append = (Step.Append<T>) step;
     append(append.record());

@@ -2,8 +2,8 @@ package io.agentsync.internal.session;
 
 import io.agentsync.internal.codec.AgentRecordCodec;
 import io.agentsync.internal.registry.AgentLiveness;
-import io.agentsync.internal.registry.CellHeartbeat;
 import io.agentsync.internal.registry.Registration;
+import io.agentsync.internal.registry.SignsOfLife.CellHeartbeat;
 import io.agentsync.internal.thread.BestEffort;
 import io.agentsync.internal.thread.Threads;
 import io.agentsync.journal.JournalStore.Session;

@@ -4,7 +4,7 @@ import io.agentsync.internal.follow.AgentJournals;
 import io.agentsync.internal.follow.ClientProcesses;
 import io.agentsync.internal.follow.JournalReader;
 import io.agentsync.internal.follow.ProcessTable;
-import io.agentsync.internal.follow.SessionStatusReader;
+import io.agentsync.internal.follow.SignsOfLifeReader;
 import io.agentsync.internal.registry.AgentOperation;
 import io.agentsync.internal.registry.AgentProcess;
 import io.agentsync.internal.registry.AgentRecord;
@@ -212,10 +212,7 @@ public final class RegisteredAgents {
   private AgentConflictException executedAlready(String agent) {
     Moment since = heartbeats.held(agent).map(Registration::since).orElseGet(time::now);
     return AgentConflictException.executedAlready(
-        agent,
-        store.location(),
-        new SessionStatusReader(store).process(session.id()),
-        since.wall());
+        agent, store.location(), new SignsOfLifeReader(store).process(session.id()), since.wall());
   }
 
   /** Updates the status and the action of an agent; returns whether it is registered. */

@@ -10,8 +10,8 @@ import io.agentsync.internal.syncpoint.JoinRequest;
 import io.agentsync.internal.syncpoint.Lookback;
 import io.agentsync.internal.syncpoint.NamedRound;
 import io.agentsync.internal.syncpoint.Operation;
+import io.agentsync.internal.syncpoint.Operation.WaitingOperation;
 import io.agentsync.internal.syncpoint.Spec;
-import io.agentsync.internal.syncpoint.WaitingOperation;
 import io.agentsync.internal.thread.BestEffort;
 import io.agentsync.internal.thread.Threads;
 import io.agentsync.journal.JournalName;
@@ -151,7 +151,7 @@ public final class StoreSession {
    * @param expected the spec that the agent expects; empty to accept the newest one
    */
   public SyncFuture join(
-      SessionHandle owner,
+      StoreHandle owner,
       JournalName point,
       String agent,
       Optional<Spec> expected,
@@ -174,7 +174,7 @@ public final class StoreSession {
    * @throws AgentSyncException if the store failed
    */
   public SyncResult joinAndWait(
-      SessionHandle owner,
+      StoreHandle owner,
       JournalName point,
       String agent,
       Optional<Spec> expected,

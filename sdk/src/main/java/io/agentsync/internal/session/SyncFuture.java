@@ -36,7 +36,7 @@ public final class SyncFuture extends AwaitedFuture<SyncResult>
     implements PendingOperation.Sink<SyncResult>, Withdrawable {
 
   private final StoreSession session;
-  private final SessionHandle owner;
+  private final StoreHandle owner;
   private final String agent;
   private final DeliveredOutcomes.Told told;
   private final Moment start;
@@ -60,7 +60,7 @@ public final class SyncFuture extends AwaitedFuture<SyncResult>
    */
   SyncFuture(
       SyncPointWorker worker,
-      SessionHandle owner,
+      StoreHandle owner,
       String agent,
       Optional<Spec> expected,
       SyncOptions options,

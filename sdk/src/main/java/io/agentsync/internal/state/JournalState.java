@@ -1,5 +1,8 @@
 package io.agentsync.internal.state;
 
+import io.agentsync.model.Moment;
+import java.util.Optional;
+
 /**
  * The state that the records of one journal lead to.
  *
@@ -31,4 +34,14 @@ public interface JournalState<R> {
    * @throws IllegalStateException if this one has not been closed
    */
   R successor();
+
+  /** The record that begins a journal. */
+  public interface JournalHead {
+
+    /** Returns the number of the journal under its name, from 1. */
+    long epoch();
+
+    /** Returns when the journal before this one was removed; empty in the first journal. */
+    Optional<Moment> at();
+  }
 }

@@ -3,6 +3,7 @@ package io.agentsync.internal.syncpoint;
 import io.agentsync.internal.syncpoint.CauseFacts.Fact;
 import io.agentsync.internal.syncpoint.CompletionRule.Tally;
 import io.agentsync.internal.syncpoint.CompletionRule.Verdict;
+import io.agentsync.internal.syncpoint.SyncPoint.ArrivalFate;
 import io.agentsync.internal.syncpoint.SyncRecord.Abort;
 import io.agentsync.internal.syncpoint.SyncRecord.Arrive;
 import io.agentsync.internal.syncpoint.SyncRecord.Ended;

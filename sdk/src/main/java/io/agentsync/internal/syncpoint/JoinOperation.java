@@ -1,6 +1,7 @@
 package io.agentsync.internal.syncpoint;
 
 import io.agentsync.internal.syncpoint.Operation.Step;
+import io.agentsync.internal.syncpoint.Operation.WaitingOperation;
 import io.agentsync.internal.syncpoint.SyncRecord.Arrive;
 import io.agentsync.internal.syncpoint.SyncRecord.Mismatch;
 import io.agentsync.internal.syncpoint.SyncRecord.Withdraw;

@@ -1,6 +1,6 @@
 package io.agentsync.internal.syncpoint;
 
-import io.agentsync.internal.state.JournalHead;
+import io.agentsync.internal.state.JournalState.JournalHead;
 import io.agentsync.model.ArrivalStatus;
 import io.agentsync.model.CauseKind;
 import io.agentsync.model.Moment;

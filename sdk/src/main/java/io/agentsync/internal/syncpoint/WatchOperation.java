@@ -1,6 +1,7 @@
 package io.agentsync.internal.syncpoint;
 
 import io.agentsync.internal.syncpoint.Operation.Step;
+import io.agentsync.internal.syncpoint.Operation.WaitingOperation;
 import io.agentsync.model.AgentSyncException;
 import io.agentsync.model.InvalidRequestException;
 import io.agentsync.model.Moment;

@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.agentsync.internal.registry.AgentRecord;
-import io.agentsync.internal.registry.CellHeartbeat;
+import io.agentsync.internal.registry.SignsOfLife.CellHeartbeat;
 import io.agentsync.internal.syncpoint.SyncRecord;
 import io.agentsync.model.Moment;
 import java.io.IOException;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.agentsync.internal.follow.ProcessTable.Entry;
 import io.agentsync.internal.registry.AgentProcess;
-import io.agentsync.internal.registry.ProcessLife;
+import io.agentsync.internal.registry.SignsOfLife.ProcessLife;
 import io.agentsync.model.Domain;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;

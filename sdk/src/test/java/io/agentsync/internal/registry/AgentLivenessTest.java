@@ -4,6 +4,9 @@ import static io.agentsync.internal.registry.TestRecords.at;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.agentsync.internal.registry.AgentRecord.Register;
+import io.agentsync.internal.registry.SignsOfLife.CellHeartbeat;
+import io.agentsync.internal.registry.SignsOfLife.ProcessLife;
+import io.agentsync.internal.registry.SignsOfLife.SessionLife;
 import io.agentsync.model.Domain;
 import io.agentsync.model.Liveness;
 import io.agentsync.model.Moment;
@@ -100,8 +103,8 @@ class AgentLivenessTest {
 
   @Test
   void r03_aHeartbeatInACellCountsIfItIsLaterThanTheRecords() {
-    SessionStatus early = session(SessionLife.ALIVE, Optional.of(at(900)));
-    SessionStatus late = session(SessionLife.ALIVE, Optional.of(at(1100)));
+    SignsOfLife early = session(SessionLife.ALIVE, Optional.of(at(900)));
+    SignsOfLife late = session(SessionLife.ALIVE, Optional.of(at(1100)));
 
     assertThat(early.lastSeen(registration())).isEqualTo(REGISTERED);
     assertThat(late.lastSeen(registration())).isEqualTo(at(1100));
@@ -134,15 +137,15 @@ class AgentLivenessTest {
         TestRecords.fold(registered(Optional.empty(), Optional.of(process)))
             .registration()
             .orElseThrow();
-    return AgentLiveness.of(registration, SessionStatus.of(process, life), now);
+    return AgentLiveness.of(registration, SignsOfLife.of(process, life), now);
   }
 
   private static AgentLiveness alone(Moment now) {
-    return AgentLiveness.of(registration(), SessionStatus.NO_SESSION, now);
+    return AgentLiveness.of(registration(), SignsOfLife.NO_SESSION, now);
   }
 
-  private static SessionStatus session(SessionLife life, Optional<Moment> heartbeat) {
-    return new SessionStatus(
+  private static SignsOfLife session(SessionLife life, Optional<Moment> heartbeat) {
+    return new SignsOfLife(
         Optional.of(life),
         Optional.of("pid 42 on host"),
         heartbeat.map(moment -> new CellHeartbeat(1, "a", moment, Optional.empty())),

@@ -13,6 +13,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.agentsync.internal.registry.AgentRecord.Heartbeat;
 import io.agentsync.internal.registry.AgentRecord.StatusChange;
 import io.agentsync.internal.registry.AgentState.Fate;
+import io.agentsync.internal.registry.Registration.Need;
 import io.agentsync.model.AgentStatus;
 import io.agentsync.model.Proposal;
 import java.util.Optional;

@@ -37,7 +37,7 @@ class StoreSessionTest {
       StoreSession session = StoreSession.open(store, time, time.now());
       session.close();
 
-      SessionHandle owner = new SessionHandle(store, time, Duration.ZERO, Optional.empty());
+      StoreHandle owner = new StoreHandle(store, time, Duration.ZERO, Optional.empty());
       SyncFuture late =
           session.join(owner, TestProcess.POINT, "a", Optional.of(both), SyncOptions.none());
       assertThat(late.get(10, TimeUnit.SECONDS).outcome()).isEqualTo(SyncOutcome.WITHDRAWN);
@@ -54,7 +54,7 @@ class StoreSessionTest {
     ExecutorService threads = Executors.newCachedThreadPool();
     try (JournalStore store = Engines.open("memory://" + UUID.randomUUID(), Durability.PROCESS)) {
       StoreSession session = StoreSession.open(store, time, time.now());
-      SessionHandle owner = new SessionHandle(store, time, Duration.ZERO, Optional.empty());
+      StoreHandle owner = new StoreHandle(store, time, Duration.ZERO, Optional.empty());
       List<Future<SyncResult>> calls = new ArrayList<>();
       for (String agent : agents) {
         calls.add(

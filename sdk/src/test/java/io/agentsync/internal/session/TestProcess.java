@@ -180,8 +180,8 @@ public final class TestProcess {
 
   /** Returns the future of an agent that has not arrived yet. */
   SyncFuture future(String agent, String... others) {
-    SessionHandle owner =
-        new SessionHandle(real.impatientStore, real.time, Duration.ZERO, Optional.empty());
+    StoreHandle owner =
+        new StoreHandle(real.impatientStore, real.time, Duration.ZERO, Optional.empty());
     return new SyncFuture(
         worker, owner, agent, view(agent, others), SyncOptions.none(), Thread.currentThread());
   }

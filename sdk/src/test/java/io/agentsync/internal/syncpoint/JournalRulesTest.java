@@ -3,6 +3,7 @@ package io.agentsync.internal.syncpoint;
 import static io.agentsync.internal.syncpoint.TestRecords.spec;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.agentsync.internal.syncpoint.SyncPoint.ArrivalFate;
 import io.agentsync.internal.syncpoint.SyncRecord.Ended;
 import io.agentsync.internal.syncpoint.SyncRecord.Head;
 import io.agentsync.model.SyncOutcome;

@@ -10,6 +10,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.agentsync.internal.syncpoint.JoinOperation.FindGeneration;
 import io.agentsync.internal.syncpoint.Operation.Step;
+import io.agentsync.internal.syncpoint.SyncPoint.ArrivalFate;
 import io.agentsync.internal.syncpoint.SyncRecord.Arrive;
 import io.agentsync.internal.syncpoint.SyncRecord.Force;
 import io.agentsync.internal.syncpoint.SyncRecord.Mismatch;

@@ -11,19 +11,18 @@ import java.util.Optional;
  * @param heartbeat the last heartbeat that the session has noted for the agent
  * @param named whether the process runs that the registration names
  */
-public record SessionStatus(
+public record SignsOfLife(
     Optional<SessionLife> life,
     Optional<String> process,
     Optional<CellHeartbeat> heartbeat,
     ProcessLife named) {
 
-  public static final SessionStatus NO_SESSION =
-      new SessionStatus(Optional.empty(), Optional.empty(), Optional.empty(), ProcessLife.UNKNOWN);
+  public static final SignsOfLife NO_SESSION =
+      new SignsOfLife(Optional.empty(), Optional.empty(), Optional.empty(), ProcessLife.UNKNOWN);
 
   /** Returns the status of an agent that no session holds, but that is a process. */
-  public static SessionStatus of(AgentProcess process, ProcessLife life) {
-    return new SessionStatus(
-        Optional.empty(), Optional.of(process.label()), Optional.empty(), life);
+  public static SignsOfLife of(AgentProcess process, ProcessLife life) {
+    return new SignsOfLife(Optional.empty(), Optional.of(process.label()), Optional.empty(), life);
   }
 
   /** Returns whether the session or the process of the agent is proven to be alive. */
@@ -41,4 +40,32 @@ public record SessionStatus(
         .filter(noted -> recorded.until(noted).map(gap -> !gap.isNegative()).orElse(true))
         .orElse(recorded);
   }
+
+  /** Whether a session is alive. */
+  public enum SessionLife {
+    ALIVE,
+    /** Proven: the session was ended, or its process is gone. */
+    DEAD,
+    /** Neither is proven. */
+    UNKNOWN
+  }
+
+  /** Whether the process that a registration names runs. */
+  public enum ProcessLife {
+    /** It runs, and the reading process is itself, or was started by it. */
+    OWN,
+    RUNNING,
+    GONE,
+    /** It cannot be seen from here, or the registration names none. */
+    UNKNOWN
+  }
+
+  /**
+   * The last heartbeat of an agent that a session holds. The session overwrites it in place, in a
+   * cell of its own, so heartbeats do not fill journals.
+   *
+   * @param count the number of heartbeats in that cell so far
+   * @param waitsAt the sync point at which the agent waits
+   */
+  public record CellHeartbeat(long count, String agent, Moment at, Optional<String> waitsAt) {}
 }

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * <p>All handles of a store share one session. It begins with the first that takes part, and ends
  * with the last that is closed, or when the JVM exits.
  */
-public final class SessionHandle {
+public final class StoreHandle {
 
   private static final Map<String, SharedSession> BY_STORE = new HashMap<>();
 
@@ -57,7 +57,7 @@ public final class SessionHandle {
    * @param shutdownGrace how long its waits may go on after the JVM has begun to exit
    * @param results receives each result that an agent gets through this handle
    */
-  public SessionHandle(
+  public StoreHandle(
       JournalStore store,
       TimeSource time,
       Duration shutdownGrace,

@@ -1,11 +1,11 @@
 package io.agentsync.internal.follow;
 
 import io.agentsync.internal.codec.AgentRecordCodec;
-import io.agentsync.internal.registry.CellHeartbeat;
-import io.agentsync.internal.registry.ProcessLife;
 import io.agentsync.internal.registry.Registration;
-import io.agentsync.internal.registry.SessionLife;
-import io.agentsync.internal.registry.SessionStatus;
+import io.agentsync.internal.registry.SignsOfLife;
+import io.agentsync.internal.registry.SignsOfLife.CellHeartbeat;
+import io.agentsync.internal.registry.SignsOfLife.ProcessLife;
+import io.agentsync.internal.registry.SignsOfLife.SessionLife;
 import io.agentsync.journal.JournalStore;
 import io.agentsync.journal.JournalStore.Life;
 import io.agentsync.journal.JournalStore.SessionInfo;
@@ -22,30 +22,30 @@ import org.jspecify.annotations.Nullable;
  * Reads the sessions that hold agents, and looks for processes that are agents. Reads each session
  * once, however many agents it holds. To be created after the journals of the agents were read.
  */
-public final class SessionStatusReader {
+public final class SignsOfLifeReader {
 
   private final JournalStore store;
   private final Map<String, SessionLife> lives = new HashMap<>();
   private final Map<String, List<byte[]>> notes = new HashMap<>();
   private @Nullable Map<String, SessionInfo> traces;
 
-  public SessionStatusReader(JournalStore store) {
+  public SignsOfLifeReader(JournalStore store) {
     this.store = store;
   }
 
   /** Returns what the session or the process of an agent tells about it. */
-  public SessionStatus of(String agent, Registration registration) {
+  public SignsOfLife of(String agent, Registration registration) {
     return registration
         .session()
         .map(
             session ->
-                new SessionStatus(
+                new SignsOfLife(
                     Optional.of(lives.computeIfAbsent(session, id -> words(store.probe(id)))),
                     process(session),
                     heartbeat(agent, registration, session),
                     ProcessLife.UNKNOWN))
-        .or(() -> registration.process().map(it -> SessionStatus.of(it, ProcessTable.life(it))))
-        .orElse(SessionStatus.NO_SESSION);
+        .or(() -> registration.process().map(it -> SignsOfLife.of(it, ProcessTable.life(it))))
+        .orElse(SignsOfLife.NO_SESSION);
   }
 
   private Optional<CellHeartbeat> heartbeat(
