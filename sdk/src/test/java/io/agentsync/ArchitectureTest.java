@@ -41,6 +41,7 @@ class ArchitectureTest {
   private static final String INSPECT = ROOT + "inspect..";
   private static final String DIRECTORY = ROOT + "directory..";
   private static final String MEMORY = ROOT + "memory..";
+  private static final String THREAD = ROOT + "thread..";
   private static final String[] PURE = {MODEL, STATE, SYNCPOINT, REGISTRY, DEADLOCK, DIAGNOSIS};
   private static final String[] VALUES = {
     "java.lang..",
@@ -111,7 +112,16 @@ class ArchitectureTest {
           .that()
           .resideInAnyPackage(DIRECTORY, MEMORY)
           .should()
-          .dependOnClassesThat(ours(not(resideInAnyPackage(DIRECTORY, MEMORY, SPI, MODEL))));
+          .dependOnClassesThat(
+              ours(not(resideInAnyPackage(DIRECTORY, MEMORY, SPI, MODEL, THREAD))));
+
+  @ArchTest
+  static final ArchRule threadsDependOnNothing =
+      noClasses()
+          .that()
+          .resideInAPackage(THREAD)
+          .should()
+          .dependOnClassesThat(ours(not(in(THREAD))));
 
   @ArchTest
   static final ArchRule directoryDoesNotDependOnMemory =

@@ -40,6 +40,7 @@ public final class Engines {
     for (JournalEngine engine :
         ServiceLoader.load(JournalEngine.class, Engines.class.getClassLoader())) {
       if (engine.scheme().equals(scheme)) {
+        shareInternals(engine.getClass());
         return engine;
       }
       known.add(engine.scheme() + "://");
@@ -48,5 +49,14 @@ public final class Engines {
     throw new InvalidRequestException(
         "No engine has the scheme \"%s\" of the store's location. Use one of %s, or a path: with a colon, it begins with / or ./. If the engine is in a shaded jar, merge META-INF/services there."
             .formatted(scheme, String.join(", ", known)));
+  }
+
+  /**
+   * Lets the engines of this project use what they share, on the class path and the module path.
+   */
+  private static void shareInternals(Class<?> engine) {
+    if (engine.getName().startsWith("io.agentsync.")) {
+      Engines.class.getModule().addExports("io.agentsync.internal.thread", engine.getModule());
+    }
   }
 }

@@ -1,12 +1,12 @@
 package io.agentsync.zookeeper;
 
+import io.agentsync.internal.thread.Threads;
 import io.agentsync.model.StoreException;
 import io.agentsync.model.StoreUnreachableException;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeoutException;
 import java.util.function.BiConsumer;
 import java.util.function.LongSupplier;
@@ -168,24 +168,16 @@ final class EnsembleClient implements AutoCloseable {
   /** Waits for an answer or event. An interrupt does not end the wait, and stays set. */
   static <T> T await(CompletableFuture<T> answer, LongSupplier nanosLeft)
       throws KeeperException, TimeoutException {
-    boolean interrupted = Thread.interrupted();
+    if (!Threads.await(nanosLeft.getAsLong(), answer)) {
+      throw new TimeoutException();
+    }
     try {
-      while (true) {
-        try {
-          return answer.get(nanosLeft.getAsLong(), TimeUnit.NANOSECONDS);
-        } catch (InterruptedException e) {
-          interrupted = true;
-        }
-      }
-    } catch (ExecutionException e) {
+      return answer.join();
+    } catch (CompletionException e) {
       if (e.getCause() instanceof KeeperException refusal) {
         throw refusal;
       }
       throw new IllegalStateException(e.getCause());
-    } finally {
-      if (interrupted) {
-        Thread.currentThread().interrupt();
-      }
     }
   }
 

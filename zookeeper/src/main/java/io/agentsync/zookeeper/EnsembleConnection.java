@@ -1,10 +1,10 @@
 package io.agentsync.zookeeper;
 
+import io.agentsync.internal.thread.Threads;
 import io.agentsync.model.StoreException;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.LongSupplier;
@@ -107,7 +107,6 @@ final class EnsembleConnection implements AutoCloseable {
   }
 
   private @Nullable ZooKeeper awaitChange(LongSupplier nanosLeft) {
-    boolean interrupted = false;
     lock.lock();
     try {
       long end = System.nanoTime() + nanosLeft.getAsLong();
@@ -116,20 +115,12 @@ final class EnsembleConnection implements AutoCloseable {
         if (nanos <= 0) {
           return null;
         }
-        try {
-          interrupted |= Thread.interrupted();
-          changed.await(Math.min(nanos, NANOS_BETWEEN_LOOKS), TimeUnit.NANOSECONDS);
-          noteRefusal();
-        } catch (InterruptedException e) {
-          interrupted = true;
-        }
+        Threads.uninterruptibly(Math.min(nanos, NANOS_BETWEEN_LOOKS), changed::await);
+        noteRefusal();
       }
       return client;
     } finally {
       lock.unlock();
-      if (interrupted) {
-        Thread.currentThread().interrupt();
-      }
     }
   }
 

@@ -1,5 +1,6 @@
 package io.agentsync.internal.directory;
 
+import io.agentsync.internal.thread.Threads;
 import io.agentsync.journal.JournalStore.StoreLock;
 import io.agentsync.model.StoreBusyException;
 import java.io.IOException;
@@ -17,7 +18,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -36,14 +36,11 @@ final class FileLocks {
     StateFiles.createDirectories(Objects.requireNonNull(file.getParent()));
     LockFile lockFile = LOCK_FILES.computeIfAbsent(file, LockFile::new);
     long deadline = System.nanoTime() + patience.toNanos();
-    try (InterruptGuard guard = new InterruptGuard()) {
-      while (!lockFile.tryTake()) {
-        if (System.nanoTime() - deadline >= 0) {
-          throw busy(file, patience);
-        }
-        LockSupport.parkNanos(RETRY_NANOS);
-        guard.clear();
+    while (!lockFile.tryTake()) {
+      if (System.nanoTime() - deadline >= 0) {
+        throw busy(file, patience);
       }
+      Threads.pause(RETRY_NANOS);
     }
     AtomicBoolean held = new AtomicBoolean(true);
     return () -> {

@@ -1,5 +1,6 @@
 package io.agentsync.internal.memory;
 
+import io.agentsync.internal.thread.Threads;
 import io.agentsync.journal.Entry;
 import io.agentsync.journal.Journal;
 import io.agentsync.journal.JournalName;
@@ -151,7 +152,7 @@ final class MemoryStore implements JournalStore {
   @Override
   public StoreLock lock(String purpose, Duration patience) {
     Semaphore lock = locks.computeIfAbsent(purpose, absent -> new Semaphore(1));
-    if (!acquire(lock, patience)) {
+    if (!Threads.uninterruptibly(patience.toNanos(), lock::tryAcquire)) {
       throw new StoreBusyException(
           location + "/" + purpose, "is locked by another thread. Try again.");
     }
@@ -228,24 +229,6 @@ final class MemoryStore implements JournalStore {
 
   private static List<JournalName> in(Space space, Map<JournalName, ?> names) {
     return names.keySet().stream().filter(name -> name.space().equals(space)).toList();
-  }
-
-  private static boolean acquire(Semaphore lock, Duration patience) {
-    long deadline = System.nanoTime() + patience.toNanos();
-    boolean interrupted = false;
-    try {
-      while (true) {
-        try {
-          return lock.tryAcquire(deadline - System.nanoTime(), TimeUnit.NANOSECONDS);
-        } catch (InterruptedException e) {
-          interrupted = true;
-        }
-      }
-    } finally {
-      if (interrupted) {
-        Thread.currentThread().interrupt();
-      }
-    }
   }
 
   /** The records of a journal. All objects that are open on it share them. */

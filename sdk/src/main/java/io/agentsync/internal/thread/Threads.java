@@ -1,6 +1,7 @@
 package io.agentsync.internal.thread;
 
 import java.util.concurrent.CancellationException;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Future;
@@ -96,6 +97,11 @@ public final class Threads {
             return future.isDone();
           }
         });
+  }
+
+  /** Lets time pass, also while the thread is interrupted. */
+  public static void pause(long nanos) {
+    uninterruptibly(nanos, new CountDownLatch(1)::await);
   }
 
   /** Shuts an executor down, and waits at most ten seconds for its work. */
