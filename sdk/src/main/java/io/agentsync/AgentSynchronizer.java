@@ -69,9 +69,13 @@ public final class AgentSynchronizer implements AutoCloseable {
   private final TimeSource time;
   private final ExpectedSpecs specs;
   private final StoreHandle handle;
-  private final Lazy<SynchronizedAgentRegistry> registry;
-  private final Lazy<StoreAdmin> admin;
+  private final Supplier<RemedyCommands> remedies;
+  private final String operator;
   private final Optional<ListenerThread> listener;
+
+  // Made when first needed, which most agents never do.
+  private @Nullable SynchronizedAgentRegistry registry;
+  private @Nullable StoreAdmin admin;
 
   AgentSynchronizer(
       JournalStore store,
@@ -86,11 +90,11 @@ public final class AgentSynchronizer implements AutoCloseable {
     this.specs = new ExpectedSpecs(run);
     this.listener = ListenerThread.of(settings.listeners);
     this.handle = new StoreHandle(store, time, settings.shutdownGrace, listener);
-    this.registry = new Lazy<>(() -> new SynchronizedAgentRegistry(store, time, handle, false));
-    String operator = settings.operator();
-    this.admin =
-        new Lazy<>(() -> new StoreAdmin(store, space, time, remedies.get(), handle, operator));
-    listener.ifPresent(thread -> thread.lookForCauses(admin(), time));
+    this.remedies = remedies;
+    this.operator = settings.operator();
+    if (listener.isPresent()) {
+      listener.get().lookForCauses(admin(), time);
+    }
   }
 
   /** Opens the default store; see {@link StoreLocation}. */
@@ -130,13 +134,23 @@ public final class AgentSynchronizer implements AutoCloseable {
 
   /** Returns the registry of the same store; it is closed with this synchronizer. */
   public SynchronizedAgentRegistry registry() {
-    return registry.get();
+    synchronized (handle) {
+      if (registry == null) {
+        registry = new SynchronizedAgentRegistry(store, time, handle, false);
+      }
+      return registry;
+    }
   }
 
   /** Returns the functions for {@code sync-diag}; their types are not for other modules. */
   @SuppressWarnings("exports")
   public StoreAdmin admin() {
-    return admin.get();
+    synchronized (handle) {
+      if (admin == null) {
+        admin = new StoreAdmin(store, space, time, remedies.get(), handle, operator);
+      }
+      return admin;
+    }
   }
 
   /** Prepares an agent that takes part until it is closed. */
@@ -509,23 +523,5 @@ public final class AgentSynchronizer implements AutoCloseable {
 
   private StoreSession session() {
     return handle.session();
-  }
-
-  /** A value that is made when it is first needed. */
-  private static final class Lazy<T> implements Supplier<T> {
-
-    private final Supplier<T> maker;
-    private @Nullable T value;
-
-    Lazy(Supplier<T> maker) {
-      this.maker = maker;
-    }
-
-    @Override
-    public synchronized T get() {
-      T made = value == null ? maker.get() : value;
-      value = made;
-      return made;
-    }
   }
 }

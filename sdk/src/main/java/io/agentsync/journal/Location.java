@@ -36,25 +36,28 @@ public record Location(String scheme, String address) {
   /** Java has it in the place of characters that its locale does not know. */
   private static final String LOST = "\uFFFD";
 
-  /** As in RFC 3986, a relative path with a colon in its first part has to begin with "./". */
-  private static final Pattern URI =
-      Pattern.compile("([A-Za-z][A-Za-z0-9+.-]+):(.*)", Pattern.DOTALL);
+  /** Compiled only for a text that is no plain path, since that slows the start of a process. */
+  private static final class Forms {
+    /** As in RFC 3986, a relative path with a colon in its first part has to begin with "./". */
+    static final Pattern URI = Pattern.compile("([A-Za-z][A-Za-z0-9+.-]+):(.*)", Pattern.DOTALL);
 
-  /** RFC 8089: a path alone, or behind the name of this machine. */
-  private static final Pattern FILE_URI =
-      Pattern.compile("(?://(?:localhost)?(?=/))?((?!//[^/]).*)", Pattern.DOTALL);
+    /** RFC 8089: a path alone, or behind the name of this machine. */
+    static final Pattern FILE_URI =
+        Pattern.compile("(?://(?:localhost)?(?=/))?((?!//[^/]).*)", Pattern.DOTALL);
 
-  /** Blanks, invisible characters and quotes around a text come from copying and settings files. */
-  private static final Pattern AROUND =
-      Pattern.compile(
-          "^[\\s\\p{Z}\\p{Cf}\\p{Pi}\\p{Pf}„\"'`]+|[\\s\\p{Z}\\p{Cf}\\p{Pi}\\p{Pf}\"'`]+$");
+    /**
+     * Blanks, invisible characters and quotes around a text come from copying and settings files.
+     */
+    static final Pattern AROUND =
+        Pattern.compile(
+            "^[\\s\\p{Z}\\p{Cf}\\p{Pi}\\p{Pf}„\"'`]+|[\\s\\p{Z}\\p{Cf}\\p{Pi}\\p{Pf}\"'`]+$");
 
-  /** A variable, or the home directory in a shell, in systemd, and in Java if there is none. */
-  private static final Pattern UNEXPANDED =
-      Pattern.compile("\\$\\{?(\\w[\\w.]*)}?|\\$\\(|(?<=^|^file:)(~[^/]*|%h|\\?)(?=/|$)");
+    /** A variable, or the home directory in a shell, in systemd, and in Java if there is none. */
+    static final Pattern UNEXPANDED =
+        Pattern.compile("\\$\\{?(\\w[\\w.]*)}?|\\$\\(|(?<=^|^file:)(~[^/]*|%h|\\?)(?=/|$)");
 
-  private static final Pattern WINDOWS =
-      Pattern.compile("([A-Za-z]:[\\\\/]|\\\\\\\\).*", Pattern.DOTALL);
+    static final Pattern WINDOWS = Pattern.compile("([A-Za-z]:[\\\\/]|\\\\\\\\).*", Pattern.DOTALL);
+  }
 
   /**
    * Reads a text.
@@ -63,7 +66,10 @@ public record Location(String scheme, String address) {
    * @throws InvalidRequestException if it is empty, or does not name one place to all processes
    */
   public static Location read(String text, Map<String, String> environment) {
-    String bare = AROUND.matcher(text).replaceAll("");
+    if (isPlainPath(text)) {
+      return new Location(DIRECTORY, withoutDots(Path.of(text)).toString());
+    }
+    String bare = Forms.AROUND.matcher(text).replaceAll("");
     if (bare.isEmpty()) {
       throw new InvalidRequestException("The location of the store is empty: name a directory.");
     }
@@ -71,7 +77,7 @@ public record Location(String scheme, String address) {
       throw refused(
           "", "has blanks or quotes around it", existing(text).or(() -> expand(bare, environment)));
     }
-    Matcher unexpanded = UNEXPANDED.matcher(text);
+    Matcher unexpanded = Forms.UNEXPANDED.matcher(text);
     if (unexpanded.find()) {
       if (isHome(unexpanded) && home(environment).isEmpty()) {
         throw new InvalidRequestException(
@@ -83,7 +89,7 @@ public record Location(String scheme, String address) {
           "contains \"%s\", which only a shell replaces".formatted(unexpanded.group()),
           existing(text).or(() -> expand(text, environment)));
     }
-    Matcher uri = URI.matcher(text);
+    Matcher uri = Forms.URI.matcher(text);
     if (!uri.matches()) {
       return directory(text);
     }
@@ -91,6 +97,16 @@ public record Location(String scheme, String address) {
     return scheme.equals(DIRECTORY)
         ? directory(pathOf(text, uri.group(2)))
         : new Location(scheme, scheme + ":" + uri.group(2));
+  }
+
+  private static boolean isPlainPath(String text) {
+    for (int i = 0; i < text.length(); i++) {
+      char each = text.charAt(i);
+      if (each > 'z' || !(Character.isLetterOrDigit(each) || "/._-".indexOf(each) >= 0)) {
+        return false;
+      }
+    }
+    return text.startsWith("/");
   }
 
   /** Returns the text that names a directory to every process, whatever its name is. */
@@ -133,7 +149,7 @@ public record Location(String scheme, String address) {
   }
 
   private static Location directory(String path) {
-    if (WINDOWS.matcher(path).matches()) {
+    if (Forms.WINDOWS.matcher(path).matches()) {
       throw refused(path, "is a path of Windows", Optional.empty());
     }
     try {
@@ -153,7 +169,7 @@ public record Location(String scheme, String address) {
   }
 
   private static String pathOf(String text, String rest) {
-    Matcher file = FILE_URI.matcher(rest);
+    Matcher file = Forms.FILE_URI.matcher(rest);
     if (!file.matches()) {
       throw refused(
           text, "names another machine", Optional.of("file:///" + rest.replaceFirst("^/+", "")));
@@ -193,10 +209,10 @@ public record Location(String scheme, String address) {
   /** Returns what a shell makes of a text; empty if a variable is not known. */
   private static Optional<String> expand(String text, Map<String, String> environment) {
     String expanded =
-        UNEXPANDED
+        Forms.UNEXPANDED
             .matcher(text)
             .replaceAll(found -> Matcher.quoteReplacement(value(found, environment)));
-    return UNEXPANDED.matcher(expanded).find() ? Optional.empty() : Optional.of(expanded);
+    return Forms.UNEXPANDED.matcher(expanded).find() ? Optional.empty() : Optional.of(expanded);
   }
 
   private static String value(MatchResult found, Map<String, String> environment) {

@@ -39,7 +39,7 @@ final class FileSystems {
   private FileSystems() {}
 
   static void refuseUnsuitable(Path root) {
-    typeOf(root).ifPresent(type -> check(root, type));
+    check(root, typeOf(root).orElse(""));
   }
 
   /**

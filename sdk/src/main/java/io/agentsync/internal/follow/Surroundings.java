@@ -70,6 +70,12 @@ public final class Surroundings {
     return cost;
   }
 
+  /** Returns the part of the {@link #cost} that a quiet store has, too. */
+  public long listed() {
+    return (spaces == null ? 0 : spaces.size())
+        + listed.values().stream().mapToLong(names -> READ + names.size()).sum();
+  }
+
   /** Returns a sync point; reads it anew unless it is known and fits. */
   public Optional<Subject> get(JournalName name, Predicate<Subject> fits) {
     if (known.containsKey(name) && subject(name).filter(fits).isEmpty()) {

@@ -3,7 +3,6 @@ package io.agentsync.internal.follow;
 import io.agentsync.internal.codec.DamagedRecordException;
 import io.agentsync.internal.codec.SyncRecordCodec;
 import io.agentsync.internal.codec.UnknownFormatException;
-import io.agentsync.internal.syncpoint.Spec;
 import io.agentsync.internal.syncpoint.SyncPoint;
 import io.agentsync.internal.syncpoint.SyncPoint.ArrivalFate;
 import io.agentsync.internal.syncpoint.SyncRecord;
@@ -43,14 +42,11 @@ public enum SyncPointJournals implements JournalKind<SyncRecord, SyncPoint> {
   @Override
   public Optional<String> objection(SyncRecord record, SyncPoint after) {
     return record instanceof Arrive arrival
-            && arrival.view().spec().filter(spec -> !requires(spec, arrival)).isPresent()
+            && arrival.view().spec().isPresent()
+            && !arrival.view().spec().get().required().contains(arrival.agent())
             && after.fate(arrival.op(), arrival.generation()) == ArrivalFate.IGNORED
         ? Optional.of(
             "has no effect: %s is not among its required agents".formatted(arrival.agent()))
         : Optional.empty();
-  }
-
-  private static boolean requires(Spec spec, Arrive arrival) {
-    return spec.required().contains(arrival.agent());
   }
 }

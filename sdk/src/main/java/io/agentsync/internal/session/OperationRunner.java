@@ -215,7 +215,8 @@ final class OperationRunner {
       }
       if (step instanceof Step.Wait<T> wait) {
         operation.waitWith(wait.then());
-        waiting.computeIfAbsent(operation.waitsFor(), none -> new ArrayList<>()).add(operation);
+        waiting.putIfAbsent(operation.waitsFor(), new ArrayList<>());
+        waitingFor(operation.waitsFor()).add(operation);
         failFastUsed |= operation.failFast();
       } else if (step instanceof Step.Done<T> done) {
         complete(operation, done.result(), now);

@@ -18,6 +18,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -178,6 +179,7 @@ final class OutcomePublisher {
     End end = generation.end().orElseThrow();
     Arrive first = generation.first().orElse(null);
     Duration took = first == null ? Duration.ZERO : first.at().elapsedUntil(end.at());
+    Optional<CauseFacts> cause = generation.cause();
     Ended ended =
         new Ended(
             ids.next(),
@@ -190,7 +192,7 @@ final class OutcomePublisher {
             took,
             end.reason(),
             end.actor(),
-            generation.cause().map(CauseFacts::shortened),
+            cause.isEmpty() ? cause : Optional.of(cause.get().shortened()),
             now);
     try {
       journal.appendUnconfirmed(ended);

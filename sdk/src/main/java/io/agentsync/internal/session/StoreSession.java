@@ -55,7 +55,7 @@ public final class StoreSession {
   final long longestJournal;
   final OperationIds ids;
   final DeliveredOutcomes delivered;
-  final SyncPointWorkers workers = new SyncPointWorkers(this::newWorker);
+  final SyncPointWorkers workers = new SyncPointWorkers(this);
   final OngoingWork work = new OngoingWork();
   final ExecutorService callbacks = Threads.executor("agent-sync-callbacks");
   final RegisteredAgents agents;
@@ -320,10 +320,5 @@ public final class StoreSession {
     } else {
       signOfLife.close();
     }
-  }
-
-  private SyncPointWorker newWorker(JournalName point) {
-    notifications.listenTo(point.space());
-    return new SyncPointWorker(this, point);
   }
 }

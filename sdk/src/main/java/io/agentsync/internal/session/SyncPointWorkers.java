@@ -8,7 +8,6 @@ import java.util.Queue;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -31,13 +30,13 @@ final class SyncPointWorkers {
     FORGETTABLE
   }
 
-  private final Function<JournalName, SyncPointWorker> factory;
+  private final StoreSession session;
   private final Map<JournalName, SyncPointWorker> all = new ConcurrentHashMap<>();
   private final Queue<JournalName> opened = new LinkedBlockingQueue<>();
   private final AtomicInteger openJournals = new AtomicInteger();
 
-  SyncPointWorkers(Function<JournalName, SyncPointWorker> factory) {
-    this.factory = factory;
+  SyncPointWorkers(StoreSession session) {
+    this.session = session;
   }
 
   /** Returns a live view of all workers. */
@@ -53,13 +52,16 @@ final class SyncPointWorkers {
       releaseOldest();
     }
     while (true) {
-      SyncPointWorker known = all.get(point);
-      SyncPointWorker worker = known != null ? known : all.computeIfAbsent(point, factory);
-      if (worker.enter()) {
+      SyncPointWorker worker = all.get(point);
+      if (worker == null) {
+        session.notifications.listenTo(point.space());
+        all.putIfAbsent(point, new SyncPointWorker(session, point));
+      } else if (worker.enter()) {
         return worker;
+      } else {
+        // It is being forgotten at this moment.
+        Thread.onSpinWait();
       }
-      // It is being forgotten at this moment.
-      Thread.onSpinWait();
     }
   }
 

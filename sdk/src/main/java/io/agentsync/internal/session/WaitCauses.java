@@ -55,6 +55,9 @@ final class WaitCauses {
   /** Workers call once a second: the first question comes after 2 s, the others every 4 s. */
   private static final Duration FIRST = Duration.ofMillis(1_500);
 
+  /** Hundreds of sync points at once take seconds when all is well, and a look would slow them. */
+  private static final Duration FIRST_OF_MANY = Duration.ofSeconds(3);
+
   private static final Duration PAUSE = Duration.ofMillis(3_500);
 
   /** Within this time before the deadline, the worker is sure to call. */
@@ -67,7 +70,8 @@ final class WaitCauses {
   private final JournalStore store;
   private final WaitExplainer explainer;
   private final List<ToldCauses> listeners;
-  private final ToldCauses log;
+  private final SyncPointWorkers workers;
+  private @Nullable ToldCauses log;
   private String nonce = "";
   private @Nullable Moment askedAt;
   private Duration pause = FIRST;
@@ -80,11 +84,7 @@ final class WaitCauses {
     this.store = session.impatientStore;
     this.explainer = session.explainer;
     this.listeners = session.causeListeners;
-    this.log =
-        new ToldCauses(
-            point,
-            cause ->
-                LOG.warn("still waiting at {}: {}", point.id(), String.join(" ", cause.summary())));
+    this.workers = session.workers;
   }
 
   /** Notes that a generation is open, and how much time it has left. */
@@ -92,8 +92,8 @@ final class WaitCauses {
     if (askedAt == null || !open.nonce().equals(nonce)) {
       nonce = open.nonce();
       askedAt = now;
-      pause = FIRST;
-      log.accept(List.of());
+      pause = workers.all().size() > SyncPointWorkers.MANY ? FIRST_OF_MANY : FIRST;
+      log = null;
       cancelLastQuestion();
     }
     boolean due = awaited && askedAt.elapsedUntil(now).compareTo(pause) >= 0;
@@ -110,10 +110,12 @@ final class WaitCauses {
     if (due) {
       askedAt = now;
       pause = PAUSE;
+      ToldCauses logged = log == null ? new ToldCauses(point, this::log) : log;
+      log = logged;
       CompletableFuture<?> unused =
           explainer
               .ask(Wait.of(point, open), Optional.empty(), Duration.ZERO)
-              .thenAccept(this::tell);
+              .thenAccept(answer -> tell(answer, logged));
     }
   }
 
@@ -124,10 +126,14 @@ final class WaitCauses {
     }
   }
 
-  private void tell(Answer answer) {
+  private void log(Cause cause) {
+    LOG.warn("still waiting at {}: {}", point.id(), String.join(" ", cause.summary()));
+  }
+
+  private void tell(Answer answer, ToldCauses logged) {
     newest = answer;
     List<Cause> causes = answer.news().stream().map(this::namingTheStore).toList();
-    log.accept(causes);
+    logged.accept(causes);
     listeners.stream()
         .filter(each -> each.point.equals(point))
         .forEach(each -> each.accept(causes));

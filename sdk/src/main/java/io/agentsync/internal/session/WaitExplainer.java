@@ -74,6 +74,7 @@ final class WaitExplainer {
 
   // The rest belongs to the thread.
   private @Nullable Surroundings surroundings;
+  private long listed;
   private long refreshed;
   private long restedAt = System.nanoTime();
   private OptionalLong version = OptionalLong.empty();
@@ -193,6 +194,7 @@ final class WaitExplainer {
           .forEach((space, its) -> answer(space, its, known, read));
       read.remember();
       cost = known.cost();
+      listed = known.listed();
     } catch (RuntimeException e) {
       LOG.debug("cannot find the causes of waits", e);
     } finally {
@@ -225,7 +227,7 @@ final class WaitExplainer {
 
   /** Returns whether a sync point may have changed, and the thread has rested enough. */
   private boolean isWorthALook() {
-    return restedAt - System.nanoTime() <= LOOKS_AHEAD * REST_NANOS * Math.max(0, cost)
+    return restedAt - System.nanoTime() <= LOOKS_AHEAD * REST_NANOS * listed
         && (version.isEmpty() || !version.equals(store.version(KIND)));
   }
 
