@@ -268,7 +268,7 @@
                 <transformer implementation="org.apache.maven.plugins.shade.resource.ManifestResourceTransformer">
                   <mainClass>io.agentsync.cli.Main</mainClass>
                   <manifestEntries>
-                    <!-- For stores of its kind: docs/decisions/0010-a-jar-beside-the-jar.md -->
+                    <!-- For stores of its kind: docs/decisions.md -->
                     <Class-Path>sync-diag-zookeeper.jar</Class-Path>
                     <Implementation-Title>sync-diag</Implementation-Title>
                     <Implementation-Version>${project.version}</Implementation-Version>
