@@ -30,7 +30,7 @@ record DirectoryLayout(Path root) {
 
   /** Returns the directory of a run, or of the store for what is in no run. */
   private Path base(Space space) {
-    return space.run().isPresent() ? run(space.run().get()) : root;
+    return space.run().map(this::run).orElse(root);
   }
 
   private Path run(String run) {

@@ -28,8 +28,7 @@ final class DirectorySettings {
   }
 
   static Optional<Durability> read(Path file) {
-    Optional<byte[]> settings = StateFiles.read(file);
-    return settings.isPresent() ? Optional.of(parse(file, settings.get())) : Optional.empty();
+    return StateFiles.read(file).map(bytes -> parse(file, bytes));
   }
 
   private static Durability parse(Path file, byte[] bytes) {

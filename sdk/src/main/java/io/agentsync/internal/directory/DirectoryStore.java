@@ -124,8 +124,8 @@ final class DirectoryStore implements JournalStore, StoreCheckup {
 
   @Override
   public Optional<Journal> open(JournalName name) {
-    Optional<DirectoryJournal> found = DirectoryJournal.open(name, layout.journal(name), files);
-    return found.isPresent() ? Optional.of(found.get().marking(changes)) : Optional.empty();
+    return DirectoryJournal.open(name, layout.journal(name), files)
+        .map(journal -> journal.marking(changes));
   }
 
   @Override
@@ -316,8 +316,9 @@ final class DirectoryStore implements JournalStore, StoreCheckup {
   @Override
   public Notifier notifier(Session session) {
     StateFiles.createDirectories(layout.sockets());
-    Optional<Notifier> socket = SocketNotifier.open(layout.sockets(), session.id());
-    Notifier notifier = socket.isPresent() ? socket.get() : new FileWatchNotifier(layout);
+    Notifier notifier =
+        SocketNotifier.open(layout.sockets(), session.id())
+            .orElseGet(() -> new FileWatchNotifier(layout));
     return session instanceof DirectorySession own ? own.restoringFiles(notifier) : notifier;
   }
 

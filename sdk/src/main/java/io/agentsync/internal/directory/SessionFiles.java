@@ -42,13 +42,9 @@ record SessionFiles(Path directory, Optional<String> boot) {
 
   /** Returns whether a session can have that id. Ids come from records, which may be forged. */
   static boolean isId(String id) {
-    for (int i = 0; i < id.length(); i++) {
-      char c = id.charAt(i);
-      if (c != '-' && (c > 'z' || !Character.isLetterOrDigit(c))) {
-        return false;
-      }
-    }
-    return !id.isEmpty() && id.length() <= 128;
+    return !id.isEmpty()
+        && id.length() <= 128
+        && id.chars().allMatch(c -> c == '-' || (c <= 'z' && Character.isLetterOrDigit(c)));
   }
 
   /** Returns whether a file is a lock file, under any of its names. */

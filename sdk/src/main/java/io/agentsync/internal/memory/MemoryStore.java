@@ -86,8 +86,7 @@ final class MemoryStore implements JournalStore {
 
   @Override
   public Optional<Journal> open(JournalName name) {
-    Records records = journals.get(name);
-    return records == null ? Optional.empty() : Optional.of(new MemoryJournal(name, records));
+    return Optional.ofNullable(journals.get(name)).map(records -> new MemoryJournal(name, records));
   }
 
   @Override
