@@ -65,7 +65,8 @@ public interface JournalStore extends AutoCloseable {
 
   /**
    * Returns a number that changes whenever a journal of a kind does, in any run. Waiting processes
-   * ask every few seconds: returns none if finding out would cost much.
+   * ask every few seconds: returns none if finding out would cost much. It is a hint: if it changes
+   * late, only causes are told late.
    */
   default OptionalLong version(String kind) {
     return OptionalLong.empty();

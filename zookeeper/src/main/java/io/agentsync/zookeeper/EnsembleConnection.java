@@ -115,7 +115,9 @@ final class EnsembleConnection implements AutoCloseable {
         if (nanos <= 0) {
           return null;
         }
-        Threads.uninterruptibly(Math.min(nanos, NANOS_BETWEEN_LOOKS), changed::await);
+        Threads.uninterruptibly(
+            Math.min(nanos, NANOS_BETWEEN_LOOKS),
+            (time, unit) -> client != null || closed || changed.await(time, unit));
         noteRefusal();
       }
       return client;

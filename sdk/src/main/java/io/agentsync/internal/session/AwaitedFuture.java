@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * A future that is cancelled when nothing waits for it any more. Threads wait for it in {@link
  * #get()} and {@link #join}; so do the futures derived from it by {@link #thenApply} and the like.
  */
-class AwaitedFuture<T> extends CompletableFuture<T> {
+class AwaitedFuture<T> extends CompletableFuture<T> implements Threads.Wait {
 
   private final @Nullable AwaitedFuture<?> source;
   private final AtomicInteger threads = new AtomicInteger();
@@ -225,6 +225,12 @@ class AwaitedFuture<T> extends CompletableFuture<T> {
 
   /** Blocks until the future is done, and keeps an interrupt for later. */
   final void blockUninterruptibly() {
-    Threads.uninterruptibly(Long.MAX_VALUE, (time, unit) -> block(Long.MAX_VALUE));
+    Threads.uninterruptibly(Long.MAX_VALUE, this);
+  }
+
+  /** No lambda, so that a wait needs no heap. */
+  @Override
+  public final boolean await(long time, TimeUnit unit) throws InterruptedException {
+    return block(unit.toNanos(time));
   }
 }

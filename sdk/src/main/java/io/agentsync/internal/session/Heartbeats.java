@@ -21,6 +21,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -38,7 +39,7 @@ import org.slf4j.LoggerFactory;
 final class Heartbeats {
 
   private static final Logger LOG = LoggerFactory.getLogger(Heartbeats.class);
-  private static final Optional<Duration> AFTER_FAILURE = Optional.of(Duration.ofSeconds(1));
+  private static final long NEVER = -1;
   private static final long EVERY = AgentLiveness.HEARTBEAT.toNanos();
   private static final long PACE = Duration.ofSeconds(1).toNanos();
 
@@ -57,6 +58,7 @@ final class Heartbeats {
 
   private final ReentrantLock writing = new ReentrantLock();
   private final Map<String, HeldAgent> agents = new HashMap<>();
+  private final AtomicBoolean woken = new AtomicBoolean();
   private volatile boolean inUse;
   private boolean anyUnwritten;
   private long lastRound;
@@ -251,6 +253,7 @@ final class Heartbeats {
    * @throws io.agentsync.model.StoreException if they cannot be written; the next round tries again
    */
   Optional<Duration> round() {
+    woken.set(false);
     Moment now = time.now();
     Optional<Duration> early = untilNext(now);
     if (early.isEmpty() || !early.get().isZero()) {
@@ -261,13 +264,16 @@ final class Heartbeats {
   }
 
   private void writeAndPlan() {
-    Optional<Duration> next = AFTER_FAILURE;
+    if (thread.isShutdown()) {
+      return;
+    }
     try {
+      plan(PACE);
       followSession.run();
-      Optional<Duration> due = round();
+      Optional<Duration> next = round();
       // An engine finds out that the session has expired only when something is written.
       followSession.run();
-      next = due;
+      plan(next.map(Duration::toNanos).orElse(NEVER));
       failing = false;
     } catch (RuntimeException | Error e) {
       if (!failing) {
@@ -275,11 +281,17 @@ final class Heartbeats {
       }
       failing = true;
     }
-    if (planned != null) {
-      planned.cancel(false);
-    }
-    if (next.isPresent()) {
-      planned = thread.schedule(this::writeAndPlan, next.get().toNanos(), TimeUnit.NANOSECONDS);
+  }
+
+  /** Replaces the next round. It repeats until it is replaced, and so outlives a failure. */
+  private void plan(long nanos) {
+    Future<?> before = planned;
+    planned =
+        nanos == NEVER
+            ? null
+            : thread.scheduleWithFixedDelay(this::writeAndPlan, nanos, PACE, TimeUnit.NANOSECONDS);
+    if (before != null) {
+      before.cancel(false);
     }
   }
 
@@ -364,8 +376,13 @@ final class Heartbeats {
         anyUnwritten |= held.unwritten;
       }
     }
-    if (news) {
-      thread.execute(this::writeAndPlan);
+    if (news && !woken.getAndSet(true)) {
+      try {
+        thread.execute(this::writeAndPlan);
+      } catch (OutOfMemoryError e) {
+        woken.set(false);
+        throw e;
+      }
     }
   }
 }

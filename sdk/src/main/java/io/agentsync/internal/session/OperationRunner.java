@@ -273,6 +273,9 @@ final class OperationRunner {
 
   /** Makes the operations active that have waited for a generation that has ended. */
   void resumeEnded() {
+    if (waiting.isEmpty()) {
+      return;
+    }
     for (long generation : List.copyOf(waiting.keySet())) {
       if (!isOpen(generation)) {
         resume(generation);

@@ -52,10 +52,12 @@ final class WaitCauses {
 
   private static final Logger LOG = LoggerFactory.getLogger(WaitCauses.class);
 
-  /** Workers call once a second: the first question comes after 2 s, the others every 4 s. */
+  /** Workers call once a second: the first question comes after 2 to 4 s, the others every 4 s. */
   private static final Duration FIRST = Duration.ofMillis(1_500);
 
-  /** Hundreds of sync points at once take seconds when all is well, and a look would slow them. */
+  /** With more generations or sync points, a look costs so much that it comes as late as it may. */
+  private static final int MANY = 250;
+
   private static final Duration FIRST_OF_MANY = Duration.ofSeconds(3);
 
   private static final Duration PAUSE = Duration.ofMillis(3_500);
@@ -92,7 +94,7 @@ final class WaitCauses {
     if (askedAt == null || !open.nonce().equals(nonce)) {
       nonce = open.nonce();
       askedAt = now;
-      pause = workers.all().size() > SyncPointWorkers.MANY ? FIRST_OF_MANY : FIRST;
+      pause = open.number() > MANY || workers.all().size() > MANY ? FIRST_OF_MANY : FIRST;
       log = null;
       cancelLastQuestion();
     }

@@ -42,7 +42,10 @@ public final class Threads {
     return thread;
   }
 
-  /** Returns one thread that exists only while it has work, and drops work after its shutdown. */
+  /**
+   * Returns one thread that exists only while it has work, and drops new and delayed work after its
+   * shutdown.
+   */
   public static ScheduledThreadPoolExecutor scheduler(String name) {
     ScheduledThreadPoolExecutor thread =
         new ScheduledThreadPoolExecutor(
@@ -73,7 +76,9 @@ public final class Threads {
     try {
       while (true) {
         try {
-          return wait.await(nanos - (System.nanoTime() - start), TimeUnit.NANOSECONDS);
+          return wait.await(
+              nanos == Long.MAX_VALUE ? nanos : nanos - (System.nanoTime() - start),
+              TimeUnit.NANOSECONDS);
         } catch (InterruptedException e) {
           interrupted = true;
         }
