@@ -31,6 +31,9 @@ import java.util.stream.Stream;
 
 /**
  * Finds out why one agent is missing at one sync point. {@link #state} asks all questions in order.
+ *
+ * <p>A new cause is a value of {@link CauseKind} and a question in {@link #state}. The compiler
+ * then asks for all else that it needs, above all its words in {@link CauseText}.
  */
 final class AbsentAgents {
 

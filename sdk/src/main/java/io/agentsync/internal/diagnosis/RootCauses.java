@@ -381,4 +381,43 @@ public final class RootCauses {
   private SyncStatus status(String syncId) {
     return point(syncId).status();
   }
+
+  /** Returns whether a cause can be why an agent is lost. */
+  public static boolean explainsLoss(CauseKind kind) {
+    return switch (kind) {
+      case DEADLINE_PASSED,
+          NEVER_STARTED,
+          NEEDS_PERSON,
+          SILENT,
+          STOPPED,
+          TIMEOUT_TOO_SHORT,
+          FAILS_REPEATEDLY ->
+          false;
+      case DEADLOCK,
+          DIED,
+          FAILED,
+          DIED_WAITING,
+          LEFT,
+          MISSPELT_AGENT,
+          MISSPELT_SYNC_POINT,
+          DIFFERENT_SETS,
+          DEADLINE_NEAR,
+          BUSY,
+          ABORTED,
+          DAMAGED,
+          OTHER_RUN,
+          RUN_USED_AGAIN,
+          GONE_ON,
+          DUPLICATE_AGENT,
+          WAITS_FOR_ITSELF ->
+          true;
+    };
+  }
+
+  /** Returns whether a cause can be why agents wait in a circle. */
+  public static boolean explainsCircle(CauseKind kind) {
+    return kind == CauseKind.DEADLOCK
+        || kind == CauseKind.MISSPELT_SYNC_POINT
+        || kind == CauseKind.GONE_ON;
+  }
 }

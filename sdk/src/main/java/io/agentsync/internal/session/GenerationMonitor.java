@@ -1,6 +1,7 @@
 package io.agentsync.internal.session;
 
 import io.agentsync.internal.deadlock.FailFastMonitor;
+import io.agentsync.internal.diagnosis.RootCauses;
 import io.agentsync.internal.syncpoint.CauseFacts;
 import io.agentsync.internal.syncpoint.Deadline;
 import io.agentsync.internal.syncpoint.DeadlineClock;
@@ -10,11 +11,9 @@ import io.agentsync.internal.syncpoint.SyncRecord.Abort;
 import io.agentsync.internal.syncpoint.SyncRecord.Arrive;
 import io.agentsync.internal.syncpoint.SyncRecord.Lost;
 import io.agentsync.journal.JournalName;
-import io.agentsync.model.CauseKind;
 import io.agentsync.model.Moment;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -27,20 +26,6 @@ final class GenerationMonitor {
 
   /** Most generations are complete by then: looking for a deadlock costs a read of all journals. */
   private static final Duration YOUNG = Duration.ofSeconds(1);
-
-  /** The causes that cannot be why an agent is lost. */
-  private static final Set<CauseKind> OF_THE_LIVING =
-      Set.of(
-          CauseKind.DEADLINE_PASSED,
-          CauseKind.NEVER_STARTED,
-          CauseKind.NEEDS_PERSON,
-          CauseKind.SILENT,
-          CauseKind.STOPPED,
-          CauseKind.TIMEOUT_TOO_SHORT,
-          CauseKind.FAILS_REPEATEDLY);
-
-  private static final Set<CauseKind> OF_CIRCLES =
-      Set.of(CauseKind.DEADLOCK, CauseKind.MISSPELT_SYNC_POINT, CauseKind.GONE_ON);
 
   private final JournalName name;
   private final DeadlineClock deadlines = new DeadlineClock();
@@ -100,13 +85,14 @@ final class GenerationMonitor {
             .map(
                 abort ->
                     abort.because(
-                        causes.ofEnd(open, now.wall(), cause -> OF_CIRCLES.contains(cause.kind()))))
+                        causes.ofEnd(
+                            open, now.wall(), cause -> RootCauses.explainsCircle(cause.kind()))))
         : Optional.empty();
   }
 
   /** Returns whether a cause is that of a lost agent, or of a wait that it was in. */
   private static boolean explains(CauseFacts cause, Lost lost) {
-    return !OF_THE_LIVING.contains(cause.kind())
+    return RootCauses.explainsLoss(cause.kind())
         && Stream.concat(
                 cause.agents().stream(),
                 cause.waits().stream().flatMap(wait -> wait.arrived().stream()))

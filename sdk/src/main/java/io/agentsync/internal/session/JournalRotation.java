@@ -15,8 +15,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Archives the journal of a sync point: when it has grown long, when it can no longer be made
- * durable, or when the sync point is removed. A journal with an open generation stays.
+ * Decides when the journal of a sync point is archived: when it has grown long, when it can no
+ * longer be made durable, or when the sync point is removed. A journal with an open generation
+ * stays.
+ *
+ * <p>It appends the last record. {@link JournalFollower#archive} then has the engine move the
+ * journal into its history; if this process dies in between, the next one that uses the journal
+ * does.
  */
 final class JournalRotation {
 

@@ -22,8 +22,8 @@ import org.jspecify.annotations.Nullable;
  * <ul>
  *   <li>Where a store refuses, such as with an unreadable file, operations with steps to take fail
  *       at once. Agents that have arrived wait on until shortly after their deadline.
- *   <li>Where a store does not answer, all operations wait for it, until shortly after their
- *       deadline, or for ten seconds.
+ *   <li>Where a store does not answer, agents wait for it until shortly after their deadline, and
+ *       all other operations for ten seconds.
  * </ul>
  */
 final class StoreOutage {

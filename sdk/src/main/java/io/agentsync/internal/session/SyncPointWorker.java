@@ -39,8 +39,8 @@ import org.slf4j.LoggerFactory;
  *
  * <p>Futures complete after the lock is released. {@link Notifications} asks for the next turn.
  *
- * <p>If an append fails, as with a full disk, its caller gets the {@code StoreException}. For all
- * other failures of the store, {@link StoreOutage} decides.
+ * <p>With a full disk, a call that cannot append its record fails with the engine's {@code
+ * StoreException}. Agents that have arrived wait on, for as long as {@link StoreOutage} allows.
  */
 final class SyncPointWorker {
 
