@@ -18,6 +18,17 @@ module io.agentsync {
   exports io.agentsync.model.text to
       io.agentsync.cli;
 
+  // Engines shares the same with engines on the class path.
+  exports io.agentsync.internal.engine to
+      agent.sync.postgresql,
+      agent.sync.zookeeper;
+  exports io.agentsync.internal.machine to
+      agent.sync.postgresql,
+      agent.sync.zookeeper;
+  exports io.agentsync.internal.thread to
+      agent.sync.postgresql,
+      agent.sync.zookeeper;
+
   uses io.agentsync.journal.JournalEngine;
 
   provides io.agentsync.journal.JournalEngine with

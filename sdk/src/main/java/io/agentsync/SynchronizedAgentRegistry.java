@@ -2,9 +2,9 @@ package io.agentsync;
 
 import io.agentsync.admin.StoreAdmin;
 import io.agentsync.internal.follow.AgentReader;
-import io.agentsync.internal.follow.ProcessTable;
-import io.agentsync.internal.follow.SystemTime;
 import io.agentsync.internal.inspect.AgentCleanup;
+import io.agentsync.internal.machine.ProcessTable;
+import io.agentsync.internal.machine.SystemTime;
 import io.agentsync.internal.registry.Profile;
 import io.agentsync.internal.session.AgentLease;
 import io.agentsync.internal.session.RegisteredAgents;

@@ -1,7 +1,7 @@
 package io.agentsync;
 
 import io.agentsync.admin.RemedyCommands;
-import io.agentsync.internal.follow.SystemTime;
+import io.agentsync.internal.machine.SystemTime;
 import io.agentsync.journal.Engines;
 import io.agentsync.journal.Location;
 import io.agentsync.model.Arguments;

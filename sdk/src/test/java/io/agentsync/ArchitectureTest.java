@@ -42,6 +42,8 @@ class ArchitectureTest {
   private static final String DIRECTORY = ROOT + "directory..";
   private static final String MEMORY = ROOT + "memory..";
   private static final String THREAD = ROOT + "thread..";
+  private static final String ENGINE = ROOT + "engine..";
+  private static final String MACHINE = ROOT + "machine..";
   private static final String[] PURE = {MODEL, STATE, SYNCPOINT, REGISTRY, DEADLOCK, DIAGNOSIS};
   private static final String[] VALUES = {
     "java.lang..",
@@ -110,10 +112,11 @@ class ArchitectureTest {
   static final ArchRule enginesDependOnTheSpiOnly =
       noClasses()
           .that()
-          .resideInAnyPackage(DIRECTORY, MEMORY)
+          .resideInAnyPackage(DIRECTORY, MEMORY, ENGINE)
           .should()
           .dependOnClassesThat(
-              ours(not(resideInAnyPackage(DIRECTORY, MEMORY, SPI, MODEL, THREAD))));
+              ours(
+                  not(resideInAnyPackage(DIRECTORY, MEMORY, SPI, MODEL, THREAD, ENGINE, MACHINE))));
 
   @ArchTest
   static final ArchRule threadsDependOnNothing =

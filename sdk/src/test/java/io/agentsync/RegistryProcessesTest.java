@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.agentsync.internal.follow.AgentReader;
-import io.agentsync.internal.follow.SystemTime;
+import io.agentsync.internal.machine.SystemTime;
 import io.agentsync.journal.Engines;
 import io.agentsync.journal.JournalStore;
 import io.agentsync.model.AgentConflictException;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.agentsync.AgentSynchronizer;
 import io.agentsync.internal.directory.DirectoryEngine;
 import io.agentsync.internal.follow.SyncPointReader;
-import io.agentsync.internal.follow.SystemTime;
+import io.agentsync.internal.machine.SystemTime;
 import io.agentsync.internal.syncpoint.SyncPoint;
 import io.agentsync.journal.JournalStore;
 import io.agentsync.journal.Space;

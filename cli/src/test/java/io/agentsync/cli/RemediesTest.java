@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assumptions.assumeThat;
 
 import io.agentsync.AgentSynchronizer;
 import io.agentsync.StoreLocation;
-import io.agentsync.internal.follow.SystemTime;
+import io.agentsync.internal.machine.SystemTime;
 import io.agentsync.journal.Location;
 import io.agentsync.model.Finding;
 import io.agentsync.model.Moment;

@@ -1,6 +1,6 @@
 package io.agentsync.cli;
 
-import io.agentsync.internal.follow.SystemTime;
+import io.agentsync.internal.machine.SystemTime;
 import io.agentsync.model.Moment;
 import io.agentsync.model.TimeSource;
 import java.time.Duration;

@@ -2,7 +2,7 @@ package io.agentsync.cli;
 
 import io.agentsync.AgentSynchronizer;
 import io.agentsync.SynchronizerBuilder;
-import io.agentsync.internal.follow.SystemTime;
+import io.agentsync.internal.machine.SystemTime;
 import io.agentsync.model.AgentStatus;
 import io.agentsync.model.Moment;
 import io.agentsync.model.SyncResult;

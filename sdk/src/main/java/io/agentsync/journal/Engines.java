@@ -2,6 +2,7 @@ package io.agentsync.journal;
 
 import io.agentsync.model.Durability;
 import io.agentsync.model.InvalidRequestException;
+import java.util.List;
 import java.util.ServiceLoader;
 import java.util.TreeSet;
 
@@ -56,7 +57,9 @@ public final class Engines {
    */
   private static void shareInternals(Class<?> engine) {
     if (engine.getName().startsWith("io.agentsync.")) {
-      Engines.class.getModule().addExports("io.agentsync.internal.thread", engine.getModule());
+      for (String shared : List.of("engine", "machine", "thread")) {
+        Engines.class.getModule().addExports("io.agentsync.internal." + shared, engine.getModule());
+      }
     }
   }
 }

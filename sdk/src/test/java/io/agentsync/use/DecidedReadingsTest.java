@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.agentsync.AgentSynchronizer;
 import io.agentsync.SynchronizedAgentRegistry;
-import io.agentsync.internal.follow.SystemTime;
+import io.agentsync.internal.machine.SystemTime;
 import io.agentsync.model.AgentSyncException;
 import io.agentsync.model.Finding;
 import io.agentsync.model.InvalidRequestException;

@@ -1,5 +1,6 @@
 package io.agentsync.zookeeper;
 
+import io.agentsync.internal.engine.LocationSettings;
 import io.agentsync.model.InvalidRequestException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -58,7 +59,7 @@ record EnsembleLocation(
     if (!NAMESPACE.matcher(root).matches() || RESERVED.matcher(root).matches()) {
       throw refused("\"%s\" cannot be a namespace".formatted(root.substring(1)));
     }
-    LocationSettings settings = new LocationSettings(whole.group(3));
+    LocationSettings settings = new LocationSettings(whole.group(3), EnsembleLocation::refused);
     EnsembleLocation location =
         new EnsembleLocation(
             hosts,

@@ -1,5 +1,6 @@
 package io.agentsync.zookeeper;
 
+import io.agentsync.internal.engine.SessionDescription;
 import io.agentsync.journal.JournalName;
 import io.agentsync.journal.Space;
 import io.agentsync.model.Names;

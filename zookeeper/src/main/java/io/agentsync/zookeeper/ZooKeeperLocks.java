@@ -1,5 +1,6 @@
 package io.agentsync.zookeeper;
 
+import io.agentsync.internal.machine.Machine;
 import io.agentsync.journal.JournalStore.Holder;
 import io.agentsync.journal.JournalStore.StoreLock;
 import io.agentsync.model.StoreBusyException;
@@ -112,7 +113,7 @@ final class ZooKeeperLocks {
 
   private void enqueue(String lock, String token) {
     try {
-      Holder holder = SessionDescription.thisProcess();
+      Holder holder = new Holder(Machine.pid(), Machine.hostName());
       String text = "process %d on %s".formatted(holder.pid(), holder.host());
       client.callOnce(
           ZnodeRequest.create(

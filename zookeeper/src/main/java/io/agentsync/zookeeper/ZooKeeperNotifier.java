@@ -1,19 +1,15 @@
 package io.agentsync.zookeeper;
 
+import io.agentsync.internal.engine.QueuedNotifier;
 import io.agentsync.journal.JournalName;
 import io.agentsync.journal.JournalStore.Session;
-import io.agentsync.journal.Notifier;
 import io.agentsync.journal.Space;
 import java.time.Duration;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.apache.zookeeper.CreateMode;
@@ -33,7 +29,7 @@ import org.slf4j.LoggerFactory;
  * Other processes write to its child with the name of the journal. The event contains that name, so
  * the session reads nothing, and no other session is woken.
  */
-final class ZooKeeperNotifier implements Notifier {
+final class ZooKeeperNotifier extends QueuedNotifier {
 
   private static final Logger LOG = LoggerFactory.getLogger(ZooKeeperNotifier.class);
 
@@ -48,9 +44,6 @@ final class ZooKeeperNotifier implements Notifier {
   private final Runnable connectionListener = this::watchZnode;
   private final Watcher watcher = this::onEvent;
   private final OneTimeWatches oneTimeWatches;
-
-  /** The journals of watch events; empty for a {@link #wake}. */
-  private final BlockingQueue<Optional<JournalName>> events = new LinkedBlockingQueue<>();
 
   /** Znodes that are being written, each with whether it has to be written again. */
   private final Map<String, Boolean> writing = new ConcurrentHashMap<>();
@@ -72,36 +65,11 @@ final class ZooKeeperNotifier implements Notifier {
   }
 
   @Override
-  public void watch(Space space) {
-    // The process that changes something there notifies this session.
-  }
-
-  @Override
   public Set<JournalName> await(Duration patience) {
     if (!paths.sessionNotifications(session.id()).equals(watchedPath)) {
       watchZnode();
     }
-    Set<JournalName> journals = new HashSet<>();
-    boolean interrupted = Thread.interrupted();
-    try {
-      Optional<JournalName> next = events.poll(patience.toNanos(), TimeUnit.NANOSECONDS);
-      while (next != null) {
-        next.ifPresent(journals::add);
-        next = events.poll();
-      }
-    } catch (InterruptedException e) {
-      interrupted = true;
-    } finally {
-      if (interrupted) {
-        Thread.currentThread().interrupt();
-      }
-    }
-    return journals;
-  }
-
-  @Override
-  public void wake() {
-    events.add(Optional.empty());
+    return super.await(patience);
   }
 
   @Override
@@ -149,8 +117,7 @@ final class ZooKeeperNotifier implements Notifier {
 
   private void written(String path) {
     if (!closed) {
-      journalIn(path.substring(path.lastIndexOf('/') + 1))
-          .ifPresent(journal -> events.add(Optional.of(journal)));
+      journalIn(path.substring(path.lastIndexOf('/') + 1)).ifPresent(this::changed);
     }
   }
 

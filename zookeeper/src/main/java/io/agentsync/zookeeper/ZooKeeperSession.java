@@ -1,8 +1,10 @@
 package io.agentsync.zookeeper;
 
+import io.agentsync.internal.engine.SessionDescription;
 import io.agentsync.journal.JournalStore.Session;
 import io.agentsync.journal.NoteRules;
 import io.agentsync.model.Moment;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
@@ -20,6 +22,9 @@ import org.slf4j.LoggerFactory;
  * another one with the same notes (R-2).
  */
 final class ZooKeeperSession implements Session {
+
+  /** The property of a session that its process is deleting, and that leaves no trace. */
+  static final String CLOSED = "closed";
 
   private static final Logger LOG = LoggerFactory.getLogger(ZooKeeperSession.class);
 
@@ -48,7 +53,7 @@ final class ZooKeeperSession implements Session {
     this.znodes = znodes;
     this.paths = paths;
     this.onEnd = onEnd;
-    this.description = SessionDescription.ofNewSession(began);
+    this.description = SessionDescription.ofThisProcess(began);
     this.notes = new NotePages(client);
   }
 
@@ -109,7 +114,7 @@ final class ZooKeeperSession implements Session {
 
   @Override
   public void close() {
-    end(description.deleting());
+    end(description.with(CLOSED, Optional.of("yes")));
   }
 
   private void end(SessionDescription last) {
@@ -119,8 +124,8 @@ final class ZooKeeperSession implements Session {
         ended = true;
         onEnd.accept(this);
         znodes.change(
-            Op.setData(paths.session(id), last.data(), -1), Op.delete(paths.sessionAlive(id), -1));
-        if (last.isDeleting()) {
+            Op.setData(paths.session(id), last.bytes(), -1), Op.delete(paths.sessionAlive(id), -1));
+        if (last.get(CLOSED).isPresent()) {
           znodes.deleteRecursively(paths.session(id));
         }
       }
@@ -139,7 +144,7 @@ final class ZooKeeperSession implements Session {
       long present = client.sessionId();
       try {
         znodes.change(
-            znodes.creation(paths.session(newId), description.data(), CreateMode.PERSISTENT),
+            znodes.creation(paths.session(newId), description.bytes(), CreateMode.PERSISTENT),
             znodes.creation(paths.sessionAlive(newId), new byte[0], CreateMode.EPHEMERAL),
             znodes.creation(paths.sessionNotifications(newId), new byte[0], CreateMode.PERSISTENT),
             znodes.creation(paths.sessionNotes(newId), new byte[0], CreateMode.PERSISTENT));

@@ -1,5 +1,6 @@
 package io.agentsync.zookeeper;
 
+import io.agentsync.internal.engine.SessionDescription;
 import io.agentsync.journal.JournalStore.Life;
 import io.agentsync.journal.JournalStore.SessionInfo;
 import io.agentsync.model.Moment;
@@ -59,11 +60,10 @@ final class ZooKeeperSessions {
     for (String id : ids) {
       Znode found = described.get(paths.session(id));
       if (found != null) {
-        SessionDescription description = SessionDescription.of(found);
+        SessionDescription description = SessionDescription.read(found.data());
         Life life = alive.containsKey(paths.sessionAlive(id)) ? Life.ALIVE : life(id, description);
         if (life != Life.UNKNOWN) {
-          Optional<Moment> ended = life == Life.DEAD ? description.ended() : Optional.empty();
-          sessions.add(new SessionInfo(id, description.began(), ended, description.holder(), life));
+          sessions.add(description.info(id, life));
         }
       }
     }
@@ -82,7 +82,7 @@ final class ZooKeeperSessions {
 
   /** Returns the state of a session that was not alive before its description was read. */
   private Life life(String id, SessionDescription description) {
-    if (description.isDeleting()) {
+    if (description.get(ZooKeeperSession.CLOSED).isPresent()) {
       return Life.UNKNOWN;
     }
     if (description.ended().isPresent()) {
@@ -93,7 +93,7 @@ final class ZooKeeperSessions {
       return Life.ALIVE;
     }
     return describe(id)
-        .map(latest -> latest.isDeleting() ? Life.UNKNOWN : Life.DEAD)
+        .map(latest -> latest.get(ZooKeeperSession.CLOSED).isPresent() ? Life.UNKNOWN : Life.DEAD)
         .orElse(Life.UNKNOWN);
   }
 
@@ -102,7 +102,7 @@ final class ZooKeeperSessions {
   }
 
   private Optional<SessionDescription> describe(String id) {
-    return znodes.read(paths.session(id)).map(SessionDescription::of);
+    return znodes.read(paths.session(id)).map(found -> SessionDescription.read(found.data()));
   }
 
   List<byte[]> notes(String id) {

@@ -1,5 +1,6 @@
 package io.agentsync.internal.directory;
 
+import io.agentsync.internal.machine.Machine;
 import io.agentsync.journal.JournalEngine;
 import io.agentsync.journal.JournalStore;
 import io.agentsync.model.Durability;

@@ -1,6 +1,7 @@
 package io.agentsync.internal.directory;
 
-import io.agentsync.internal.directory.SessionFiles.SessionProperties;
+import io.agentsync.internal.engine.SessionDescription;
+import io.agentsync.internal.machine.Machine;
 import io.agentsync.journal.JournalName;
 import io.agentsync.journal.JournalStore.Session;
 import io.agentsync.journal.NoteRules;
@@ -33,7 +34,7 @@ final class DirectorySession implements Session {
 
   private final String id;
   private final SessionFiles files;
-  private final SessionProperties properties;
+  private final SessionDescription properties;
   private final HeartbeatFile notes;
   private final ReentrantLock guard = new ReentrantLock();
   private FileChannel lock;
@@ -42,7 +43,7 @@ final class DirectorySession implements Session {
   private long checkedVersion;
 
   private DirectorySession(
-      String id, SessionFiles files, SessionProperties properties, FileChannel lock) {
+      String id, SessionFiles files, SessionDescription properties, FileChannel lock) {
     this.id = id;
     this.files = files;
     this.properties = properties;
@@ -54,14 +55,15 @@ final class DirectorySession implements Session {
   /** Takes the lock before it writes the properties, so a living session always seems alive. */
   static DirectorySession open(SessionFiles files, Moment began) {
     String id = Long.toUnsignedString(Machine.random() | Long.MIN_VALUE, 36);
-    SessionProperties properties = SessionProperties.ofThisProcess(began, files.boot());
+    SessionDescription properties =
+        SessionDescription.ofThisProcess(began).with(SessionFiles.KERNEL, files.boot());
     Path unpublished = files.unpublishedLock(id);
     FileChannel lock = LivenessLock.take(unpublished);
     LivenessLock.remember(id, lock);
     DirectorySession session = new DirectorySession(id, files, properties, lock);
     boolean published = false;
     try {
-      properties.write(files.properties(id));
+      files.write(id, properties);
       move(unpublished, files.lock(id));
       published = true;
       return session;
@@ -115,7 +117,7 @@ final class DirectorySession implements Session {
     }
     boolean restored = false;
     if (!StateFiles.isThere(files.properties(id))) {
-      properties.write(files.properties(id));
+      files.write(id, properties);
       restored = true;
     }
     if (!StateFiles.key(files.lock(id)).equals(Optional.of(lockKey))) {
@@ -155,7 +157,7 @@ final class DirectorySession implements Session {
         () -> {
           // No process would read them in a store that has been deleted.
           if (StateFiles.isThere(files.directory())) {
-            properties.endedAt(at).write(files.properties(id));
+            files.write(id, properties.endedAt(at));
             StateFiles.delete(files.lock(id));
           }
         });

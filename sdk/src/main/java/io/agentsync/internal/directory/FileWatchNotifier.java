@@ -1,7 +1,8 @@
 package io.agentsync.internal.directory;
 
+import io.agentsync.internal.engine.QueuedNotifier;
+import io.agentsync.internal.thread.Threads;
 import io.agentsync.journal.JournalName;
-import io.agentsync.journal.Notifier;
 import io.agentsync.journal.Space;
 import io.agentsync.model.StoreException;
 import java.io.IOException;
@@ -11,16 +12,11 @@ import java.nio.file.StandardWatchEventKinds;
 import java.nio.file.WatchEvent;
 import java.nio.file.WatchKey;
 import java.nio.file.WatchService;
-import java.time.Duration;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -29,12 +25,11 @@ import org.slf4j.LoggerFactory;
  * Notices changes by watching files, where no socket can be opened. Every append wakes every
  * process that watches its space.
  */
-final class FileWatchNotifier implements Notifier {
+final class FileWatchNotifier extends QueuedNotifier {
 
   private static final Logger LOG = LoggerFactory.getLogger(FileWatchNotifier.class);
 
   private final DirectoryLayout layout;
-  private final BlockingQueue<Optional<JournalName>> changes = new LinkedBlockingQueue<>();
   private final Map<WatchKey, Space> spaces = new ConcurrentHashMap<>();
   private final @Nullable WatchService watch;
 
@@ -42,9 +37,7 @@ final class FileWatchNotifier implements Notifier {
     this.layout = layout;
     this.watch = open(layout.root());
     if (watch != null) {
-      Thread listener = new Thread(() -> collect(watch), "agent-sync-files");
-      listener.setDaemon(true);
-      listener.start();
+      Threads.daemon("agent-sync-files", () -> collect(watch)).start();
     }
   }
 
@@ -68,26 +61,6 @@ final class FileWatchNotifier implements Notifier {
     } catch (IOException | ClosedWatchServiceException e) {
       LOG.warn("{} cannot be watched; changes are noticed within a second", directory, e);
     }
-  }
-
-  @Override
-  public Set<JournalName> await(Duration patience) {
-    Set<JournalName> journals = new HashSet<>();
-    try (InterruptGuard guard = new InterruptGuard()) {
-      Optional<JournalName> next = changes.poll(patience.toNanos(), TimeUnit.NANOSECONDS);
-      while (next != null) {
-        next.ifPresent(journals::add);
-        next = changes.poll();
-      }
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-    }
-    return journals;
-  }
-
-  @Override
-  public void wake() {
-    changes.add(Optional.empty());
   }
 
   @Override
@@ -125,7 +98,7 @@ final class FileWatchNotifier implements Notifier {
         if (event.kind() == StandardWatchEventKinds.OVERFLOW) {
           addAll(space);
         } else if (event.context() instanceof Path file) {
-          DirectoryLayout.journalIn(space, file).map(Optional::of).ifPresent(changes::add);
+          DirectoryLayout.journalIn(space, file).ifPresent(this::changed);
         }
       }
     }
@@ -135,7 +108,7 @@ final class FileWatchNotifier implements Notifier {
     try {
       StateFiles.list(layout.space(space)).stream()
           .flatMap(file -> DirectoryLayout.journalIn(space, file).stream())
-          .forEach(journal -> changes.add(Optional.of(journal)));
+          .forEach(this::changed);
     } catch (StoreException e) {
       LOG.warn("changes in {} were missed; they are noticed within a second", space, e);
     }

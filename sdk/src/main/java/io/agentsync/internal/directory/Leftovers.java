@@ -1,6 +1,5 @@
 package io.agentsync.internal.directory;
 
-import io.agentsync.internal.directory.SessionFiles.SessionProperties;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
@@ -87,7 +86,7 @@ final class Leftovers {
 
   private static boolean hasEnded(Path properties) {
     return Files.isRegularFile(properties, LinkOption.NOFOLLOW_LINKS)
-        && SessionProperties.read(properties).ended().isPresent();
+        && SessionFiles.read(properties).ended().isPresent();
   }
 
   private static boolean isOlder(Path file, Instant limit) {

@@ -1,6 +1,7 @@
 package io.agentsync.internal.directory;
 
-import io.agentsync.internal.directory.SessionFiles.SessionProperties;
+import io.agentsync.internal.engine.SessionDescription;
+import io.agentsync.internal.machine.Machine;
 import io.agentsync.journal.JournalStore.Life;
 import io.agentsync.model.StoreException;
 import java.io.IOException;
@@ -98,14 +99,16 @@ final class LivenessLock {
       life = probe(files.lock(id));
     }
     return life == Life.UNKNOWN
-        ? lifeWithoutLock(files.boot(), SessionProperties.read(files.properties(id)))
+        ? lifeWithoutLock(files.boot(), SessionFiles.read(files.properties(id)))
         : life;
   }
 
   /** A missing lock file proves nothing by itself, since it may have been deleted by mistake. */
-  private static Life lifeWithoutLock(Optional<String> boot, SessionProperties properties) {
+  private static Life lifeWithoutLock(Optional<String> boot, SessionDescription properties) {
     boolean earlierBoot =
-        boot.isPresent() && properties.boot().isPresent() && !boot.equals(properties.boot());
+        boot.isPresent()
+            && properties.get(SessionFiles.KERNEL).isPresent()
+            && !boot.equals(properties.get(SessionFiles.KERNEL));
     return properties.ended().isPresent() || earlierBoot ? Life.DEAD : Life.UNKNOWN;
   }
 

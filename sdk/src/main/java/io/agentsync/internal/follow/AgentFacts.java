@@ -2,6 +2,7 @@ package io.agentsync.internal.follow;
 
 import io.agentsync.internal.diagnosis.Facts;
 import io.agentsync.internal.diagnosis.Facts.AgentEnd;
+import io.agentsync.internal.machine.ProcessTable;
 import io.agentsync.internal.registry.AgentLiveness;
 import io.agentsync.internal.registry.AgentProcess;
 import io.agentsync.internal.registry.AgentState;

@@ -1,5 +1,6 @@
 package io.agentsync.internal.follow;
 
+import io.agentsync.internal.machine.ProcessTable;
 import io.agentsync.internal.registry.AgentProcess;
 import io.agentsync.internal.registry.Registration;
 import io.agentsync.internal.registry.Registration.Need;

@@ -1,6 +1,7 @@
 package io.agentsync.internal.follow;
 
 import io.agentsync.internal.codec.AgentRecordCodec;
+import io.agentsync.internal.machine.ProcessTable;
 import io.agentsync.internal.registry.Registration;
 import io.agentsync.internal.registry.SignsOfLife;
 import io.agentsync.internal.registry.SignsOfLife.CellHeartbeat;

@@ -1,5 +1,6 @@
 package io.agentsync.internal.memory;
 
+import io.agentsync.internal.engine.QueuedNotifier;
 import io.agentsync.internal.thread.Threads;
 import io.agentsync.journal.Entry;
 import io.agentsync.journal.Journal;
@@ -14,19 +15,15 @@ import io.agentsync.model.Moment;
 import io.agentsync.model.StoreBusyException;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
-import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.Semaphore;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
@@ -370,10 +367,9 @@ final class MemoryStore implements JournalStore {
   }
 
   /** Notifies other sessions in the same JVM. */
-  private final class MemoryNotifier implements Notifier {
+  private final class MemoryNotifier extends QueuedNotifier {
 
     private final String session;
-    private final BlockingQueue<Optional<JournalName>> changes = new LinkedBlockingQueue<>();
 
     MemoryNotifier(String session) {
       this.session = session;
@@ -385,39 +381,9 @@ final class MemoryStore implements JournalStore {
       for (String notified : sessions) {
         MemoryNotifier notifier = notifiers.get(notified);
         if (notifier != null) {
-          notifier.changes.add(Optional.of(journal));
+          notifier.changed(journal);
         }
       }
-    }
-
-    @Override
-    public void watch(Space space) {
-      // Threads that change a journal notify this session.
-    }
-
-    @Override
-    public Set<JournalName> await(Duration patience) {
-      Set<JournalName> journals = new HashSet<>();
-      boolean interrupted = Thread.interrupted();
-      try {
-        Optional<JournalName> next = changes.poll(patience.toNanos(), TimeUnit.NANOSECONDS);
-        while (next != null) {
-          next.ifPresent(journals::add);
-          next = changes.poll();
-        }
-      } catch (InterruptedException e) {
-        interrupted = true;
-      } finally {
-        if (interrupted) {
-          Thread.currentThread().interrupt();
-        }
-      }
-      return journals;
-    }
-
-    @Override
-    public void wake() {
-      changes.add(Optional.empty());
     }
 
     @Override

@@ -3,7 +3,7 @@ package io.agentsync.internal.directory;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.agentsync.AgentSynchronizer;
-import io.agentsync.internal.directory.SessionFiles.SessionProperties;
+import io.agentsync.internal.engine.SessionDescription;
 import io.agentsync.journal.JournalName;
 import io.agentsync.journal.JournalStore;
 import io.agentsync.journal.JournalStore.Session;
@@ -118,7 +118,7 @@ class LeftoversTest {
   /** Leaves what a kill leaves: all its files, and no lock on them. */
   private static void leaveKilled(DirectoryLayout layout, String session) throws IOException {
     SessionFiles files = new SessionFiles(layout.sessions(), Optional.empty());
-    SessionProperties.ofThisProcess(NOW, Optional.empty()).write(files.properties(session));
+    files.write(session, SessionDescription.ofThisProcess(NOW));
     Files.createFile(files.lock(session));
     Files.createFile(files.notes(session));
     Files.createFile(SocketNotifier.socket(layout.sockets(), session));

@@ -2,8 +2,8 @@ package io.agentsync.internal.directory;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.agentsync.internal.directory.SocketNotifier.NotificationText;
 import io.agentsync.internal.directory.SocketNotifier.PeerSockets;
+import io.agentsync.internal.engine.NotificationText;
 import io.agentsync.journal.Journal;
 import io.agentsync.journal.JournalName;
 import io.agentsync.journal.JournalStore;

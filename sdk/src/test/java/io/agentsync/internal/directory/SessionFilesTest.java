@@ -3,6 +3,7 @@ package io.agentsync.internal.directory;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.agentsync.internal.machine.Machine;
 import io.agentsync.journal.JournalStore;
 import io.agentsync.journal.JournalStore.Life;
 import io.agentsync.journal.JournalStore.Session;

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.agentsync.internal.follow.AgentReader;
-import io.agentsync.internal.follow.ProcessTable;
 import io.agentsync.internal.inspect.AgentCleanup;
+import io.agentsync.internal.machine.ProcessTable;
 import io.agentsync.internal.registry.AgentProcess;
 import io.agentsync.internal.registry.Profile;
 import io.agentsync.internal.session.AgentLives.AgentLife;

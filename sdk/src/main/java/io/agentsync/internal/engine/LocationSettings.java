@@ -1,5 +1,6 @@
-package io.agentsync.zookeeper;
+package io.agentsync.internal.engine;
 
+import io.agentsync.model.InvalidRequestException;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.InvalidPathException;
@@ -8,25 +9,29 @@ import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** The settings at the end of a location. Each refusal names the setting. */
-final class LocationSettings {
+public final class LocationSettings {
 
   private static final Pattern DURATION = Pattern.compile("0*([0-9]+)(ms|s|m)");
 
-  /** ZooKeeper counts milliseconds in 31 bits. */
+  /** Servers count milliseconds in 31 bits. */
   private static final Duration LONGEST = Duration.ofDays(24);
 
   /** More are too many in every unit. */
   private static final int MAX_DIGITS = 10;
 
+  private final Function<String, InvalidRequestException> refused;
   private final Map<String, String> values = new LinkedHashMap<>();
 
   /** Parses the text behind the question mark of a location, if there is one. */
-  LocationSettings(@Nullable String text) {
+  public LocationSettings(
+      @Nullable String text, Function<String, InvalidRequestException> refused) {
+    this.refused = refused;
     for (String setting : text == null ? new String[0] : text.split("&", -1)) {
       if (!setting.isBlank()) {
         add(setting);
@@ -38,20 +43,20 @@ final class LocationSettings {
     int sign = setting.indexOf('=');
     if (sign <= 0) {
       // Does not repeat it: it may be a password.
-      throw EnsembleLocation.refused("one of its settings has no name, or no value");
+      throw refused.apply("one of its settings has no name, or no value");
     }
     String name = decode(setting.substring(0, sign));
     String value = decode(setting.substring(sign + 1));
     if (value.isEmpty()) {
-      throw EnsembleLocation.refused("\"%s\" has no value".formatted(name));
+      throw refused.apply("\"%s\" has no value".formatted(name));
     }
     if (values.put(name, value) != null) {
-      throw EnsembleLocation.refused("\"%s\" is set twice".formatted(name));
+      throw refused.apply("\"%s\" is set twice".formatted(name));
     }
   }
 
   /** Removes blanks around, and decodes sequences such as {@code %20}. */
-  private static String decode(String text) {
+  public static String decode(String text) {
     try {
       return URLDecoder.decode(text.strip().replace("+", "%2B"), StandardCharsets.UTF_8);
     } catch (IllegalArgumentException e) {
@@ -60,20 +65,24 @@ final class LocationSettings {
     }
   }
 
-  Duration takeDuration(String name, Duration defaultValue) {
+  public Optional<String> take(String name) {
+    return Optional.ofNullable(values.remove(name));
+  }
+
+  public Duration takeDuration(String name, Duration defaultValue) {
     String value = values.remove(name);
     if (value == null) {
       return defaultValue;
     }
     Matcher parts = DURATION.matcher(value);
     if (!parts.matches() || parts.group(1).equals("0")) {
-      throw EnsembleLocation.refused(
+      throw refused.apply(
           "\"%s=%s\" is not a duration such as 10s or 500ms".formatted(name, value));
     }
     boolean fits = parts.group(1).length() <= MAX_DIGITS;
     Duration duration = fits ? duration(parts.group(1), parts.group(2)) : LONGEST.plusDays(1);
     if (duration.compareTo(LONGEST) > 0) {
-      throw EnsembleLocation.refused(
+      throw refused.apply(
           "\"%s=%s\" is longer than %d days".formatted(name, value, LONGEST.toDays()));
     }
     return duration;
@@ -88,20 +97,19 @@ final class LocationSettings {
     };
   }
 
-  Optional<Path> takeFile(String name) {
+  public Optional<Path> takeFile(String name) {
     String value = values.remove(name);
     try {
       return Optional.ofNullable(value).map(Path::of);
     } catch (InvalidPathException e) {
-      throw EnsembleLocation.refused("\"%s\" names no file: %s".formatted(name, e.getReason()));
+      throw refused.apply("\"%s\" names no file: %s".formatted(name, e.getReason()));
     }
   }
 
   /** Refuses the settings that have not been taken. */
-  void requireNoOthers() {
+  public void requireNoOthers() {
     if (!values.isEmpty()) {
-      throw EnsembleLocation.refused(
-          "\"%s\" is not a setting".formatted(values.keySet().iterator().next()));
+      throw refused.apply("\"%s\" is not a setting".formatted(values.keySet().iterator().next()));
     }
   }
 }

@@ -1,8 +1,8 @@
-package io.agentsync.internal.follow;
+package io.agentsync.internal.machine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.agentsync.internal.follow.ProcessTable.Entry;
+import io.agentsync.internal.machine.ProcessTable.Entry;
 import io.agentsync.internal.registry.AgentProcess;
 import io.agentsync.internal.registry.SignsOfLife.ProcessLife;
 import io.agentsync.model.Domain;

@@ -1,4 +1,4 @@
-package io.agentsync.internal.directory;
+package io.agentsync.internal.machine;
 
 import java.io.IOException;
 import java.net.InetAddress;
@@ -9,12 +9,12 @@ import java.security.SecureRandom;
 import java.util.Optional;
 
 /** What this process knows of the machine or container that it runs on. */
-final class Machine {
+public final class Machine {
 
   private static final Path RANDOM = Path.of("/proc/sys/kernel/random/uuid");
   private static final Path SELF = Path.of("/proc/self");
   private static final Path HOST_NAME = Path.of("/proc/sys/kernel/hostname");
-  private static final String BOOT_ID = "/proc/sys/kernel/random/boot_id";
+  public static final String BOOT_ID = "/proc/sys/kernel/random/boot_id";
 
   private Machine() {}
 
@@ -22,7 +22,7 @@ final class Machine {
    * Returns the kernel's boot id, which is another one after every start of the machine; empty
    * where it is not known.
    */
-  static Optional<String> bootId() {
+  public static Optional<String> bootId() {
     try {
       return bootId(Files.readString(Path.of(BOOT_ID)), Files.readString(Path.of("/proc/mounts")));
     } catch (IOException e) {
@@ -32,12 +32,12 @@ final class Machine {
   }
 
   /** Ignores an id that is mounted over the kernel's own one, as LXC does for each container. */
-  static Optional<String> bootId(String bootId, String mounts) {
+  public static Optional<String> bootId(String bootId, String mounts) {
     return mounts.contains(" " + BOOT_ID + " ") ? Optional.empty() : Optional.of(bootId.strip());
   }
 
   /** Returns the id of this process. */
-  static long pid() {
+  public static long pid() {
     try {
       return Long.parseLong(Files.readSymbolicLink(SELF).toString());
     } catch (IOException | UnsupportedOperationException e) {
@@ -47,7 +47,7 @@ final class Machine {
   }
 
   /** Returns at least 62 random bits, if possible by the kernel: Java takes 30 ms to begin. */
-  static long random() {
+  public static long random() {
     try {
       String uuid = Files.readString(RANDOM).replace("-", "");
       return Long.parseUnsignedLong(uuid.substring(16, 32), 16);
@@ -57,7 +57,7 @@ final class Machine {
   }
 
   /** Returns the host name, for people. */
-  static String hostName() {
+  public static String hostName() {
     try {
       // Asking the network may take seconds where the name server does not answer.
       return Files.readString(HOST_NAME).strip();

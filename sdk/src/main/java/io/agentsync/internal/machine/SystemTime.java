@@ -1,4 +1,4 @@
-package io.agentsync.internal.follow;
+package io.agentsync.internal.machine;
 
 import io.agentsync.model.Domain;
 import io.agentsync.model.Moment;
@@ -20,7 +20,7 @@ import java.util.concurrent.TimeUnit;
  */
 public final class SystemTime implements TimeSource {
 
-  private static final Path BOOT = Path.of("/proc/sys/kernel/random/boot_id");
+  private static final Path BOOT = Path.of(Machine.BOOT_ID);
   private static final Path TIME_NAMESPACE = Path.of("/proc/self/ns/time");
 
   private static final String[] BOOT_ON_MACOS = {"/usr/sbin/sysctl", "-n", "kern.bootsessionuuid"};

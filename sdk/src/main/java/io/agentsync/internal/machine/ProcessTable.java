@@ -1,4 +1,4 @@
-package io.agentsync.internal.follow;
+package io.agentsync.internal.machine;
 
 import io.agentsync.internal.registry.AgentProcess;
 import io.agentsync.internal.registry.SignsOfLife.ProcessLife;
@@ -14,6 +14,8 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -51,7 +53,11 @@ public final class ProcessTable {
   }
 
   /** The space in which process ids and start times can be compared. */
-  private record Space(Domain domain, String pidNamespace) {}
+  private record Space(Domain domain, String pidNamespace) {
+    String text() {
+      return String.join(" ", domain.boot(), domain.timeNamespace().orElse("-"), pidNamespace, "");
+    }
+  }
 
   /**
    * Describes a process of this machine, so that others recognise it.
@@ -62,24 +68,50 @@ public final class ProcessTable {
     return SPACE.map(
         space ->
             new AgentProcess(
-                pid, started(pid), space.domain(), space.pidNamespace(), hostName(), false));
+                pid,
+                started(pid),
+                space.domain(),
+                space.pidNamespace(),
+                Machine.hostName(),
+                false));
+  }
+
+  /** Returns a text for {@link #isGone} by which others recognise this process. */
+  public static Optional<String> identity() {
+    return describe(Machine.pid())
+        .filter(self -> self.started() > 0)
+        .map(self -> SPACE.orElseThrow().text() + self.pid() + " " + self.started());
+  }
+
+  /** Returns whether the process of an {@link #identity} ran on this machine, and has ended. */
+  public static boolean isGone(String identity) {
+    Space here = SPACE.orElse(null);
+    if (here == null) {
+      return false;
+    }
+    Matcher its =
+        Pattern.compile(Pattern.quote(here.text()) + "(\\d{1,18}) (\\d{1,18})").matcher(identity);
+    return its.matches()
+        && life(Long.parseLong(its.group(1)), Long.parseLong(its.group(2))) == ProcessLife.GONE;
   }
 
   /** Returns whether a process runs. */
-  static ProcessLife life(AgentProcess process) {
+  public static ProcessLife life(AgentProcess process) {
     Space its = new Space(process.domain(), process.pidNamespace());
-    if (SPACE.filter(its::equals).isEmpty()) {
-      return ProcessLife.UNKNOWN;
-    }
+    return SPACE.filter(its::equals).isEmpty()
+        ? ProcessLife.UNKNOWN
+        : life(process.pid(), process.started());
+  }
+
+  private static ProcessLife life(long pid, long started) {
     try {
-      Optional<Entry> entry = entry(process.pid());
+      Optional<Entry> entry = entry(pid);
       if (entry.isEmpty() && entry(1).isEmpty()) {
         // This /proc hides the processes of other users.
         return ProcessLife.UNKNOWN;
       }
-      boolean runs =
-          entry.filter(it -> !it.ended() && it.started() == process.started()).isPresent();
-      return runs ? running(process.pid()) : ProcessLife.GONE;
+      boolean runs = entry.filter(it -> !it.ended() && it.started() == started).isPresent();
+      return runs ? running(pid) : ProcessLife.GONE;
     } catch (IOException e) {
       // No permission, or it ends at this very moment.
       return ProcessLife.UNKNOWN;
@@ -87,23 +119,23 @@ public final class ProcessTable {
   }
 
   /** Returns whether a process of this machine, given as {@code pid 42 on host}, is stopped. */
-  static boolean isStopped(String process) {
+  public static boolean isStopped(String process) {
     String[] words = process.split(" ", 4);
     try {
       String stat = stat(Long.parseLong(words[1]));
-      return stat.startsWith(") T", stat.lastIndexOf(')')) && words[3].equals(hostName());
+      return stat.startsWith(") T", stat.lastIndexOf(')')) && words[3].equals(Machine.hostName());
     } catch (IOException ended) {
       return false;
     }
   }
 
   /** Returns the command and the arguments of a process; none if they cannot be read. */
-  static List<String> arguments(long pid) {
+  public static List<String> arguments(long pid) {
     return texts(pid, "cmdline");
   }
 
   /** Returns the variables that a process was started with, as {@code NAME=VALUE}. */
-  static List<String> environment(long pid) {
+  public static List<String> environment(long pid) {
     return texts(pid, "environ");
   }
 
@@ -174,14 +206,6 @@ public final class ProcessTable {
     } catch (IOException | UnsupportedOperationException e) {
       // Not Linux.
       return Optional.empty();
-    }
-  }
-
-  private static String hostName() {
-    try {
-      return Files.readString(PROC.resolve("sys/kernel/hostname")).strip();
-    } catch (IOException e) {
-      return "unknown";
     }
   }
 }
