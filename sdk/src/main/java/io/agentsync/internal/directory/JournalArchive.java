@@ -30,6 +30,8 @@ import java.util.function.Predicate;
  *
  * <p>The time of an archived file says when that was, and the time of the settings when the last
  * cleanup was. Setting a file time needs no space on the disk.
+ *
+ * <p>{@link DirectoryStore#remove} moves a journal here: for an engine, to remove is to archive.
  */
 final class JournalArchive {
 

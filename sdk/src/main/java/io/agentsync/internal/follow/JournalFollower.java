@@ -224,7 +224,8 @@ public final class JournalFollower<R, S extends JournalState<R>> {
    * @param record returns that record for a new operation id; empty if the journal has to stay
    * @return whether this call has closed the journal
    */
-  public boolean closeBy(Supplier<String> ids, Function<String, Optional<? extends R>> record) {
+  public boolean appendClosingRecord(
+      Supplier<String> ids, Function<String, Optional<? extends R>> record) {
     String op = "";
     for (int tries = 0; !over(); tries++) {
       if (tries == MOST_APPENDS) {

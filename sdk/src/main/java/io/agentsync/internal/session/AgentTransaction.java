@@ -109,7 +109,7 @@ final class AgentTransaction {
 
   /** Returns whether this transaction has closed the journal. */
   private boolean close(boolean rotated, Predicate<AgentState> wanted) {
-    return journal.closeBy(
+    return journal.appendClosingRecord(
         ids::next, op -> journal.state().closing(rotated, wanted, op, time.now()));
   }
 

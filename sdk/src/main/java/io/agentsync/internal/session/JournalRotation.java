@@ -63,7 +63,7 @@ final class JournalRotation {
       return;
     }
     try {
-      remove(true, generation -> true, Duration.ZERO);
+      archive(true, generation -> true, Duration.ZERO);
       rotateAtBytes = longest;
     } catch (StoreBusyException e) {
       rotateAtBytes = journal.bytes() + longest / 4;
@@ -115,7 +115,7 @@ final class JournalRotation {
    * @param rotated whether the sync point goes on in a new journal
    * @return whether this call did
    */
-  boolean remove(boolean rotated, Predicate<Generation> wanted, Duration patience) {
+  boolean archive(boolean rotated, Predicate<Generation> wanted, Duration patience) {
     Generation newest = journal.state().newest().orElse(null);
     return newest != null
         && !newest.open()
@@ -124,7 +124,7 @@ final class JournalRotation {
 
   /** Returns whether this call has closed the journal. */
   private boolean close(boolean rotated, Predicate<Generation> wanted) {
-    return journal.closeBy(
+    return journal.appendClosingRecord(
         ids::next, op -> journal.state().closing(rotated, wanted, op, time.now()));
   }
 }

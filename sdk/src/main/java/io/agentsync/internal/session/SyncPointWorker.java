@@ -160,7 +160,7 @@ final class SyncPointWorker {
       holdJournal();
       journal.waitAtMost(PATIENT);
       journal.readOn();
-      boolean removed = rotation.remove(false, wanted, patience);
+      boolean removed = rotation.archive(false, wanted, patience);
       requested = true;
       return removed;
     } finally {
