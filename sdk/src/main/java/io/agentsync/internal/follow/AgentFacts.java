@@ -141,6 +141,11 @@ public final class AgentFacts implements Facts.Registry {
         Optional.empty());
   }
 
+  /** Returns whether a diagnosis has asked about an agent. */
+  public boolean wasAsked(String id) {
+    return agents.containsKey(id);
+  }
+
   /** Notes the states of the agents that were asked about, for {@link #areUnchanged}. */
   public void remember() {
     agents.forEach((id, agent) -> states.put(id, state(agent)));

@@ -31,6 +31,8 @@ public final class Surroundings {
   private static final int MOST_RUNS = 100;
   private static final long MOST_BYTES = 8L * 1024 * 1024;
 
+  private static final long LONG_BYTES = 64 * 1024;
+
   // Costs, in looks at a file.
   private static final int READ = 10;
   private static final int BYTES_PER_LOOK = 500;
@@ -45,8 +47,9 @@ public final class Surroundings {
   private @Nullable List<Space> spaces;
   private long bytes;
   private long cost;
+  private Predicate<String> ofInterest = agent -> true;
 
-  private record Known(OptionalLong version, Optional<Subject> subject) {}
+  private record Known(OptionalLong version, Optional<Subject> subject, long bytes) {}
 
   public Surroundings(JournalStore store, TimeSource time) {
     this.store = store;
@@ -54,8 +57,14 @@ public final class Surroundings {
     this.time = time;
   }
 
-  /** Lets the next questions look at the store again. */
-  public void refresh() {
+  /**
+   * Lets the next questions look at the store again.
+   *
+   * @param agents a long journal with none of them is not read again, since each waiting process
+   *     would else follow all busy sync points
+   */
+  public void refresh(Predicate<String> agents) {
+    ofInterest = agents;
     earlier = known;
     known = new HashMap<>();
     listed.clear();
@@ -149,12 +158,27 @@ public final class Surroundings {
       OptionalLong version =
           versions.length == 0 ? OptionalLong.empty() : OptionalLong.of(versions[i]);
       Known before = earlier.get(names.get(i));
-      if (before != null && version.isPresent() && before.version().equals(version)) {
+      if (before != null
+          && ((version.isPresent() && before.version().equals(version))
+              || (mostBytes == MOST_BYTES && isLongAndForeign(before)))) {
         known.put(names.get(i), before);
       } else if (bytes < mostBytes) {
-        known.put(names.get(i), new Known(version, read(names.get(i), before != null)));
+        long others = bytes;
+        Optional<Subject> subject = read(names.get(i), before != null);
+        known.put(names.get(i), new Known(version, subject, bytes - others));
       }
     }
+  }
+
+  private boolean isLongAndForeign(Known journal) {
+    return journal.bytes() > LONG_BYTES
+        && journal
+            .subject()
+            .filter(
+                it ->
+                    it.seen().keySet().stream().noneMatch(ofInterest)
+                        && it.status().required().stream().noneMatch(ofInterest))
+            .isPresent();
   }
 
   private Optional<Subject> read(JournalName name, boolean again) {

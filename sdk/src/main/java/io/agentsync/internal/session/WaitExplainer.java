@@ -185,7 +185,7 @@ final class WaitExplainer {
       if (repeatAnswers(due)) {
         return;
       }
-      Surroundings known = surroundings(due.stream().anyMatch(each -> each.end().isPresent()));
+      Surroundings known = surroundings(due);
       AgentFacts read = new AgentFacts(store, time);
       agents = read;
       answers.clear();
@@ -231,13 +231,19 @@ final class WaitExplainer {
         && (version.isEmpty() || !version.equals(store.version(KIND)));
   }
 
-  private Surroundings surroundings(boolean ending) {
+  private Surroundings surroundings(List<Question> due) {
+    boolean ending = due.stream().anyMatch(each -> each.end().isPresent());
     Surroundings known = surroundings == null ? new Surroundings(store, time) : surroundings;
     long now = System.nanoTime();
     long shortRest = SHORT_REST_NANOS * Math.max(0, cost - 1_000);
     if (surroundings == null || (ending ? now - refreshed >= shortRest : isWorthALook())) {
       version = store.version(KIND);
-      known.refresh();
+      AgentFacts last = agents;
+      known.refresh(
+          agent ->
+              ending
+                  || (last != null && last.wasAsked(agent))
+                  || due.stream().anyMatch(each -> each.about().missing().contains(agent)));
       refreshed = now;
       restedAt = now + Math.max(0, restedAt - now) + (ending ? 0 : REST_NANOS * cost);
     }
