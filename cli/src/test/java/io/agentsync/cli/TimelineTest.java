@@ -41,7 +41,12 @@ class TimelineTest {
 
     assertThat(page.code()).isZero();
     assertThat(page.out())
-        .contains("<b>a</b> <small>", "<b>b</b> <small>", "p#2: a waited for", "q#1: b is missing")
+        .contains(
+            "<b>a</b> <small>",
+            "<b>b</b> <small>",
+            "p#2: completed",
+            "q#1: a waited for",
+            "q#1: b is missing")
         .contains("<b>%s</b>generations".formatted(total), "<b>%s</b> arrived last".formatted(last))
         .doesNotContain("{title}", "{chart}", "http");
   }
