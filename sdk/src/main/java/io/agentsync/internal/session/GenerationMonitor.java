@@ -55,7 +55,8 @@ final class GenerationMonitor {
   }
 
   /** Returns the record that ends the generation; empty if it goes on. */
-  Optional<? extends SyncRecord> end(Generation open, OperationRunner operations, Moment now) {
+  Optional<? extends SyncRecord> endingRecord(
+      Generation open, OperationRunner operations, Moment now) {
     Duration left = deadlines.untilNext(open, now).orElse(null);
     if (left != null && left.compareTo(Duration.ZERO) > 0) {
       causes.observe(open, left, operations.anyWaiting(), now);

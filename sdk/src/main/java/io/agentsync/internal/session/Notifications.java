@@ -45,7 +45,7 @@ final class Notifications implements Runnable {
   private final AtomicInteger waits = new AtomicInteger();
 
   /** The calls of the threads that wait here; one of them is the leader. */
-  private final Set<SyncFuture> followers = ConcurrentHashMap.newKeySet();
+  private final Set<SyncFuture> blocked = ConcurrentHashMap.newKeySet();
 
   private volatile boolean stopped;
   private volatile @Nullable Notifier notifier;
@@ -165,7 +165,7 @@ final class Notifications implements Runnable {
       ensureLeader();
       return false;
     }
-    followers.add(call);
+    blocked.add(call);
     try {
       while (!call.isSettled() && !stopped) {
         if (leader.compareAndSet(null, agent)) {
@@ -183,8 +183,8 @@ final class Notifications implements Runnable {
           LOG, "unexpected error while an agent listened; another thread listens now", e);
       return false;
     } finally {
-      followers.remove(call);
-      if (waits.get() > 0 && leader.get() == null && !wakeFollower()) {
+      blocked.remove(call);
+      if (waits.get() > 0 && leader.get() == null && !wakeNextLeader()) {
         LockSupport.unpark(thread);
       }
     }
@@ -201,10 +201,10 @@ final class Notifications implements Runnable {
   }
 
   /** Wakes a call that can become the leader; returns false if there is none. */
-  private boolean wakeFollower() {
-    for (SyncFuture follower : followers) {
-      if (!follower.isSettled()) {
-        LockSupport.unpark(follower.caller());
+  private boolean wakeNextLeader() {
+    for (SyncFuture call : blocked) {
+      if (!call.isSettled()) {
+        LockSupport.unpark(call.caller());
         return true;
       }
     }
@@ -267,7 +267,7 @@ final class Notifications implements Runnable {
 
   /** Listens while calls wait without a leader. Otherwise, looks once a second for its agents. */
   private void listenOrRest() {
-    boolean needed = waits.get() > 0 && leader.get() == null && !wakeFollower();
+    boolean needed = waits.get() > 0 && leader.get() == null && !wakeNextLeader();
     if (!needed && agents != null) {
       LockSupport.parkNanos(this, PAUSE.toNanos());
     } else if (!needed) {

@@ -357,7 +357,7 @@ final class SyncPointWorker {
   /** Ends the open generation if it is overdue, or can no longer complete. */
   private void endGenerationIfDue() {
     Generation open = isIdle() ? null : journal.state().open().orElse(null);
-    SyncRecord end = open == null ? null : monitor.end(open, operations, now).orElse(null);
+    SyncRecord end = open == null ? null : monitor.endingRecord(open, operations, now).orElse(null);
     if (end != null) {
       journal.appendAndRead(List.of(end));
       now = time.now();
