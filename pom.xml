@@ -34,6 +34,7 @@
   <modules>
     <module>sdk</module>
     <module>testkit</module>
+    <module>postgresql</module>
     <module>zookeeper</module>
     <module>cli</module>
     <module>spring-boot-starter</module>
@@ -81,6 +82,7 @@
     <!-- The starter is compiled with the oldest Spring Boot that it supports, and tested with both. -->
     <spring-boot.version>3.2.12</spring-boot.version>
     <spring-boot-4.version>4.2.0</spring-boot-4.version>
+    <postgresql.version>42.7.15</postgresql.version>
     <zookeeper.version>3.9.5</zookeeper.version>
 
     <!-- The last Error Prone and google-java-format that run on Java 17. -->
@@ -129,6 +131,11 @@
       </dependency>
       <dependency>
         <groupId>io.agentsync</groupId>
+        <artifactId>agent-sync-postgresql</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.agentsync</groupId>
         <artifactId>agent-sync-zookeeper</artifactId>
         <version>${project.version}</version>
       </dependency>
@@ -169,6 +176,11 @@
         <groupId>org.apache.curator</groupId>
         <artifactId>curator-test</artifactId>
         <version>${curator.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.postgresql</groupId>
+        <artifactId>postgresql</artifactId>
+        <version>${postgresql.version}</version>
       </dependency>
       <dependency>
         <groupId>org.apache.zookeeper</groupId>
@@ -455,10 +467,13 @@
                   <dependency>com.fasterxml.jackson.core:jackson-annotations</dependency>
                 </ignoredNonTestScopedDependencies>
                 <ignoredUnusedDeclaredDependencies>
+                  <!-- Only for the compiler. -->
+                  <dependency>org.checkerframework:checker-qual</dependency>
                   <!-- Aggregators have no classes of their own. -->
                   <dependency>com.tngtech.archunit:archunit-junit5</dependency>
                   <dependency>org.junit.jupiter:junit-jupiter</dependency>
                   <!-- Found by the sdk, by zookeeper, by jline-terminal and by slf4j-api at run time. -->
+                  <dependency>io.agentsync:agent-sync-postgresql</dependency>
                   <dependency>io.agentsync:agent-sync-zookeeper</dependency>
                   <dependency>io.netty:*</dependency>
                   <dependency>org.jline:jline-terminal-jni</dependency>

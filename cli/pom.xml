@@ -43,6 +43,11 @@
 
     <dependency>
       <groupId>io.agentsync</groupId>
+      <artifactId>agent-sync-postgresql</artifactId>
+      <scope>runtime</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.agentsync</groupId>
       <artifactId>agent-sync-zookeeper</artifactId>
       <scope>runtime</scope>
     </dependency>
@@ -189,12 +194,14 @@
             <configuration>
               <finalName>sync-diag</finalName>
               <artifactSet>
-                <!-- They are in the jar beside it. -->
+                <!-- They are in the jars beside it. -->
                 <excludes>
+                  <exclude>io.agentsync:agent-sync-postgresql</exclude>
                   <exclude>io.agentsync:agent-sync-zookeeper</exclude>
                   <exclude>io.netty:*</exclude>
                   <exclude>org.apache.curator:*</exclude>
                   <exclude>org.apache.zookeeper:*</exclude>
+                  <exclude>org.postgresql:*</exclude>
                 </excludes>
               </artifactSet>
               <extraJars>
@@ -269,7 +276,7 @@
                   <mainClass>io.agentsync.cli.Main</mainClass>
                   <manifestEntries>
                     <!-- For stores of its kind: docs/decisions.md -->
-                    <Class-Path>sync-diag-zookeeper.jar</Class-Path>
+                    <Class-Path>sync-diag-postgresql.jar sync-diag-zookeeper.jar</Class-Path>
                     <Implementation-Title>sync-diag</Implementation-Title>
                     <Implementation-Version>${project.version}</Implementation-Version>
                     <!-- The terminal library loads native code, of which Java 24 and later warn. -->
@@ -277,6 +284,45 @@
                     <!-- Jackson has classes for newer Javas. -->
                     <Multi-Release>true</Multi-Release>
                   </manifestEntries>
+                </transformer>
+              </transformers>
+            </configuration>
+          </execution>
+          <execution>
+            <id>postgresql-jar</id>
+            <phase>package</phase>
+            <goals>
+              <goal>shade</goal>
+            </goals>
+            <configuration>
+              <finalName>sync-diag-postgresql</finalName>
+              <artifactSet>
+                <includes>
+                  <include>io.agentsync:agent-sync-postgresql</include>
+                  <include>org.postgresql:*</include>
+                </includes>
+              </artifactSet>
+              <shadedArtifactAttached>true</shadedArtifactAttached>
+              <shadedClassifierName>postgresql</shadedClassifierName>
+              <createDependencyReducedPom>false</createDependencyReducedPom>
+              <filters>
+                <filter>
+                  <artifact>io.agentsync:agent-sync-cli</artifact>
+                  <excludes>
+                    <exclude>**</exclude>
+                  </excludes>
+                </filter>
+                <filter>
+                  <artifact>io.agentsync:agent-sync-postgresql</artifact>
+                  <excludes>
+                    <exclude>META-INF/MANIFEST.MF</exclude>
+                  </excludes>
+                </filter>
+              </filters>
+              <transformers>
+                <transformer implementation="org.apache.maven.plugins.shade.resource.IncludeResourceTransformer">
+                  <resource>META-INF/agent-sync-LICENSE</resource>
+                  <file>${project.basedir}/../LICENSE</file>
                 </transformer>
               </transformers>
             </configuration>

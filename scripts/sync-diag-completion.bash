@@ -8,7 +8,7 @@ _sync_diag_options() {
     cleanup) echo "--color --dry-run --help --history-older-than --json --no-input --older-than --outfile --output --quiet --run --stale-agents --state --store --verbose --version" ;;
     deregister) echo "--color --help --json --no-input --outfile --output --quiet --run --store --verbose --version" ;;
     diagnose) echo "--all --color --fix --help --json --no-input --outfile --output --quiet --run --store --verbose --version --yes" ;;
-    doctor) echo "--color --help --json --no-input --outfile --output --quiet --run --store --strict --verbose --version" ;;
+    doctor) echo "--color --help --json --no-input --outfile --output --quiet --run --sql --store --strict --verbose --version" ;;
     excuse) echo "--color --dry-run --help --json --no-input --outfile --output --quiet --reason --run --store --verbose --version" ;;
     exec) echo "--color --help --json --no-input --outfile --output --quiet --role --run --store --verbose --version" ;;
     explain) echo "--color --help --json --no-input --outfile --output --quiet --run --store --verbose --version" ;;

@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.Comparator;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
@@ -24,6 +25,8 @@ class JarLicensesIT {
   private static final Map<String, Set<String>> LICENSES =
       Map.ofEntries(
           entry("io/agentsync/", Set.of(APACHE)),
+          entry("io/agentsync/postgresql/", Set.of("META-INF/agent-sync-LICENSE: Apache License")),
+          entry("org/postgresql/", Set.of("META-INF/LICENSE: PostgreSQL Global Development Group")),
           entry("picocli/", Set.of(APACHE)),
           entry("org/jspecify/", Set.of(APACHE)),
           entry("org/slf4j/", Set.of("META-INF/LICENSE.txt: QOS.ch")),
@@ -50,7 +53,7 @@ class JarLicensesIT {
                   "META-INF/Netty-LICENSES: Matthew J. Francis")));
 
   @ParameterizedTest
-  @ValueSource(strings = {"sync-diag.jar", "sync-diag-zookeeper.jar"})
+  @ValueSource(strings = {"sync-diag.jar", "sync-diag-postgresql.jar", "sync-diag-zookeeper.jar"})
   void allCodeInAJarHasItsLicence(String name) throws IOException {
     try (JarFile jar = new JarFile(Path.of("target", name).toFile())) {
       Set<String> owners = new TreeSet<>();
@@ -73,7 +76,7 @@ class JarLicensesIT {
     String name = entry.replaceFirst("^META-INF/versions/[0-9]+/", "");
     return LICENSES.keySet().stream()
         .filter(name::startsWith)
-        .findFirst()
+        .max(Comparator.comparing(String::length))
         .orElseThrow(() -> new AssertionError("the licence of this is not known: " + entry));
   }
 

@@ -53,6 +53,7 @@ class PlainWordsTest {
                 "spring-boot-starter/src",
                 "testkit/src",
                 "testkit-tests/src",
+                "postgresql/src",
                 "zookeeper/src",
                 "cli/src",
                 "examples/src",

@@ -21,7 +21,7 @@ class SourcesTest {
   @Test
   void noClassNameIsUsedTwice() throws IOException {
     Map<String, Long> uses =
-        sources("sdk", "zookeeper", "cli").stream()
+        sources("sdk", "postgresql", "zookeeper", "cli").stream()
             .map(SourcesTest::className)
             .filter(name -> !name.equals("package-info"))
             .collect(groupingBy(Function.identity(), counting()));
@@ -32,7 +32,7 @@ class SourcesTest {
   @Test
   void theArchitectureNamesClassesThatExist() throws IOException {
     Set<String> known =
-        sources("sdk", "testkit", "zookeeper", "cli", "benchmark").stream()
+        sources("sdk", "testkit", "postgresql", "zookeeper", "cli", "benchmark").stream()
             .map(SourcesTest::className)
             .collect(Collectors.toSet());
     List<String> named =

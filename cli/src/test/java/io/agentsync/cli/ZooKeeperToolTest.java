@@ -28,7 +28,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class ZooKeeperToolTest {
 
   /** A call of each mode, with its exit code. */
-  private static final List<Map.Entry<String, Integer>> A_DAY =
+  static final List<Map.Entry<String, Integer>> A_DAY =
       List.of(
           Map.entry("register a --role builder --capability build", 0),
           Map.entry("heartbeat a", 0),
@@ -62,7 +62,7 @@ class ZooKeeperToolTest {
 
   @TempDir Path directory;
 
-  private static Ran run(String location, String call, String... more) {
+  static Ran run(String location, String call, String... more) {
     String[] words = call.isEmpty() ? new String[0] : call.split(" ", -1);
     return Tool.in(Map.of("AGENT_SYNC_STORE", location)).run(Tool.plus(words, more));
   }
@@ -224,7 +224,7 @@ class ZooKeeperToolTest {
   }
 
   /** A port without a listener. */
-  private static int unused() throws IOException {
+  static int unused() throws IOException {
     try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
       return socket.getLocalPort();
     }

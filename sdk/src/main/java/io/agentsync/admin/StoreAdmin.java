@@ -9,6 +9,7 @@ import io.agentsync.internal.session.StoreHandle;
 import io.agentsync.journal.JournalName;
 import io.agentsync.journal.JournalStore;
 import io.agentsync.journal.Space;
+import io.agentsync.journal.StoreCheckup;
 import io.agentsync.model.Arguments;
 import io.agentsync.model.Cause;
 import io.agentsync.model.Check;
@@ -164,6 +165,11 @@ public final class StoreAdmin {
   /** Checks only the location of the store; works without a store, too. */
   public List<Check> checkUpPlace() {
     return remedies.complete(check().place());
+  }
+
+  /** Returns the script that creates the store, if its engine has one. */
+  public Optional<String> setupScript() {
+    return store instanceof StoreCheckup place ? place.setupScript() : Optional.empty();
   }
 
   /**

@@ -90,6 +90,10 @@ public record Location(String scheme, String address) {
           existing(text).or(() -> expand(text, environment)));
     }
     Matcher uri = Forms.URI.matcher(text);
+    if (text.matches("(\\w+=\\S* +)*dbname=.*")) {
+      throw new InvalidRequestException(
+          "The location of the store is a list of settings for psql. Write postgresql://user@host/database.");
+    }
     if (!uri.matches()) {
       return directory(text);
     }
@@ -229,11 +233,14 @@ public record Location(String scheme, String address) {
 
   private static InvalidRequestException refused(
       String text, String reason, Optional<String> right) {
-    // By mistake, it may contain a password.
-    String shown = text.isEmpty() || text.contains("@") ? "" : " \"%s\"".formatted(text);
+    String shown = text.isEmpty() || mayHavePassword(text) ? "" : " \"%s\"".formatted(text);
     String remedy =
-        right.filter(form -> !form.contains("@")).map("Write %s."::formatted).orElse(WHOLE_PATH);
+        right.filter(form -> !mayHavePassword(form)).map("Write %s."::formatted).orElse(WHOLE_PATH);
     return new InvalidRequestException(
         "The location%s of the store %s. %s".formatted(shown, reason, remedy));
+  }
+
+  private static boolean mayHavePassword(String text) {
+    return text.contains("@") || text.toLowerCase(Locale.ROOT).contains("password=");
   }
 }

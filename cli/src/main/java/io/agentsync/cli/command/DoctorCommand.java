@@ -2,6 +2,7 @@ package io.agentsync.cli.command;
 
 import io.agentsync.AgentSynchronizer;
 import io.agentsync.cli.render.CheckupReport;
+import io.agentsync.model.InvalidRequestException;
 import io.agentsync.model.StoreException;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -21,6 +22,11 @@ final class DoctorCommand extends Mode<ExitCode> {
   @Option(names = "--strict", description = "Exit with 1 for warnings, too.")
   boolean strict;
 
+  @Option(
+      names = "--sql",
+      description = "Only print the script that creates a store in PostgreSQL.")
+  boolean sql;
+
   DoctorCommand(Invocation call) {
     super(call);
   }
@@ -28,6 +34,17 @@ final class DoctorCommand extends Mode<ExitCode> {
   @Override
   public ExitCode call() {
     try (AgentSynchronizer synchronizer = call.openOrCreate()) {
+      if (sql) {
+        call.write(
+            synchronizer
+                .admin()
+                .setupScript()
+                .orElseThrow(
+                    () ->
+                        new InvalidRequestException(
+                            "--sql needs a store such as postgresql://user@host/database. Others need no script.")));
+        return ExitCode.DONE;
+      }
       call.warnOfRelativeStore();
       requireStore(synchronizer);
       CheckupReport report =

@@ -69,7 +69,7 @@ final class FileSystems {
           root.toString(),
           "is on a file system of type %s, where appends and locks of several processes cannot be"
                   .formatted(type)
-              + " trusted. Use a local directory, or zookeeper://host:2181/name for several machines.",
+              + " trusted. Use a local directory, or postgresql://host/database or zookeeper://host:2181/name for several machines.",
           null);
     }
     if (type.equals("overlay")) {

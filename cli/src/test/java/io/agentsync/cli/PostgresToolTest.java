@@ -1,0 +1,64 @@
+package io.agentsync.cli;
+
+import static io.agentsync.cli.ZooKeeperToolTest.run;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeFalse;
+
+import io.agentsync.cli.Tool.Ran;
+import java.io.IOException;
+import java.util.Map;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The tool on a store in PostgreSQL. */
+class PostgresToolTest {
+
+  @Test
+  @Tag("slow")
+  void everyModeWorksAsOnADirectory() throws Exception {
+    Process server =
+        new ProcessBuilder("../scripts/postgresql", "" + ZooKeeperToolTest.unused())
+            .redirectErrorStream(true)
+            .start();
+    try {
+      String said = server.inputReader().readLine();
+      assumeFalse(said.contains("no initdb"), said);
+      assertThat(said).contains("server answers");
+      String location = said.substring(said.indexOf("postgresql://"));
+
+      for (Map.Entry<String, Integer> each : ZooKeeperToolTest.A_DAY) {
+        Ran ran = run(location, each.getKey());
+        assertThat(ran.code()).as(each.getKey() + ran.out() + ran.err()).isEqualTo(each.getValue());
+      }
+    } finally {
+      server.destroy();
+      server.waitFor();
+    }
+  }
+
+  @Test
+  void anUnreachableServerExitsWith4_andIsNamed() throws IOException {
+    String server = "127.0.0.1:" + ZooKeeperToolTest.unused();
+
+    Ran ran = run("postgresql://" + server + "/agents?connect-timeout=1s", "list");
+
+    assertThat(ran.code()).isEqualTo(4);
+    assertThat(ran.err()).contains(server);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"list", "list --json", "doctor", "stats --check", "exec a true"})
+  void aPasswordInTheLocationIsRefused_andInNoOutput(String call) {
+    Ran ran = run("postgresql://me:secret@127.0.0.1:1/agents", call);
+
+    assertThat(ran.out() + ran.err()).contains(".pgpass").doesNotContain("secret");
+  }
+
+  @Test
+  void theScriptIsPrintedWithoutAServer() {
+    assertThat(run("postgresql://me@127.0.0.1:1/agents?schema=team", "doctor --sql").out())
+        .contains("CREATE TABLE journal", "GRANT USAGE ON SCHEMA \"team\" TO \"me\"");
+  }
+}

@@ -1,0 +1,158 @@
+package io.agentsync.postgresql;
+
+import io.agentsync.model.Check;
+import io.agentsync.model.StoreException;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Objects;
+
+/** Checks a database for {@code sync-diag doctor}, and creates nothing. */
+record PostgresCheckup(Database database, Schema schema) {
+
+  private static final String MISSING_RIGHTS =
+      """
+      SELECT kind || ' on ' || name
+      FROM unnest('{journal,records,tombstone,session,note,sign_of_life}'::text[]) name,
+        unnest('{SELECT,INSERT,UPDATE,DELETE}'::text[]) kind
+      WHERE NOT has_table_privilege(name, kind) AND (name, kind) <> ('records', 'UPDATE')
+      UNION SELECT kind || ' on notifications' FROM unnest('{USAGE,SELECT}'::text[]) kind
+      WHERE NOT has_sequence_privilege('notifications', kind)
+      UNION SELECT 'UPDATE on store_format' WHERE NOT has_column_privilege('store_format', 'pruned', 'UPDATE')
+      UNION SELECT 'EXECUTE on ' || name FROM unnest('{append_records,is_connected,expire}'::regproc[]) name
+      WHERE NOT has_function_privilege(name::oid, 'EXECUTE')
+      """;
+
+  private static final String MAY_CREATE =
+      """
+      SELECT coalesce((SELECT has_schema_privilege(oid, 'CREATE') FROM pg_namespace WHERE nspname = ?),
+        has_database_privilege(current_database(), 'CREATE'))
+      """;
+
+  private static final String FREE_CONNECTIONS =
+      """
+      SELECT least(
+        current_setting('max_connections')::int - current_setting('superuser_reserved_connections')::int - count(datid),
+        (SELECT nullif(rolconnlimit, -1) FROM pg_roles WHERE rolname = user) - count(*) FILTER (WHERE usename = user))
+      FROM pg_stat_activity
+      """;
+
+  private static final String RUN_SCRIPT =
+      "let the owner of the database run what sync-diag doctor --sql prints";
+
+  List<Check> run() {
+    Check server =
+        check(
+            "server",
+            link ->
+                Check.ok(
+                    "server",
+                    "PostgreSQL %s answers, without a pooler"
+                        .formatted(text(link, "SHOW server_version"))));
+    if (server.grade() != Check.Grade.OK) {
+      return List.of(server);
+    }
+    return List.of(
+        server,
+        check("tls", PostgresCheckup::tls),
+        check("schema", this::tables),
+        check("rights", this::rights),
+        check("connections", PostgresCheckup::connections),
+        check("durability", PostgresCheckup::durability),
+        check("notifications", PostgresCheckup::notifications));
+  }
+
+  private Check check(String name, Database.Work<Check> work) {
+    try {
+      return database.call(work);
+    } catch (StoreException e) {
+      int remedy = e.reason().lastIndexOf(". ");
+      return remedy < 0
+          ? Check.problem(name, e.reason(), "try again")
+          : Check.problem(name, e.reason().substring(0, remedy), e.reason().substring(remedy + 2));
+    }
+  }
+
+  private static String text(Link link, String sql) throws SQLException {
+    return link.query(sql, row -> Objects.requireNonNullElse(row.getString(1), "")).get(0);
+  }
+
+  private static Check tls(Link link) throws SQLException {
+    String version = text(link, "SELECT version FROM pg_stat_ssl WHERE pid = pg_backend_pid()");
+    if (!version.isEmpty()) {
+      return Check.ok("tls", "the connection is encrypted by " + version);
+    }
+    return link.is("SELECT inet_client_addr() = inet_server_addr()")
+        ? Check.ok("tls", "not used; the connection comes from the machine of the server")
+        : Check.warning(
+            "tls",
+            "records cross the network as plain text",
+            "turn ssl on in the server, and add sslmode=verify-full to the location");
+  }
+
+  private Check tables(Link link) throws SQLException {
+    String name = database.location.schema();
+    if (!schema.exists(link)) {
+      return Check.ok("schema", name + " has no tables yet");
+    }
+    String found =
+        "%s has version %s, and %s of records"
+            .formatted(
+                name,
+                Schema.VERSION,
+                text(link, "SELECT pg_size_pretty(pg_total_relation_size('records'))"));
+    return link.is("SELECT current_setting('autovacuum')::boolean")
+        ? Check.ok("schema", found)
+        : Check.warning(
+            "schema", found + "; what a cleanup deletes is not freed", "turn autovacuum on");
+  }
+
+  private Check rights(Link link) throws SQLException {
+    String user = database.location.user();
+    if (link.is("SELECT current_setting('is_superuser')::boolean")) {
+      return Check.warning(
+          "rights", user + " is a superuser", "give the agents a role of their own");
+    }
+    if (!schema.exists(link)) {
+      return link.is(MAY_CREATE, database.location.schema())
+          ? Check.ok("rights", user + " may create the tables, which the first agent does")
+          : Check.problem("rights", user + " may not create the tables", RUN_SCRIPT);
+    }
+    String missing = String.join(", ", link.query(MISSING_RIGHTS, row -> row.getString(1)));
+    return missing.isEmpty()
+        ? Check.ok("rights", user + " may use all tables")
+        : Check.problem("rights", user + " lacks " + missing, RUN_SCRIPT);
+  }
+
+  private static Check connections(Link link) throws SQLException {
+    int processes = Math.max(0, Integer.parseInt(text(link, FREE_CONNECTIONS)) / 2);
+    String found = "enough for %s more processes, with two each".formatted(processes);
+    return processes >= 5
+        ? Check.ok("connections", found)
+        : Check.warning("connections", found, "raise max_connections, or the limit of the role");
+  }
+
+  private static Check durability(Link link) throws SQLException {
+    if (!link.is("SELECT current_setting('fsync')::boolean")) {
+      return Check.warning("durability", "a power cut may take back outcomes", "turn fsync on");
+    }
+    return link.run(
+            "SELECT FROM pg_stat_replication WHERE current_setting('synchronous_standby_names') = ''")
+        ? Check.warning(
+            "durability",
+            "a failover to an asynchronous replica may take back outcomes",
+            "name a replica in synchronous_standby_names")
+        : Check.ok("durability", "records are on the disk before any agent reads them");
+  }
+
+  private static Check notifications(Link link) throws SQLException {
+    link.run("LISTEN agent_sync_doctor; NOTIFY agent_sync_doctor, 'hello'");
+    boolean arrived = !link.notifications(Database.SHORT.toNanos()).isEmpty();
+    link.run("UNLISTEN agent_sync_doctor");
+    return arrived
+        ? Check.ok("notifications", "a notification arrived")
+        : Check.warning(
+            "notifications",
+            "none arrived: agents go on up to a second late",
+            "connect without a proxy");
+  }
+}

@@ -1,0 +1,246 @@
+package io.agentsync.postgresql;
+
+import io.agentsync.internal.engine.SessionDescription;
+import io.agentsync.internal.machine.ProcessTable;
+import io.agentsync.journal.JournalStore.Life;
+import io.agentsync.journal.JournalStore.Session;
+import io.agentsync.journal.JournalStore.SessionInfo;
+import io.agentsync.journal.NoteRules;
+import io.agentsync.model.Moment;
+import io.agentsync.model.StoreUnreachableException;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentSkipListMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Keeps the sessions of this process, and judges those of others.
+ *
+ * <p>A session is ALIVE while the {@link Lifeline} of its process is connected. A lost connection
+ * proves nothing, since a restart of the server ends them all. It is DEAD once its process is gone
+ * from this machine, or has given no sign for its timeout ({@code expire} in the schema). A process
+ * that comes back after that goes on in a new session.
+ */
+final class PostgresSessions {
+
+  private static final String PROCESS = "process";
+  private static final String READ =
+      "SELECT id, description, dead, is_connected(process) FROM session";
+
+  private static final String SIGN =
+      """
+      INSERT INTO sign_of_life VALUES (?) ON CONFLICT (process) DO UPDATE SET seen = now()
+      RETURNING pg_sequence_last_value('notifications')
+      """;
+
+  private static final String NOTE =
+      """
+      INSERT INTO note SELECT id, unnest(?), unnest(?) FROM session WHERE id = ? AND NOT dead
+      ON CONFLICT (session, slot) DO UPDATE SET bytes = excluded.bytes
+      """;
+
+  private record Found(String id, SessionDescription description, Life life) {}
+
+  final Lifeline lifeline;
+  private final Database database;
+  private final Duration timeout;
+  private final Set<Own> own = ConcurrentHashMap.newKeySet();
+
+  /** What an outage has held up. It is tried again with each sign of life. */
+  private final Set<Database.Work<?>> unfinished = ConcurrentHashMap.newKeySet();
+
+  private volatile @Nullable Link signedOn;
+  private @Nullable Link renewedOn;
+
+  /** Until then, no observer can declare a session of this process dead. */
+  private volatile long safeUntil = System.nanoTime();
+
+  PostgresSessions(Database database) {
+    this.database = database;
+    this.timeout = database.location.sessionTimeout();
+    this.lifeline = new Lifeline(database, this::keepAlive);
+  }
+
+  private long keepAlive(Link link) throws SQLException {
+    long start = System.nanoTime();
+    long notifications = link.query(SIGN, row -> row.getLong(1), lifeline.process).get(0);
+    if (link == signedOn && start - safeUntil < 0) {
+      safeUntil = start + timeout.toNanos();
+    } else {
+      signedOn = link;
+      safeUntil = start;
+      database.send(this::renew);
+    }
+    unfinished.forEach(
+        work ->
+            database.send(
+                open -> {
+                  work.run(open);
+                  return unfinished.remove(work);
+                }));
+    return notifications;
+  }
+
+  /** Replaces the sessions that have expired, if any can have; returns whether it had to look. */
+  boolean renew(Link link) throws SQLException {
+    long start = System.nanoTime();
+    if (own.isEmpty() || (start - safeUntil < 0 && link == renewedOn)) {
+      return false;
+    }
+    // First the sign, which waits for an observer that is about to judge.
+    link.run(SIGN, lifeline.process);
+    for (Own session : own) {
+      if (!link.is("SELECT NOT dead FROM session WHERE id = ?", session.id)) {
+        session.begin(link);
+      }
+    }
+    safeUntil = start + timeout.toNanos();
+    renewedOn = link;
+    return true;
+  }
+
+  Session open(PostgresStore store, Moment began) {
+    Own session =
+        new Own(SessionDescription.ofThisProcess(began).with(PROCESS, ProcessTable.identity()));
+    try {
+      store.write(session::begin);
+    } catch (StoreUnreachableException e) {
+      unfinished.add(session::delete);
+      throw e;
+    }
+    own.add(session);
+    return session;
+  }
+
+  /** Returns one session, or else all. Records the deaths that it can prove, which are for ever. */
+  List<SessionInfo> read(Link link, Optional<String> only) throws SQLException {
+    List<SessionInfo> all = new ArrayList<>();
+    for (Found found : find(link, only)) {
+      boolean judged = found.life() == Life.UNKNOWN && judge(link, found);
+      for (Found now : judged ? find(link, Optional.of(found.id())) : List.of(found)) {
+        all.add(now.description().info(now.id(), now.life()));
+      }
+    }
+    return all;
+  }
+
+  private static List<Found> find(Link link, Optional<String> only) throws SQLException {
+    return link.query(
+        READ + (only.isPresent() ? " WHERE id = ?" : " ORDER BY id"),
+        row ->
+            new Found(
+                row.getString(1),
+                SessionDescription.read(row.getBytes(2)),
+                row.getBoolean(3) ? Life.DEAD : row.getBoolean(4) ? Life.ALIVE : Life.UNKNOWN),
+        only.stream().toArray());
+  }
+
+  private boolean judge(Link link, Found found) throws SQLException {
+    if (!link.is("SELECT has_table_privilege('session', 'UPDATE')")) {
+      return false;
+    }
+    if (found.description().get(PROCESS).filter(ProcessTable::isGone).isPresent()) {
+      return link.run("UPDATE session SET dead = true WHERE id = ? RETURNING id", found.id());
+    }
+    return !database.hasJustFailed() && link.run("SELECT expire(?)", found.id());
+  }
+
+  /** A session of this process. Only the thread of the database changes its id. */
+  private final class Own implements Session {
+    private final SessionDescription description;
+    private final SortedMap<Integer, byte[]> notes = new ConcurrentSkipListMap<>();
+    private final Database.Work<?> writeAll = link -> write(link, id(), new TreeMap<>(notes));
+    private volatile String id = "";
+
+    /** Stays the same while an insertion is repeated. */
+    private String next = "";
+
+    Own(SessionDescription description) {
+      this.description = description;
+    }
+
+    String begin(Link link) throws SQLException {
+      next = next.equals(id) ? lifeline.newSession() : next;
+      link.run(
+          "INSERT INTO session VALUES (?, ?, ? * interval '1 ms', ?) ON CONFLICT DO NOTHING",
+          next,
+          lifeline.process,
+          timeout.toMillis(),
+          description.bytes());
+      write(link, next, new TreeMap<>(notes));
+      id = next;
+      return id;
+    }
+
+    @Override
+    public String id() {
+      return id;
+    }
+
+    @Override
+    public void note(SortedMap<Integer, byte[]> changed) {
+      NoteRules.require(changed);
+      SortedMap<Integer, byte[]> copy = new TreeMap<>(changed);
+      copy.replaceAll((slot, note) -> note.clone());
+      if (own.contains(this)) {
+        notes.putAll(copy);
+        nowOrLater(
+            link -> {
+              renew(link);
+              return write(link, id, copy);
+            },
+            writeAll);
+      }
+    }
+
+    private static boolean write(Link link, String session, SortedMap<Integer, byte[]> some)
+        throws SQLException {
+      return !some.isEmpty()
+          && link.run(
+              NOTE,
+              some.keySet().toArray(Integer[]::new),
+              some.values().toArray(byte[][]::new),
+              session);
+    }
+
+    @Override
+    public void end(Moment at) {
+      byte[] ended = description.endedAt(at).bytes();
+      leave(
+          link ->
+              link.run("UPDATE session SET dead = true, description = ? WHERE id = ?", ended, id));
+    }
+
+    @Override
+    public void close() {
+      leave(this::delete);
+    }
+
+    boolean delete(Link link) throws SQLException {
+      return link.run("DELETE FROM session WHERE id = ?", next);
+    }
+
+    private void leave(Database.Work<?> work) {
+      if (own.remove(this)) {
+        nowOrLater(work, work);
+      }
+    }
+
+    /** Neither a heartbeat nor an exit waits long for the server. */
+    private void nowOrLater(Database.Work<?> now, Database.Work<?> later) {
+      try {
+        database.call(Database.SHORT, now);
+      } catch (StoreUnreachableException e) {
+        unfinished.add(later);
+        database.sendIfIdle(later);
+      }
+    }
+  }
+}

@@ -1,0 +1,400 @@
+package io.agentsync.postgresql;
+
+import io.agentsync.journal.Journal;
+import io.agentsync.journal.JournalName;
+import io.agentsync.journal.JournalStore;
+import io.agentsync.journal.Notifier;
+import io.agentsync.journal.PrunedHistory;
+import io.agentsync.journal.Retention;
+import io.agentsync.journal.Retention.Fate;
+import io.agentsync.journal.Space;
+import io.agentsync.journal.StoreCheckup;
+import io.agentsync.model.Check;
+import io.agentsync.model.Durability;
+import io.agentsync.model.Moment;
+import io.agentsync.model.StoreUnreachableException;
+import io.agentsync.postgresql.Database.Work;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/** A store in a schema. All that a process opens at one location share its two connections. */
+final class PostgresStore implements JournalStore, StoreCheckup {
+
+  private static final Map<DatabaseLocation, Shared> OPEN = new HashMap<>();
+  private static final String IN_SPACE = " WHERE kind = ? AND run = ?";
+  private static final String NAMED = IN_SPACE + " AND name = ?";
+  private static final String CURRENT = " AND archived IS NULL";
+  private static final String ARCHIVED = " AND archived IS NOT NULL";
+
+  private static final String REMOVE =
+      """
+      WITH removed AS (
+        UPDATE journal SET archived = now() WHERE id = ? AND archived IS NULL RETURNING *)
+      INSERT INTO tombstone SELECT kind, run, name, ? FROM removed
+      ON CONFLICT (kind, run, name) DO UPDATE SET bytes = excluded.bytes
+      """;
+
+  /** The archived journals of a name beyond 64 MiB, except for the newest. */
+  private static final String TOO_MANY =
+      "SELECT id FROM (SELECT id, length, sum(length) OVER (ORDER BY number DESC) FROM journal"
+          + NAMED
+          + ARCHIVED
+          + ") newer WHERE sum > greatest(length, 64 << 20)";
+
+  private static final class Shared {
+    final Database database;
+    final Schema schema;
+    final PostgresSessions sessions;
+    final PostgresLocks locks;
+    final Set<PostgresStore> users = new HashSet<>();
+
+    Shared(DatabaseLocation location) {
+      database = new Database(location);
+      schema = new Schema(location);
+      sessions = new PostgresSessions(database);
+      locks = new PostgresLocks(database);
+    }
+  }
+
+  private record Archived(long id, JournalName name, Instant at) {}
+
+  private final Shared shared;
+  private final Duration patience;
+
+  private PostgresStore(Shared shared, Duration patience) {
+    this.shared = shared;
+    this.patience = patience;
+  }
+
+  static PostgresStore open(DatabaseLocation location) {
+    synchronized (OPEN) {
+      PostgresStore store =
+          new PostgresStore(OPEN.computeIfAbsent(location, Shared::new), location.connectTimeout());
+      store.shared.users.add(store);
+      return store;
+    }
+  }
+
+  @Override
+  public Optional<Journal> open(JournalName name) {
+    return query("SELECT id FROM journal" + NAMED + CURRENT, row -> row.getLong(1), key(name))
+        .stream()
+        .findFirst()
+        .map(id -> new PostgresJournal(this, name, id));
+  }
+
+  <T> T call(Work<T> work) {
+    return shared.database.call(patience, work);
+  }
+
+  void send(Work<?> work) {
+    shared.database.send(work);
+  }
+
+  /** Creates the store and replaces expired sessions first. */
+  <T> T write(Work<T> work) {
+    return call(
+        link -> {
+          shared.schema.create(link);
+          shared.sessions.renew(link);
+          return work.run(link);
+        });
+  }
+
+  /** Finds nothing in a store that has not been created. */
+  private <T> List<T> find(Work<List<T>> work) {
+    return call(link -> shared.schema.exists(link) ? work.run(link) : List.of());
+  }
+
+  private <T> List<T> query(String sql, Link.Row<T> reader, Object... values) {
+    return find(link -> link.query(sql, reader, values));
+  }
+
+  private void change(String sql, Object... values) {
+    Work<List<Boolean>> guarded =
+        link -> shared.locks.anyLost(link) ? List.of(false) : link.query(sql, row -> true, values);
+    if (find(guarded).contains(false)) {
+      throw new StoreUnreachableException(
+          location(), "has lost a connection, and a lock with it. Try again", null);
+    }
+  }
+
+  Lifeline lifeline() {
+    return shared.sessions.lifeline;
+  }
+
+  private static Object[] key(JournalName name) {
+    return new Object[] {name.space().kind(), name.space().run().orElse(""), name.id()};
+  }
+
+  private static Space space(String kind, String run) {
+    return new Space(kind, run.isEmpty() ? Optional.empty() : Optional.of(run));
+  }
+
+  private Stream<JournalName> names(String sql, Space space) {
+    return query(sql, row -> space.journal(row.getString(1)), space.kind(), space.run().orElse(""))
+        .stream();
+  }
+
+  @Override
+  public String location() {
+    return shared.database.location.text();
+  }
+
+  @Override
+  public boolean exists() {
+    return call(shared.schema::exists);
+  }
+
+  @Override
+  public boolean locationExists() {
+    return call(link -> true);
+  }
+
+  @Override
+  public Durability durability() {
+    return Durability.POWER;
+  }
+
+  @Override
+  public Journal create(JournalName name) {
+    String sql =
+        "INSERT INTO journal (id, kind, run, name) VALUES (?, ?, ?, ?) ON CONFLICT (kind, run, name)"
+            + " WHERE archived IS NULL DO UPDATE SET changed = now() RETURNING id";
+    Object[] key = key(name);
+    return new PostgresJournal(
+        this,
+        name,
+        write(
+                link ->
+                    link.query(
+                        sql, row -> row.getLong(1), Database.newKey(), key[0], key[1], key[2]))
+            .get(0));
+  }
+
+  @Override
+  public long[] versions(Space space, List<JournalName> names) {
+    String named = IN_SPACE + " AND name = wanted";
+    String sql =
+        "SELECT coalesce((SELECT id # length FROM journal"
+            + named
+            + CURRENT
+            + "), 0)"
+            + " # coalesce((SELECT hashtextextended(md5(bytes), 0) FROM tombstone"
+            + named
+            + "), 0)"
+            + " FROM unnest(?) WITH ORDINALITY AS asked (wanted, place) ORDER BY place";
+    String run = space.run().orElse("");
+    String[] ids = names.stream().map(JournalName::id).toArray(String[]::new);
+    return query(sql, row -> row.getLong(1), space.kind(), run, space.kind(), run, ids).stream()
+        .mapToLong(it -> it)
+        .toArray();
+  }
+
+  @Override
+  public OptionalLong version(String kind) {
+    String sql = "SELECT sum(hashint8(id # length)) FROM journal WHERE kind = ?" + CURRENT;
+    return query(sql, row -> row.getLong(1), kind).stream().mapToLong(it -> it).findFirst();
+  }
+
+  @Override
+  public List<JournalName> newestFirst(Space space, List<JournalName> names) {
+    return names("SELECT name FROM journal" + IN_SPACE + CURRENT + " ORDER BY changed DESC", space)
+        .filter(Set.copyOf(names)::contains)
+        .toList();
+  }
+
+  @Override
+  public List<JournalName> list(Space space) {
+    return names("SELECT name FROM journal" + IN_SPACE + CURRENT, space).sorted().toList();
+  }
+
+  @Override
+  public List<JournalName> archived(Space space) {
+    return names("SELECT DISTINCT name FROM journal" + IN_SPACE + ARCHIVED, space)
+        .sorted()
+        .toList();
+  }
+
+  @Override
+  public List<JournalName> tombstones(Space space) {
+    return names("SELECT name FROM tombstone" + IN_SPACE, space).sorted().toList();
+  }
+
+  @Override
+  public List<Space> spaces(String kind) {
+    String sql =
+        "SELECT run FROM journal WHERE kind = ? UNION SELECT run FROM tombstone WHERE kind = ?";
+    return query(sql, row -> space(kind, row.getString(1)), kind, kind).stream().sorted().toList();
+  }
+
+  @Override
+  public Optional<byte[]> tombstone(JournalName name) {
+    return query("SELECT bytes FROM tombstone" + NAMED, row -> row.getBytes(1), key(name)).stream()
+        .findFirst();
+  }
+
+  @Override
+  public void deleteTombstone(JournalName name) {
+    change("DELETE FROM tombstone" + NAMED, key(name));
+  }
+
+  @Override
+  public void remove(Journal journal, byte[] tombstone) {
+    change(REMOVE, ((PostgresJournal) journal).id, tombstone);
+    query(TOO_MANY, row -> row.getLong(1), key(journal.name())).forEach(this::delete);
+  }
+
+  private void delete(long journal) {
+    change(
+        "DELETE FROM journal WHERE id = ?; DELETE FROM records WHERE journal = ?",
+        journal,
+        journal);
+  }
+
+  @Override
+  public void history(JournalName name, Consumer<Journal> reader) {
+    for (long id :
+        query(
+            "SELECT id FROM journal" + NAMED + ARCHIVED + " ORDER BY number",
+            row -> row.getLong(1),
+            key(name))) {
+      PostgresJournal past = new PostgresJournal(this, name, id);
+      if (past.fetchAll()) {
+        reader.accept(past);
+      }
+    }
+  }
+
+  @Override
+  public PrunedHistory prune(Duration age, Predicate<Space> where, boolean dryRun) {
+    if (!exists()) {
+      return new PrunedHistory(List.of(), List.of());
+    }
+    List<Archived> all =
+        query(
+            "SELECT id, kind, run, name, archived FROM journal WHERE archived IS NOT NULL ORDER BY number",
+            row ->
+                new Archived(
+                    row.getLong(1),
+                    space(row.getString(2), row.getString(3)).journal(row.getString(4)),
+                    row.getTimestamp(5).toInstant()));
+    List<Instant> dates = all.stream().map(Archived::at).toList();
+    Retention retention =
+        query(
+                "SELECT pruned, now() FROM store_format",
+                row ->
+                    new Retention(
+                        age,
+                        row.getTimestamp(1).toInstant(),
+                        dates,
+                        row.getTimestamp(2).toInstant()))
+            .get(0);
+    List<String> deleted = new ArrayList<>();
+    for (Archived past : all) {
+      Fate fate = retention.of(past.at(), where.test(past.name().space()));
+      if (fate == Fate.DELETE) {
+        deleted.add("history/" + past.name());
+      }
+      if (!dryRun && fate == Fate.DELETE) {
+        delete(past.id());
+      } else if (!dryRun && fate == Fate.DATE_ANEW) {
+        change("UPDATE journal SET archived = now() WHERE id = ?", past.id());
+      }
+    }
+    if (!dryRun) {
+      change("UPDATE store_format SET pruned = now()");
+    }
+    return new PrunedHistory(deleted, retention.warnings());
+  }
+
+  @Override
+  public List<String> deleteLeftovers(Duration age) {
+    change("DELETE FROM sign_of_life WHERE process NOT IN (SELECT process FROM session)");
+    return List.of();
+  }
+
+  @Override
+  public StoreLock lock(String purpose, Duration longest) {
+    return shared.locks.take(this, purpose, longest);
+  }
+
+  @Override
+  public Session openSession(Moment began) {
+    return shared.sessions.open(this, began);
+  }
+
+  @Override
+  public List<SessionInfo> sessions() {
+    return find(link -> shared.sessions.read(link, Optional.empty()));
+  }
+
+  @Override
+  public Life probe(String session) {
+    List<SessionInfo> found =
+        Lifeline.isSession(session)
+            ? find(link -> shared.sessions.read(link, Optional.of(session)))
+            : List.of();
+    return found.isEmpty() ? Life.UNKNOWN : found.get(0).life();
+  }
+
+  @Override
+  public List<byte[]> notes(String session) {
+    String sql =
+        "SELECT coalesce(bytes, '') FROM generate_series(0, (SELECT max(slot) FROM note WHERE session = ?)) place"
+            + " LEFT JOIN note ON session = ? AND slot = place ORDER BY place";
+    return Lifeline.isSession(session)
+        ? query(sql, row -> row.getBytes(1), session, session)
+        : List.of();
+  }
+
+  @Override
+  public void deleteSession(String session) {
+    if (probe(session) == Life.DEAD) {
+      change("DELETE FROM session WHERE id = ?", session);
+    }
+  }
+
+  @Override
+  public Notifier notifier(Session session) {
+    return lifeline().notifier();
+  }
+
+  @Override
+  public JournalStore withShortTimeout() {
+    return new PostgresStore(shared, Database.SHORT);
+  }
+
+  @Override
+  public List<Check> checkUp() {
+    return new PostgresCheckup(shared.database, shared.schema).run();
+  }
+
+  @Override
+  public Optional<String> setupScript() {
+    return Optional.of(shared.schema.script());
+  }
+
+  @Override
+  public void close() {
+    synchronized (OPEN) {
+      if (!shared.users.remove(this) || !shared.users.isEmpty()) {
+        return;
+      }
+      OPEN.remove(shared.database.location);
+    }
+    shared.database.close();
+    lifeline().close();
+  }
+}

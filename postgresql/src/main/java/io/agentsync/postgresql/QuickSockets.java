@@ -1,0 +1,59 @@
+package io.agentsync.postgresql;
+
+import java.io.FilterInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.InetAddress;
+import java.net.Socket;
+import java.net.SocketTimeoutException;
+import javax.net.SocketFactory;
+
+/**
+ * Makes sockets on which a read with a timeout of 1 ms ends at once. The driver makes such a read
+ * after each notification, before it passes that on. Public only for the driver.
+ */
+public final class QuickSockets extends SocketFactory {
+
+  /** For the driver. */
+  public QuickSockets() {}
+
+  @Override
+  public Socket createSocket() {
+    return new Socket() {
+      @Override
+      public InputStream getInputStream() throws IOException {
+        return new FilterInputStream(super.getInputStream()) {
+          @Override
+          public int read(byte[] bytes, int from, int length) throws IOException {
+            if (getSoTimeout() == 1 && available() == 0) {
+              throw new SocketTimeoutException();
+            }
+            return super.read(bytes, from, length);
+          }
+        };
+      }
+    };
+  }
+
+  @Override
+  public Socket createSocket(String host, int port) throws IOException {
+    return new Socket(host, port);
+  }
+
+  @Override
+  public Socket createSocket(InetAddress host, int port) throws IOException {
+    return new Socket(host, port);
+  }
+
+  @Override
+  public Socket createSocket(String host, int port, InetAddress local, int localPort)
+      throws IOException {
+    return new Socket(host, port, local, localPort);
+  }
+
+  @Override
+  public Socket createSocket(InetAddress host, int port, InetAddress local, int localPort)
+      throws IOException {
+    return new Socket(host, port, local, localPort);
+  }
+}

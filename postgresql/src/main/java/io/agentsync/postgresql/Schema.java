@@ -1,0 +1,112 @@
+package io.agentsync.postgresql;
+
+import io.agentsync.model.StoreException;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.sql.SQLException;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/** Finds and creates the tables of a store. Only the thread of the {@link Database} uses it. */
+final class Schema {
+
+  static final int VERSION = 1;
+
+  private static final String LOCK = "SELECT pg_advisory_xact_lock(hashtext('agent-sync'), 0);";
+
+  private static final String RIGHTS =
+      """
+      GRANT USAGE ON SCHEMA %1$s TO %2$s;
+      GRANT SELECT, INSERT, UPDATE, DELETE ON journal, tombstone, session, note, sign_of_life TO %2$s;
+      GRANT SELECT, INSERT, DELETE ON records TO %2$s;
+      GRANT SELECT, UPDATE (pruned) ON store_format TO %2$s;
+      GRANT USAGE, SELECT ON notifications TO %2$s;
+      GRANT EXECUTE ON FUNCTION append_records, is_connected, expire TO %2$s;
+      """;
+
+  private final DatabaseLocation location;
+  private final String name;
+  private @Nullable Link foundOn;
+
+  Schema(DatabaseLocation location) {
+    this.location = location;
+    this.name = quoted(location.schema());
+  }
+
+  /** Asks the catalog, in which missing rights do not look like missing tables. */
+  boolean exists(Link link) throws SQLException {
+    if (foundOn == link) {
+      return true;
+    }
+    if (!link.run(
+        "SELECT FROM pg_tables WHERE schemaname = ? AND tablename = 'store_format'",
+        location.schema())) {
+      return false;
+    }
+    // New tables are in the catalog a moment before they can be used.
+    link.run(LOCK);
+    int version =
+        link.query("SELECT max(version) FROM " + name + ".store_format", row -> row.getInt(1))
+            .get(0);
+    if (version != VERSION) {
+      throw new StoreException(
+          location.text(),
+          "has tables of version %s, and this agent-sync knows version %s. Upgrade agent-sync"
+              .formatted(version, VERSION),
+          null);
+    }
+    foundOn = link;
+    return true;
+  }
+
+  /** Creates the tables in one transaction, unless they exist or another process is faster. */
+  void create(Link link) throws SQLException {
+    if (exists(link)) {
+      return;
+    }
+    // Even with IF NOT EXISTS, creating a schema needs a right that its owner may lack.
+    boolean there = link.run("SELECT FROM pg_namespace WHERE nspname = ?", location.schema());
+    try {
+      link.run(
+          LOCK
+              + (there ? "" : "CREATE SCHEMA " + name + ";")
+              + tables().replaceFirst("store_format", name + ".$0"));
+    } catch (SQLException e) {
+      if (!exists(link)) {
+        throw e;
+      }
+    }
+  }
+
+  /**
+   * Returns a script that creates the tables if necessary, and gives the user of the location its
+   * rights.
+   */
+  String script() {
+    return """
+        BEGIN;
+        CREATE SCHEMA IF NOT EXISTS %1$s;
+        SET LOCAL search_path = %1$s;
+        DO $tables$ BEGIN IF to_regclass('store_format') IS NULL THEN
+
+        %2$s
+        END IF; END $tables$;
+        %3$sCOMMIT;
+        """
+        .formatted(name, tables(), RIGHTS.formatted(name, quoted(location.user())));
+  }
+
+  private static String quoted(String name) {
+    return '"' + name.replace("\"", "\"\"") + '"';
+  }
+
+  private static String tables() {
+    try (InputStream in = Objects.requireNonNull(Schema.class.getResourceAsStream("schema.sql"))) {
+      return new String(in.readAllBytes(), StandardCharsets.UTF_8);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+}

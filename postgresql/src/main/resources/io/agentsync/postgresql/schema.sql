@@ -1,0 +1,97 @@
+CREATE TABLE store_format (
+  version integer PRIMARY KEY,
+  pruned timestamptz NOT NULL DEFAULT now()
+);
+INSERT INTO store_format VALUES (1);
+
+-- Ids are random, so that none is used twice after a failover. Outside of runs, run is ''.
+CREATE TABLE journal (
+  id bigint PRIMARY KEY,
+  number bigint GENERATED ALWAYS AS IDENTITY,
+  kind text NOT NULL,
+  run text NOT NULL,
+  name text NOT NULL,
+  length bigint NOT NULL DEFAULT 0,
+  changed timestamptz NOT NULL DEFAULT now(),
+  archived timestamptz
+) WITH (fillfactor = 50);
+CREATE UNIQUE INDEX ON journal (kind, run, name) WHERE archived IS NULL;
+CREATE INDEX ON journal (kind, run, name) WHERE archived IS NOT NULL;
+
+-- The records of one append, each with a line feed. start counts the bytes before them.
+CREATE TABLE records (
+  journal bigint,
+  start bigint,
+  token bigint NOT NULL,
+  lines bytea NOT NULL,
+  PRIMARY KEY (journal, start)
+);
+
+CREATE TABLE tombstone (
+  kind text,
+  run text,
+  name text,
+  bytes bytea NOT NULL,
+  PRIMARY KEY (kind, run, name)
+);
+
+-- process is the key of the advisory lock that a process holds while it is connected.
+CREATE TABLE session (
+  id text PRIMARY KEY,
+  process bigint NOT NULL,
+  timeout interval NOT NULL,
+  description bytea NOT NULL,
+  dead boolean NOT NULL DEFAULT false
+);
+
+CREATE TABLE note (
+  session text REFERENCES session ON DELETE CASCADE,
+  slot integer,
+  bytes bytea NOT NULL,
+  PRIMARY KEY (session, slot)
+) WITH (fillfactor = 50);
+
+-- Unlogged, and so empty after a crash or a failover: each process has its whole timeout again.
+CREATE UNLOGGED TABLE sign_of_life (
+  process bigint PRIMARY KEY,
+  seen timestamptz NOT NULL DEFAULT now()
+) WITH (fillfactor = 20);
+
+CREATE SEQUENCE notifications;
+
+-- Appends, unless an earlier attempt with the same token has, or the records that the caller read
+-- last are gone. The lock of the journal's row orders appends.
+CREATE FUNCTION append_records(
+  target bigint, last_start bigint, last_token bigint, new_token bigint, again boolean, new_lines bytea
+) RETURNS void LANGUAGE plpgsql AS $$
+BEGIN
+  IF again THEN
+    PERFORM FROM records WHERE journal = target AND start > last_start AND token = new_token;
+    IF FOUND THEN RETURN; END IF;
+  END IF;
+  WITH grown AS (
+    UPDATE journal SET length = length + length(new_lines), changed = now()
+    WHERE id = target AND archived IS NULL AND (last_start < 0 OR last_token =
+      (SELECT token FROM records WHERE journal = target AND start = last_start))
+    RETURNING length)
+  INSERT INTO records SELECT target, length - length(new_lines), new_token, new_lines FROM grown;
+END $$;
+
+CREATE FUNCTION is_connected(process bigint) RETURNS boolean LANGUAGE sql AS $$
+  SELECT CASE WHEN pg_try_advisory_lock_shared(process)
+    THEN NOT pg_advisory_unlock_shared(process) ELSE true END
+$$;
+
+-- Declares a session dead if its process is not connected, and has given no sign for its timeout
+-- since the server's start. The lock of the sign's row orders this with a process that comes back.
+CREATE FUNCTION expire(target text) RETURNS void LANGUAGE plpgsql AS $$
+DECLARE
+  last_seen timestamptz;
+BEGIN
+  INSERT INTO sign_of_life AS sign SELECT process FROM session WHERE id = target
+  ON CONFLICT (process) DO UPDATE
+    SET seen = CASE WHEN sign.seen < pg_postmaster_start_time() THEN now() ELSE sign.seen END
+  RETURNING seen INTO last_seen;
+  UPDATE session SET dead = true
+  WHERE id = target AND last_seen + timeout < now() AND NOT is_connected(process);
+END $$;

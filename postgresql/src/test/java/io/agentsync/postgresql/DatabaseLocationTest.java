@@ -1,0 +1,81 @@
+package io.agentsync.postgresql;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.agentsync.model.InvalidRequestException;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class DatabaseLocationTest {
+
+  private static DatabaseLocation parse(String rest) {
+    return DatabaseLocation.parse(
+        "postgresql://" + rest, Map.of("PGUSER", "usual", "PGHOST", "elsewhere", "PGPORT", "1"));
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          db/agents                  | db:5432/agents            | usual
+          me@db:6543/agents/         | db:6543/agents            | me
+          me%40org@[::1]/my%20db     | [::1]:5432/my+db          | me@org
+          one:1,two/agents?user=a@b  | one:1,two:5432/agents     | a@b
+          """)
+  void serversDatabaseAndUserAreRead(String rest, String url, String user) {
+    assertThat(parse(rest))
+        .extracting(DatabaseLocation::url, DatabaseLocation::user)
+        .containsExactly("jdbc:postgresql://" + url, user);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "db,no database",
+    "/agents,no server",
+    "db:99999/agents,no server",
+    "db/agents/more,another form",
+    "db/agents?schema=Team,Team",
+    "db/agents?schema=public,public",
+    "db/agents?shema=team,shema",
+    "db/agents?session-timeout=10,duration",
+    "db/agents?session-timeout=1s,shorter",
+    "db/agents?service=unheard,unheard"
+  })
+  void aMistakeIsNamed(String rest, String named) {
+    assertThatThrownBy(() -> parse(rest))
+        .isInstanceOf(InvalidRequestException.class)
+        .hasMessageContaining(named);
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "me:secret@db/a",
+        "me:se/cret?secret@db/a",
+        "me:1,secret@db/a",
+        "me:12/secret@db/a",
+        "me@org:secret@db/a",
+        "db/a?password=secret",
+        "db/a?SSLPassword=secret",
+        "db/a?sslpass%77ord=secret",
+        "db/a?password=secret$x",
+        "db/a?password=secret "
+      })
+  void aPasswordIsRefused_andNotRepeated(String rest) {
+    assertThatThrownBy(() -> TestServer.open("postgresql://" + rest))
+        .isInstanceOf(InvalidRequestException.class)
+        .hasMessageNotContaining("cret");
+  }
+
+  @Test
+  void settingsForPsqlAreNotTakenForADirectory() {
+    assertThatThrownBy(() -> TestServer.open("host=db password=secret dbname=a"))
+        .hasMessageContaining("postgresql://")
+        .hasMessageNotContaining("secret");
+  }
+}

@@ -1,0 +1,289 @@
+package io.agentsync.postgresql;
+
+import static io.agentsync.postgresql.TestServer.open;
+import static io.agentsync.postgresql.TestServer.soon;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import io.agentsync.AgentSynchronizer;
+import io.agentsync.journal.JournalName;
+import io.agentsync.journal.JournalStore;
+import io.agentsync.journal.Notifier;
+import io.agentsync.journal.Space;
+import io.agentsync.journal.StoreCheckup;
+import io.agentsync.model.Check;
+import io.agentsync.model.CleanupOptions;
+import io.agentsync.model.ManualTime;
+import io.agentsync.model.SyncState;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** What the operators of a database rely on. */
+@Timeout(120)
+class OperatorsTest {
+
+  private static final JournalName POINT = Space.of("syncpoints").journal("p");
+
+  private final TestServer server = TestServer.shared();
+  private final String name = TestServer.newName();
+  private final String location = server.location(name, name);
+
+  @TempDir Path directory;
+
+  @BeforeEach
+  void createRole() {
+    server.sql("CREATE ROLE %s LOGIN PASSWORD 'se:cret'".formatted(name));
+  }
+
+  private void runScript() {
+    try (JournalStore store = open(location)) {
+      server.sql(((StoreCheckup) store).setupScript().orElseThrow());
+    }
+  }
+
+  private static List<Check> findings(String where) {
+    try (JournalStore store = open(where)) {
+      // The shared server runs without fsync.
+      return ((StoreCheckup) store)
+          .checkUp().stream()
+              .filter(
+                  check -> check.grade() != Check.Grade.OK && !check.name().equals("durability"))
+              .toList();
+    }
+  }
+
+  private static boolean completes(String where) {
+    try (AgentSynchronizer sync = AgentSynchronizer.open(where)) {
+      sync.registry().registerAgent("a", "", List.of());
+      sync.registry().heartbeat("a");
+      return sync.joinOrCreateSyncPoint("p", "a", Set.of("a")).join().success();
+    }
+  }
+
+  @Test
+  void aRoleWithoutRightsIsToldOfTheScript() {
+    assertThatThrownBy(() -> completes(location)).hasMessageContaining("doctor --sql");
+    assertThat(findings(location)).extracting(Check::name).containsExactly("rights");
+  }
+
+  @Test
+  void theRightsOfTheScriptAreEnough_andACleanupEmptiesTheTables() {
+    runScript();
+    assertThat(completes(location)).isTrue();
+    assertThat(findings(location)).isEmpty();
+
+    try (AgentSynchronizer sync = AgentSynchronizer.open(location)) {
+      sync.cleanup(
+          new CleanupOptions(
+              Duration.ZERO,
+              Set.of(SyncState.COMPLETED),
+              Optional.of(Duration.ZERO),
+              Optional.of(Duration.ZERO),
+              false));
+    }
+
+    assertThat(List.of("journal", "records", "session", "note"))
+        .allMatch(table -> server.sql("SELECT count(*) FROM " + name + "." + table).equals("0"));
+  }
+
+  @Test
+  void theOwnerOfASchemaNeedsNoRightInTheDatabase() {
+    server.sql("CREATE SCHEMA AUTHORIZATION " + name);
+
+    assertThat(completes(location)).isTrue();
+  }
+
+  @Test
+  void theScriptLetsASecondRoleIn() {
+    completes(server.location("agents", name));
+
+    runScript();
+
+    assertThat(completes(location)).isTrue();
+  }
+
+  @Test
+  void aStoreThatMayNotBeReadIsNotEmpty() {
+    runScript();
+    try (JournalStore store = open(server.location("agents", name))) {
+      assertThatThrownBy(() -> store.list(POINT.space())).hasMessageContaining("permission denied");
+    }
+  }
+
+  @Test
+  void tablesOfALaterVersionAreRefused() {
+    runScript();
+    server.sql("UPDATE %s.store_format SET version = 2".formatted(name));
+
+    assertThatThrownBy(() -> completes(location)).hasMessageContainingAll("version 2", "Upgrade");
+  }
+
+  @Test
+  void aProcessHasTwoConnections_andNoneAfterItsClose() {
+    runScript();
+    String count = "SELECT count(*) FROM pg_stat_activity WHERE usename = '%s'".formatted(name);
+    try (AgentSynchronizer one = AgentSynchronizer.open(location);
+        JournalStore other = open(location)) {
+      one.createSyncPoint("p", Set.of("a"));
+      JournalStore.StoreLock lock = other.lock("removal", Duration.ZERO);
+
+      assertThat(server.sql(count)).isEqualTo("2");
+      lock.close();
+    }
+    soon(() -> assertThat(server.sql(count)).isEqualTo("0"));
+  }
+
+  @Test
+  @Tag("slow")
+  void anIdleProcessStopsListeningAmidMuchNoise_untilItAppends() {
+    runScript();
+    try (JournalStore idle = open(location + "&session-timeout=4s");
+        Notifier notifier = idle.notifier(idle.openSession(new ManualTime().now()))) {
+      soon(
+          () -> {
+            server.sql(
+                "SELECT nextval('%s.notifications') FROM generate_series(1, 100)".formatted(name));
+            assertThat(isNotified(idle, notifier)).isFalse();
+          });
+
+      idle.create(POINT).append(List.of(new byte[1]));
+
+      assertThat(notifier.await(Duration.ofSeconds(10))).containsExactly(POINT);
+      assertThat(isNotified(idle, notifier)).isTrue();
+    }
+  }
+
+  private static boolean isNotified(JournalStore store, Notifier notifier) {
+    notifier.notifySessions(Set.of(store.sessions().get(0).id()), POINT);
+    return notifier.await(Duration.ofMillis(800)).contains(POINT);
+  }
+
+  private void requirePassword() throws IOException {
+    Path rules = Path.of(server.sql("SHOW hba_file"));
+    Files.writeString(rules, "host all " + name + " all scram-sha-256\n" + Files.readString(rules));
+    server.sql("SELECT pg_reload_conf()");
+    soon(
+        () -> assertThatThrownBy(() -> logsIn(location, Map.of())).hasMessageContaining(".pgpass"));
+  }
+
+  private static boolean logsIn(String where, Map<String, String> environment) {
+    try (JournalStore store = PostgresStore.open(DatabaseLocation.parse(where, environment))) {
+      return store.locationExists();
+    }
+  }
+
+  @Test
+  void aPasswordComesFromTheVariable_andIsInNoMessage() throws IOException {
+    requirePassword();
+
+    assertThat(logsIn(location, Map.of("PGPASSWORD", "se:cret"))).isTrue();
+    assertThatThrownBy(() -> logsIn(location, Map.of("PGPASSWORD", "mistyped")))
+        .hasMessageContaining("password authentication failed")
+        .hasMessageNotContaining("mistyped");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"pgpassfile", "pgservicefile"})
+  void aPasswordComesFromAFile(String kind) throws IOException {
+    requirePassword();
+    boolean service = kind.equals("pgservicefile");
+    String text =
+        service
+            ? "[team]\nhost=127.0.0.1\nport=%s\ndbname=postgres\nuser=%s\npassword=se:cret\n"
+            : "127.0.0.1:%s:*:%s:se\\:cret\n";
+    Path file =
+        Files.writeString(
+            Files.createTempFile(directory, "", ""), text.formatted(server.port(), name));
+    System.setProperty("org.postgresql." + kind, file.toString());
+    try {
+      assertThat(
+              logsIn(
+                  service ? "postgresql://?service=team" : location.replace("@", "@127.0.0.1:1,"),
+                  Map.of()))
+          .isTrue();
+    } finally {
+      System.clearProperty("org.postgresql." + kind);
+    }
+  }
+
+  private int shell(String command) throws Exception {
+    return new ProcessBuilder("sh", "-c", command + " >log 2>&1")
+        .directory(directory.toFile())
+        .start()
+        .waitFor();
+  }
+
+  @Test
+  @Tag("slow")
+  void tlsChecksTheCertificateOfTheServer() throws Exception {
+    assumeTrue(shell("type openssl") == 0, "needs openssl");
+    try (TestServer secure = new TestServer(directory.resolve("data"))) {
+      for (String each : List.of("data/server", "other")) {
+        shell(
+            "openssl req -x509 -nodes -newkey rsa:2048 -subj /CN=db -addext subjectAltName=IP:127.0.0.1 -keyout %1$s.key -out %1$s.crt"
+                .formatted(each));
+      }
+      secure.sql("ALTER SYSTEM SET ssl = on");
+      secure.restart();
+      String trusting = secure.newLocation() + "&sslmode=verify-full&sslrootcert=" + directory;
+
+      try (JournalStore store = open(trusting + "/data/server.crt");
+          Notifier notifier = store.notifier(store.openSession(new ManualTime().now()))) {
+        soon(() -> assertThat(isNotified(store, notifier)).isTrue());
+      }
+      assertThatThrownBy(() -> completes(trusting + "/other.crt"))
+          .hasMessageContaining("certificates");
+    }
+  }
+
+  @Test
+  void pgBouncerIsRefusedByName() throws Exception {
+    assumeTrue(shell("unshare --user /usr/sbin/pgbouncer --version") == 0, "needs pgbouncer");
+    int port;
+    try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+      port = free.getLocalPort();
+    }
+    Path settings =
+        Files.writeString(
+            directory.resolve("pgbouncer.ini"),
+            """
+            [databases]
+            postgres = host=127.0.0.1 port=%s user=agents
+            [pgbouncer]
+            listen_addr = 127.0.0.1
+            listen_port = %s
+            unix_socket_dir =
+            auth_type = any
+            pool_mode = transaction
+            """
+                .formatted(server.port(), port));
+    // It refuses to run as root.
+    Process pooler =
+        new ProcessBuilder("unshare", "--user", "/usr/sbin/pgbouncer", "-q", settings.toString())
+            .start();
+    try {
+      String pooled = "postgresql://agents@127.0.0.1:%s/postgres".formatted(port);
+
+      assertThatThrownBy(() -> completes(pooled)).hasMessageContaining("PgBouncer");
+      assertThat(findings(pooled).get(0).found()).contains("PgBouncer");
+    } finally {
+      pooler.destroyForcibly();
+    }
+  }
+}

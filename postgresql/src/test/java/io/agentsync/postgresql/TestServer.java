@@ -1,0 +1,176 @@
+package io.agentsync.postgresql;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.agentsync.internal.thread.Threads;
+import io.agentsync.journal.Engines;
+import io.agentsync.journal.JournalStore;
+import io.agentsync.model.Durability;
+import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
+import io.zonky.test.db.postgres.embedded.PgBinaryResolver;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.time.Duration;
+import java.util.EnumMap;
+import java.util.Locale;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.zip.ZipInputStream;
+
+/** A real server on the loopback address. The role {@code agents} may create schemas there. */
+final class TestServer implements AutoCloseable {
+
+  /** The servers that the build has fetched. */
+  enum Version implements PgBinaryResolver {
+    OLDEST,
+    NEWEST;
+
+    @Override
+    public InputStream getPgBinary(String system, String hardware) throws IOException {
+      Path file = Path.of("target/servers", name().toLowerCase(Locale.ROOT) + ".jar");
+      ZipInputStream jar = new ZipInputStream(Files.newInputStream(file));
+      while (!jar.getNextEntry().getName().endsWith(".txz")) {
+        jar.closeEntry();
+      }
+      return jar;
+    }
+  }
+
+  private static final Map<Version, TestServer> SHARED = new EnumMap<>(Version.class);
+  private static final AtomicInteger NAMES = new AtomicInteger();
+
+  private final EmbeddedPostgres.Builder settings;
+  private EmbeddedPostgres running;
+
+  private TestServer(EmbeddedPostgres.Builder settings) {
+    this.settings =
+        settings
+            .setServerConfig("unix_socket_directories", "")
+            .setPGStartupWait(Duration.ofMinutes(1));
+    start();
+    if (sql("SELECT count(*) FROM pg_roles WHERE rolname = 'agents'").equals("0")) {
+      sql("CREATE ROLE agents LOGIN; GRANT CREATE ON DATABASE postgres TO agents");
+    }
+  }
+
+  /** Starts a server for one test, which may stop it. */
+  TestServer(Path data) {
+    this(
+        EmbeddedPostgres.builder()
+            .setPgBinaryResolver(Version.OLDEST)
+            .setDataDirectory(data)
+            .setCleanDataDirectory(false)
+            .setServerConfig("fsync", "on"));
+  }
+
+  /** Returns a server that ends with this JVM. */
+  static synchronized TestServer shared(Version version) {
+    return SHARED.computeIfAbsent(
+        version, any -> new TestServer(EmbeddedPostgres.builder().setPgBinaryResolver(version)));
+  }
+
+  static TestServer shared() {
+    return shared(Version.OLDEST);
+  }
+
+  static String newName() {
+    return "test_" + NAMES.incrementAndGet();
+  }
+
+  /** Returns a location of the same store that shares no connection, as for another process. */
+  static String apart(String location) {
+    return location + "&connect-timeout=" + (10_000 + NAMES.incrementAndGet()) + "ms";
+  }
+
+  static JournalStore open(String location) {
+    return Engines.open(location, Durability.POWER);
+  }
+
+  String newLocation() {
+    return location("agents", newName());
+  }
+
+  String location(String user, String schema) {
+    return "postgresql://%s@127.0.0.1:%s/postgres?schema=%s".formatted(user, port(), schema);
+  }
+
+  int port() {
+    return running.getPort();
+  }
+
+  Connection connect() throws SQLException {
+    return DriverManager.getConnection(running.getJdbcUrl("postgres", "postgres"));
+  }
+
+  /** Runs statements as the superuser; returns the first value of the first one, if it has any. */
+  String sql(String statements) {
+    try (Connection connection = connect();
+        Statement statement = connection.createStatement()) {
+      return statement.execute(statements) && statement.getResultSet().next()
+          ? statement.getResultSet().getString(1)
+          : "";
+    } catch (SQLException e) {
+      throw new IllegalStateException(e);
+    }
+  }
+
+  void killConnections() {
+    sql("SELECT pg_terminate_backend(pid, 5000) FROM pg_stat_activity WHERE usename = 'agents'");
+  }
+
+  /** Kills one of its processes, after which the server recovers as from a crash. */
+  void crash() {
+    String checkpointer = "SELECT pid FROM pg_stat_activity WHERE backend_type = 'checkpointer'";
+    String pid = sql(checkpointer);
+    ProcessHandle.of(Long.parseLong(pid)).orElseThrow().destroyForcibly();
+    soon(() -> assertThat(sql(checkpointer)).isNotEmpty().isNotEqualTo(pid));
+  }
+
+  void start() {
+    try {
+      running = settings.start();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  void restart() {
+    close();
+    start();
+  }
+
+  @Override
+  public void close() {
+    try {
+      running.close();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  /** Repeats an assertion until it holds, for half a minute. */
+  static void soon(Runnable assertion) {
+    long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(30);
+    while (System.nanoTime() - end < 0) {
+      try {
+        assertion.run();
+        return;
+      } catch (AssertionError | RuntimeException notYet) {
+        pause(50);
+      }
+    }
+    assertion.run();
+  }
+
+  static void pause(long millis) {
+    Threads.pause(TimeUnit.MILLISECONDS.toNanos(millis));
+  }
+}
