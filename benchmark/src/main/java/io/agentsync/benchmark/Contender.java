@@ -2,15 +2,18 @@ package io.agentsync.benchmark;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import com.sun.management.OperatingSystemMXBean;
 import java.io.IOException;
 import java.io.Writer;
 import java.lang.ProcessBuilder.Redirect;
+import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Random;
 import java.util.Scanner;
 import java.util.concurrent.locks.LockSupport;
 
@@ -25,6 +28,7 @@ final class Contender implements AutoCloseable {
    */
   record Setup(Path memory, Path disk) {}
 
+  private static final String DATABASE = "postgresql://agents@127.0.0.1:%s/agents";
   private static final Duration PATIENCE = Duration.ofMinutes(5);
   private static final long LOOK_NANOS = 10_000_000;
   private static final double NANOS_PER_SECOND = 1e9;
@@ -79,6 +83,43 @@ final class Contender implements AutoCloseable {
         startWorker(worker);
       }
     }
+  }
+
+  /** Starts processes that each wait at another sync point of the same store in PostgreSQL. */
+  void addWaiting(int processes) throws IOException {
+    String store = DATABASE.formatted(server().port()) + "?connect-timeout=1m";
+    for (int i = 0; i < processes; i++) {
+      String name = Long.toString(new Random(i).nextLong() >>> 1, 36);
+      startWorker(
+          List.of(
+              inHome("scripts/sync-diag"),
+              "--store",
+              store,
+              "sync",
+              name,
+              "-q",
+              "--agent",
+              name,
+              "--with",
+              "absent",
+              "--timeout",
+              "1h"));
+      awaitRest();
+    }
+  }
+
+  /** Waits until the machine has time for another start, at most ten seconds. */
+  private static void awaitRest() {
+    OperatingSystemMXBean machine =
+        ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class);
+    int looks = 0;
+    do {
+      LockSupport.parkNanos(40 * LOOK_NANOS);
+    } while (machine.getCpuLoad() > 0.9 && ++looks < 25);
+  }
+
+  Server server() {
+    return server.orElseThrow();
   }
 
   /**
@@ -194,6 +235,8 @@ final class Contender implements AutoCloseable {
       case AGENT_SYNC_ON_ZOOKEEPER ->
           "zookeeper://127.0.0.1:%s/benchmark"
               .formatted(portOf(Server.zooKeeper(inHome("scripts/zookeeper"), directory)));
+      case AGENT_SYNC_ON_POSTGRESQL ->
+          DATABASE.formatted(portOf(Server.postgres(inHome("scripts/postgresql"), setup.disk())));
       case AGENT_SYNC_ON_DISK -> Files.createTempDirectory(setup.disk(), "").toString();
       default -> directory.resolve("store").toString();
     };

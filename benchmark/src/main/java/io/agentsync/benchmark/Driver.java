@@ -105,6 +105,7 @@ final class Driver {
       case "jvm" -> measure(32, 1, List.of(AGENT_SYNC, CYCLIC_BARRIER), "rounds");
       case "zookeeper" ->
           measure(8, 4, List.of(AGENT_SYNC_ON_ZOOKEEPER, CURATOR), "rounds", "wakeups");
+      case "postgresql" -> postgres();
       case "list" -> list(10_000);
       default -> throw new IllegalArgumentException("There is no workload " + workload + ".");
     }
@@ -115,13 +116,7 @@ final class Driver {
       throws IOException {
     List<Contender> all = contenders(kinds);
     List<Contender> contenders = new ArrayList<>(all);
-    Comparison.inTurn(
-        1,
-        contenders,
-        each -> {
-          each.start(agents, processes, effort.javaFlags());
-          return each.measure("rounds", effort.warmUp());
-        });
+    warmUp(contenders, agents, processes);
     for (String order : orders) {
       String unit = order.equals("rounds") ? "rounds/s" : "µs until all others go on";
       print(
@@ -133,6 +128,33 @@ final class Driver {
           "µs of processor time per round" + where(agents, processes),
           contenders,
           each -> each.measureProcessorTime(effort.span()));
+    }
+    all.forEach(Contender::close);
+  }
+
+  private void warmUp(List<Contender> contenders, int agents, int processes) throws IOException {
+    Comparison.inTurn(
+        1,
+        contenders,
+        each -> {
+          each.start(agents, processes, effort.javaFlags());
+          return each.measure("rounds", effort.warmUp());
+        });
+  }
+
+  private void postgres() throws IOException {
+    List<Contender> all =
+        contenders(List.of(PeerKind.AGENT_SYNC_ON_POSTGRESQL, AGENT_SYNC_ON_ZOOKEEPER, CURATOR));
+    List<Contender> contenders = new ArrayList<>(all);
+    Comparison.Reading<Contender> rounds = each -> each.measure("rounds", effort.span());
+    warmUp(contenders, 8, 4);
+    print("rounds/s" + where(8, 4), contenders, rounds);
+    if (earlier.isEmpty()) {
+      all.get(0).addWaiting(100);
+      print(
+          "% of a core of the server while 100 more processes wait",
+          contenders.subList(0, 1), each -> each.server().measureLoad(Duration.ofSeconds(10)));
+      print("rounds/s while they wait", contenders, rounds);
     }
     all.forEach(Contender::close);
   }

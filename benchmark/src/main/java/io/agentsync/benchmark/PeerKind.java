@@ -6,6 +6,7 @@ enum PeerKind {
   AGENT_SYNC_AT_NEW_POINTS("agent-sync"),
   AGENT_SYNC_ON_DISK("agent-sync, outliving power cuts"),
   AGENT_SYNC_ON_ZOOKEEPER("agent-sync on ZooKeeper"),
+  AGENT_SYNC_ON_POSTGRESQL("agent-sync on PostgreSQL"),
   REDIS("Redis (Jedis)"),
   CURATOR("Curator on ZooKeeper"),
   CYCLIC_BARRIER("CyclicBarrier"),

@@ -6,10 +6,12 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Scanner;
+import java.util.concurrent.locks.LockSupport;
 
-/** A server that a peer needs, on a free port of this machine. It keeps nothing on a disk. */
+/** A server that a peer needs, on a free port of this machine. Only PostgreSQL waits for a disk. */
 final class Server implements AutoCloseable {
 
   private final Process process;
@@ -56,6 +58,28 @@ final class Server implements AutoCloseable {
             "JAVA_TOOL_OPTIONS=-Dzookeeper.forceSync=no",
             script,
             Integer.toString(port)));
+  }
+
+  static Server postgres(String script, Path disk) throws IOException {
+    int port = freePort();
+    return new Server(
+        port, "server answers", List.of("env", "TMPDIR=" + disk, script, Integer.toString(port)));
+  }
+
+  /** Returns the percentage of a core that the server's processes take within a time. */
+  double measureLoad(Duration span) {
+    List<ProcessHandle> all = process.descendants().toList();
+    long before = processorNanos(all);
+    long start = System.nanoTime();
+    LockSupport.parkNanos(span.toNanos());
+    return 100.0 * (processorNanos(all) - before) / (System.nanoTime() - start);
+  }
+
+  private static long processorNanos(List<ProcessHandle> processes) {
+    return processes.stream()
+        .flatMap(each -> each.info().totalCpuDuration().stream())
+        .mapToLong(Duration::toNanos)
+        .sum();
   }
 
   int port() {
