@@ -2,6 +2,7 @@ package io.agentsync.internal.diagnosis;
 
 import io.agentsync.internal.diagnosis.Facts.AgentEnd;
 import io.agentsync.internal.diagnosis.Sightings.Sighting;
+import io.agentsync.internal.registry.AgentLiveness;
 import io.agentsync.internal.syncpoint.CauseFacts;
 import io.agentsync.internal.syncpoint.CauseFacts.Fact;
 import io.agentsync.internal.syncpoint.End;
@@ -222,6 +223,7 @@ final class AbsentAgents {
     return at.past()
         .previous()
         .filter(before -> before.hasSeen(agent) && isOfThisJob(before, agent, at))
+        .filter(before -> !diedWaiting(agent, before, at))
         .filter(before -> !before.completed() || before.spec().quorum().isEmpty())
         .filter(
             before ->
@@ -231,6 +233,15 @@ final class AbsentAgents {
         // In a run, a latecomer gets the completed outcome, and then comes for the next generation.
         .filter(before -> !before.completed() || at.status().run().isEmpty())
         .map(before -> endOfItsWait(agent, at.status().syncId(), before));
+  }
+
+  /** Returns whether an agent had died before its wait ended, and so cannot have gone on. */
+  private static boolean diedWaiting(String agent, Generation before, Facts at) {
+    Instant heartbeatDue =
+        before.end().orElseThrow().due().minus(AgentLiveness.HEARTBEAT.plusSeconds(2));
+    return at.dead(agent)
+        && at.registry().agent(agent).filter(it -> it.lastSeen().isBefore(heartbeatDue)).isPresent()
+        && at.registry().died(before).contains(agent);
   }
 
   private static Absence endOfItsWait(String agent, String syncId, Generation generation) {

@@ -1,6 +1,7 @@
 package io.agentsync.internal.diagnosis;
 
 import io.agentsync.internal.deadlock.WaitingAgents;
+import io.agentsync.internal.syncpoint.Generation;
 import io.agentsync.internal.syncpoint.SyncRecord.Excuse;
 import io.agentsync.internal.syncpoint.SyncRecord.Extend;
 import io.agentsync.internal.syncpoint.SyncRecord.Mismatch;
@@ -68,6 +69,11 @@ public record Facts(
     AgentEnd end(String id);
 
     boolean isStopped(AgentInfo agent);
+
+    /** Returns the agents that arrived in a generation from processes that have died since. */
+    default Set<String> died(Generation generation) {
+      return Set.of();
+    }
 
     /** Returns the ids of all registered agents, and perhaps of earlier ones. */
     Set<String> names();

@@ -225,8 +225,8 @@ public final class AgentFacts implements Facts.Registry {
     return duplicates;
   }
 
-  /** Returns the agents of a generation that have arrived, and have died since. */
-  Set<String> died(Generation generation) {
+  @Override
+  public Set<String> died(Generation generation) {
     Map<String, Boolean> dead = new TreeMap<>();
     for (Arrive claim : generation.claims()) {
       boolean gone = claim.session().filter(statuses::dead).isPresent();
