@@ -35,7 +35,12 @@ public final class SynchronizerBuilder {
 
   /** Uses a directory as the store. */
   public SynchronizerBuilder store(Path directory) {
-    return store(Location.of(Arguments.require("directory", directory)));
+    String text = Arguments.require("directory", directory).toString();
+    if (text.startsWith("postgresql:/") || text.startsWith("zookeeper:/")) {
+      throw new InvalidRequestException(
+          "The location of a server is no path. Pass it as a string, without Path.of.");
+    }
+    return store(Location.of(directory));
   }
 
   /** Uses the store at a path or a URI. */

@@ -194,7 +194,8 @@ final class Link implements AutoCloseable {
               "Check the user, and its password in ~/.pgpass, PGPASSWORD or the service file";
           case "28000" -> "Check the user, and that pg_hba.conf lets it in";
           case "3D000" -> "Create the database, or correct its name";
-          case "42501" -> "Let the owner of the database run what sync-diag doctor --sql prints";
+          case "42501" ->
+              "Let the owner of the database run what sync-diag doctor --sql prints for this store";
           case "42P01", "42P07", "42883" -> "Name a schema that no other program changes";
           case "53100" -> "Make room on the disk of the server, then run sync-diag cleanup";
           case "53300" -> "Raise max_connections: each process needs two";

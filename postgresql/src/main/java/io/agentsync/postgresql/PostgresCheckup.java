@@ -20,6 +20,7 @@ record PostgresCheckup(Database database, Schema schema) {
       UNION SELECT 'UPDATE on store_format' WHERE NOT has_column_privilege('store_format', 'pruned', 'UPDATE')
       UNION SELECT 'EXECUTE on ' || name FROM unnest('{append_records,is_connected,expire}'::regproc[]) name
       WHERE NOT has_function_privilege(name::oid, 'EXECUTE')
+      ORDER BY 1 LIMIT 2
       """;
 
   private static final String MAY_CREATE =
@@ -47,7 +48,10 @@ record PostgresCheckup(Database database, Schema schema) {
                 Check.ok(
                     "server",
                     "PostgreSQL %s answers, without a pooler"
-                        .formatted(text(link, "SHOW server_version"))));
+                        .formatted(
+                            text(
+                                link,
+                                "SELECT split_part(current_setting('server_version'), ' ', 1)"))));
     if (server.grade() != Check.Grade.OK) {
       return List.of(server);
     }
@@ -82,7 +86,7 @@ record PostgresCheckup(Database database, Schema schema) {
       return Check.ok("tls", "the connection is encrypted by " + version);
     }
     return link.is("SELECT inet_client_addr() = inet_server_addr()")
-        ? Check.ok("tls", "not used; the connection comes from the machine of the server")
+        ? Check.ok("tls", "not used, on the machine of the server")
         : Check.warning(
             "tls",
             "records cross the network as plain text",
@@ -114,13 +118,13 @@ record PostgresCheckup(Database database, Schema schema) {
     }
     if (!schema.exists(link)) {
       return link.is(MAY_CREATE, database.location.schema())
-          ? Check.ok("rights", user + " may create the tables, which the first agent does")
+          ? Check.ok("rights", user + " may create the tables")
           : Check.problem("rights", user + " may not create the tables", RUN_SCRIPT);
     }
     String missing = String.join(", ", link.query(MISSING_RIGHTS, row -> row.getString(1)));
     return missing.isEmpty()
         ? Check.ok("rights", user + " may use all tables")
-        : Check.problem("rights", user + " lacks " + missing, RUN_SCRIPT);
+        : Check.problem("rights", user + " lacks rights such as " + missing, RUN_SCRIPT);
   }
 
   private static Check connections(Link link) throws SQLException {
@@ -141,7 +145,7 @@ record PostgresCheckup(Database database, Schema schema) {
             "durability",
             "a failover to an asynchronous replica may take back outcomes",
             "name a replica in synchronous_standby_names")
-        : Check.ok("durability", "records are on the disk before any agent reads them");
+        : Check.ok("durability", "records are on the disk before they are read");
   }
 
   private static Check notifications(Link link) throws SQLException {

@@ -63,7 +63,7 @@ CREATE SEQUENCE notifications;
 -- last are gone. The lock of the journal's row orders appends.
 CREATE FUNCTION append_records(
   target bigint, last_start bigint, last_token bigint, new_token bigint, again boolean, new_lines bytea
-) RETURNS void LANGUAGE plpgsql AS $$
+) RETURNS VOID LANGUAGE plpgsql AS $$
 BEGIN
   IF again THEN
     PERFORM FROM records WHERE journal = target AND start > last_start AND token = new_token;
@@ -84,7 +84,7 @@ $$;
 
 -- Declares a session dead if its process is not connected, and has given no sign for its timeout
 -- since the server's start. The lock of the sign's row orders this with a process that comes back.
-CREATE FUNCTION expire(target text) RETURNS void LANGUAGE plpgsql AS $$
+CREATE FUNCTION expire(target text) RETURNS VOID LANGUAGE plpgsql AS $$
 DECLARE
   last_seen timestamptz;
 BEGIN

@@ -3,7 +3,9 @@ package io.agentsync.postgresql;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.agentsync.AgentSynchronizer;
 import io.agentsync.model.InvalidRequestException;
+import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -77,5 +79,17 @@ class DatabaseLocationTest {
     assertThatThrownBy(() -> TestServer.open("host=db password=secret dbname=a"))
         .hasMessageContaining("postgresql://")
         .hasMessageNotContaining("secret");
+  }
+
+  @Test
+  void aLocationAsAPathIsNotTakenForADirectory() {
+    assertThatThrownBy(() -> AgentSynchronizer.open(Path.of("postgresql://db/agents")))
+        .hasMessageContaining("as a string");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"postgres://db/agents", "jdbc:postgresql://db/agents"})
+  void otherSpellingsAreToldTheRightOne(String location) {
+    assertThatThrownBy(() -> TestServer.open(location)).hasMessageContaining("with postgresql://");
   }
 }

@@ -46,6 +46,11 @@ public final class Engines {
       }
       known.add(engine.scheme() + "://");
     }
+    if (scheme.equals("postgres") || scheme.equals("jdbc")) {
+      throw new InvalidRequestException(
+          "No engine has the scheme \"%s\". Begin the location with postgresql://."
+              .formatted(scheme));
+    }
     // Does not repeat the location, which may contain a password.
     throw new InvalidRequestException(
         "No engine has the scheme \"%s\" of the store's location. Use one of %s, or a path: with a colon, it begins with / or ./. If the engine is in a shaded jar, merge META-INF/services there."
