@@ -397,6 +397,7 @@
               <additionalJOption>-J-XX:+UseSerialGC</additionalJOption>
             </additionalJOptions>
             <show>protected</show>
+            <excludePackageNames>io.agentsync.internal.*</excludePackageNames>
             <!-- A build must not depend on what a web site answers. -->
             <detectJavaApiLink>false</detectJavaApiLink>
             <detectLinks>false</detectLinks>
