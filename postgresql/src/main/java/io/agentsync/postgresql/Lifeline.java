@@ -26,9 +26,9 @@ import org.slf4j.LoggerFactory;
  * The link by which a process is alive and can be notified. It holds the advisory lock of the
  * process, gives signs of life, listens, and comes back after an outage.
  *
- * <p>Before version 19, PostgreSQL wakes all listeners of a database for each notification. So
- * while others notify very often, a process that has been idle all the while does not listen. Its
- * agents then notice an outcome within a second.
+ * <p>PostgreSQL may wake all listeners of a database for each notification. So while others notify
+ * very often, a process that has been idle all the while does not listen. Its agents then notice an
+ * outcome within a second.
  */
 final class Lifeline implements Runnable {
 
