@@ -1,5 +1,6 @@
 package io.agentsync.cli;
 
+import java.util.Map;
 import java.util.UUID;
 import org.apache.curator.test.InstanceSpec;
 import org.apache.curator.test.TestingServer;
@@ -21,7 +22,10 @@ final class LocalEnsemble {
     // Tests need not survive a power cut.
     System.setProperty("zookeeper.forceSync", "no");
     try {
-      return new TestingServer(new InstanceSpec(null, -1, -1, -1, true, -1, 200, 1000), true);
+      return new TestingServer(
+          new InstanceSpec(
+              null, -1, -1, -1, true, -1, 200, 1000, Map.of("clientPortAddress", "127.0.0.1")),
+          true);
     } catch (Exception e) {
       throw new IllegalStateException(e);
     }

@@ -16,9 +16,8 @@ import io.agentsync.model.Check;
 import io.agentsync.model.CleanupOptions;
 import io.agentsync.model.ManualTime;
 import io.agentsync.model.SyncState;
+import io.agentsync.testkit.ServerPorts;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -255,10 +254,7 @@ class OperatorsTest {
   @Test
   void pgBouncerIsRefusedByName() throws Exception {
     assumeTrue(shell("unshare --user /usr/sbin/pgbouncer --version") == 0, "needs pgbouncer");
-    int port;
-    try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-      port = free.getLocalPort();
-    }
+    int port = ServerPorts.next();
     Path settings =
         Files.writeString(
             directory.resolve("pgbouncer.ini"),

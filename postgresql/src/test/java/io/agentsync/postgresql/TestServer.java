@@ -6,6 +6,7 @@ import io.agentsync.internal.thread.Threads;
 import io.agentsync.journal.Engines;
 import io.agentsync.journal.JournalStore;
 import io.agentsync.model.Durability;
+import io.agentsync.testkit.ServerPorts;
 import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
 import io.zonky.test.db.postgres.embedded.PgBinaryResolver;
 import java.io.IOException;
@@ -53,6 +54,7 @@ final class TestServer implements AutoCloseable {
   private TestServer(EmbeddedPostgres.Builder settings) {
     this.settings =
         settings
+            .setPort(ServerPorts.next())
             .setServerConfig("unix_socket_directories", "")
             .setPGStartupWait(Duration.ofMinutes(1));
     start();

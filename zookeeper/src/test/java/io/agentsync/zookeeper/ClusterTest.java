@@ -284,7 +284,7 @@ class ClusterTest {
   private void allSucceedAgain() {
     long now = System.nanoTime();
     assertThat(Eventually.so(() -> machines.stream().allMatch(one -> one.hasSucceededSince(now))))
-        .as("all agents succeed again: %s", machines)
+        .as("all agents succeed again: %s%nwith the servers %s", machines, cluster)
         .isTrue();
   }
 

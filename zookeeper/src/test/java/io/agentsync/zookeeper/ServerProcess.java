@@ -1,8 +1,8 @@
 package io.agentsync.zookeeper;
 
+import io.agentsync.testkit.ServerPorts;
 import java.io.IOException;
 import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -29,7 +29,7 @@ final class ServerProcess implements AutoCloseable {
   static ServerProcess start(
       Path directory, String portName, Map<String, String> settings, List<String> options)
       throws IOException {
-    int port = freePort();
+    int port = ServerPorts.next();
     List<String> lines = new ArrayList<>();
     lines.add("dataDir=" + directory.resolve("data"));
     lines.add("admin.enableServer=false");
@@ -64,12 +64,6 @@ final class ServerProcess implements AutoCloseable {
       return socket.isConnected();
     } catch (IOException e) {
       return false;
-    }
-  }
-
-  private static int freePort() throws IOException {
-    try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-      return socket.getLocalPort();
     }
   }
 

@@ -2,6 +2,7 @@ package io.agentsync.zookeeper;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.agentsync.testkit.ServerPorts;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
@@ -9,6 +10,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.UUID;
@@ -31,10 +33,10 @@ final class TestCluster implements AutoCloseable {
   TestCluster() throws Exception {
     // Tests do not need to survive a power cut.
     System.setProperty("zookeeper.forceSync", "no");
-    servers = IntStream.rangeClosed(1, SERVERS).mapToObj(TestCluster::server).toList();
+    servers = IntStream.rangeClosed(1, SERVERS).mapToObj(id -> server(id, TICK_MILLIS)).toList();
     cluster = new TestingCluster(servers);
     cluster.start();
-    assertThat(Eventually.so(() -> leader().isPresent())).as("a leader is elected").isTrue();
+    awaitAll();
   }
 
   /** Returns a location that no other test uses. */
@@ -83,13 +85,25 @@ final class TestCluster implements AutoCloseable {
     }
   }
 
-  /** Restarts the killed servers, and waits for a leader. */
+  /** Restarts the killed servers, and waits until the next one may fail. */
   void restore() throws Exception {
     for (InstanceSpec server : killed) {
       cluster.restartServer(server);
     }
     killed.clear();
-    assertThat(Eventually.so(() -> leader().isPresent())).as("a leader is elected").isTrue();
+    awaitAll();
+  }
+
+  private void awaitAll() {
+    assertThat(Eventually.so(() -> servers.stream().allMatch(it -> status(it).contains("Mode: "))))
+        .as("all servers lead or follow: %s", this)
+        .isTrue();
+  }
+
+  /** Returns what each server says of itself. */
+  @Override
+  public String toString() {
+    return servers.stream().map(TestCluster::status).toList().toString();
   }
 
   @Override
@@ -120,7 +134,17 @@ final class TestCluster implements AutoCloseable {
     }
   }
 
-  private static InstanceSpec server(int id) {
-    return new InstanceSpec(null, -1, -1, -1, true, id, TICK_MILLIS, 1000);
+  /** A server opens its port for followers only as the leader, so that has to stay free. */
+  static InstanceSpec server(int id, int tickMillis) {
+    return new InstanceSpec(
+        null,
+        ServerPorts.next(),
+        ServerPorts.next(),
+        ServerPorts.next(),
+        true,
+        id,
+        tickMillis,
+        1000,
+        Map.of("clientPortAddress", "127.0.0.1"));
   }
 }

@@ -2,7 +2,6 @@ package io.agentsync.zookeeper;
 
 import java.io.IOException;
 import java.util.UUID;
-import org.apache.curator.test.InstanceSpec;
 import org.apache.curator.test.TestingServer;
 
 /** One server in this JVM for all tests. Each test has its own namespace. */
@@ -37,7 +36,7 @@ final class TestEnsemble {
     // Tests do not need to survive a power cut.
     System.setProperty("zookeeper.forceSync", "no");
     try {
-      return new TestingServer(new InstanceSpec(null, -1, -1, -1, true, -1, 200, 1000), true);
+      return new TestingServer(TestCluster.server(-1, 200), true);
     } catch (Exception e) {
       throw new IllegalStateException(e);
     }
