@@ -52,10 +52,10 @@ import org.jspecify.annotations.Nullable;
  * has arrived, all futures complete with the same result. The next calls open the next generation
  * of the sync point.
  *
- * <p>Safe for any number of threads. Futures complete on threads of the library: pass an executor
- * of your own to dependent stages that block. Nothing is written before the first call that takes
- * part. Methods for an existing sync point throw {@link UnknownSyncPointException} without one, and
- * {@link UnreadableSyncPointException} if all its records are damaged.
+ * <p>Safe for any number of threads. Futures complete on threads that other agents depend on: pass
+ * an executor of your own to dependent stages that block. Nothing is written before the first call
+ * that takes part. Methods for an existing sync point throw {@link UnknownSyncPointException}
+ * without one, and {@link UnreadableSyncPointException} if all its records are damaged.
  */
 public final class AgentSynchronizer implements AutoCloseable {
 

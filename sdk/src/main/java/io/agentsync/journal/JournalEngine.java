@@ -3,7 +3,12 @@ package io.agentsync.journal;
 import io.agentsync.model.Durability;
 import io.agentsync.model.StoreException;
 
-/** Opens stores of one kind. Found by {@link java.util.ServiceLoader}. */
+/**
+ * Opens stores of one kind. Found by {@link java.util.ServiceLoader}.
+ *
+ * <p>An engine implements this, {@link JournalStore} with its sessions and locks, {@link Journal}
+ * and {@link Notifier}. {@link StoreCheckup} is optional.
+ */
 public interface JournalEngine {
 
   /** Returns the URI scheme of its locations, such as {@code file}. */

@@ -80,7 +80,10 @@ public interface JournalStore extends AutoCloseable {
     return names;
   }
 
-  /** Opens the journal of a name, and creates it if there is none. */
+  /**
+   * Opens the journal of a name, and creates it if there is none. Processes that call this at once
+   * get the same journal.
+   */
   Journal create(JournalName name);
 
   /**
@@ -198,7 +201,7 @@ public interface JournalStore extends AutoCloseable {
     return this;
   }
 
-  /** Closes everything that this process has open in the store. */
+  /** Frees what the store itself holds. Callers close its journals, locks and sessions first. */
   @Override
   void close();
 

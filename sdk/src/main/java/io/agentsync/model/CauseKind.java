@@ -2,6 +2,8 @@ package io.agentsync.model;
 
 /** The kinds of causes for which agents wait, or have waited in vain. */
 public enum CauseKind {
+  // A new value is found by AbsentAgents, or by RootCauses if it lies in no single agent.
+
   /** An agent needs a permission or an answer of a person. */
   NEEDS_PERSON,
   /** Agents wait for each other at different sync points. */

@@ -31,10 +31,12 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * Finds out why one agent is missing at one sync point. {@link #state} asks all questions in order.
+ * Finds out why one agent is missing at one sync point. {@link #ownCause} asks about the agent; the
+ * past of the sync point may give a better answer.
  *
- * <p>A new cause is a value of {@link CauseKind} and a question in {@link #state}. The compiler
- * then asks for all else that it needs, above all its words in {@link CauseText}.
+ * <p>A new cause of an absence is a value of {@link CauseKind} and a question in {@link #ownCause}.
+ * The compiler then asks for all else that it needs, above all its words in {@link CauseText}.
+ * {@link RootCauses} finds the causes that lie in no single agent, such as a deadlock.
  */
 final class AbsentAgents {
 
@@ -76,7 +78,7 @@ final class AbsentAgents {
    * @param ending whether the wait fails at this moment
    */
   Absence reason(String agent, Facts at, boolean ending) {
-    Absence own = state(agent, at);
+    Absence own = ownCause(agent, at);
     if (!ending && own.severity() == Severity.WARNING && isHarmlessSoFar(agent, own.cause(), at)) {
       return new Absence(own.cause(), Severity.INFO);
     }
@@ -158,7 +160,7 @@ final class AbsentAgents {
   /** Returns whether the cause of an earlier failure is still true. */
   private boolean lasts(CauseFacts cause, Facts at) {
     return NOT_RUNNING.contains(cause.kind())
-        && cause.agents().stream().allMatch(it -> state(it, at).cause().kind() == cause.kind());
+        && cause.agents().stream().allMatch(it -> ownCause(it, at).cause().kind() == cause.kind());
   }
 
   /** Returns whether an agent is no longer at the sync points where its arrival still stands. */
@@ -183,7 +185,7 @@ final class AbsentAgents {
   /**
    * What an agent has done at a sync point comes first: that its process has ended follows from it.
    */
-  private Absence state(String agent, Facts at) {
+  private Absence ownCause(String agent, Facts at) {
     return refused(agent, at)
         .or(() -> cameEarlier(agent, at))
         .or(() -> atOtherSpelling(agent, at))

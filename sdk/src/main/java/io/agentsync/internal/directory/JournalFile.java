@@ -59,7 +59,7 @@ class JournalFile implements Closeable {
   /**
    * Appends in one write.
    *
-   * @return false, without writing, if the path already names another file or none
+   * @return false, without writing, if the path names another file or none at the first append
    */
   boolean append(byte[] bytes) throws IOException {
     if (out == null) {

@@ -134,7 +134,8 @@ public final class JournalFollower<R, S extends JournalState<R>> {
 
   /**
    * Appends records, and reads the journal up to them. If there is no journal, creates one. If
-   * another process has created one meanwhile, appends nothing and reads that one.
+   * another process has written to that one meanwhile, appends nothing and reads it. If both find
+   * it blank, both append a head, and the first head counts.
    */
   public void appendAndRead(List<R> records) {
     FoldedJournal<R, S> target = current == null ? create() : current;
@@ -146,7 +147,7 @@ public final class JournalFollower<R, S extends JournalState<R>> {
     leaveIfStale(target, wasBlank);
   }
 
-  /** Returns a new journal; null if another process has created one. */
+  /** Returns a new journal; null if another process has written to it. */
   private @Nullable FoldedJournal<R, S> create() {
     FoldedJournal<R, S> created = new FoldedJournal<>(kind, store.create(name));
     created.readOn();
@@ -201,7 +202,8 @@ public final class JournalFollower<R, S extends JournalState<R>> {
   }
 
   /**
-   * Archives the journal, while no other process removes journals.
+   * Archives the journal, while no other process removes journals. {@link JournalStore#remove}
+   * moves it into the history.
    *
    * @param close appends the record that closes the journal; returns false if it has to stay
    * @return what {@code close} returned

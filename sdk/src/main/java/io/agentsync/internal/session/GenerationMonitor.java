@@ -17,8 +17,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Finds out whether an open generation has to end without being complete: its deadline has passed,
- * the machine was booted again, a missing agent is lost, or the agents wait for each other.
+ * Finds out whether an open generation has to end without all of its agents: its deadline has
+ * passed, the machine was booted again, a missing agent is lost, or the agents wait for each other.
  *
  * <p>One thread at a time may use it.
  */

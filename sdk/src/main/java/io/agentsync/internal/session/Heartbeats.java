@@ -33,8 +33,9 @@ import org.slf4j.LoggerFactory;
  * Writes the heartbeats of the agents that a session holds into its notes: together, and at most
  * once a second.
  *
- * <p>Agents that wait or are executed have an automatic heartbeat every ten seconds. Others have
- * one for each call of {@link #record}.
+ * <p>An agent has an automatic heartbeat every ten seconds while it waits, or has an {@link
+ * AgentLease}. Other agents have one for each call of {@link #record}. The <em>cell</em> of an
+ * agent is the slot of its note.
  */
 final class Heartbeats {
 

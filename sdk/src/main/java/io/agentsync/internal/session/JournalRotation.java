@@ -20,8 +20,9 @@ import org.slf4j.LoggerFactory;
  * stays.
  *
  * <p>It appends the last record. {@link JournalFollower#archive} then has the engine move the
- * journal into its history; if this process dies in between, the next one that uses the journal
- * does.
+ * journal into its history ({@code JournalArchive} in a directory); if this process dies in
+ * between, the next one that uses the journal does. {@link AgentTransaction} does the same for the
+ * journal of an agent.
  */
 final class JournalRotation {
 

@@ -254,7 +254,7 @@ final class Notifications implements Runnable {
         listenOrRest();
         failing = false;
       } catch (RuntimeException | Error e) {
-        // Goes on whatever happens: no other thread ends the waits of agents at their deadline.
+        // Goes on whatever happens: calls that do not block have no other thread to end them.
         if (!failing) {
           BestEffort.log(
               LOG, "unexpected error while waiting for notifications; looks once a second", e);

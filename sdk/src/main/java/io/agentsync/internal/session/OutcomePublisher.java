@@ -157,7 +157,7 @@ final class OutcomePublisher {
   }
 
   /**
-   * Notifies the sessions of a generation that a record of this process ended. So exactly one
+   * If a record of this process has ended a generation, notifies its sessions. So exactly one
    * process notifies, also if another one reads the end sooner and announces it.
    */
   private void notifyIfOwn(Generation generation) {

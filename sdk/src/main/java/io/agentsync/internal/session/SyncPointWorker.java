@@ -40,7 +40,8 @@ import org.slf4j.LoggerFactory;
  * <p>Futures complete after the lock is released. {@link Notifications} asks for the next turn.
  *
  * <p>With a full disk, a call that cannot append its record fails with the engine's {@code
- * StoreException}. Agents that have arrived wait on, for as long as {@link StoreOutage} allows.
+ * StoreException}, which names the place and the reason. Agents that have arrived wait on; if no
+ * end can be written, {@link StoreOutage} gives them that exception a second after their deadline.
  */
 final class SyncPointWorker {
 

@@ -20,6 +20,9 @@ import org.jspecify.annotations.Nullable;
  * The state of a sync point, as the records of one journal have left it: its generations in order,
  * of which at most the newest is open. {@link Generation} decides how a generation ends.
  *
+ * <p>Processes that begin a sync point at once write to one journal. Its first head counts, and the
+ * first record that opens a generation says which agents are expected.
+ *
  * <p>Every process that has read the same records has the same state: nothing else has a say, not
  * even a clock. Not safe for several threads.
  */
