@@ -6,6 +6,7 @@ import io.agentsync.model.StoreUnreachableException;
 import java.security.SecureRandom;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
@@ -107,6 +108,7 @@ final class Database {
   /** Finds out in the background whether an outage is over. */
   void reconnect() {
     if (outage != null && System.nanoTime() - failedAt > STEP) {
+      Optional.ofNullable(link).ifPresent(open -> open.abortAfter(location.connectTimeout()));
       sendIfIdle(open -> open.run("SELECT"));
     }
   }
@@ -130,7 +132,6 @@ final class Database {
     if (thread.isShutdown()) {
       throw closed();
     }
-
     return CompletableFuture.supplyAsync(() -> run(work), thread);
   }
 
@@ -173,7 +174,6 @@ final class Database {
 
   /** Runs a task after all earlier work, whatever happens to that, and waits a moment for it. */
   void finish(Runnable task) {
-
     Threads.await(outage == null ? SHORT.toNanos() : 0, thread.submit(task));
   }
 

@@ -11,38 +11,46 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Properties;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.postgresql.PGProperty;
 import org.postgresql.jdbcurlresolver.PgPassParser;
-import org.postgresql.jdbcurlresolver.PgServiceConfParser;
 
 /**
  * Where a store is, and how to log in.
  *
  * @param text the location as it was given; never with a password
- * @param url the servers and the database, for the driver
  * @param login the settings of the driver, perhaps with a password
  */
 record DatabaseLocation(
     String text,
-    String url,
+    List<Server> servers,
+    String database,
+    Optional<Service> service,
     Map<String, String> login,
     String schema,
     Duration sessionTimeout,
     Duration connectTimeout) {
+
+  record Server(String host, String port) {}
 
   private static final Pattern FORM =
       Pattern.compile("postgresql://(?:([^@/?]+)@)?([^@/?]*)(?:/([^@/?#\\s]*)/?)?(?:\\?(.*))?");
   private static final Pattern PASSWORD =
       Pattern.compile("(?is)^[^/]*//[^@/]*:(?!\\d+[/,]).*@|^[^/]*//[^/?]*:[^/?]*@|password\\s*=");
   private static final Pattern SERVER =
-      Pattern.compile("([\\w.-]+|\\[[\\w:.%]+])(?::([1-9]\\d{0,4}))?");
+      Pattern.compile("(?<host>[\\w.-]+|\\[[\\w:.%]+]|\\w*:\\w*:[\\w:.%]+)(?::(?<port>\\d+))?");
   private static final Pattern SCHEMA = Pattern.compile("(?!pg_|public$)[a-z_][a-z0-9_]{0,62}");
   private static final Duration SHORTEST_SESSION = Duration.ofSeconds(2);
+
+  /** The settings of the driver that users may choose. */
+  private static final List<String> LOGIN =
+      Stream.of(PGProperty.values())
+          .map(PGProperty::getName)
+          .filter(it -> it.matches("user|channelBinding|requireAuth|(ssl|gss|kerberos|jaas).*"))
+          .toList();
 
   /** What psql takes from PGUSER and so on. Not the server: one text names one store. */
   private static final List<String> FROM_VARIABLES =
@@ -50,7 +58,7 @@ record DatabaseLocation(
 
   /** Reads a location. As for psql, it comes before a service file, and that before variables. */
   static DatabaseLocation parse(String text, Map<String, String> environment) {
-    if (PASSWORD.matcher(text).find()) {
+    if (PASSWORD.matcher(text.replaceAll("(?<=[/@,])\\[[\\w:.%]+]", "ipv6")).find()) {
       throw new InvalidRequestException(
           "The location of the store has a password, which process lists would show. Put it into ~/.pgpass, PGPASSWORD or a service file.");
     }
@@ -64,14 +72,16 @@ record DatabaseLocation(
       given(environment.get("PG" + name.toUpperCase(Locale.ROOT)))
           .ifPresent(value -> login.put(name, value));
     }
-    settings.take("service").ifPresent(name -> login.putAll(service(name)));
+    Optional<Service> service = settings.take("service").map(it -> Service.find(it, environment));
+    Map<String, String> section = service.map(Service::read).orElse(Map.of());
+    section.forEach((key, value) -> loginSetting(key).ifPresent(name -> login.put(name, value)));
     given(parts.group(1)).ifPresent(user -> login.put("user", LocationSettings.decode(user)));
-    for (PGProperty property : PGProperty.values()) {
-      String name = property.getName();
-      if (name.matches("user|channelBinding|requireAuth|(ssl(?!password$)|gss|kerberos|jaas).*")) {
+    for (String name : LOGIN) {
+      if (!name.equals("sslpassword")) {
         settings.take(name).ifPresent(value -> login.put(name, value));
       }
     }
+    login.putIfAbsent("user", System.getProperty("user.name"));
     String schema = settings.take("schema").orElse("agent_sync");
     Duration session = settings.takeDuration("session-timeout", Duration.ofSeconds(10));
     Duration connect = settings.takeDuration("connect-timeout", Duration.ofSeconds(5));
@@ -83,53 +93,58 @@ record DatabaseLocation(
     if (session.compareTo(SHORTEST_SESSION) < 0) {
       throw refused("its session-timeout is shorter than 2s");
     }
-    return new DatabaseLocation(
-        text, url(parts, login), Map.copyOf(login), schema, session, connect);
-  }
-
-  /** Returns the URL, and completes the login for it. */
-  private static String url(Matcher parts, Map<String, String> login) {
-    String servers = given(parts.group(2)).orElse(login.getOrDefault("PGHOST", ""));
-    String[] ports = login.getOrDefault("PGPORT", "5432").split(",", -1);
-    List<String> all = new ArrayList<>();
-    for (String server : servers.split(",", -1)) {
-      Matcher address = SERVER.matcher(server);
-      if (!address.matches() || Integer.parseInt(given(address.group(2)).orElse("1")) > 65_535) {
-        throw refused("it names no server as HOST or HOST:PORT");
-      }
-      all.add(
-          address.group(1)
-              + ":"
-              + given(address.group(2)).orElse(ports[all.size() % ports.length]));
-    }
+    List<Server> servers =
+        servers(
+            given(parts.group(2)).orElse(section.getOrDefault("host", "")),
+            section.getOrDefault("port", "5432"));
     String database =
         given(parts.group(3))
             .map(LocationSettings::decode)
-            .or(() -> given(login.get("PGDBNAME")))
+            .or(() -> given(section.get("dbname")))
             .orElseThrow(() -> refused("it names no database"));
-    // The driver would look for all servers in one line.
-    String user = login.computeIfAbsent("user", none -> System.getProperty("user.name"));
-    for (String server : all) {
-      int colon = server.lastIndexOf(':');
-      login.computeIfAbsent(
-          "password",
-          none ->
-              PgPassParser.getPassword(
-                  server.substring(0, colon), server.substring(colon + 1), database, user));
-    }
-    return "jdbc:postgresql://%s/%s"
-        .formatted(String.join(",", all), URLEncoder.encode(database, StandardCharsets.UTF_8));
+    return new DatabaseLocation(
+        text, servers, database, service, Map.copyOf(login), schema, session, connect);
   }
 
-  private static Map<String, String> service(String name) {
-    Properties found = PgServiceConfParser.getServiceProperties(name);
-    if (found == null) {
-      throw refused(
-          "neither PGSERVICEFILE nor ~/.pg_service.conf has a valid service \"%s\""
-              .formatted(name));
+  /** Returns the driver's name for a setting of psql. Refuses to pass over one for TLS. */
+  private static Optional<String> loginSetting(String key) {
+    Optional<String> name = LOGIN.stream().filter(key.replace("_", "")::equalsIgnoreCase).findAny();
+    if (name.isEmpty() && key.startsWith("ssl")) {
+      throw refused("the driver lacks the setting \"%s\" of its service".formatted(key));
     }
-    return found.stringPropertyNames().stream()
-        .collect(Collectors.toMap(key -> key, found::getProperty));
+    return name;
+  }
+
+  private static List<Server> servers(String hosts, String defaultPorts) {
+    String[] ports = defaultPorts.split(",", -1);
+    List<Server> all = new ArrayList<>();
+    for (String server : hosts.split(",", -1)) {
+      Matcher address = SERVER.matcher(server);
+      String port = address.matches() ? address.group("port") : "";
+      port = given(port).orElse(ports[all.size() % ports.length]);
+      if (!address.matches() || !port.matches("[1-9]\\d{0,4}") || Integer.parseInt(port) > 65_535) {
+        throw refused("it names no server as HOST or HOST:PORT");
+      }
+      all.add(new Server(address.group("host").replaceAll("[\\[\\]]", ""), port));
+    }
+    return all;
+  }
+
+  /** Returns the address of the database on one server, for the driver. */
+  String url(Server server) {
+    return (server.host().contains(":")
+            ? "jdbc:postgresql://[%s]:%s/%s"
+            : "jdbc:postgresql://%s:%s/%s")
+        .formatted(
+            server.host(), server.port(), URLEncoder.encode(database, StandardCharsets.UTF_8));
+  }
+
+  /** Reads the password for one server anew, since it may have been changed. */
+  Optional<String> password(Server server) {
+    return service
+        .flatMap(it -> given(it.read().get("password")))
+        .or(() -> given(login.get("password")))
+        .or(() -> given(PgPassParser.getPassword(server.host(), server.port(), database, user())));
   }
 
   private static Optional<String> given(@Nullable String text) {

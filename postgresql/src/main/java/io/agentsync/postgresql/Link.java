@@ -3,6 +3,7 @@ package io.agentsync.postgresql;
 import io.agentsync.internal.machine.Machine;
 import io.agentsync.model.StoreException;
 import io.agentsync.model.StoreUnreachableException;
+import io.agentsync.postgresql.DatabaseLocation.Server;
 import java.net.UnknownHostException;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
@@ -42,9 +43,13 @@ final class Link implements AutoCloseable {
       WHERE current_setting('synchronous_commit') <> 'remote_apply'
       """;
 
-  /** Spares a commit that waits for a replica: ending it would show what no replica has. */
+  /**
+   * Spares a commit that waits for a replica: ending it would show what no replica has. Only the
+   * role that has logged in may end its connections.
+   */
   private static final String END_HOLDER =
       """
+      SELECT set_config('role', 'none', true);
       SELECT pg_terminate_backend(pid, 500) FROM pg_locks JOIN pg_stat_activity USING (pid)
       WHERE locktype = 'advisory' AND mode = 'ExclusiveLock' AND objsubid = 1
         AND (classid::bigint << 32 | objid::bigint) = ? AND wait_event IS DISTINCT FROM 'SyncRep'
@@ -58,6 +63,9 @@ final class Link implements AutoCloseable {
   private final Connection connection;
   private final Map<String, PreparedStatement> statements = new HashMap<>();
 
+  /** When the running statement was sent, by {@link System#nanoTime}; 0 if none runs. */
+  private volatile long sentAt;
+
   private Link(Connection connection) {
     this.connection = connection;
   }
@@ -69,19 +77,37 @@ final class Link implements AutoCloseable {
    * @param silence after which the server counts as lost
    */
   static Link open(DatabaseLocation location, long key, Duration silence) throws SQLException {
+    // The driver would let one silent server use up the time of all.
+    List<Server> servers = location.servers();
+    for (Server server : servers.subList(0, servers.size() - 1)) {
+      try {
+        return open(location, server, key, silence.dividedBy(servers.size() + 1L), silence);
+      } catch (SQLException e) {
+        if (!(explain(location, e) instanceof StoreUnreachableException)) {
+          throw e;
+        }
+      }
+    }
+    return open(location, servers.get(servers.size() - 1), key, silence, silence);
+  }
+
+  private static Link open(
+      DatabaseLocation location, Server server, long key, Duration toLogIn, Duration silence)
+      throws SQLException {
     Properties settings = new Properties();
     settings.putAll(location.login());
-    String seconds = Long.toString(Math.max(1, silence.toSeconds()));
-    // A silent server must leave time for the next one.
-    long each = location.url().contains(",") ? silence.toSeconds() / 4 : silence.toSeconds();
-    settings.setProperty("connectTimeout", Long.toString(Math.max(1, each)));
+    location.password(server).ifPresent(password -> settings.setProperty("password", password));
+    String seconds = Long.toString(Math.max(1, toLogIn.toSeconds()));
+    settings.setProperty("connectTimeout", seconds);
     settings.setProperty("socketTimeout", seconds);
     settings.setProperty("socketFactory", QuickSockets.class.getName());
     settings.setProperty("targetServerType", "primary");
-
     settings.setProperty("ApplicationName", "agent-sync " + Machine.pid());
-    Link link = new Link(Objects.requireNonNull(new Driver().connect(location.url(), settings)));
+    Connection connection =
+        Objects.requireNonNull(new Driver().connect(location.url(server), settings));
+    Link link = new Link(connection);
     try {
+      connection.setNetworkTimeout(Runnable::run, (int) Math.max(1_000, silence.toMillis()));
       link.setUp(location, key);
       return link;
     } catch (SQLException | RuntimeException e) {
@@ -128,7 +154,7 @@ final class Link implements AutoCloseable {
       statement.setObject(i + 1, values[i]);
     }
     ResultSet last = null;
-    for (boolean rows = statement.execute();
+    for (boolean rows = execute(statement);
         rows || statement.getUpdateCount() >= 0;
         rows = statement.getMoreResults(Statement.KEEP_CURRENT_RESULT)) {
       last = rows ? statement.getResultSet() : last;
@@ -138,6 +164,15 @@ final class Link implements AutoCloseable {
       read.add(reader.read(last));
     }
     return read;
+  }
+
+  private boolean execute(PreparedStatement statement) throws SQLException {
+    sentAt = System.nanoTime();
+    try {
+      return statement.execute();
+    } finally {
+      sentAt = 0;
+    }
   }
 
   /** Runs statements; returns whether the last query found anything. */
@@ -155,6 +190,14 @@ final class Link implements AutoCloseable {
     return Stream.of(connection.unwrap(PGConnection.class).getNotifications(millis))
         .map(PGNotification::getParameter)
         .collect(Collectors.joining());
+  }
+
+  /** Aborts a statement that takes longer: sockets have no timeout for writing. */
+  void abortAfter(Duration longest) {
+    long since = sentAt;
+    if (since != 0 && System.nanoTime() - since > longest.toNanos()) {
+      abort();
+    }
   }
 
   /** Closes the socket; any thread may call this. */
@@ -186,6 +229,9 @@ final class Link implements AutoCloseable {
             .replaceAll("^(ERROR|FATAL): |\\. Check that.*|\\.$", "");
     if (error.getCause() instanceof UnknownHostException unknown) {
       said = "the host " + unknown.getMessage() + " is unknown";
+    } else if (said.contains("targetServerType")) {
+      said = "it is a replica, or read-only";
+      state = "25006";
     }
     String remedy =
         switch (said.contains("SSL") && state.startsWith("08") ? "TLS" : state) {
@@ -193,9 +239,10 @@ final class Link implements AutoCloseable {
           case "28P01", "08004" ->
               "Check the user, and its password in ~/.pgpass, PGPASSWORD or the service file";
           case "28000" -> "Check the user, and that pg_hba.conf lets it in";
+          case "25006" -> "Name the primary server, and turn default_transaction_read_only off";
           case "3D000" -> "Create the database, or correct its name";
           case "42501" ->
-              "Let the owner of the database run what sync-diag doctor --sql prints for this store";
+              "Let the owner of the tables, or else of the database, run what sync-diag doctor --sql prints for this store";
           case "42P01", "42P07", "42883" -> "Name a schema that no other program changes";
           case "53100" -> "Make room on the disk of the server, then run sync-diag cleanup";
           case "53300" -> "Raise max_connections: each process needs two";

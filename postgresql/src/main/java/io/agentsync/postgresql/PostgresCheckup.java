@@ -38,7 +38,7 @@ record PostgresCheckup(Database database, Schema schema) {
       """;
 
   private static final String RUN_SCRIPT =
-      "let the owner of the database run what sync-diag doctor --sql prints";
+      "let the owner of the tables, or else of the database, run what sync-diag doctor --sql prints";
 
   List<Check> run() {
     Check server =

@@ -16,7 +16,8 @@ import org.jspecify.annotations.Nullable;
 /** A journal as rows of the table {@code records}: one row for each append. */
 final class PostgresJournal implements Journal {
 
-  private static final long READ_BYTES = 1 << 20;
+  /** Also a slow network carries that much within {@link Database#SHORT}. */
+  private static final long READ_BYTES = 128 << 10;
 
   /** Fits into the buffer of a socket, so that a suspended process holds up no commit. */
   private static final long BYTES_AFTER_APPEND = 8 << 10;

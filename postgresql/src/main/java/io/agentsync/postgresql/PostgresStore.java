@@ -191,7 +191,7 @@ final class PostgresStore implements JournalStore, StoreCheckup {
             + named
             + CURRENT
             + "), 0)"
-            + " # coalesce((SELECT hashtextextended(md5(bytes), 0) FROM tombstone"
+            + " # coalesce((SELECT hashtextextended(encode(bytes, 'hex'), 0) FROM tombstone"
             + named
             + "), 0)"
             + " FROM unnest(?) WITH ORDINALITY AS asked (wanted, place) ORDER BY place";

@@ -20,6 +20,12 @@ public final class QuickSockets extends SocketFactory {
   @Override
   public Socket createSocket() {
     return new Socket() {
+      /** Lets TLS close the socket without waiting for a write that hangs. */
+      @Override
+      public int getSoLinger() {
+        return 0;
+      }
+
       @Override
       public InputStream getInputStream() throws IOException {
         return new FilterInputStream(super.getInputStream()) {

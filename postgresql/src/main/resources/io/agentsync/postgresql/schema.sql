@@ -51,7 +51,7 @@ CREATE TABLE note (
   PRIMARY KEY (session, slot)
 ) WITH (fillfactor = 50);
 
--- Unlogged, and so empty after a crash or a failover: each process has its whole timeout again.
+-- Unlogged, and so empty after a crash or a failover.
 CREATE UNLOGGED TABLE sign_of_life (
   process bigint PRIMARY KEY,
   seen timestamptz NOT NULL DEFAULT now()
@@ -82,15 +82,17 @@ CREATE FUNCTION is_connected(process bigint) RETURNS boolean LANGUAGE sql AS $$
     THEN NOT pg_advisory_unlock_shared(process) ELSE true END
 $$;
 
--- Declares a session dead if its process is not connected, and has given no sign for its timeout
--- since the server's start. The lock of the sign's row orders this with a process that comes back.
+-- Declares a session dead if its process is not connected, and has given no sign for its timeout.
+-- After a restart or a failover that counts from 30 s after the first look: for so long, a JVM keeps
+-- the old address of a name. The lock of the sign's row orders this with a process that comes back.
 CREATE FUNCTION expire(target text) RETURNS VOID LANGUAGE plpgsql AS $$
 DECLARE
   last_seen timestamptz;
+  reprieve timestamptz := now() + interval '30 s';
 BEGIN
-  INSERT INTO sign_of_life AS sign SELECT process FROM session WHERE id = target
+  INSERT INTO sign_of_life AS sign SELECT process, reprieve FROM session WHERE id = target
   ON CONFLICT (process) DO UPDATE
-    SET seen = CASE WHEN sign.seen < pg_postmaster_start_time() THEN now() ELSE sign.seen END
+    SET seen = CASE WHEN sign.seen < pg_postmaster_start_time() THEN reprieve ELSE sign.seen END
   RETURNING seen INTO last_seen;
   UPDATE session SET dead = true
   WHERE id = target AND last_seen + timeout < now() AND NOT is_connected(process);

@@ -5,14 +5,19 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.agentsync.AgentSynchronizer;
 import io.agentsync.model.InvalidRequestException;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class DatabaseLocationTest {
+
+  @TempDir Path home;
 
   private static DatabaseLocation parse(String rest) {
     return DatabaseLocation.parse(
@@ -27,12 +32,40 @@ class DatabaseLocationTest {
           db/agents                  | db:5432/agents            | usual
           me@db:6543/agents/         | db:6543/agents            | me
           me%40org@[::1]/my%20db     | [::1]:5432/my+db          | me@org
-          one:1,two/agents?user=a@b  | one:1,two:5432/agents     | a@b
+          one:1,two/agents?user=a@b  | two:5432/agents           | a@b
+          [::1]/agents?user=a@b      | [::1]:5432/agents         | a@b
           """)
   void serversDatabaseAndUserAreRead(String rest, String url, String user) {
     assertThat(parse(rest))
-        .extracting(DatabaseLocation::url, DatabaseLocation::user)
+        .extracting(DatabaseLocationTest::lastUrl, DatabaseLocation::user)
         .containsExactly("jdbc:postgresql://" + url, user);
+  }
+
+  private static String lastUrl(DatabaseLocation location) {
+    return location.url(location.servers().get(location.servers().size() - 1));
+  }
+
+  private DatabaseLocation withService(String lines) throws IOException {
+    Files.writeString(home.resolve(".pg_service.conf"), "[other]\nport=1\n[team]\n" + lines);
+    return DatabaseLocation.parse("postgresql://?service=team", Map.of("HOME", home.toString()));
+  }
+
+  @Test
+  void aServiceIsReadAsByPsql() throws IOException {
+    DatabaseLocation location =
+        withService(
+            "# for psql\r\n host=::1\r\ndbname=a\nconnect_timeout=3\nchannel_binding=require\n\n[next]\nport=2");
+
+    assertThat(lastUrl(location)).isEqualTo("jdbc:postgresql://[::1]:5432/a");
+    assertThat(location.login()).containsEntry("channelBinding", "require");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"password = secret,line 4", "sslcrl=secret,sslcrl"})
+  void aMistakeInAServiceIsNamed_withoutItsValue(String line, String named) {
+    assertThatThrownBy(() -> withService(line))
+        .hasMessageContaining(named)
+        .hasMessageNotContaining("secret");
   }
 
   @ParameterizedTest

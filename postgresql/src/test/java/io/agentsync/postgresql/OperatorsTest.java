@@ -18,6 +18,8 @@ import io.agentsync.model.ManualTime;
 import io.agentsync.model.SyncState;
 import io.agentsync.testkit.ServerPorts;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -30,8 +32,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** What the operators of a database rely on. */
 @Timeout(120)
@@ -197,27 +197,55 @@ class OperatorsTest {
         .hasMessageNotContaining("mistyped");
   }
 
-  @ParameterizedTest
-  @ValueSource(strings = {"pgpassfile", "pgservicefile"})
-  void aPasswordComesFromAFile(String kind) throws IOException {
-    requirePassword();
-    boolean service = kind.equals("pgservicefile");
-    String text =
-        service
-            ? "[team]\nhost=127.0.0.1\nport=%s\ndbname=postgres\nuser=%s\npassword=se:cret\n"
-            : "127.0.0.1:%s:*:%s:se\\:cret\n";
-    Path file =
-        Files.writeString(
-            Files.createTempFile(directory, "", ""), text.formatted(server.port(), name));
-    System.setProperty("org.postgresql." + kind, file.toString());
+  @Test
+  void aPasswordComesFromPgpass_alsoAfterItHasChanged() throws IOException {
+    Path file = directory.resolve("pgpass");
+    System.setProperty("org.postgresql.pgpassfile", file.toString());
     try {
-      assertThat(
-              logsIn(
-                  service ? "postgresql://?service=team" : location.replace("@", "@127.0.0.1:1,"),
-                  Map.of()))
-          .isTrue();
+      logsInWithTwoPasswords(
+          location.replace("@", "@127.0.0.1:1,"), file, "127.0.0.1:%s:*:%s:se\\:cret\n");
     } finally {
-      System.clearProperty("org.postgresql." + kind);
+      System.clearProperty("org.postgresql.pgpassfile");
+    }
+  }
+
+  @Test
+  void aPasswordComesFromAService_alsoAfterItHasChanged() throws IOException {
+    logsInWithTwoPasswords(
+        "postgresql://?service=team",
+        directory.resolve(".pg_service.conf"),
+        "[team]\nhost=127.0.0.1\nport=%s\ndbname=postgres\nuser=%s\npassword=se:cret\n");
+  }
+
+  private void logsInWithTwoPasswords(String where, Path file, String text) throws IOException {
+    requirePassword();
+    Files.writeString(file, text.formatted(server.port(), name));
+    Map<String, String> environment = Map.of("HOME", directory.toString());
+    try (JournalStore store = PostgresStore.open(DatabaseLocation.parse(where, environment))) {
+      assertThat(store.exists()).isFalse();
+
+      server.sql("ALTER ROLE %s PASSWORD 'se:cond'".formatted(name));
+      Files.writeString(file, Files.readString(file).replace("cret", "cond"));
+      server.killConnections(name);
+
+      assertThat(store.exists()).isFalse();
+    }
+  }
+
+  @Test
+  void aReadOnlyRoleIsToldOfItsSetting() {
+    server.sql("ALTER ROLE %s SET default_transaction_read_only = on".formatted(name));
+
+    assertThatThrownBy(() -> logsIn(location + "&connect-timeout=2s", Map.of()))
+        .hasMessageContaining("default_transaction_read_only");
+  }
+
+  @Test
+  void aServerThatHangsLeavesTimeForTheNext() throws IOException {
+    try (ServerSocket mute = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+      String both = location.replace("@", "@127.0.0.1:%s,".formatted(mute.getLocalPort()));
+
+      assertThat(logsIn(both, Map.of())).isTrue();
     }
   }
 
@@ -231,15 +259,9 @@ class OperatorsTest {
   @Test
   @Tag("slow")
   void tlsChecksTheCertificateOfTheServer() throws Exception {
-    assumeTrue(shell("type openssl") == 0, "needs openssl");
     try (TestServer secure = new TestServer(directory.resolve("data"))) {
-      for (String each : List.of("data/server", "other")) {
-        shell(
-            "openssl req -x509 -nodes -newkey rsa:2048 -subj /CN=db -addext subjectAltName=IP:127.0.0.1 -keyout %1$s.key -out %1$s.crt"
-                .formatted(each));
-      }
-      secure.sql("ALTER SYSTEM SET ssl = on");
-      secure.restart();
+      secure.useTls();
+      TestServer.certify(directory.resolve("other"));
       String trusting = secure.newLocation() + "&sslmode=verify-full&sslrootcert=" + directory;
 
       try (JournalStore store = open(trusting + "/data/server.crt");

@@ -125,24 +125,36 @@ class ServerFailureTest {
 
   @ParameterizedTest
   @CsvSource({"restart,UNKNOWN", "crash,UNKNOWN", "connections,DEAD"})
-  void silenceCountsFromTheStartOfTheServer(String how, Life life) {
+  void aProcessHasTimeToFindARestartedServer(String how, Life life) {
     String session = silentSession();
 
     fail(how);
 
-    assertThat(probe(location, session)).isEqualTo(life);
+    assertThat(List.of(probe(location, session), probe(location, session))).containsOnly(life);
   }
 
   @Test
-  void silenceCountsFromAFailover() throws Exception {
+  void aProcessHasTimeToFindAnotherServer() throws Exception {
     String session = silentSession();
 
     try (TestServer replica = replica()) {
       server.close();
       replica.sql("SELECT pg_promote()");
 
-      assertThat(probe(orElse(replica), session)).isEqualTo(Life.UNKNOWN);
+      assertThat(List.of(probe(orElse(replica), session), probe(orElse(replica), session)))
+          .containsOnly(Life.UNKNOWN);
     }
+  }
+
+  @Test
+  void aProcessThatStaysAwayAfterARestartIsDead() {
+    String session = silentSession();
+    server.restart();
+    probe(location, session);
+
+    server.sql("UPDATE s.sign_of_life SET seen = seen - interval '30 s'");
+
+    assertThat(probe(location, session)).isEqualTo(Life.DEAD);
   }
 
   @Test
@@ -202,8 +214,11 @@ class ServerFailureTest {
     }
   }
 
-  @Test
-  void anAppendThatAReadHasNotFoundNeverComesLater() throws SQLException {
+  @ParameterizedTest
+  @ValueSource(strings = {"none", "owner"})
+  void anAppendThatAReadHasNotFoundNeverComesLater(String role) throws SQLException {
+    server.sql("CREATE ROLE owner ROLE agents; GRANT CREATE ON DATABASE postgres TO owner");
+    server.sql("ALTER ROLE agents SET role = '%s'".formatted(role));
     try (JournalStore store = open(location + "&connect-timeout=2s");
         Connection blocker = server.connect()) {
       Journal journal = store.create(POINT);
@@ -217,6 +232,35 @@ class ServerFailureTest {
 
       assertThat(journal.appendAndRead(lines("next")).entries()).hasSize(1);
     }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"disable", "require"})
+  void aConnectionThatTakesNoMoreBytesIsGivenUp(String tls) throws Exception {
+    server.useTls();
+    try (JournalStore store = open(location + "&connect-timeout=2s&sslmode=" + tls)) {
+      Journal journal = store.create(POINT);
+      String backend = server.sql("SELECT pid FROM pg_stat_activity WHERE usename = 'agents'");
+      signal("STOP", backend);
+      try {
+        assertThatThrownBy(() -> journal.append(List.of(new byte[32 << 20])))
+            .isInstanceOf(StoreUnreachableException.class);
+
+        soon(
+            () -> {
+              assertThatThrownBy(store.withShortTimeout()::sessions)
+                  .isInstanceOf(StoreUnreachableException.class);
+              assertThatThrownBy(store::sessions).hasMessageContaining("earlier connection");
+            });
+      } finally {
+        signal("CONT", backend);
+      }
+    }
+  }
+
+  private static void signal(String name, String pid) throws Exception {
+    assertThat(new ProcessBuilder("sh", "-c", "kill -" + name + " " + pid).start().waitFor())
+        .isZero();
   }
 
   @Test

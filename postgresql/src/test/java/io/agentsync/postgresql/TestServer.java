@@ -1,6 +1,7 @@
 package io.agentsync.postgresql;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.agentsync.internal.thread.Threads;
 import io.agentsync.journal.Engines;
@@ -125,7 +126,29 @@ final class TestServer implements AutoCloseable {
   }
 
   void killConnections() {
-    sql("SELECT pg_terminate_backend(pid, 5000) FROM pg_stat_activity WHERE usename = 'agents'");
+    killConnections("agents");
+  }
+
+  void killConnections(String user) {
+    sql(
+        "SELECT pg_terminate_backend(pid, 5000) FROM pg_stat_activity WHERE usename = '%s'"
+            .formatted(user));
+  }
+
+  /** Restarts with the certificate {@code server.crt} in its directory. */
+  void useTls() throws Exception {
+    certify(Path.of(sql("SHOW data_directory"), "server"));
+    sql("ALTER SYSTEM SET ssl = on");
+    restart();
+  }
+
+  /** Writes a key and its certificate for the loopback address, as NAME.key and NAME.crt. */
+  static void certify(Path name) throws Exception {
+    String command =
+        "openssl req -x509 -nodes -newkey rsa:2048 -subj /CN=db -addext subjectAltName=IP:127.0.0.1 -keyout \"$0.key\" -out \"$0.crt\"";
+    assumeTrue(
+        new ProcessBuilder("sh", "-c", command, name.toString()).start().waitFor() == 0,
+        "needs openssl");
   }
 
   /** Kills one of its processes, after which the server recovers as from a crash. */
