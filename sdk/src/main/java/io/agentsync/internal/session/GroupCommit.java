@@ -1,6 +1,7 @@
 package io.agentsync.internal.session;
 
 import java.time.Duration;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
@@ -11,8 +12,8 @@ import java.util.concurrent.atomic.AtomicInteger;
  */
 final class GroupCommit {
 
-  /** A delay for less than that saves nothing. */
-  private static final long SHORTEST_TRIP = Duration.ofMillis(1).toNanos();
+  /** A delay for less than that saves nothing. A file takes less, and a commit more. */
+  private static final long SHORTEST_TRIP = TimeUnit.MICROSECONDS.toNanos(200);
 
   private static final long LONGEST_DELAY = Duration.ofMillis(5).toNanos();
 

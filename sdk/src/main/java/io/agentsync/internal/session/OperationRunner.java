@@ -74,6 +74,11 @@ final class OperationRunner {
     submitted.add(operation);
   }
 
+  /** Returns whether an operation waits for {@link #takeRequests}. Any thread may ask. */
+  boolean anySubmitted() {
+    return !submitted.isEmpty();
+  }
+
   /** Gives an operation up by the next {@link #takeRequests}, if it is not done by then. */
   void cancel(PendingOperation<?> operation) {
     cancelled.add(operation);

@@ -119,13 +119,16 @@ final class SyncPointWorker {
    * @return the length of that moment in nanoseconds
    */
   long enqueue(PendingOperation<?> operation) {
+    // Requests no turn: the thread that has just woken this agent would take it at once.
     operations.submit(operation);
-    requested = true;
     return groupCommit.delay(System.nanoTime());
   }
 
   /** Runs all queued operations, unless another thread does that. */
   void runQueued() {
+    if (operations.anySubmitted()) {
+      requested = true;
+    }
     takeTurns(PATIENT);
   }
 

@@ -34,7 +34,7 @@ class GroupCommitTest {
 
   @Test
   void noAgentWaitsForAShortRoundTrip_orForLong() {
-    groupCommit.completed(2, Duration.ofMillis(1).toNanos() - 1, NOW);
+    groupCommit.completed(2, 199_999, NOW);
     assertThat(groupCommit.delay(NOW)).isZero();
     groupCommit.completed(2, Duration.ofSeconds(3).toNanos(), NOW);
     assertThat(groupCommit.delay(NOW)).isEqualTo(Duration.ofMillis(5).toNanos());

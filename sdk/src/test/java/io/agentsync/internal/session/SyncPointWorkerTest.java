@@ -44,4 +44,21 @@ class SyncPointWorkerTest {
 
     assertThat(left).hasValue(0);
   }
+
+  @Test
+  void anAgentThatReturnsWhileItIsToldLeavesTimeForTheOthers() {
+    SyncPointWorker worker =
+        new TestProcess("mine", new ScriptedStore().plain(), new ManualClock("here")).worker();
+    RecordingSink<Boolean> next = new RecordingSink<>(open -> {});
+
+    worker.submit(
+        new PendingOperation<>(
+            new IsOpenOperation(),
+            new RecordingSink<>(
+                open -> worker.enqueue(new PendingOperation<>(new IsOpenOperation(), next)))));
+
+    assertThat(next.waits()).isTrue();
+    worker.runQueued();
+    assertThat(next.waits()).isFalse();
+  }
 }
