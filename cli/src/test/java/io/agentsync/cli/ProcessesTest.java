@@ -153,16 +153,19 @@ class ProcessesTest {
 
   @Test
   void sigintWithdrawsTheArrival() throws Exception {
-    // A process started in the background may ignore SIGINT, and its children inherit that.
-    List<String> interruptible = List.of("env", "--default-signal=INT");
-    assumeTrue(succeeds(List.of("env", "--default-signal=INT", "true")));
-    Running a = start(interruptible, "sync", "p", "--agent", "a", "--with", "a,b,c", "--json");
+    Running a = start(withSignals(), "sync", "p", "--agent", "a", "--with", "a,b,c", "--json");
     awaitArrivals("p", 1);
     assertThat(succeeds(List.of("kill", "-INT", Long.toString(a.process().pid())))).isTrue();
     Ran ran = a.ended();
     assertThat(ran.code()).isEqualTo(130);
     assertThat(ran.err()).startsWith("sync-diag: interrupted; a has withdrawn from p");
     assertThat(ran.json().get("outcome").asString()).isEqualTo("WITHDRAWN");
+  }
+
+  /** A process in the background, or under nohup, ignores signals, and so would its children. */
+  private static List<String> withSignals() throws InterruptedException {
+    assumeTrue(succeeds(List.of("env", "--default-signal=INT,HUP", "true")));
+    return List.of("env", "--default-signal=INT,HUP");
   }
 
   private static boolean succeeds(List<String> command) throws InterruptedException {
@@ -179,7 +182,7 @@ class ProcessesTest {
     assertThat(Tool.on(store()).run("arrive", "p", "--agent", "a", "--with", "b").code()).isZero();
     Path journal = store().resolve("syncpoints").resolve("p.jsonl");
     String before = Files.readString(journal);
-    Running looking = start("wait", "p#1");
+    Running looking = start(withSignals(), "wait", "p#1");
     awaitThat(() -> Tool.on(store()).run("doctor", "-o", "plain").out().contains("\t1 alive"));
 
     String pid = Long.toString(looking.process().pid());
