@@ -29,6 +29,7 @@ final class Contender implements AutoCloseable {
   record Setup(Path memory, Path disk) {}
 
   private static final String DATABASE = "postgresql://agents@127.0.0.1:%s/agents";
+  private static final String ENSEMBLE = "zookeeper://127.0.0.1:%s/benchmark";
   private static final Duration PATIENCE = Duration.ofMinutes(5);
   private static final long LOOK_NANOS = 10_000_000;
   private static final double NANOS_PER_SECOND = 1e9;
@@ -231,15 +232,19 @@ final class Contender implements AutoCloseable {
   private String address(Path directory) throws IOException {
     return switch (kind) {
       case REDIS -> portOf(Server.redis(directory));
-      case CURATOR -> portOf(Server.zooKeeper(inHome("scripts/zookeeper"), directory));
-      case AGENT_SYNC_ON_ZOOKEEPER ->
-          "zookeeper://127.0.0.1:%s/benchmark"
-              .formatted(portOf(Server.zooKeeper(inHome("scripts/zookeeper"), directory)));
+      case CURATOR -> zooKeeper(directory, false);
+      case DURABLE_CURATOR -> zooKeeper(setup.disk(), true);
+      case AGENT_SYNC_ON_ZOOKEEPER -> ENSEMBLE.formatted(zooKeeper(directory, false));
+      case AGENT_SYNC_ON_DURABLE_ZOOKEEPER -> ENSEMBLE.formatted(zooKeeper(setup.disk(), true));
       case AGENT_SYNC_ON_POSTGRESQL ->
           DATABASE.formatted(portOf(Server.postgres(inHome("scripts/postgresql"), setup.disk())));
       case AGENT_SYNC_ON_DISK -> Files.createTempDirectory(setup.disk(), "").toString();
       default -> directory.resolve("store").toString();
     };
+  }
+
+  private String zooKeeper(Path directory, boolean durable) throws IOException {
+    return portOf(Server.zooKeeper(inHome("scripts/zookeeper"), directory, durable));
   }
 
   private String portOf(Server started) {

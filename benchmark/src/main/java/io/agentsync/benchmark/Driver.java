@@ -18,6 +18,7 @@ import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.locks.LockSupport;
 
 /**
  * Runs workloads, and prints as a table in Markdown how agent-sync compares with its peers, or with
@@ -49,6 +50,9 @@ final class Driver {
   private static final List<PeerKind> FRESH = List.of(AGENT_SYNC, REDIS, CURATOR);
   private static final Path HERE = Path.of("");
 
+  /** A turn beside PostgreSQL has so few rounds that it says little. */
+  private static final int SERVER_TURNS = 15;
+
   private final Effort effort;
   private final Contender.Setup setup;
   private final String earlier;
@@ -65,7 +69,7 @@ final class Driver {
     Contender.Setup setup = new Contender.Setup(Path.of(args[1]), Path.of(args[2]));
     Driver driver = new Driver(effort, setup, args[3]);
     System.out.printf(
-        "Measured %d times in turn on %s: %d processors, %s %s, Java %s.%n%n",
+        "Measured at least %d times in turn on %s: %d processors, %s %s, Java %s.%n%n",
         effort.turns(),
         LocalDate.now(ZoneOffset.UTC),
         Runtime.getRuntime().availableProcessors(),
@@ -144,17 +148,25 @@ final class Driver {
 
   private void postgres() throws IOException {
     List<Contender> all =
-        contenders(List.of(PeerKind.AGENT_SYNC_ON_POSTGRESQL, AGENT_SYNC_ON_ZOOKEEPER, CURATOR));
+        contenders(
+            List.of(
+                PeerKind.AGENT_SYNC_ON_POSTGRESQL,
+                PeerKind.AGENT_SYNC_ON_DURABLE_ZOOKEEPER,
+                PeerKind.DURABLE_CURATOR,
+                AGENT_SYNC_ON_ZOOKEEPER,
+                CURATOR));
     List<Contender> contenders = new ArrayList<>(all);
     Comparison.Reading<Contender> rounds = each -> each.measure("rounds", effort.span());
     warmUp(contenders, 8, 4);
-    print("rounds/s" + where(8, 4), contenders, rounds);
+    print(SERVER_TURNS, "rounds/s" + where(8, 4), contenders, rounds);
     if (earlier.isEmpty()) {
       all.get(0).addWaiting(100);
+      // At first they read each other's new sync points, and look for a cause.
+      LockSupport.parkNanos(Duration.ofMinutes(1).toNanos());
       print(
           "% of a core of the server while 100 more processes wait",
           contenders.subList(0, 1), each -> each.server().measureLoad(Duration.ofSeconds(10)));
-      print("rounds/s while they wait", contenders, rounds);
+      print(SERVER_TURNS, "rounds/s while they wait", contenders, rounds);
     }
     all.forEach(Contender::close);
   }
@@ -235,8 +247,12 @@ final class Driver {
   private void print(
       String measured, List<Contender> contenders, Comparison.Reading<Contender> reading)
       throws IOException {
-    Comparison.inTurn(effort.turns(), contenders, reading)
-        .rows(measured)
-        .forEach(System.out::println);
+    print(effort.turns(), measured, contenders, reading);
+  }
+
+  private static void print(
+      int turns, String measured, List<Contender> contenders, Comparison.Reading<Contender> reading)
+      throws IOException {
+    Comparison.inTurn(turns, contenders, reading).rows(measured).forEach(System.out::println);
   }
 }

@@ -21,10 +21,10 @@ interface Peer {
       case AGENT_SYNC, AGENT_SYNC_ON_ZOOKEEPER ->
           new AgentSyncPeer(address, Durability.PROCESS, false, agents);
       case AGENT_SYNC_AT_NEW_POINTS -> new AgentSyncPeer(address, Durability.PROCESS, true, agents);
-      case AGENT_SYNC_ON_DISK, AGENT_SYNC_ON_POSTGRESQL ->
+      case AGENT_SYNC_ON_DISK, AGENT_SYNC_ON_DURABLE_ZOOKEEPER, AGENT_SYNC_ON_POSTGRESQL ->
           new AgentSyncPeer(address, Durability.POWER, false, agents);
       case REDIS -> new JedisPeer(Integer.parseInt(address), agents);
-      case CURATOR -> new CuratorPeer(Integer.parseInt(address), agents);
+      case CURATOR, DURABLE_CURATOR -> new CuratorPeer(Integer.parseInt(address), agents);
       case CYCLIC_BARRIER -> new CyclicBarrierPeer(agents);
       case C_BARRIER, POLLING -> throw new IllegalArgumentException(kind + " is no Java program");
     };

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Scanner;
 import java.util.concurrent.locks.LockSupport;
 
-/** A server that a peer needs, on a free port of this machine. Only PostgreSQL waits for a disk. */
+/** A server that a peer needs, on a free port of this machine. */
 final class Server implements AutoCloseable {
 
   private final Process process;
@@ -47,7 +47,7 @@ final class Server implements AutoCloseable {
             ""));
   }
 
-  static Server zooKeeper(String script, Path directory) throws IOException {
+  static Server zooKeeper(String script, Path directory, boolean durable) throws IOException {
     int port = freePort();
     return new Server(
         port,
@@ -55,7 +55,7 @@ final class Server implements AutoCloseable {
         List.of(
             "env",
             "TMPDIR=" + directory,
-            "JAVA_TOOL_OPTIONS=-Dzookeeper.forceSync=no",
+            "JAVA_TOOL_OPTIONS=-Dzookeeper.forceSync=" + (durable ? "yes" : "no"),
             script,
             Integer.toString(port)));
   }

@@ -22,9 +22,9 @@ class ContenderTest {
 
   /** Agent-sync on ZooKeeper needs a jar that is built later. */
   @ParameterizedTest
-  @EnumSource(mode = Mode.EXCLUDE, names = "AGENT_SYNC_ON_ZOOKEEPER")
+  @EnumSource(mode = Mode.MATCH_NONE, names = "AGENT_SYNC_ON.*_ZOOKEEPER")
   void agentsOfEachKindMeetAcrossProcesses(PeerKind kind) throws IOException {
-    if (kind == PeerKind.CURATOR) {
+    if (kind == PeerKind.CURATOR || kind == PeerKind.DURABLE_CURATOR) {
       assumeThat(HOME.resolve("zookeeper/target/server-class-path.txt")).exists();
     }
     List<String> flags = List.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC");
