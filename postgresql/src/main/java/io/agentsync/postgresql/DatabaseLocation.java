@@ -123,7 +123,7 @@ record DatabaseLocation(
       String port = address.matches() ? address.group("port") : "";
       port = given(port).orElse(ports[all.size() % ports.length]);
       if (!address.matches() || !port.matches("[1-9]\\d{0,4}") || Integer.parseInt(port) > 65_535) {
-        throw refused("it names no server as HOST or HOST:PORT");
+        throw refused("it names no server as HOST or HOST:PORT, nor by ?service=NAME");
       }
       all.add(new Server(address.group("host").replaceAll("[\\[\\]]", ""), port));
     }

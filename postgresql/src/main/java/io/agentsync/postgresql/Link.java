@@ -237,7 +237,7 @@ final class Link implements AutoCloseable {
         switch (said.contains("SSL") && state.startsWith("08") ? "TLS" : state) {
           case "TLS" -> "Check sslmode and the certificates";
           case "28P01", "08004" ->
-              "Check the user, and its password in ~/.pgpass, PGPASSWORD or the service file";
+              "Check the user, and its password in the service file, else PGPASSWORD, else ~/.pgpass";
           case "28000" -> "Check the user, and that pg_hba.conf lets it in";
           case "25006" -> "Name the primary server, and turn default_transaction_read_only off";
           case "3D000" -> "Create the database, or correct its name";
