@@ -77,7 +77,12 @@ final class Database {
         if (!(e.getCause() instanceof StoreUnreachableException lost)) {
           throw e.getCause() instanceof RuntimeException refusal ? refusal : e;
         }
-        Threads.pause(reason == null ? 0 : STEP);
+        if (reason != null) {
+          Threads.pause(STEP);
+        } else if (!patience.equals(SHORT)) {
+          // The start of a JVM on a busy machine may have used up the time for a restart.
+          left = Math.max(left, patience.toNanos() / 2);
+        }
         reason = lost;
         answer = submit(work);
       }

@@ -23,7 +23,9 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -261,6 +263,23 @@ class ServerFailureTest {
   private static void signal(String name, String pid) throws Exception {
     assertThat(new ProcessBuilder("sh", "-c", "kill -" + name + " " + pid).start().waitFor())
         .isZero();
+  }
+
+  @Test
+  void aSlowCallThatLosesItsConnectionHasTimeToTryAgain() {
+    Database database = new Database(DatabaseLocation.parse(apart(location), Map.of()));
+    database.call(link -> true);
+    Iterator<String> attempts =
+        List.of(
+                "SELECT pg_sleep(7); SELECT pg_terminate_backend(pg_backend_pid())",
+                "SELECT pg_sleep(3.3)")
+            .iterator();
+    try {
+      assertThat(database.<Boolean>call(Duration.ofSeconds(10), link -> link.run(attempts.next())))
+          .isTrue();
+    } finally {
+      database.close();
+    }
   }
 
   @Test
