@@ -265,11 +265,14 @@ final class PostgresStore implements JournalStore, StoreCheckup {
 
   @Override
   public void history(JournalName name, Consumer<Journal> reader) {
-    for (long id :
-        query(
-            "SELECT id FROM journal" + NAMED + ARCHIVED + " ORDER BY number",
-            row -> row.getLong(1),
-            key(name))) {
+    history(name, Integer.MAX_VALUE, reader);
+  }
+
+  @Override
+  public void history(JournalName name, int newest, Consumer<Journal> reader) {
+    String sql = "SELECT id FROM journal" + NAMED + ARCHIVED + " ORDER BY number";
+    List<Long> all = query(sql, row -> row.getLong(1), key(name));
+    for (long id : all.subList(Math.max(0, all.size() - newest), all.size())) {
       PostgresJournal past = new PostgresJournal(this, name, id);
       if (past.fetchAll()) {
         reader.accept(past);

@@ -129,6 +129,16 @@ public interface JournalStore extends AutoCloseable {
    */
   void history(JournalName name, Consumer<Journal> reader);
 
+  /**
+   * As {@link #history(JournalName, Consumer)}, but may leave out all except the newest journals.
+   * An agent that is a little late waits for this call, and needs only those.
+   *
+   * @param newest how many to pass on at least
+   */
+  default void history(JournalName name, int newest, Consumer<Journal> reader) {
+    history(name, reader);
+  }
+
   /** Returns the names in a space that have archived journals, sorted. */
   List<JournalName> archived(Space space);
 

@@ -36,6 +36,22 @@ public interface HistoryContract extends StoreOpener {
     }
   }
 
+  /** Older journals may be left out, but none in between. */
+  @Test
+  default void history_endsWithTheNewestThatWereAskedFor() {
+    try (JournalStore store = open()) {
+      List<String> all = List.of("one", "two", "three");
+      all.forEach(record -> removed(store, POINT, record));
+      for (int newest = 1; newest <= all.size() + 1; newest++) {
+        List<String> shown = new ArrayList<>();
+        store.history(POINT, newest, past -> shown.addAll(Records.readOn(past)));
+
+        assertThat(shown).hasSizeBetween(Math.min(newest, all.size()), all.size());
+        assertThat(shown).isEqualTo(all.subList(all.size() - shown.size(), all.size()));
+      }
+    }
+  }
+
   /** Archived journals have the same name, and reading them does not restore them. */
   @Test
   default void history_isNotChangedByReading() {

@@ -103,9 +103,10 @@ final class ArchivedJournals {
     }
   }
 
-  /** Shows the archived journals of a name, the oldest first, without those being deleted. */
-  void history(JournalName name, Consumer<Journal> reader) {
-    for (Removal removal : removals(name).values()) {
+  /** Shows the newest archived journals of a name in order, without those being deleted. */
+  void history(JournalName name, int newest, Consumer<Journal> reader) {
+    List<Removal> all = List.copyOf(removals(name).values());
+    for (Removal removal : all.subList(Math.max(0, all.size() - newest), all.size())) {
       ZooKeeperJournal journal = journals.archived(name, removal.token());
       List<Entry> beginning = readBeginning(journal);
       if (state(journal) != State.PRUNED) {

@@ -138,7 +138,12 @@ final class ZooKeeperStore implements JournalStore, StoreCheckup {
 
   @Override
   public void history(JournalName name, Consumer<Journal> reader) {
-    archive.history(name, reader);
+    history(name, Integer.MAX_VALUE, reader);
+  }
+
+  @Override
+  public void history(JournalName name, int newest, Consumer<Journal> reader) {
+    archive.history(name, newest, reader);
   }
 
   @Override

@@ -245,7 +245,12 @@ final class DirectoryStore implements JournalStore, StoreCheckup {
 
   @Override
   public void history(JournalName name, Consumer<Journal> reader) {
-    archive.read(name, reader);
+    history(name, Integer.MAX_VALUE, reader);
+  }
+
+  @Override
+  public void history(JournalName name, int newest, Consumer<Journal> reader) {
+    archive.read(name, newest, reader);
   }
 
   @Override

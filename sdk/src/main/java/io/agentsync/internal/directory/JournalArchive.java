@@ -96,9 +96,10 @@ final class JournalArchive {
     }
   }
 
-  /** Passes all archived journals of a name to a reader, the oldest first. */
-  void read(JournalName name, Consumer<Journal> reader) {
-    for (Path file : files(layout.history(name))) {
+  /** Passes the newest archived journals of a name to a reader, the oldest of them first. */
+  void read(JournalName name, int newest, Consumer<Journal> reader) {
+    List<Path> all = files(layout.history(name));
+    for (Path file : all.subList(Math.max(0, all.size() - newest), all.size())) {
       DirectoryJournal.open(name, file)
           .ifPresent(
               journal -> {

@@ -113,14 +113,16 @@ public class JournalReader<R, S extends JournalState<R>> {
   }
 
   /**
-   * Passes on the states of all archived journals, the oldest first. Leaves out journals that were
-   * not closed: their records are ignored.
+   * Passes on the states of the newest archived journals, the oldest of them first. Leaves out
+   * journals that were not closed: their records are ignored.
    *
+   * @param newest how many to read at least
    * @throws StoreException if one cannot be read
    */
-  public void history(JournalName name, Consumer<S> reader) {
+  public void history(JournalName name, int newest, Consumer<S> reader) {
     store.history(
         name,
+        newest,
         journal -> {
           FoldedJournal<R, S> folded = folded(journal);
           if (folded.closed()) {

@@ -114,8 +114,13 @@ final class MemoryStore implements JournalStore {
 
   @Override
   public void history(JournalName name, Consumer<Journal> reader) {
-    archived
-        .getOrDefault(name, List.of())
+    history(name, Integer.MAX_VALUE, reader);
+  }
+
+  @Override
+  public void history(JournalName name, int newest, Consumer<Journal> reader) {
+    var all = List.copyOf(archived.getOrDefault(name, List.of()));
+    all.subList(Math.max(0, all.size() - newest), all.size())
         .forEach(past -> reader.accept(new MemoryJournal(name, past.records())));
   }
 

@@ -237,7 +237,7 @@ final class OperationRunner {
   /** Returns the next step after reading the earlier generations that the operation asks for. */
   private <T> Step<T> next(PendingOperation<T> operation, SyncPoint point, Moment now) {
     Step<T> step = operation.operation().next(point, now, unusedId());
-    if (step instanceof Step.Recall<T> recall) {
+    while (step instanceof Step.Recall<T> recall) {
       past.recall(point, journal.openings());
       step = recall.then().next(point, now, unusedId());
     }

@@ -9,6 +9,7 @@ import io.agentsync.internal.syncpoint.EndedGeneration;
 import io.agentsync.internal.syncpoint.Generation;
 import io.agentsync.internal.syncpoint.RemovedGenerations;
 import io.agentsync.internal.syncpoint.SyncPoint;
+import io.agentsync.internal.syncpoint.SyncRecord.Head;
 import io.agentsync.journal.JournalName;
 import io.agentsync.journal.JournalStore;
 import io.agentsync.model.StoreException;
@@ -19,14 +20,20 @@ import java.util.Map;
 
 /**
  * Reads the generations of a sync point that a process does not keep in memory: those of archived
- * journals, and the records of those that have ended.
+ * journals, and the records of those that have ended. Agents wait meanwhile, and a history may be
+ * 64 MiB long: so it reads the newest journals first, and older ones only if those do not suffice.
  */
 final class PastGenerations {
+
+  /** How many of the newest archived journals each further attempt reads. */
+  private static final List<Integer> REACH = List.of(1, 8, Integer.MAX_VALUE);
 
   private final JournalStore store;
   private final SyncPointReader reader;
   private final JournalName name;
   private List<EndedGeneration> past = List.of();
+  private Head oldest = Head.FIRST;
+  private int attempts;
   private int opening = -1;
 
   /** The generations of the journal that was read last: agents often ask for the next one. */
@@ -39,19 +46,25 @@ final class PastGenerations {
   }
 
   /**
-   * Adds the generations of archived journals to the state of the current one.
+   * Adds generations of archived journals to the state of the current one: with each call more, and
+   * at last all.
    *
    * @param ofOpening the number of the current journal, by {@link JournalFollower#openings}
    * @throws StoreException if an archived journal cannot be read
    */
   void recall(SyncPoint point, int ofOpening) {
     if (opening != ofOpening) {
-      RemovedGenerations read = new RemovedGenerations();
-      reader.history(name, read::add);
-      past = read.generations();
+      attempts = 0;
       opening = ofOpening;
     }
-    point.recall(past);
+    if (attempts == 0 || point.recalled()) {
+      RemovedGenerations read = new RemovedGenerations();
+      reader.history(name, REACH.get(attempts), read::add);
+      past = read.generations();
+      boolean all = ++attempts == REACH.size();
+      oldest = all ? Head.FIRST : read.oldest().or(point::head).orElseThrow();
+    }
+    point.recall(past, oldest);
   }
 
   /**
@@ -68,8 +81,8 @@ final class PastGenerations {
   private Generation read(EndedGeneration ended) {
     List<Generation> found = new ArrayList<>();
     reader.current(name).ifPresent(current -> find(ended, current, found));
-    if (found.isEmpty()) {
-      reader.history(name, removed -> find(ended, removed, found));
+    for (int i = 0; i < REACH.size() && found.isEmpty(); i++) {
+      reader.history(name, REACH.get(i), removed -> find(ended, removed, found));
     }
     if (found.isEmpty()) {
       throw new StoreException(

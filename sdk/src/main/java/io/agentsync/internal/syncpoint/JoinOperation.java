@@ -43,7 +43,7 @@ public interface JoinOperation extends WaitingOperation<SyncResult> {
 
     @Override
     public Step<SyncResult> next(SyncPoint point, Moment now, String freshOp) {
-      if (!point.recalled() && point.head().filter(request.lookback()::needsHistory).isPresent()) {
+      if (point.lacks(request.lookback()::needsHistory)) {
         return new Step.Recall<>(this);
       }
       Lookback.Past past = request.lookback().past(point, request);
@@ -224,8 +224,7 @@ public interface JoinOperation extends WaitingOperation<SyncResult> {
 
     @Override
     public Step<SyncResult> next(SyncPoint point, Moment now, String freshOp) {
-      boolean archived = point.head().filter(head -> head.after() >= number).isPresent();
-      if (archived && !point.recalled()) {
+      if (point.lacks(head -> head.after() >= number)) {
         return new Step.Recall<>(this);
       }
       return point

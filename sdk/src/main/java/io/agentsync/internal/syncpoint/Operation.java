@@ -46,7 +46,7 @@ public interface Operation<T> {
     /** Wait until the generation ends that the operation waits for, or the journal is replaced. */
     record Wait<T>(Operation<T> then) implements Step<T> {}
 
-    /** Add the generations of earlier journals to the state, and continue at once. */
+    /** Add more generations of earlier journals to the state, and continue at once. */
     record Recall<T>(Operation<T> then) implements Step<T> {}
 
     /** Read a generation again of which only the outline is in memory, and continue at once. */

@@ -4,11 +4,14 @@ import io.agentsync.internal.syncpoint.SyncRecord.Head;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /** Collects the generations in the archived journals of a sync point: {@link SyncPoint#recall}. */
 public final class RemovedGenerations {
 
   private final Map<String, EndedGeneration> byNonce = new LinkedHashMap<>();
+  private @Nullable Head oldest;
 
   /** Adds the next journal; the oldest comes first. */
   public void add(SyncPoint journal) {
@@ -16,14 +19,21 @@ public final class RemovedGenerations {
       // It was archived without being closed: it began beside a newer journal and never counted.
       return;
     }
-    if (journal.head().orElse(Head.FIRST).after() == 0) {
-      // The numbers began anew: no session is left that could ask for the generations before.
+    Head head = journal.head().orElse(Head.FIRST);
+    if (oldest == null || head.after() == 0) {
+      // If the numbers began anew, no session is left that could ask for the generations before.
       byNonce.clear();
+      oldest = head;
     }
     journal.generations().stream()
         .filter(generation -> !generation.open())
         .map(EndedGeneration::of)
         .forEach(ended -> byNonce.putIfAbsent(ended.nonce(), ended));
+  }
+
+  /** Returns the head of the first journal that counts; empty if none does. */
+  public Optional<Head> oldest() {
+    return Optional.ofNullable(oldest);
   }
 
   /** Returns the generations that have ended, in order, each of them once. */

@@ -43,7 +43,7 @@ public final class SyncPoint implements JournalState<SyncRecord> {
   private final Set<String> ignored = new HashSet<>();
 
   private List<EndedGeneration> past = List.of();
-  private boolean recalled;
+  private @Nullable Head oldestRecalled;
   private @Nullable Generation readAgain;
   private @Nullable Head head;
   private @Nullable Spec bound;
@@ -67,10 +67,11 @@ public final class SyncPoint implements JournalState<SyncRecord> {
    * Adds the generations of earlier journals, which an operation asked for by {@code Recall}.
    *
    * @param before ended generations, in order; those of this journal are left out
+   * @param oldest the head of the oldest of those journals; {@link Head#FIRST} if they are all
    */
-  public void recall(List<EndedGeneration> before) {
+  public void recall(List<EndedGeneration> before, Head oldest) {
     past = before.stream().filter(known -> known.number() <= after()).toList();
-    recalled = true;
+    oldestRecalled = oldest;
   }
 
   /** Adds a generation that was read again, which an operation asked for by {@code ReadAgain}. */
@@ -94,9 +95,22 @@ public final class SyncPoint implements JournalState<SyncRecord> {
     }
   }
 
-  /** Returns whether the generations of earlier journals have been added, if there are any. */
+  /** Returns whether generations of earlier journals have been added. */
   public boolean recalled() {
-    return recalled || after() == 0;
+    return oldestRecalled != null;
+  }
+
+  /**
+   * Returns whether an operation has to ask for more generations of earlier journals.
+   *
+   * @param needsEarlier whether it needs any from before the journal with that head
+   */
+  boolean lacks(Predicate<Head> needsEarlier) {
+    if (head == null || head.after() == 0 || !needsEarlier.test(head)) {
+      return false;
+    }
+    return oldestRecalled == null
+        || (oldestRecalled.after() > 0 && needsEarlier.test(oldestRecalled));
   }
 
   @Override

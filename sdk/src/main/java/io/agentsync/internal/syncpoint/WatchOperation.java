@@ -2,12 +2,14 @@ package io.agentsync.internal.syncpoint;
 
 import io.agentsync.internal.syncpoint.Operation.Step;
 import io.agentsync.internal.syncpoint.Operation.WaitingOperation;
+import io.agentsync.internal.syncpoint.SyncRecord.Head;
 import io.agentsync.model.AgentSyncException;
 import io.agentsync.model.InvalidRequestException;
 import io.agentsync.model.Moment;
 import io.agentsync.model.SyncResult;
 import io.agentsync.model.UnknownSyncPointException;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /**
  * Waits for the end of a generation without taking part. Returns its outcome; empty if the caller
@@ -36,14 +38,14 @@ public record WatchOperation(String syncId, String location, long number, boolea
               whole -> new Step.Done<>(Optional.of(SyncResults.of(syncId, whole))))
           .orElseGet(() -> new Step.ReadAgain<>(ended.get(), pinnedTo(pinned)));
     }
-    boolean archived = point.head().filter(head -> head.after() >= pinned).isPresent();
-    if (archived && !point.recalled()) {
+    Predicate<Head> archived = head -> head.after() >= pinned;
+    if (point.lacks(archived)) {
       return new Step.Recall<>(pinnedTo(pinned));
     }
     if (givenUpAlready) {
       return new Step.Done<>(Optional.empty());
     }
-    if (archived) {
+    if (point.head().filter(archived).isPresent()) {
       throw new AgentSyncException(
           "Generation %d of \"%s\" in %s was cleaned up, and its outcome is no longer known. Wait again for the next one."
               .formatted(pinned, syncId, location));

@@ -16,6 +16,8 @@ import io.agentsync.model.SyncResult;
 import java.io.IOException;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A journal that has grown long goes on in another one, with all that binds it (J-8). */
 class JournalRotationTest {
@@ -199,6 +201,41 @@ class JournalRotationTest {
     assertThat(mine.force().result()).isTrue();
     assertThat(mine.call("a", "b", "c").result().generation()).isEqualTo(1);
     assertThat(mine.call("a", "b", "c").waits()).isTrue();
+  }
+
+  @Test
+  void sp12_anAgentThatIsOneJournalLateReadsNoOlderHistory() {
+    for (int i = 0; i < 20; i++) {
+      forcedAndArchived();
+    }
+    TestProcess late = newcomer();
+    forcedAndArchived();
+
+    assertThat(late.call("a", "b").result().generation()).isEqualTo(21);
+    // Once to find its generation, and once for the records of that.
+    assertThat(store.archivedRead()).isEqualTo(2);
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {2, 8, 9, 20})
+  void sp03_anAgentThatIsManyJournalsLateGetsEachOutcome(int journals) {
+    forcedAndArchived();
+    TestProcess late = newcomer();
+    for (int i = 0; i < journals; i++) {
+      forcedAndArchived();
+    }
+
+    for (int i = 0; i < journals; i++) {
+      assertThat(late.call("a", "b").result().generation()).isEqualTo(i + 2);
+    }
+  }
+
+  /** Lets a generation end without agent a, in a journal of its own. */
+  private void forcedAndArchived() {
+    time.advance(Duration.ofSeconds(1));
+    other.call("b", "a");
+    assertThat(other.force().result()).isTrue();
+    assertThat(other.remove()).isTrue();
   }
 
   /** A process that begins when all of this has ended. */

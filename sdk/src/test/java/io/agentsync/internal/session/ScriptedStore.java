@@ -20,6 +20,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
@@ -47,6 +48,7 @@ public final class ScriptedStore {
   private final Map<String, Integer> calls = new HashMap<>();
   private final Set<String> broken = new HashSet<>();
   private boolean cutOff;
+  private int archivedRead;
   private UnaryOperator<List<byte[]>> way = UnaryOperator.identity();
 
   /** Returns the store as all other processes see it. */
@@ -131,6 +133,11 @@ public final class ScriptedStore {
     return calls.getOrDefault(known(call), 0);
   }
 
+  /** Returns how many archived journals were read. */
+  int archivedRead() {
+    return archivedRead;
+  }
+
   /** Returns whether the whole script has run. */
   public boolean playedOut() {
     return script.isEmpty();
@@ -164,10 +171,16 @@ public final class ScriptedStore {
     }
   }
 
-  @SuppressWarnings("unchecked") // Appends have a list of records.
+  @SuppressWarnings("unchecked") // The name of a call tells its arguments.
   private Object[] passedOn(String call, Object[] arguments) {
     if (call.equals("append")) {
       return new Object[] {way.apply((List<byte[]>) arguments[0])};
+    }
+    if (call.equals("history")) {
+      Object[] counting = arguments.clone();
+      Consumer<Journal> reader = (Consumer<Journal>) arguments[arguments.length - 1];
+      counting[arguments.length - 1] = reader.andThen(journal -> archivedRead++);
+      return counting;
     }
     return arguments == null
         ? new Object[0]

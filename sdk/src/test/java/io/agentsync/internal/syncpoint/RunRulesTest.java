@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.agentsync.internal.syncpoint.JoinOperation.FindGeneration;
 import io.agentsync.internal.syncpoint.Operation.Step;
+import io.agentsync.internal.syncpoint.SyncRecord.Head;
 import io.agentsync.model.ArrivalStatus;
 import io.agentsync.model.InvalidRequestException;
 import io.agentsync.model.SyncOutcome;
@@ -54,7 +55,7 @@ class RunRulesTest {
   void sp04_aLaterGenerationDoesNotReplaceAPrunedOne() {
     completed(1).completed(2).completed(3);
     TestRecords after = closed(3);
-    after.point().recall(List.of(EndedGeneration.of(records.generation(3))));
+    after.point().recall(List.of(EndedGeneration.of(records.generation(3))), Head.FIRST);
 
     assertThat(arrival(next(call(0, Optional.empty()), after)).generation()).isEqualTo(4);
     assertThat(done(next(call(2, Optional.empty()), after)).generation()).isEqualTo(3);
@@ -98,7 +99,7 @@ class RunRulesTest {
   void sp04_aPrunedRoundIsRefused() {
     completed(1).completed(2);
     TestRecords after = closed(2);
-    after.point().recall(List.of(EndedGeneration.of(records.generation(2))));
+    after.point().recall(List.of(EndedGeneration.of(records.generation(2))), Head.FIRST);
 
     assertThat(done(next(call(0, Optional.of(2)), after)).generation()).isEqualTo(2);
     assertThatThrownBy(() -> next(call(0, Optional.of(1)), after))
@@ -142,7 +143,7 @@ class RunRulesTest {
   private void recall(TestRecords after) {
     RemovedGenerations past = new RemovedGenerations();
     past.add(records.point());
-    after.point().recall(past.generations());
+    after.point().recall(past.generations(), Head.FIRST);
   }
 
   private Step<SyncResult> find(long received) {

@@ -13,6 +13,7 @@ import io.agentsync.internal.syncpoint.Operation.Step;
 import io.agentsync.internal.syncpoint.SyncPoint.ArrivalFate;
 import io.agentsync.internal.syncpoint.SyncRecord.Arrive;
 import io.agentsync.internal.syncpoint.SyncRecord.Force;
+import io.agentsync.internal.syncpoint.SyncRecord.Head;
 import io.agentsync.internal.syncpoint.SyncRecord.Mismatch;
 import io.agentsync.model.ArrivalStatus;
 import io.agentsync.model.Domain;
@@ -240,7 +241,7 @@ class TakingPartRulesTest {
     FindGeneration finding = new FindGeneration(call("b", 0, Optional.of(AB), at(0)));
 
     assertThat(next(finding, after)).isEqualTo(new Step.Recall<>(finding));
-    after.point().recall(pastOf(before));
+    after.point().recall(pastOf(before), Head.FIRST);
     EndedGeneration ended = EndedGeneration.of(before.generation(1));
     assertThat(next(finding, after)).isEqualTo(new Step.ReadAgain<>(ended, finding));
     after.point().remember(before.generation(1));
@@ -255,7 +256,7 @@ class TakingPartRulesTest {
   void sp03_aFailedGenerationInAnArchivedJournalIsMentioned() {
     TestRecords before = new TestRecords().arrive("a1", 1, "a", AB).abort("x", 1, "a1");
     TestRecords after = following(before.removed("r", 1, "a1", false));
-    after.point().recall(pastOf(before));
+    after.point().recall(pastOf(before), Head.FIRST);
 
     Step.Append<SyncResult> step =
         (Step.Append<SyncResult>)
@@ -280,7 +281,7 @@ class TakingPartRulesTest {
   void sp03_aPrunedGenerationIsSkipped() {
     TestRecords before = new TestRecords().arrive("a1", 1, "a", AB).force("f", 1, "a1");
     TestRecords after = following(before.removed("r", 1, "a1", false));
-    after.point().recall(List.of());
+    after.point().recall(List.of(), Head.FIRST);
 
     JoinRequest request = call("b", 0, Optional.of(AB), at(0));
     assertThat(arrival(next(new FindGeneration(request), after)).generation()).isEqualTo(2);
@@ -293,7 +294,7 @@ class TakingPartRulesTest {
     TestRecords after = following(records);
 
     assertThat(next(restarted, after)).isInstanceOf(Step.Recall.class);
-    after.point().recall(pastOf(records));
+    after.point().recall(pastOf(records), Head.FIRST);
     assertThat(next(restarted, after)).isInstanceOf(Step.ReadAgain.class);
     after.point().remember(records.generation(1));
     SyncResult result = done(next(restarted, after));

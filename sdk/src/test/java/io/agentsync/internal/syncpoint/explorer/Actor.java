@@ -116,10 +116,10 @@ final class Actor {
   }
 
   /** Returns the same state, with the generations of earlier journals. */
-  SyncPoint recalling(List<EndedGeneration> past) {
+  SyncPoint recalling(List<EndedGeneration> past, Head oldest) {
     SyncPoint point =
         holdsNothing() || holdsBlank() ? SyncPoint.startingAt(expected) : seen.freshFold();
-    point.recall(past);
+    point.recall(past, oldest);
     return point;
   }
 

@@ -14,7 +14,6 @@ import io.agentsync.internal.syncpoint.SyncRecord.Lost;
 import io.agentsync.internal.syncpoint.SyncRecord.Timeout;
 import io.agentsync.internal.syncpoint.SyncRecord.Withdraw;
 import java.util.Arrays;
-import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 
@@ -71,11 +70,13 @@ final class ModelStore {
     standing = NONE;
   }
 
-  /** Returns the generations of archived journals. */
-  List<EndedGeneration> past() {
+  /** Returns the generations of the newest archived journals. */
+  RemovedGenerations past(int newest) {
     RemovedGenerations past = new RemovedGenerations();
-    Arrays.stream(history).forEach(journal -> past.add(recordSequences[journal].fold()));
-    return past.generations();
+    Arrays.stream(history)
+        .skip(Math.max(0, history.length - newest))
+        .forEach(journal -> past.add(recordSequences[journal].fold()));
+    return past;
   }
 
   /** Returns the journal in which the generation was opened. */

@@ -5,6 +5,7 @@ import io.agentsync.internal.syncpoint.Generation;
 import io.agentsync.internal.syncpoint.JoinOperation;
 import io.agentsync.internal.syncpoint.Operation.Step;
 import io.agentsync.internal.syncpoint.OperationKeys;
+import io.agentsync.internal.syncpoint.RemovedGenerations;
 import io.agentsync.internal.syncpoint.SyncPoint;
 import io.agentsync.internal.syncpoint.SyncRecord;
 import io.agentsync.internal.syncpoint.SyncRecord.Arrive;
@@ -142,8 +143,10 @@ final class ProcessSteps {
     Step<?> step;
     try {
       step = me.operation.next(me.point(), now(), me.freshOp());
-      if (step instanceof Step.Recall<?> recall) {
-        SyncPoint recalled = me.recalling(variant.recalled(shelf.past()));
+      for (int newest = 1; step instanceof Step.Recall<?> recall; newest++) {
+        RemovedGenerations past = shelf.past(newest);
+        Head oldest = newest < shelf.history.length ? past.oldest().orElseThrow() : Head.FIRST;
+        SyncPoint recalled = me.recalling(variant.recalled(past.generations()), oldest);
         step = recall.then().next(recalled, now(), me.freshOp());
         if (step instanceof Step.ReadAgain<?> again) {
           EndedGeneration ended = again.generation();
@@ -243,7 +246,7 @@ final class ProcessSteps {
       return new Event.Told(before, told, here.get(), me.seen);
     }
     EndedGeneration past =
-        shelf.past().stream()
+        shelf.past(Integer.MAX_VALUE).generations().stream()
             .filter(known -> known.number() == told.generation())
             .findFirst()
             .orElseThrow();
