@@ -61,6 +61,13 @@ record DirectoryLayout(Path root) {
     return tombstones(name.space()).resolve(FileNames.encode(name.id()) + TOMBSTONE);
   }
 
+  /** Returns whether a name has a tombstone. Most have none, so this looks only once. */
+  boolean hasTombstone(JournalName name) {
+    Space space = name.space();
+    String file = "tombstones/" + space.kind() + "/" + FileNames.encode(name.id()) + TOMBSTONE;
+    return StateFiles.isThere(base(space).resolve(file));
+  }
+
   Path histories(Space space) {
     return checked(checked(base(space), "history"), space.kind());
   }

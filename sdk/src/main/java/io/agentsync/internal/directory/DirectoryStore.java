@@ -189,7 +189,7 @@ final class DirectoryStore implements JournalStore, StoreCheckup {
 
   @Override
   public Optional<byte[]> tombstone(JournalName name) {
-    return StateFiles.read(layout.tombstone(name));
+    return layout.hasTombstone(name) ? StateFiles.read(layout.tombstone(name)) : Optional.empty();
   }
 
   @Override
