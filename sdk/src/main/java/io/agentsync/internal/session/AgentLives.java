@@ -12,27 +12,37 @@ import io.agentsync.journal.JournalStore;
 import io.agentsync.model.Liveness;
 import io.agentsync.model.Moment;
 import io.agentsync.model.TimeSource;
+import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Tells whether agents live: by the registry, and by what this process has seen at earlier calls.
  */
 final class AgentLives {
 
+  /** All sync points ask once a second, one after the other, and often for the same agent. */
+  private static final Duration ONE_LOOK = Duration.ofMillis(250);
+
   private final JournalStore store;
   private final TimeSource time;
   private final JournalReader<AgentRecord, AgentState> reader;
   private final Map<String, Observation> observations = new ConcurrentHashMap<>();
+  private volatile @Nullable Unregistered unregistered;
 
   AgentLives(JournalStore store, TimeSource time) {
     this.store = store;
     this.time = time;
     this.reader = new JournalReader<>(AgentJournals.KIND, store);
   }
+
+  /** The agents that were found to be unregistered since a moment. */
+  private record Unregistered(Moment since, Set<String> agents) {}
 
   /**
    * What this process has seen of one registration.
@@ -57,6 +67,10 @@ final class AgentLives {
    * @throws io.agentsync.model.StoreException if the registry cannot be read
    */
   AgentLife of(String agent, Moment since) {
+    Set<String> unknown = justFoundUnregistered();
+    if (unknown.contains(agent)) {
+      return AgentLife.UNREGISTERED;
+    }
     AgentState state =
         reader
             .read(AgentJournals.of(agent))
@@ -65,6 +79,7 @@ final class AgentLives {
     Registration newest = state.newest().orElse(null);
     if (newest == null) {
       observations.remove(agent);
+      unknown.add(agent);
       return AgentLife.UNREGISTERED;
     }
     Moment now = time.now();
@@ -85,6 +100,16 @@ final class AgentLives {
     return dead
         ? AgentLife.gone(observed.gone().orElse(now), lived, liveness.evidence())
         : AgentLife.alive(lived, liveness.evidence());
+  }
+
+  private Set<String> justFoundUnregistered() {
+    Moment now = time.now();
+    Unregistered known = unregistered;
+    if (known == null || known.since().elapsedUntil(now).compareTo(ONE_LOOK) >= 0) {
+      known = new Unregistered(now, ConcurrentHashMap.newKeySet());
+      unregistered = known;
+    }
+    return known.agents();
   }
 
   private Observation see(String agent, Registration newest, UnaryOperator<Observation> what) {

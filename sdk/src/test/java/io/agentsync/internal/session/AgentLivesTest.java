@@ -1,0 +1,31 @@
+package io.agentsync.internal.session;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.Duration;
+import org.junit.jupiter.api.Test;
+
+/** The sync points of a process share their look for an agent that is not registered. */
+class AgentLivesTest {
+
+  private final ManualClock time = new ManualClock("here");
+  private final ScriptedStore store = new ScriptedStore();
+  private final AgentLives lives = new AgentLives(store.scripted(), time);
+
+  @Test
+  void theRegistryIsReadOnceForAllSyncPoints() {
+    lives.of("a", time.now());
+    lives.of("a", time.now());
+
+    assertThat(store.calls("open")).isEqualTo(1);
+  }
+
+  @Test
+  void theRegistryIsReadAgainASecondLater() {
+    lives.of("a", time.now());
+    time.advance(Duration.ofSeconds(1));
+    lives.of("a", time.now());
+
+    assertThat(store.calls("open")).isEqualTo(2);
+  }
+}
