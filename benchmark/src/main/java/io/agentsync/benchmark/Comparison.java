@@ -2,6 +2,7 @@ package io.agentsync.benchmark;
 
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 
 /**
@@ -31,7 +32,12 @@ final class Comparison<T> {
     Comparison<T> comparison = new Comparison<>();
     contenders.forEach(each -> comparison.all.add(new Readings<>(each, new ArrayList<>())));
     for (int turn = 0; turn < turns; turn++) {
-      for (Readings<T> each : List.copyOf(comparison.all)) {
+      List<Readings<T>> order = new ArrayList<>(comparison.all);
+      if (turn % 2 == 1) {
+        // Neither always follows the other, whose compilers may still be at work.
+        Collections.reverse(order);
+      }
+      for (Readings<T> each : order) {
         try {
           each.values.add(reading.take(each.contender));
         } catch (IOException e) {

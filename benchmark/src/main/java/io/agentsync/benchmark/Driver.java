@@ -36,8 +36,9 @@ final class Driver {
    */
   private record Effort(int turns, Duration warmUp, Duration span, List<String> javaFlags) {
 
+    /** Many short turns: the speed of a shared machine changes from one second to the next. */
     static final Effort FULL =
-        new Effort(5, Duration.ofSeconds(30), Duration.ofSeconds(2), List.of());
+        new Effort(20, Duration.ofSeconds(30), Duration.ofMillis(500), List.of());
 
     /** Leaves out the JVM's second compiler, which would still be at work after the warm-up. */
     static final Effort QUICK =
@@ -136,14 +137,17 @@ final class Driver {
     all.forEach(Contender::close);
   }
 
+  /** In turn, too: agents that wait while all others warm up would lose their compiled code. */
   private void warmUp(List<Contender> contenders, int agents, int processes) throws IOException {
     Comparison.inTurn(
         1,
         contenders,
         each -> {
           each.start(agents, processes, effort.javaFlags());
-          return each.measure("rounds", effort.warmUp());
+          return each.measure("rounds", effort.span());
         });
+    int turns = (int) effort.warmUp().dividedBy(effort.span());
+    Comparison.inTurn(turns, contenders, each -> each.measure("rounds", effort.span()));
   }
 
   private void postgres() throws IOException {
@@ -158,7 +162,8 @@ final class Driver {
     List<Contender> contenders = new ArrayList<>(all);
     Comparison.Reading<Contender> rounds = each -> each.measure("rounds", effort.span());
     warmUp(contenders, 8, 4);
-    print(SERVER_TURNS, "rounds/s" + where(8, 4), contenders, rounds);
+    int turns = Math.max(SERVER_TURNS, effort.turns());
+    print(turns, "rounds/s" + where(8, 4), contenders, rounds);
     if (earlier.isEmpty()) {
       all.get(0).addWaiting(100);
       // At first they read each other's new sync points, and look for a cause.
@@ -166,7 +171,7 @@ final class Driver {
       print(
           "% of a core of the server while 100 more processes wait",
           contenders.subList(0, 1), each -> each.server().measureLoad(Duration.ofSeconds(10)));
-      print(SERVER_TURNS, "rounds/s while they wait", contenders, rounds);
+      print(turns, "rounds/s while they wait", contenders, rounds);
     }
     all.forEach(Contender::close);
   }

@@ -13,10 +13,10 @@ class ComparisonTest {
   private final List<String> taken = new ArrayList<>();
 
   @Test
-  void contendersAreMeasuredInTurn() throws IOException {
+  void contendersAreMeasuredInTurn_forthAndBack() throws IOException {
     Comparison.inTurn(2, new ArrayList<>(List.of("a", "b")), this::take);
 
-    assertThat(taken).containsExactly("a", "b", "a", "b");
+    assertThat(taken).containsExactly("a", "b", "b", "a");
   }
 
   @Test
