@@ -36,9 +36,8 @@ final class Driver {
    */
   private record Effort(int turns, Duration warmUp, Duration span, List<String> javaFlags) {
 
-    /** Many short turns: the speed of a shared machine changes from one second to the next. */
     static final Effort FULL =
-        new Effort(20, Duration.ofSeconds(30), Duration.ofMillis(500), List.of());
+        new Effort(20, Duration.ofSeconds(30), Duration.ofMillis(600), List.of());
 
     /** Leaves out the JVM's second compiler, which would still be at work after the warm-up. */
     static final Effort QUICK =
@@ -53,6 +52,12 @@ final class Driver {
 
   /** A turn beside PostgreSQL has so few rounds that it says little. */
   private static final int SERVER_TURNS = 15;
+
+  /**
+   * Two revisions differ by a few percent, and the speed of a shared machine changes far more from
+   * one second to the next. So their turns are cut into so many parts.
+   */
+  private static final int PARTS = 5;
 
   private final Effort effort;
   private final Contender.Setup setup;
@@ -122,10 +127,14 @@ final class Driver {
     List<Contender> all = contenders(kinds);
     List<Contender> contenders = new ArrayList<>(all);
     warmUp(contenders, agents, processes);
+    int parts = earlier.isEmpty() ? 1 : PARTS;
     for (String order : orders) {
       String unit = order.equals("rounds") ? "rounds/s" : "µs until all others go on";
       print(
-          unit + where(agents, processes), contenders, each -> each.measure(order, effort.span()));
+          effort.turns() * parts,
+          unit + where(agents, processes),
+          contenders,
+          each -> each.measure(order, effort.span().dividedBy(parts)));
     }
     if (!earlier.isEmpty()) {
       // Other work on the machine changes it less than the number of rounds.
