@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -26,6 +27,7 @@ final class Database {
 
   private static final Logger LOG = LoggerFactory.getLogger(Database.class);
   private static final long STEP = Duration.ofMillis(100).toNanos();
+  private static final long LONGEST_START = Duration.ofMinutes(1).toNanos();
   private static final SecureRandom KEYS = new SecureRandom();
 
   /** Statements that may run again after a lost connection, and after their caller has given up. */
@@ -38,6 +40,7 @@ final class Database {
   final DatabaseLocation location;
   private final long key = newKey();
   private final ScheduledThreadPoolExecutor thread = Threads.scheduler("agent-sync-database");
+  private volatile @Nullable Thread working;
   private volatile @Nullable Link link;
   private volatile @Nullable Outage outage;
   private volatile long failedAt;
@@ -67,8 +70,9 @@ final class Database {
     }
     StoreUnreachableException reason = null;
     CompletableFuture<T> answer = submit(work);
-    // Counts steps, since the time in which this process is suspended is no fault of the server.
-    for (; left > 0; left -= STEP) {
+    long forItself = patience.equals(SHORT) ? 0 : LONGEST_START;
+    // Counts steps: the time in which this process is suspended or busy is no fault of the server.
+    while (left > 0) {
       try {
         if (Threads.await(STEP, answer)) {
           return answer.join();
@@ -77,14 +81,14 @@ final class Database {
         if (!(e.getCause() instanceof StoreUnreachableException lost)) {
           throw e.getCause() instanceof RuntimeException refusal ? refusal : e;
         }
-        if (reason != null) {
-          Threads.pause(STEP);
-        } else if (!patience.equals(SHORT)) {
-          // The start of a JVM on a busy machine may have used up the time for a restart.
-          left = Math.max(left, patience.toNanos() / 2);
-        }
+        Threads.pause(reason == null ? 0 : STEP);
         reason = lost;
         answer = submit(work);
+      }
+      if (reason == null && forItself > 0 && isBusy()) {
+        forItself -= STEP;
+      } else {
+        left -= STEP;
       }
     }
     answer.cancel(false);
@@ -96,6 +100,14 @@ final class Database {
     noteFailure();
     outage = new Outage(known == null ? start : known.since(), reason);
     throw reason;
+  }
+
+  /** Returns whether work runs and is not waiting for the network, as while the driver loads. */
+  private boolean isBusy() {
+    Thread now = working;
+    return now != null
+        && Stream.of(now.getStackTrace())
+            .noneMatch(at -> at.getClassName().matches("java\\.net\\.(Socket|InetAddress)\\b.*"));
   }
 
   /** Runs work once, without waiting for it. */
@@ -149,6 +161,7 @@ final class Database {
       throw closed();
     }
     Link open = link;
+    working = Thread.currentThread();
     try {
       if (open == null) {
         open = Link.open(location, key, location.connectTimeout());
@@ -166,6 +179,8 @@ final class Database {
         outage = null;
       }
       throw failure;
+    } finally {
+      working = null;
     }
   }
 

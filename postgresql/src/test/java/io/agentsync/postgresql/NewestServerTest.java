@@ -13,7 +13,7 @@ class NewestServerTest implements JournalStoreContract, SynchronizerContract, Mu
 
   @Override
   public String location() {
-    return TestServer.patient(location);
+    return location;
   }
 
   @Override

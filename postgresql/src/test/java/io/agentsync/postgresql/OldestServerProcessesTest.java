@@ -10,6 +10,6 @@ class OldestServerProcessesTest implements MultiProcessContract {
 
   @Override
   public String location() {
-    return TestServer.patient(location);
+    return location;
   }
 }

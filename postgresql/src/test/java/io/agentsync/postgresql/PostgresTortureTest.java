@@ -33,7 +33,7 @@ class PostgresTortureTest implements TortureContract {
 
   @Override
   public String location() {
-    return TestServer.patient(location);
+    return location;
   }
 
   @BeforeEach

@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.agentsync.AgentSynchronizer;
+import io.agentsync.internal.thread.Threads;
 import io.agentsync.journal.Journal;
 import io.agentsync.journal.JournalName;
 import io.agentsync.journal.JournalStore;
@@ -23,7 +24,6 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -266,17 +266,15 @@ class ServerFailureTest {
   }
 
   @Test
-  void aSlowCallThatLosesItsConnectionHasTimeToTryAgain() {
+  void theTimeThatAProcessTakesItselfIsNoSilenceOfTheServer() {
     Database database = new Database(DatabaseLocation.parse(apart(location), Map.of()));
-    database.call(link -> true);
-    Iterator<String> attempts =
-        List.of(
-                "SELECT pg_sleep(7); SELECT pg_terminate_backend(pg_backend_pid())",
-                "SELECT pg_sleep(3.3)")
-            .iterator();
+    Database.Work<Boolean> slowToBegin =
+        link -> {
+          Threads.pause(Duration.ofSeconds(4).toNanos());
+          return link.is("SELECT true");
+        };
     try {
-      assertThat(database.<Boolean>call(Duration.ofSeconds(10), link -> link.run(attempts.next())))
-          .isTrue();
+      assertThat(database.call(Duration.ofSeconds(2), slowToBegin)).isTrue();
     } finally {
       database.close();
     }

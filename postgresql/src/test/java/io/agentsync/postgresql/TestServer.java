@@ -93,11 +93,6 @@ final class TestServer implements AutoCloseable {
     return location + "&connect-timeout=" + (10_000 + NAMES.incrementAndGet()) + "ms";
   }
 
-  /** Returns a location for JVMs that start together, which takes much of their first call. */
-  static String patient(String location) {
-    return location + "&connect-timeout=30s";
-  }
-
   static JournalStore open(String location) {
     return Engines.open(location, Durability.POWER);
   }
