@@ -55,10 +55,7 @@ final class WaitCauses {
   /** Workers call once a second: the first question comes after 2 to 4 s, the others every 4 s. */
   private static final Duration FIRST = Duration.ofMillis(1_500);
 
-  /** A process that has just arrived at a thousand sync points waits for work, not for a fault. */
-  private static final long MILLIS_PER_SYNC_POINT = 8;
-
-  /** With more generations, a look costs so much that it comes as late as it may. */
+  /** With more generations or sync points, a look costs so much that it comes as late as it may. */
   private static final int MANY = 250;
 
   private static final Duration FIRST_OF_MANY = Duration.ofSeconds(3);
@@ -79,6 +76,7 @@ final class WaitCauses {
   private @Nullable ToldCauses log;
   private String nonce = "";
   private @Nullable Moment askedAt;
+  private Duration pause = FIRST;
   private @Nullable CompletableFuture<Answer> beforeDeadline;
   private boolean replayLogged;
   private volatile @Nullable Answer newest;
@@ -96,10 +94,11 @@ final class WaitCauses {
     if (askedAt == null || !open.nonce().equals(nonce)) {
       nonce = open.nonce();
       askedAt = now;
+      pause = open.number() > MANY || workers.all().size() > MANY ? FIRST_OF_MANY : FIRST;
       log = null;
       cancelLastQuestion();
     }
-    boolean due = awaited && askedAt.elapsedUntil(now).compareTo(pause(open)) >= 0;
+    boolean due = awaited && askedAt.elapsedUntil(now).compareTo(pause) >= 0;
     if (left.compareTo(NEAR) > 0) {
       cancelLastQuestion();
     } else if (beforeDeadline == null) {
@@ -112,6 +111,7 @@ final class WaitCauses {
     }
     if (due) {
       askedAt = now;
+      pause = PAUSE;
       ToldCauses logged = log == null ? new ToldCauses(point, this::log) : log;
       log = logged;
       CompletableFuture<?> unused =
@@ -119,15 +119,6 @@ final class WaitCauses {
               .ask(Wait.of(point, open), Optional.empty(), Duration.ZERO)
               .thenAccept(answer -> tell(answer, logged));
     }
-  }
-
-  private Duration pause(Generation open) {
-    if (log != null) {
-      return PAUSE;
-    }
-    Duration first =
-        FIRST.plusMillis(MILLIS_PER_SYNC_POINT * Math.min(1_000, workers.all().size()));
-    return open.number() > MANY && first.compareTo(FIRST_OF_MANY) < 0 ? FIRST_OF_MANY : first;
   }
 
   private void cancelLastQuestion() {
