@@ -34,7 +34,7 @@ final class Comparison<T> {
     for (int turn = 0; turn < turns; turn++) {
       List<Readings<T>> order = new ArrayList<>(comparison.all);
       if (turn % 2 == 1) {
-        // Neither always follows the other, whose compilers may still be at work.
+        // The compilers of one may still be at work in the next turn, so neither is always second.
         Collections.reverse(order);
       }
       for (Readings<T> each : order) {
