@@ -57,7 +57,8 @@ final class PastGenerations {
       attempts = 0;
       opening = ofOpening;
     }
-    if (attempts == 0 || point.recalled()) {
+    // A state that was read anew first gets what is known.
+    if (attempts == 0 || point.hasRecalledAny()) {
       RemovedGenerations read = new RemovedGenerations();
       reader.history(name, REACH.get(attempts), read::add);
       past = read.generations();

@@ -43,7 +43,7 @@ public interface JoinOperation extends WaitingOperation<SyncResult> {
 
     @Override
     public Step<SyncResult> next(SyncPoint point, Moment now, String freshOp) {
-      if (point.lacks(request.lookback()::needsHistory)) {
+      if (point.lacks(request.lookback()::needsHistory, request.lookback()::needsOlder)) {
         return new Step.Recall<>(this);
       }
       Lookback.Past past = request.lookback().past(point, request);

@@ -18,6 +18,11 @@ public interface Lookback {
   /** Returns whether a generation before a journal with that head may concern the call. */
   boolean needsHistory(Head head);
 
+  /** The same for the head of an archived journal, once the call has needed the history. */
+  default boolean needsOlder(Head head) {
+    return needsHistory(head);
+  }
+
   /**
    * Finds the ended generations that concern the call.
    *

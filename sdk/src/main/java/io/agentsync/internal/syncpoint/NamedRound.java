@@ -19,6 +19,12 @@ public record NamedRound(int round, long received) implements Lookback {
     return round <= head.completed();
   }
 
+  /** The failures between this round and the one before are mentioned, too. */
+  @Override
+  public boolean needsOlder(Head head) {
+    return needsHistory(head) || (round == head.completed() + 1 && head.after() > received);
+  }
+
   @Override
   public Past past(SyncPoint point, JoinRequest request) {
     long completed = point.completed();

@@ -95,8 +95,8 @@ public final class SyncPoint implements JournalState<SyncRecord> {
     }
   }
 
-  /** Returns whether generations of earlier journals have been added. */
-  public boolean recalled() {
+  /** Returns whether {@link #recall} has been called on this state. */
+  public boolean hasRecalledAny() {
     return oldestRecalled != null;
   }
 
@@ -106,11 +106,16 @@ public final class SyncPoint implements JournalState<SyncRecord> {
    * @param needsEarlier whether it needs any from before the journal with that head
    */
   boolean lacks(Predicate<Head> needsEarlier) {
-    if (head == null || head.after() == 0 || !needsEarlier.test(head)) {
+    return lacks(needsEarlier, needsEarlier);
+  }
+
+  /** As {@link #lacks(Predicate)}, for a call that has its own test for archived journals. */
+  boolean lacks(Predicate<Head> needsHistory, Predicate<Head> needsOlder) {
+    if (head == null || head.after() == 0 || !needsHistory.test(head)) {
       return false;
     }
     return oldestRecalled == null
-        || (oldestRecalled.after() > 0 && needsEarlier.test(oldestRecalled));
+        || (oldestRecalled.after() > 0 && needsOlder.test(oldestRecalled));
   }
 
   @Override

@@ -87,6 +87,18 @@ class RunRulesTest {
   }
 
   @Test
+  void sp04_theHistoryIsReadBackToTheFailuresBeforeAnOldRound() {
+    TestRecords second = failed(1).closed(1);
+    second.arrive("a2", 2, "a", AB).arriveLike("b2", 2, "b", "a2").removed("r2", 2, "a2", false);
+    TestRecords third = new TestRecords(second.point().successor());
+    RemovedGenerations newest = new RemovedGenerations();
+    newest.add(second.point());
+    third.point().recall(newest.generations(), newest.oldest().orElseThrow());
+
+    assertThat(next(call(0, Optional.of(1)), third)).isInstanceOf(Step.Recall.class);
+  }
+
+  @Test
   void sp04_aRoundThatCannotBeginYetIsRefused() {
     completed(1);
 
