@@ -1,12 +1,12 @@
 package io.agentsync.postgresql;
 
+import io.agentsync.internal.engine.OldJournal;
 import io.agentsync.journal.Journal;
 import io.agentsync.journal.JournalName;
 import io.agentsync.journal.JournalStore;
 import io.agentsync.journal.Notifier;
 import io.agentsync.journal.PrunedHistory;
 import io.agentsync.journal.Retention;
-import io.agentsync.journal.Retention.Fate;
 import io.agentsync.journal.Space;
 import io.agentsync.journal.StoreCheckup;
 import io.agentsync.model.Check;
@@ -14,9 +14,10 @@ import io.agentsync.model.Durability;
 import io.agentsync.model.Moment;
 import io.agentsync.model.StoreUnreachableException;
 import io.agentsync.postgresql.Database.Work;
+import java.sql.ResultSet;
+import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -36,6 +37,23 @@ final class PostgresStore implements JournalStore, StoreCheckup {
   private static final String NAMED = IN_SPACE + " AND name = ?";
   private static final String CURRENT = " AND archived IS NULL";
   private static final String ARCHIVED = " AND archived IS NOT NULL";
+
+  private static final Link.Row<Long> NUMBER = row -> row.getLong(1);
+
+  private static final String CREATE =
+      """
+      INSERT INTO journal (id, kind, run, name) VALUES (?, ?, ?, ?)
+      ON CONFLICT (kind, run, name) WHERE archived IS NULL DO UPDATE SET changed = now() RETURNING id
+      """;
+
+  /** A number for each name, which changes with its current journal or its tombstone. */
+  private static final String VERSIONS =
+      """
+      SELECT coalesce((SELECT id # length FROM journal%1$s AND archived IS NULL), 0)
+        # coalesce((SELECT hashtextextended(encode(bytes, 'hex'), 0) FROM tombstone%1$s), 0)
+      FROM unnest(?) WITH ORDINALITY AS asked (wanted, place) ORDER BY place
+      """
+          .formatted(IN_SPACE + " AND name = wanted");
 
   private static final String REMOVE =
       """
@@ -67,8 +85,6 @@ final class PostgresStore implements JournalStore, StoreCheckup {
     }
   }
 
-  private record Archived(long id, JournalName name, Instant at) {}
-
   private final Shared shared;
   private final Duration patience;
 
@@ -88,8 +104,7 @@ final class PostgresStore implements JournalStore, StoreCheckup {
 
   @Override
   public Optional<Journal> open(JournalName name) {
-    return query("SELECT id FROM journal" + NAMED + CURRENT, row -> row.getLong(1), key(name))
-        .stream()
+    return query("SELECT id FROM journal" + NAMED + CURRENT, NUMBER, key(name)).stream()
         .findFirst()
         .map(id -> new PostgresJournal(this, name, id));
   }
@@ -169,35 +184,17 @@ final class PostgresStore implements JournalStore, StoreCheckup {
 
   @Override
   public Journal create(JournalName name) {
-    String sql =
-        "INSERT INTO journal (id, kind, run, name) VALUES (?, ?, ?, ?) ON CONFLICT (kind, run, name)"
-            + " WHERE archived IS NULL DO UPDATE SET changed = now() RETURNING id";
     Object[] key = key(name);
-    return new PostgresJournal(
-        this,
-        name,
-        write(
-                link ->
-                    link.query(
-                        sql, row -> row.getLong(1), Database.newKey(), key[0], key[1], key[2]))
-            .get(0));
+    Object[] values = {Database.newKey(), key[0], key[1], key[2]};
+    long id = write(link -> link.query(CREATE, NUMBER, values)).get(0);
+    return new PostgresJournal(this, name, id);
   }
 
   @Override
   public long[] versions(Space space, List<JournalName> names) {
-    String named = IN_SPACE + " AND name = wanted";
-    String sql =
-        "SELECT coalesce((SELECT id # length FROM journal"
-            + named
-            + CURRENT
-            + "), 0)"
-            + " # coalesce((SELECT hashtextextended(encode(bytes, 'hex'), 0) FROM tombstone"
-            + named
-            + "), 0)"
-            + " FROM unnest(?) WITH ORDINALITY AS asked (wanted, place) ORDER BY place";
     String run = space.run().orElse("");
     String[] ids = names.stream().map(JournalName::id).toArray(String[]::new);
-    return query(sql, row -> row.getLong(1), space.kind(), run, space.kind(), run, ids).stream()
+    return query(VERSIONS, NUMBER, space.kind(), run, space.kind(), run, ids).stream()
         .mapToLong(it -> it)
         .toArray();
   }
@@ -205,7 +202,7 @@ final class PostgresStore implements JournalStore, StoreCheckup {
   @Override
   public OptionalLong version(String kind) {
     String sql = "SELECT sum(hashint8(id # length)) FROM journal WHERE kind = ?" + CURRENT;
-    return query(sql, row -> row.getLong(1), kind).stream().mapToLong(it -> it).findFirst();
+    return query(sql, NUMBER, kind).stream().mapToLong(it -> it).findFirst();
   }
 
   @Override
@@ -253,7 +250,7 @@ final class PostgresStore implements JournalStore, StoreCheckup {
   @Override
   public void remove(Journal journal, byte[] tombstone) {
     change(REMOVE, ((PostgresJournal) journal).id, tombstone);
-    query(TOO_MANY, row -> row.getLong(1), key(journal.name())).forEach(this::delete);
+    query(TOO_MANY, NUMBER, key(journal.name())).forEach(this::delete);
   }
 
   private void delete(long journal) {
@@ -271,7 +268,7 @@ final class PostgresStore implements JournalStore, StoreCheckup {
   @Override
   public void history(JournalName name, int newest, Consumer<Journal> reader) {
     String sql = "SELECT id FROM journal" + NAMED + ARCHIVED + " ORDER BY number";
-    List<Long> all = query(sql, row -> row.getLong(1), key(name));
+    List<Long> all = query(sql, NUMBER, key(name));
     for (long id : all.subList(Math.max(0, all.size() - newest), all.size())) {
       PostgresJournal past = new PostgresJournal(this, name, id);
       if (past.fetchAll()) {
@@ -285,41 +282,28 @@ final class PostgresStore implements JournalStore, StoreCheckup {
     if (!exists()) {
       return new PrunedHistory(List.of(), List.of());
     }
-    List<Archived> all =
-        query(
-            "SELECT id, kind, run, name, archived FROM journal WHERE archived IS NOT NULL ORDER BY number",
-            row ->
-                new Archived(
-                    row.getLong(1),
-                    space(row.getString(2), row.getString(3)).journal(row.getString(4)),
-                    row.getTimestamp(5).toInstant()));
-    List<Instant> dates = all.stream().map(Archived::at).toList();
-    Retention retention =
-        query(
-                "SELECT pruned, now() FROM store_format",
-                row ->
-                    new Retention(
-                        age,
-                        row.getTimestamp(1).toInstant(),
-                        dates,
-                        row.getTimestamp(2).toInstant()))
-            .get(0);
-    List<String> deleted = new ArrayList<>();
-    for (Archived past : all) {
-      Fate fate = retention.of(past.at(), where.test(past.name().space()));
-      if (fate == Fate.DELETE) {
-        deleted.add("history/" + past.name());
-      }
-      if (!dryRun && fate == Fate.DELETE) {
-        delete(past.id());
-      } else if (!dryRun && fate == Fate.DATE_ANEW) {
-        change("UPDATE journal SET archived = now() WHERE id = ?", past.id());
-      }
-    }
+    String sql = "SELECT * FROM journal WHERE archived IS NOT NULL ORDER BY number";
+    List<OldJournal> all = query(sql, this::old);
+    Link.Row<Retention> rule =
+        row -> new Retention(age, time(row, "pruned"), OldJournal.dates(all), time(row, "now"));
+    Retention retention = query("SELECT pruned, now() FROM store_format", rule).get(0);
+    PrunedHistory pruned = OldJournal.prune(all, retention, where, dryRun);
     if (!dryRun) {
       change("UPDATE store_format SET pruned = now()");
     }
-    return new PrunedHistory(deleted, retention.warnings());
+    return pruned;
+  }
+
+  private OldJournal old(ResultSet row) throws SQLException {
+    long id = row.getLong("id");
+    Space space = space(row.getString("kind"), row.getString("run"));
+    String place = "history/" + space.journal(row.getString("name"));
+    Runnable dateAnew = () -> change("UPDATE journal SET archived = now() WHERE id = ?", id);
+    return new OldJournal(space, place, time(row, "archived"), () -> delete(id), dateAnew);
+  }
+
+  private static Instant time(ResultSet row, String column) throws SQLException {
+    return row.getTimestamp(column).toInstant();
   }
 
   @Override

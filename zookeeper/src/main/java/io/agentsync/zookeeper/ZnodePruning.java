@@ -1,9 +1,9 @@
 package io.agentsync.zookeeper;
 
+import io.agentsync.internal.engine.OldJournal;
 import io.agentsync.journal.JournalName;
 import io.agentsync.journal.PrunedHistory;
 import io.agentsync.journal.Retention;
-import io.agentsync.journal.Retention.Fate;
 import io.agentsync.journal.Space;
 import io.agentsync.zookeeper.ArchivedJournals.Removal;
 import io.agentsync.zookeeper.ZnodeRequest.Znode;
@@ -38,60 +38,41 @@ final class ZnodePruning {
     this.archive = archive;
   }
 
-  /** A removal with its name, and the path of its znode in the history. */
-  private record Past(JournalName name, String path, Removal removal) {}
-
   /** Deletes journals that were removed at least {@code age} ago, by the clock of the ensemble. */
   PrunedHistory pruneHistory(Duration age, Predicate<Space> where, boolean dryRun) {
-    List<Past> history = history();
-    if (history.isEmpty()) {
+    List<JournalName> names =
+        spacesWithHistory().stream().flatMap(space -> archive.names(space).stream()).toList();
+    List<OldJournal> all = new ArrayList<>();
+    for (JournalName name : names) {
+      archive.removals(name).forEach((path, removal) -> all.add(old(name, path, removal)));
+    }
+    if (all.isEmpty()) {
       return new PrunedHistory(List.of(), List.of());
     }
     Instant last = lastPruning();
     Instant now = now();
-    Retention retention =
-        new Retention(age, last, history.stream().map(past -> past.removal().at()).toList(), now);
-    List<String> deleted = new ArrayList<>();
-    for (Past past : history) {
-      Fate fate = retention.of(past.removal().at(), where.test(past.name().space()));
-      if (fate == Fate.DELETE) {
-        deleted.add(past.path().substring(paths.root().length() + 1));
-      }
-      if (!dryRun) {
-        apply(fate, past);
-      }
-    }
+    Retention retention = new Retention(age, last, OldJournal.dates(all), now);
+    PrunedHistory pruned = OldJournal.prune(all, retention, where, dryRun);
     if (!dryRun) {
       notePruning(now);
-      history.stream().map(Past::name).distinct().forEach(this::deleteEmptyParents);
+      names.forEach(this::deleteEmptyParents);
     }
-    return new PrunedHistory(deleted, retention.warnings());
+    return pruned;
   }
 
-  private void apply(Fate fate, Past past) {
-    switch (fate) {
-      case DELETE -> archive.delete(past.name(), past.path(), past.removal());
-      // The date of a removal is when its znode last changed.
-      case DATE_ANEW -> znodes.write(past.path(), past.removal().data());
-      case KEEP -> {}
-    }
+  /** The date of a removal is when its znode last changed. */
+  private OldJournal old(JournalName name, String path, Removal removal) {
+    return new OldJournal(
+        name.space(),
+        path.substring(paths.root().length() + 1),
+        removal.at(),
+        () -> archive.delete(name, path, removal),
+        () -> znodes.write(path, removal.data()));
   }
 
   private void deleteEmptyParents(JournalName name) {
     znodes.delete(paths.history(name));
     znodes.delete(paths.journals(name));
-  }
-
-  private List<Past> history() {
-    List<Past> history = new ArrayList<>();
-    for (Space space : spacesWithHistory()) {
-      for (JournalName name : archive.names(space)) {
-        archive
-            .removals(name)
-            .forEach((path, removal) -> history.add(new Past(name, path, removal)));
-      }
-    }
-    return history;
   }
 
   private List<Space> spacesWithHistory() {

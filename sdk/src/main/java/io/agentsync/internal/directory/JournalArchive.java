@@ -1,10 +1,10 @@
 package io.agentsync.internal.directory;
 
+import io.agentsync.internal.engine.OldJournal;
 import io.agentsync.journal.Journal;
 import io.agentsync.journal.JournalName;
 import io.agentsync.journal.PrunedHistory;
 import io.agentsync.journal.Retention;
-import io.agentsync.journal.Retention.Fate;
 import io.agentsync.journal.Space;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -44,8 +44,6 @@ final class JournalArchive {
     this.layout = layout;
     this.clock = clock;
   }
-
-  private record Archived(Space space, Path file, Instant date) {}
 
   /** Archives a journal. Does nothing if its name already stands for another one or none. */
   void add(Journal journal, byte[] tombstone, boolean durable) {
@@ -122,45 +120,34 @@ final class JournalArchive {
   /** Deletes archived journals by their age; see {@link Retention}. */
   PrunedHistory prune(Duration age, Predicate<Space> where, boolean dryRun) {
     Instant now = clock.instant();
-    List<Archived> all = all();
-    Retention retention =
-        new Retention(age, date(layout.settings()), all.stream().map(Archived::date).toList(), now);
-    List<String> deleted = new ArrayList<>();
-    for (Archived journal : all) {
-      Fate fate = retention.of(journal.date(), where.test(journal.space()));
-      if (fate == Fate.DELETE) {
-        deleted.add(layout.root().relativize(journal.file()).toString());
-      }
-      if (!dryRun) {
-        apply(fate, journal.file(), now);
-      }
-    }
+    List<OldJournal> all = all(now);
+    Retention retention = new Retention(age, date(layout.settings()), OldJournal.dates(all), now);
+    PrunedHistory pruned = OldJournal.prune(all, retention, where, dryRun);
     if (!dryRun) {
       finishCleanup(now, retention.inDoubt());
     }
-    List<String> warnings = new ArrayList<>(retention.warnings());
+    List<String> warnings = new ArrayList<>(pruned.warnings());
     FileOwnership.warning(layout.root()).ifPresent(warnings::add);
-    return new PrunedHistory(deleted, warnings);
+    return new PrunedHistory(pruned.deleted(), warnings);
   }
 
-  private List<Archived> all() {
-    List<Archived> all = new ArrayList<>();
+  private List<OldJournal> all(Instant now) {
+    List<OldJournal> all = new ArrayList<>();
     for (Space space : layout.spacesWithHistory()) {
       for (Path history : StateFiles.directories(layout.histories(space))) {
         for (Path file : files(history)) {
-          all.add(new Archived(space, file, date(file)));
+          String place = layout.root().relativize(file).toString();
+          all.add(
+              new OldJournal(
+                  space,
+                  place,
+                  date(file),
+                  () -> StateFiles.delete(file),
+                  () -> setDate(file, now)));
         }
       }
     }
     return all;
-  }
-
-  private static void apply(Fate fate, Path file, Instant now) {
-    switch (fate) {
-      case DELETE -> StateFiles.delete(file);
-      case DATE_ANEW -> setDate(file, now);
-      case KEEP -> {}
-    }
   }
 
   private void finishCleanup(Instant now, boolean inDoubt) {

@@ -1,0 +1,41 @@
+package io.agentsync.internal.engine;
+
+import io.agentsync.journal.PrunedHistory;
+import io.agentsync.journal.Retention;
+import io.agentsync.journal.Retention.Fate;
+import io.agentsync.journal.Space;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Predicate;
+
+/**
+ * An archived journal, and what a cleanup can do with it.
+ *
+ * @param place its name in messages
+ * @param date when it was archived
+ */
+public record OldJournal(
+    Space space, String place, Instant date, Runnable delete, Runnable dateAnew) {
+
+  /** Returns the dates of journals, for a {@link Retention}. */
+  public static List<Instant> dates(List<OldJournal> all) {
+    return all.stream().map(OldJournal::date).toList();
+  }
+
+  /** Does to each journal what the retention decides; in a dry run, only says so. */
+  public static PrunedHistory prune(
+      List<OldJournal> all, Retention retention, Predicate<Space> where, boolean dryRun) {
+    List<String> deleted = new ArrayList<>();
+    for (OldJournal journal : all) {
+      Fate fate = retention.of(journal.date, where.test(journal.space));
+      if (fate == Fate.DELETE) {
+        deleted.add(journal.place);
+      }
+      if (!dryRun && fate != Fate.KEEP) {
+        (fate == Fate.DELETE ? journal.delete : journal.dateAnew).run();
+      }
+    }
+    return new PrunedHistory(deleted, retention.warnings());
+  }
+}
