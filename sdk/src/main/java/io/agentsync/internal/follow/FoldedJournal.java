@@ -32,8 +32,6 @@ public final class FoldedJournal<R, S extends JournalState<R>> {
   private final List<Problem> problems = new ArrayList<>();
   private final Deque<OwnLine<R>> written = new ArrayDeque<>();
   private long bytes;
-  private long lastTook;
-  private long trip;
   private boolean whole = true;
   private @Nullable Transcriber<R> transcriber;
 
@@ -108,7 +106,6 @@ public final class FoldedJournal<R, S extends JournalState<R>> {
    */
   boolean appendAndRead(List<R> records) {
     List<byte[]> lines = encoded(records);
-    long sent = System.nanoTime();
     Journal.AppendResult appended;
     whole = false;
     try {
@@ -118,10 +115,6 @@ public final class FoldedJournal<R, S extends JournalState<R>> {
       written.clear();
       throw e;
     }
-    long took = System.nanoTime() - sent;
-    // The shorter of two: the first append is slow, and any may be held up.
-    trip = Math.min(took, lastTook);
-    lastTook = took;
     accept(appended.entries());
     // What was not read back is lost.
     written.clear();
@@ -136,11 +129,6 @@ public final class FoldedJournal<R, S extends JournalState<R>> {
       written.add(new OwnLine<>(line, record));
     }
     return lines;
-  }
-
-  /** Returns how many nanoseconds an append takes; 0 before there were two. */
-  long roundTrip() {
-    return trip;
   }
 
   /** Reads what was there when this process was notified. */

@@ -89,11 +89,6 @@ public final class JournalFollower<R, S extends JournalState<R>> {
     return current == null ? 0 : current.bytes();
   }
 
-  /** Returns how many nanoseconds an append takes; 0 if that is not known yet. */
-  public long roundTrip() {
-    return current == null ? 0 : current.roundTrip();
-  }
-
   /** Reads new records; if no journal is open, looks for one. */
   public void readOn() {
     FoldedJournal<R, S> journal = readable();

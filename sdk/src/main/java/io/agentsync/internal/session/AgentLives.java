@@ -156,5 +156,10 @@ final class AgentLives {
     static AgentLife gone(Moment since, boolean livedAfter, String evidence) {
       return new AgentLife(Optional.of(since), livedAfter, evidence);
     }
+
+    boolean registered() {
+      // The first equals of a record would hold up all notifications for 40 ms.
+      return !evidence.equals(UNREGISTERED.evidence);
+    }
   }
 }

@@ -169,7 +169,7 @@ class AwaitedFuture<T> extends CompletableFuture<T> implements Threads.Wait {
   }
 
   /** Blocks as {@link #block} does. An interrupt that is faster than the result cancels. */
-  final boolean blockOrCancel(long nanos) throws InterruptedException {
+  private boolean blockOrCancel(long nanos) throws InterruptedException {
     threads.incrementAndGet();
     InterruptedException interrupt;
     try {

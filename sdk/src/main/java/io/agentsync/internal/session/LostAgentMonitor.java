@@ -116,7 +116,7 @@ final class LostAgentMonitor {
     Map<String, String> gone = new TreeMap<>();
     for (String agent : agents) {
       AgentLife life = lives.of(agent, open.openedAt());
-      anyRegistered |= !life.equals(AgentLife.UNREGISTERED);
+      anyRegistered |= life.registered();
       anyGone |= life.goneSince().isPresent();
       if ((life.livedAfter() || (failFast && !life.evidence().equals(AgentLife.DEREGISTERED)))
           && goneFor(life, open.left(agent), now).compareTo(grace) >= 0) {

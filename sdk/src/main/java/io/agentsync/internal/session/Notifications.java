@@ -98,7 +98,10 @@ final class Notifications implements Runnable {
     OptionalLong look = worker.nextLookAt();
     if (look.isPresent() && look.getAsLong() - wakesAt < 0) {
       expectedSooner = true;
-      wakeLeader();
+      // A thread that is not the leader yet plans anew by itself.
+      if (leader.get() != null) {
+        wakeLeader();
+      }
     }
   }
 

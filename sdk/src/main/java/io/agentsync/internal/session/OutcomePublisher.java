@@ -13,7 +13,6 @@ import io.agentsync.journal.JournalName;
 import io.agentsync.model.AgentSyncException;
 import io.agentsync.model.Durability;
 import io.agentsync.model.Moment;
-import io.agentsync.model.SyncResult;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -60,7 +59,7 @@ final class OutcomePublisher {
   private static final class Publication implements Runnable {
     private final List<PendingOperation<?>> done = new ArrayList<>();
     private final BestEffort all = new BestEffort();
-    private int outcomes;
+    private int returning;
 
     @Override
     public void run() {
@@ -71,9 +70,9 @@ final class OutcomePublisher {
     }
   }
 
-  /** Returns how many operations wait to be told the outcome of a generation. */
-  int completed() {
-    return publication == null ? 0 : publication.outcomes;
+  /** Returns how many agents are about to be told an outcome, and may then arrive again. */
+  int returning() {
+    return publication == null ? 0 : publication.returning;
   }
 
   /** Returns what to do when the worker's lock is released; null if nothing. */
@@ -90,8 +89,8 @@ final class OutcomePublisher {
   <T> void complete(PendingOperation<T> operation, T result) {
     operation.complete(result);
     publication().done.add(operation);
-    if (result instanceof SyncResult outcome && outcome.outcome().ofGeneration()) {
-      publication().outcomes++;
+    if (operation.mayReturn(result)) {
+      publication().returning++;
     }
   }
 

@@ -26,6 +26,11 @@ final class PendingOperation<T> implements Runnable {
     void done(T result);
 
     void failed(AgentSyncException failure);
+
+    /** Returns whether the {@link GroupCommit} should expect the caller back after a result. */
+    default boolean mayReturn(T result) {
+      return false;
+    }
   }
 
   private final Sink<T> sink;
@@ -61,6 +66,10 @@ final class PendingOperation<T> implements Runnable {
 
   boolean failFast() {
     return failFast;
+  }
+
+  boolean mayReturn(T value) {
+    return sink.mayReturn(value);
   }
 
   /** Notes the result; {@link #run} passes it on. */

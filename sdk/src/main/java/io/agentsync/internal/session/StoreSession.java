@@ -184,7 +184,8 @@ public final class StoreSession {
     try {
       SyncFuture future =
           new SyncFuture(worker, owner, agent, expected, options, Thread.currentThread());
-      return future.await(future.arrive());
+      future.arrive();
+      return future.await();
     } finally {
       worker.leave();
     }

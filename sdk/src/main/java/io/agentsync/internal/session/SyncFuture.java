@@ -92,17 +92,14 @@ public final class SyncFuture extends AwaitedFuture<SyncResult>
   /**
    * Lets the agent arrive. The arrival of a blocking call is written by {@link #await}, any other
    * at once.
-   *
-   * @return the delay for {@link #await}
    */
-  long arrive() {
-    long delay = 0;
+  void arrive() {
     session.work.begin(this, owner);
     session.notifications.beginWaiting();
     try {
       session.agents.waitAt(this, agent, worker.point.id());
       if (caller != null) {
-        delay = worker.enqueue(operation);
+        worker.enqueue(operation);
       } else {
         worker.submit(operation);
         session.notifications.ensureLeader();
@@ -113,7 +110,6 @@ public final class SyncFuture extends AwaitedFuture<SyncResult>
       throw e;
     }
     session.work.withdrawIfOver(this, owner);
-    return delay;
   }
 
   private void stopWaiting() {
@@ -125,15 +121,12 @@ public final class SyncFuture extends AwaitedFuture<SyncResult>
   /**
    * Waits for the result. An interrupt withdraws the arrival.
    *
-   * @param delay for how many nanoseconds other threads may run the operation; then this one does
    * @return the result; with the interrupt flag set if the end was faster than the interrupt
    * @throws InterruptedException if the arrival was withdrawn
    * @throws AgentSyncException if the store failed
    */
-  SyncResult await(long delay) throws InterruptedException {
-    if (delay == 0 || !blockOrCancel(delay)) {
-      worker.runQueued();
-    }
+  SyncResult await() throws InterruptedException {
+    worker.runQueuedUnlessOthersFollow();
     try {
       return get();
     } catch (ExecutionException e) {
@@ -153,6 +146,16 @@ public final class SyncFuture extends AwaitedFuture<SyncResult>
   public void withdraw() {
     beginWithdrawal();
     blockUninterruptibly();
+  }
+
+  @Override
+  public boolean mayReturn(SyncResult result) {
+    // Where some are missing, or any agents will do, the others need not wait for this one.
+    return caller != null
+        && result.success()
+        && !result.late()
+        && result.missing().isEmpty()
+        && result.required().contains(agent);
   }
 
   @Override

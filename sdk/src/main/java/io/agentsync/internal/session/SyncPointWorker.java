@@ -67,7 +67,7 @@ final class SyncPointWorker {
   final StoreSession session;
   final JournalName point;
   private final ReentrantLock lock = new ReentrantLock();
-  private final GroupCommit groupCommit = new GroupCommit();
+  private final GroupCommit groupCommit = new GroupCommit(System.nanoTime());
   private final AtomicInteger users = new AtomicInteger();
   private volatile long nextLook;
   private volatile boolean requested;
@@ -106,22 +106,25 @@ final class SyncPointWorker {
     lock.lock();
     if (requested) {
       takeTurnAndUnlock(PATIENT);
+      takeTurns(PATIENT);
     } else {
-      lock.unlock();
+      unlockAndCatchUp();
     }
-    takeTurns(PATIENT);
   }
 
-  /**
-   * Queues an operation for a moment, so that one append can hold the records of several agents.
-   * The caller then waits for its result, and calls {@link #runQueued} if there is none in time.
-   *
-   * @return the length of that moment in nanoseconds
-   */
-  long enqueue(PendingOperation<?> operation) {
+  /** Queues an operation, so that one append can hold the records of several agents. */
+  void enqueue(PendingOperation<?> operation) {
     // Requests no turn: the thread that has just woken this agent would take it at once.
     operations.submit(operation);
-    return groupCommit.delay(System.nanoTime());
+  }
+
+  /** Runs all queued operations, or leaves them to an agent that follows, or else to a look. */
+  void runQueuedUnlessOthersFollow() {
+    if (groupCommit.othersFollow(System.nanoTime())) {
+      session.notifications.schedule(this);
+    } else {
+      runQueued();
+    }
   }
 
   /** Runs all queued operations, unless another thread does that. */
@@ -216,8 +219,8 @@ final class SyncPointWorker {
       journal.waitAtMost(patience);
       operations.takeRequests();
       work(patience.compareTo(IMPATIENT) > 0);
-      if (outcomes.completed() > 0) {
-        groupCommit.completed(outcomes.completed(), journal.roundTrip(), System.nanoTime());
+      if (outcomes.returning() > 0) {
+        groupCommit.met(outcomes.returning(), System.nanoTime());
       }
       return outcomes.takePublication();
     } catch (RuntimeException | Error e) {
@@ -405,10 +408,14 @@ final class SyncPointWorker {
    * waits. During a turn that is the next tick: the thread says afterwards if it has to be sooner.
    */
   OptionalLong nextLookAt() {
-    if (!awaited && !requested) {
+    boolean queued = operations.anySubmitted();
+    if (!queued && !awaited && !requested) {
       return OptionalLong.empty();
     }
-    return OptionalLong.of(lock.isLocked() ? Notifications.nextTick() : nextLook);
+    if (lock.isLocked()) {
+      return OptionalLong.of(Notifications.nextTick());
+    }
+    return OptionalLong.of(queued ? groupCommit.until() : nextLook);
   }
 
   /** Keeps the worker in use until {@link #leave}; returns false if it has retired. */

@@ -5,38 +5,33 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
-/** How long an agent leaves its arrival to others. */
+/** When an agent leaves its arrival to others. */
 class GroupCommitTest {
 
-  private static final long TRIP = Duration.ofMillis(4).toNanos();
   private static final long NOW = -7;
+  private static final long TOO_LATE = NOW + Duration.ofMillis(5).toNanos();
 
-  private final GroupCommit groupCommit = new GroupCommit();
+  private final GroupCommit groupCommit = new GroupCommit(NOW);
 
   @Test
-  void theFirstAgentWaitsForARoundTrip_theLastOneNotAtAll() {
-    groupCommit.completed(3, TRIP, NOW);
+  void allAgentsButTheLastLeaveIt() {
+    groupCommit.met(3, NOW);
 
-    assertThat(groupCommit.delay(NOW)).isEqualTo(TRIP);
-    assertThat(groupCommit.delay(NOW + 10)).isEqualTo(TRIP - 10);
-    assertThat(groupCommit.delay(NOW + 20)).isZero();
-    assertThat(groupCommit.delay(NOW + 30)).isZero();
+    assertThat(groupCommit.othersFollow(NOW)).isTrue();
+    assertThat(groupCommit.othersFollow(TOO_LATE - 1)).isTrue();
+    assertThat(groupCommit.othersFollow(TOO_LATE - 1)).isFalse();
   }
 
   @Test
-  void anAgentThatReturnsAloneOrLateDoesNotWait() {
-    assertThat(groupCommit.delay(NOW)).isZero();
-    groupCommit.completed(2, TRIP, NOW);
-    assertThat(groupCommit.delay(NOW + TRIP)).isZero();
-    groupCommit.completed(1, TRIP, NOW);
-    assertThat(groupCommit.delay(NOW)).isZero();
+  void anAgentThatComesForTheFirstTimeDoesNot() {
+    assertThat(groupCommit.othersFollow(NOW)).isFalse();
   }
 
   @Test
-  void noAgentWaitsForAShortRoundTrip_orForLong() {
-    groupCommit.completed(2, 199_999, NOW);
-    assertThat(groupCommit.delay(NOW)).isZero();
-    groupCommit.completed(2, Duration.ofSeconds(3).toNanos(), NOW);
-    assertThat(groupCommit.delay(NOW)).isEqualTo(Duration.ofMillis(5).toNanos());
+  void anAgentThatReturnsLateDoesNot() {
+    groupCommit.met(2, NOW);
+
+    assertThat(groupCommit.until()).isEqualTo(TOO_LATE);
+    assertThat(groupCommit.othersFollow(TOO_LATE)).isFalse();
   }
 }
