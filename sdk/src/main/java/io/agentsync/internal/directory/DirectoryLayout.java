@@ -61,11 +61,14 @@ record DirectoryLayout(Path root) {
     return tombstones(name.space()).resolve(FileNames.encode(name.id()) + TOMBSTONE);
   }
 
-  /** Returns whether a name has a tombstone. Most have none, so this looks only once. */
+  /** Returns whether a name has a tombstone. Most have none, and most runs have none at all. */
   boolean hasTombstone(JournalName name) {
     Space space = name.space();
-    String file = "tombstones/" + space.kind() + "/" + FileNames.encode(name.id()) + TOMBSTONE;
-    return StateFiles.isThere(base(space).resolve(file));
+    Path all = base(space).resolve("tombstones");
+    // A File needs no exception for what is missing, but would hide why it cannot look further in.
+    return all.toFile().exists()
+        && StateFiles.isThere(
+            all.resolve(space.kind() + "/" + FileNames.encode(name.id()) + TOMBSTONE));
   }
 
   Path histories(Space space) {
