@@ -16,6 +16,7 @@ final class ArchiveTraining {
           "sync late --agent up --with other --timeout 10ms",
           "heartbeat up",
           "list",
+          "list --json",
           "list --color always");
 
   private ArchiveTraining() {}

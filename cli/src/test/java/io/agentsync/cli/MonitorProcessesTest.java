@@ -91,4 +91,10 @@ class MonitorProcessesTest {
       assertThat(ran.out()).contains("io.agentsync.cli.Main").doesNotContain("org.jline");
     }
   }
+
+  @Test
+  void aPlainAnswerDoesNotStartTheMapperOfTheJsonLibrary() throws Exception {
+    Ran ran = shell("JAVA_TOOL_OPTIONS=-Xlog:class+load SYNC_DIAG list --json");
+    assertThat(ran.out()).contains("schemaVersion").doesNotContain("JsonMapper$Builder ");
+  }
 }

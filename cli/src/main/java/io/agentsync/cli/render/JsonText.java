@@ -71,7 +71,7 @@ public final class JsonText {
     return text.toString();
   }
 
-  /** Appends a value. Long lists consist of simple ones, for which the library takes too long. */
+  /** Appends a value. Most answers have only simple ones, and the library takes long to start. */
   static void append(@Nullable Object value, StringBuilder to) {
     if (value instanceof JsonFields fields) {
       to.append(fields.text).append('}');
@@ -89,7 +89,11 @@ public final class JsonText {
         && text.indexOf('"') < 0
         && text.indexOf('\\') < 0) {
       to.append('"').append(text).append('"');
-    } else if (value == null || value instanceof Long || value instanceof BigDecimal) {
+    } else if (value == null
+        || value instanceof Boolean
+        || value instanceof Integer
+        || value instanceof Long
+        || value instanceof BigDecimal) {
       to.append(value);
     } else {
       // Only strings hold characters that could drive a terminal, and allow escapes.
