@@ -282,8 +282,8 @@ final class PostgresStore implements JournalStore, StoreCheckup {
     if (!exists()) {
       return new PrunedHistory(List.of(), List.of());
     }
-    String sql = "SELECT * FROM journal WHERE archived IS NOT NULL ORDER BY number";
-    List<OldJournal> all = query(sql, this::old);
+    String sql = "SELECT id, kind, run, name, archived FROM journal WHERE archived IS NOT NULL";
+    List<OldJournal> all = query(sql + " ORDER BY number", this::old);
     Link.Row<Retention> rule =
         row -> new Retention(age, time(row, "pruned"), OldJournal.dates(all), time(row, "now"));
     Retention retention = query("SELECT pruned, now() FROM store_format", rule).get(0);
