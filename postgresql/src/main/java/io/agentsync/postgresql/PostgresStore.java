@@ -269,7 +269,7 @@ final class PostgresStore implements JournalStore, StoreCheckup {
   public void history(JournalName name, int newest, Consumer<Journal> reader) {
     String sql = "SELECT id FROM journal" + NAMED + ARCHIVED + " ORDER BY number";
     List<Long> all = query(sql, NUMBER, key(name));
-    for (long id : all.subList(Math.max(0, all.size() - newest), all.size())) {
+    for (long id : OldJournal.newest(newest, all)) {
       PostgresJournal past = new PostgresJournal(this, name, id);
       if (past.fetchAll()) {
         reader.accept(past);

@@ -1,5 +1,6 @@
 package io.agentsync.zookeeper;
 
+import io.agentsync.internal.engine.OldJournal;
 import io.agentsync.journal.Entry;
 import io.agentsync.journal.Journal;
 import io.agentsync.journal.JournalName;
@@ -106,7 +107,7 @@ final class ArchivedJournals {
   /** Shows the newest archived journals of a name in order, without those being deleted. */
   void history(JournalName name, int newest, Consumer<Journal> reader) {
     List<Removal> all = List.copyOf(removals(name).values());
-    for (Removal removal : all.subList(Math.max(0, all.size() - newest), all.size())) {
+    for (Removal removal : OldJournal.newest(newest, all)) {
       ZooKeeperJournal journal = journals.archived(name, removal.token());
       List<Entry> beginning = readBeginning(journal);
       if (state(journal) != State.PRUNED) {

@@ -97,7 +97,7 @@ final class JournalArchive {
   /** Passes the newest archived journals of a name to a reader, the oldest of them first. */
   void read(JournalName name, int newest, Consumer<Journal> reader) {
     List<Path> all = files(layout.history(name));
-    for (Path file : all.subList(Math.max(0, all.size() - newest), all.size())) {
+    for (Path file : OldJournal.newest(newest, all)) {
       DirectoryJournal.open(name, file)
           .ifPresent(
               journal -> {

@@ -18,6 +18,11 @@ import java.util.function.Predicate;
 public record OldJournal(
     Space space, String place, Instant date, Runnable delete, Runnable dateAnew) {
 
+  /** Returns at most so many of the newest journals, from a list that begins with the oldest. */
+  public static <J> List<J> newest(int most, List<J> all) {
+    return all.subList(Math.max(0, all.size() - most), all.size());
+  }
+
   /** Returns the dates of journals, for a {@link Retention}. */
   public static List<Instant> dates(List<OldJournal> all) {
     return all.stream().map(OldJournal::date).toList();

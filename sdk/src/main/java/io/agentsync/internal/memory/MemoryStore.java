@@ -1,5 +1,6 @@
 package io.agentsync.internal.memory;
 
+import io.agentsync.internal.engine.OldJournal;
 import io.agentsync.internal.engine.QueuedNotifier;
 import io.agentsync.internal.thread.Threads;
 import io.agentsync.journal.Entry;
@@ -120,7 +121,7 @@ final class MemoryStore implements JournalStore {
   @Override
   public void history(JournalName name, int newest, Consumer<Journal> reader) {
     var all = List.copyOf(archived.getOrDefault(name, List.of()));
-    all.subList(Math.max(0, all.size() - newest), all.size())
+    OldJournal.newest(newest, all)
         .forEach(past -> reader.accept(new MemoryJournal(name, past.records())));
   }
 
