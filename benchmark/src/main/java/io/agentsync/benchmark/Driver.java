@@ -59,6 +59,9 @@ final class Driver {
    */
   private static final int PARTS = 5;
 
+  /** The start of a JVM cannot be cut into parts, so two revisions start so much more often. */
+  private static final int STARTS = 3;
+
   private final Effort effort;
   private final Contender.Setup setup;
   private final String earlier;
@@ -190,6 +193,7 @@ final class Driver {
       String measured, List<PeerKind> kinds, Comparison.Reading<Contender> reading)
       throws IOException {
     print(
+        effort.turns() * (earlier.isEmpty() ? 1 : STARTS),
         measured,
         contenders(kinds),
         each -> {
