@@ -29,7 +29,7 @@ final class Contender implements AutoCloseable {
   record Setup(Path memory, Path disk) {}
 
   private static final String DATABASE = "postgresql://agents@127.0.0.1:%s/agents";
-  private static final String ENSEMBLE = "zookeeper://127.0.0.1:%s/benchmark";
+  private static final String ENSEMBLE = "zookeeper://127.0.0.1:%s/benchmark-%s";
   private static final Duration PATIENCE = Duration.ofMinutes(5);
   private static final long LOOK_NANOS = 10_000_000;
   private static final double NANOS_PER_SECOND = 1e9;
@@ -41,6 +41,7 @@ final class Contender implements AutoCloseable {
   private final Path home;
   private final Setup setup;
   private Optional<Server> server = Optional.empty();
+  private Optional<Contender> host = Optional.empty();
 
   /** The first one has agent 0 and takes the orders. */
   private final List<Process> workers = new ArrayList<>();
@@ -56,6 +57,11 @@ final class Contender implements AutoCloseable {
     this.home = home;
     this.setup = setup;
     Runtime.getRuntime().addShutdownHook(new Thread(this::close));
+  }
+
+  /** Uses the ZooKeeper of a contender that starts first: no two servers warm up alike. */
+  void useZooKeeperOf(Contender first) {
+    host = Optional.of(first);
   }
 
   /**
@@ -234,8 +240,10 @@ final class Contender implements AutoCloseable {
       case REDIS -> portOf(Server.redis(directory));
       case CURATOR -> zooKeeper(directory, false);
       case DURABLE_CURATOR -> zooKeeper(setup.disk(), true);
-      case AGENT_SYNC_ON_ZOOKEEPER -> ENSEMBLE.formatted(zooKeeper(directory, false));
-      case AGENT_SYNC_ON_DURABLE_ZOOKEEPER -> ENSEMBLE.formatted(zooKeeper(setup.disk(), true));
+      case AGENT_SYNC_ON_ZOOKEEPER ->
+          ENSEMBLE.formatted(zooKeeper(directory, false), directory.getFileName());
+      case AGENT_SYNC_ON_DURABLE_ZOOKEEPER ->
+          ENSEMBLE.formatted(zooKeeper(setup.disk(), true), directory.getFileName());
       case AGENT_SYNC_ON_POSTGRESQL ->
           DATABASE.formatted(portOf(Server.postgres(inHome("scripts/postgresql"), setup.disk())));
       case AGENT_SYNC_ON_DISK -> Files.createTempDirectory(setup.disk(), "").toString();
@@ -244,6 +252,9 @@ final class Contender implements AutoCloseable {
   }
 
   private String zooKeeper(Path directory, boolean durable) throws IOException {
+    if (host.isPresent()) {
+      return Integer.toString(host.get().server().port());
+    }
     return portOf(Server.zooKeeper(inHome("scripts/zookeeper"), directory, durable));
   }
 

@@ -258,6 +258,7 @@ final class Driver {
       Path home = Path.of(earlier);
       contenders.add(new Contender(kind.title(), kind, HERE, setup));
       contenders.add(new Contender(kind.title() + ", " + home.getFileName(), kind, home, setup));
+      contenders.get(1).useZooKeeperOf(contenders.get(0));
     }
     return contenders;
   }
