@@ -151,7 +151,10 @@ final class SyncPointWorker {
 
   /** Reads the journal, and looks whether it is still the current one. */
   void look() {
-    checkCurrent = true;
+    // Queued arrivals need not wait for that: their append finds it out.
+    if (!operations.anySubmitted()) {
+      checkCurrent = true;
+    }
     requested = true;
     takeTurns(IMPATIENT);
   }

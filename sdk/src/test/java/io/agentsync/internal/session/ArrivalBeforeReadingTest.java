@@ -39,6 +39,20 @@ class ArrivalBeforeReadingTest {
   }
 
   @Test
+  void j03_anArrivalThatWasLeftToALookSavesItToo() {
+    mine.call("a").result();
+    int before = store.calls("read");
+    mine.call("a").result();
+    int byItself = store.calls("read") - before;
+
+    RecordingSink<SyncResult> queued = mine.enqueue("a");
+    mine.look();
+
+    assertThat(queued.result().generation()).isEqualTo(3);
+    assertThat(store.calls("read") - before).isEqualTo(2 * byItself);
+  }
+
+  @Test
   void j03_anArrivalInAGenerationThatOpenedMeanwhileCounts() {
     complete();
     RecordingSink<SyncResult> b = other.call("b", "a");
