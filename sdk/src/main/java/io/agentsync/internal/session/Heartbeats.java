@@ -8,6 +8,7 @@ import io.agentsync.internal.thread.BestEffort;
 import io.agentsync.internal.thread.Threads;
 import io.agentsync.journal.JournalStore.Session;
 import io.agentsync.model.Moment;
+import io.agentsync.model.StoreUnreachableException;
 import io.agentsync.model.TimeSource;
 import java.time.Duration;
 import java.util.HashMap;
@@ -277,7 +278,10 @@ final class Heartbeats {
       plan(next.map(Duration::toNanos).orElse(NEVER));
       failing = false;
     } catch (RuntimeException | Error e) {
-      if (!failing) {
+      if (!failing && e instanceof StoreUnreachableException) {
+        // That passes, such as when a suspended process has to connect again.
+        LOG.warn("cannot write heartbeats, and tries again each second: {}", e.getMessage());
+      } else if (!failing) {
         BestEffort.log(LOG, "cannot write heartbeats: agents of this process will seem late", e);
       }
       failing = true;
