@@ -65,7 +65,8 @@ record Terminal(LiveProject project, RealClient client, String name) {
   /** Takes a name by passing a sync point alone. */
   void becomes(String agent) {
     assertThat(finish(client.meet("hello-" + System.nanoTime(), agent, agent, 80)))
-        .contains("COMPLETED: " + agent);
+        // On a busy machine, the answer says how long ago that was.
+        .containsPattern("COMPLETED( \\w+ ago)?: " + agent);
   }
 
   Job askToRun(String command) {
