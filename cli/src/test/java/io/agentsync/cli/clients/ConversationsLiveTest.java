@@ -92,7 +92,11 @@ class ConversationsLiveTest {
 
   @Test
   void aCallInTheBackgroundWakesItsAgent_whenAllHaveArrived() {
-    Terminal api = project.open(CLAUDE, "api");
+    project.setUp(CLAUDE);
+    // A task moves there at once, but any other call only after two minutes.
+    String sooner = "env CLAUDE_CODE_MCP_AUTO_BACKGROUND_MS=20000 ";
+    Terminal api = project.start(CLAUDE, sooner + CLAUDE.command);
+    api.becomes("api");
     Job job = api.begin(CLAUDE.meet("p", "api", "web", 900));
     api.awaitText(job.lastWords());
     assertThat(job.read()).contains("background", "End your turn").doesNotContain("COMPLETED");
