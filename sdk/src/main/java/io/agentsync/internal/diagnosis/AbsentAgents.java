@@ -203,7 +203,7 @@ final class AbsentAgents {
         .or(() -> diedElsewhere(agent))
         .or(() -> left(agent, at))
         .or(() -> withdrew(agent, at))
-        .or(() -> sightings.last(agent, horizon).map(seen -> lastSeen(agent, seen, at)))
+        .or(() -> sightings.lastWait(agent, horizon).map(seen -> lastSeen(agent, seen, at)))
         .orElseGet(() -> neverSeen(agent, at));
   }
 
@@ -368,7 +368,7 @@ final class AbsentAgents {
 
   private Optional<Sighting> lastFailure(String agent, Facts at) {
     return sightings
-        .last(agent, horizon)
+        .lastWait(agent, horizon)
         .filter(seen -> seen.endBy(horizon).filter(end -> !end.outcome().success()).isPresent())
         .filter(seen -> isOfThisJob(seen.generation().orElseThrow(), agent, at));
   }

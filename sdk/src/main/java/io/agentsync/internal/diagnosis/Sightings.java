@@ -74,6 +74,18 @@ public final class Sightings {
     return Optional.empty();
   }
 
+  /** Returns the last sighting; instead of a withdrawal, a wait that went on and ended later. */
+  Optional<Sighting> lastWait(String agent, Instant horizon) {
+    Optional<Sighting> last = last(agent, horizon);
+    return lastArrival(agent, horizon)
+        .filter(
+            seen ->
+                seen.endBy(horizon)
+                    .filter(end -> end.due().isAfter(last.orElseThrow().at()))
+                    .isPresent())
+        .or(() -> last);
+  }
+
   /** Returns an agent in other runs, except in those where the waiting agents exist too. */
   Stream<Sighting> inOtherRuns(String agent, String syncId, Set<String> waiting) {
     return otherRuns.apply(syncId).stream()
