@@ -23,8 +23,9 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Notifies other processes, and listens to them. The thread that listens is the leader: it wakes
- * the {@link SyncPointWorker} of a sync point when it was notified, when a deadline passes, and
- * once a second while an agent waits there.
+ * the {@link SyncPointWorker} of a sync point when it was notified, when a deadline passes, when a
+ * queued arrival has waited long enough ({@link GroupCommit}), and once a second while an agent
+ * waits there.
  *
  * <p>An agent that blocks becomes the leader if there is none, so that a notification wakes it
  * directly. For all other calls, a thread of this class is the leader. {@code

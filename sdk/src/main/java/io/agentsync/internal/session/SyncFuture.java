@@ -264,6 +264,7 @@ public final class SyncFuture extends AwaitedFuture<SyncResult>
     blocked.incrementAndGet();
     try {
       // A thread that closes the synchronizer waits for the calls of other threads here, too.
+      // Notifications knows no time limit.
       if (Thread.currentThread() == caller
           && nanos == Long.MAX_VALUE
           && session.notifications.await(this)) {
