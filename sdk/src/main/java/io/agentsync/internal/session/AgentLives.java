@@ -88,7 +88,7 @@ final class AgentLives {
       boolean lived =
           livedAfter(since, newest, newest.lastSeen(), observed)
               || after(since, state.deregistered().get().at());
-      return AgentLife.gone(observed.gone().orElse(now), lived, AgentLife.DEREGISTERED);
+      return AgentLife.deregistered(observed.gone().orElse(now), lived);
     }
     SignsOfLife session = new SignsOfLifeReader(store).of(agent, newest);
     AgentLiveness liveness = AgentLiveness.of(newest, session, now);
@@ -98,7 +98,7 @@ final class AgentLives {
         see(agent, newest, seen -> dead ? seen.gone(now) : alive ? seen.alive(now) : seen);
     boolean lived = livedAfter(since, newest, session.lastSeen(newest), observed);
     return dead
-        ? AgentLife.gone(observed.gone().orElse(now), lived, liveness.evidence())
+        ? AgentLife.dead(observed.gone().orElse(now), lived, liveness.evidence())
         : AgentLife.alive(lived, liveness.evidence());
   }
 
@@ -141,25 +141,28 @@ final class AgentLives {
    * @param livedAfter whether the agent was alive after that generation was opened
    * @param evidence the reason for the state, in words
    */
-  record AgentLife(Optional<Moment> goneSince, boolean livedAfter, String evidence) {
+  record AgentLife(State state, Optional<Moment> goneSince, boolean livedAfter, String evidence) {
 
-    /** The evidence for an agent that has left, and has not died. */
-    static final String DEREGISTERED = "was deregistered";
+    enum State {
+      UNREGISTERED,
+      ALIVE,
+      DEAD,
+      DEREGISTERED
+    }
 
     static final AgentLife UNREGISTERED =
-        new AgentLife(Optional.empty(), false, "is not registered");
+        new AgentLife(State.UNREGISTERED, Optional.empty(), false, "is not registered");
 
     static AgentLife alive(boolean livedAfter, String evidence) {
-      return new AgentLife(Optional.empty(), livedAfter, evidence);
+      return new AgentLife(State.ALIVE, Optional.empty(), livedAfter, evidence);
     }
 
-    static AgentLife gone(Moment since, boolean livedAfter, String evidence) {
-      return new AgentLife(Optional.of(since), livedAfter, evidence);
+    static AgentLife dead(Moment since, boolean livedAfter, String evidence) {
+      return new AgentLife(State.DEAD, Optional.of(since), livedAfter, evidence);
     }
 
-    boolean registered() {
-      // The first equals of a record would hold up all notifications for 40 ms.
-      return !evidence.equals(UNREGISTERED.evidence);
+    static AgentLife deregistered(Moment since, boolean livedAfter) {
+      return new AgentLife(State.DEREGISTERED, Optional.of(since), livedAfter, "was deregistered");
     }
   }
 }

@@ -116,9 +116,9 @@ final class LostAgentMonitor {
     Map<String, String> gone = new TreeMap<>();
     for (String agent : agents) {
       AgentLife life = lives.of(agent, open.openedAt());
-      anyRegistered |= life.registered();
+      anyRegistered |= life.state() != AgentLife.State.UNREGISTERED;
       anyGone |= life.goneSince().isPresent();
-      if ((life.livedAfter() || (failFast && !life.evidence().equals(AgentLife.DEREGISTERED)))
+      if ((life.livedAfter() || (failFast && life.state() == AgentLife.State.DEAD))
           && goneFor(life, open.left(agent), now).compareTo(grace) >= 0) {
         String since = life.goneSince().map(known -> known.wall().toString()).orElse("now");
         gone.put(agent, "%s, known since %s".formatted(life.evidence(), since));

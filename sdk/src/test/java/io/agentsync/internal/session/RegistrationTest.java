@@ -379,8 +379,7 @@ class RegistrationTest {
     Moment opening = time.now();
     one.register("a");
     one.agents.deregister("a");
-    assertThat(lives.of("a", opening))
-        .isEqualTo(AgentLife.gone(time.now(), true, "was deregistered"));
+    assertThat(lives.of("a", opening)).isEqualTo(AgentLife.deregistered(time.now(), true));
 
     one.register("a");
     assertThat(lives.of("a", opening).goneSince()).isEmpty();
