@@ -33,6 +33,8 @@ final class JournalRotation {
    */
   private static final int FULL_FACTOR = 16;
 
+  private static final int TRIES_PER_LENGTH = 64;
+
   private final JournalFollower<SyncRecord, SyncPoint> journal;
   private final TimeSource time;
   private final OperationIds ids;
@@ -56,20 +58,27 @@ final class JournalRotation {
   }
 
   /**
-   * Begins a new journal if this one is long. While another process removes journals, that waits
-   * for another time.
+   * Begins a new journal if this one is long. That waits for another time if another process
+   * removes journals, or opens the next generation first.
    */
   void rotateIfDue() {
-    if (!isDue()) {
+    if (!isDue() || journal.state().open().isPresent()) {
       return;
     }
     try {
       archive(true, generation -> true, Duration.ZERO);
-      rotateAtBytes = longest;
     } catch (StoreBusyException e) {
-      rotateAtBytes = journal.bytes() + longest / 4;
       LOG.debug("the journal is rotated later", e);
     }
+    // All processes try again at the same length. One that tries alone is too slow: the others
+    // arrive while it takes the lock.
+    long step = Math.max(1, longest / TRIES_PER_LENGTH);
+    rotateAtBytes = (journal.bytes() / step + 1) * step;
+  }
+
+  /** Begins anew, with another journal. */
+  void reset() {
+    rotateAtBytes = longest;
   }
 
   /**

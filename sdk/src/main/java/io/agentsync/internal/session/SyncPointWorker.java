@@ -360,6 +360,7 @@ final class SyncPointWorker {
     if (journal.openings() != openings) {
       openings = journal.openings();
       outcomes.reset();
+      rotation.reset();
       operations.restart();
     }
   }

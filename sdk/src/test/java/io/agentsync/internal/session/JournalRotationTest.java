@@ -23,6 +23,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class JournalRotationTest {
 
   private static final long SHORT = 1;
+  private static final long MANY_GENERATIONS = 256 * 1024;
 
   private final ManualClock time = new ManualClock("here");
   private final ScriptedStore store = new ScriptedStore();
@@ -175,6 +176,38 @@ class JournalRotationTest {
   }
 
   @Test
+  void j08_aRotationThatCameTooLateIsNotTriedAgainInEachGeneration() {
+    TestProcess process = rotatingAt(MANY_GENERATIONS, "slow");
+    store.before("lock", () -> assertThat(other.call("b", "a").waits()).isTrue());
+    generationsUntilItTries(process);
+
+    assertThat(process.call("a", "b").result().success()).isTrue();
+    assertThat(store.calls("lock")).isOne();
+  }
+
+  @Test
+  void j08_aRotationThatWasPutOffDoesNotPutOffThatOfTheNextJournal() {
+    TestProcess process = rotatingAt(MANY_GENERATIONS, "slow");
+    int first;
+    try (StoreLock held = store.plain().lock("removal", Duration.ZERO)) {
+      first = generationsUntilItTries(process);
+    }
+    assertThat(other.remove()).isTrue();
+
+    assertThat(generationsUntilItTries(process)).isLessThanOrEqualTo(first);
+  }
+
+  private int generationsUntilItTries(TestProcess process) {
+    int tries = store.calls("lock");
+    int generations = 0;
+    while (store.calls("lock") == tries) {
+      process.call("a").result();
+      assertThat(++generations).isLessThan(10_000);
+    }
+    return generations;
+  }
+
+  @Test
   void j08_anInterruptedRotationIsFinished_andTheSpecIsKept() {
     other.declare("a", "b");
     assertThat(other.force().result()).isTrue();
@@ -245,7 +278,11 @@ class JournalRotationTest {
   }
 
   private TestProcess rotating(String session) {
-    return new TestProcess(session, store.scripted(), time, Durability.PROCESS, SHORT);
+    return rotatingAt(SHORT, session);
+  }
+
+  private TestProcess rotatingAt(long length, String session) {
+    return new TestProcess(session, store.scripted(), time, Durability.PROCESS, length);
   }
 
   private TestProcess durable() {
