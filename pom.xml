@@ -49,7 +49,7 @@
     <!-- A fixed time in every archive, so that the same sources give the same bytes. -->
     <project.build.outputTimestamp>2025-01-01T00:00:00Z</project.build.outputTimestamp>
 
-    <!-- Leaves out what is slow and judges form, for the inner loop; tests always run. -->
+    <!-- -DskipChecks skips the linters, the formatter and Javadoc. Tests still run. -->
     <skipChecks>false</skipChecks>
     <enforcer.skip>${skipChecks}</enforcer.skip>
     <maven.javadoc.skip>${skipChecks}</maven.javadoc.skip>
@@ -91,8 +91,10 @@
     <nullaway.version>0.14.3</nullaway.version>
 
     <!-- Error Prone's warnings are fatal too, by -Werror. -->
-    <errorprone.flags>-XepDisableWarningsInGeneratedCode</errorprone.flags>
-    <nullaway.flags>-Xep:NullAway:ERROR -XepOpt:NullAway:AnnotatedPackages=io.agentsync</nullaway.flags>
+    <errorprone>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode</errorprone>
+    <errorprone.main>${errorprone} -Xep:NullAway:ERROR -XepOpt:NullAway:AnnotatedPackages=io.agentsync</errorprone.main>
+    <!-- Tests pass null on purpose. -->
+    <errorprone.test>${errorprone} -Xep:NullAway:OFF</errorprone.test>
   </properties>
 
   <dependencyManagement>
@@ -303,7 +305,7 @@
                   <arg>--should-stop=ifError=FLOW</arg>
                   <!-- Otherwise Java links each concatenation at run time, which slows the start. -->
                   <arg>-XDstringConcat=inline</arg>
-                  <arg>-Xplugin:ErrorProne ${errorprone.flags} ${nullaway.flags}</arg>
+                  <arg>${errorprone.main}</arg>
                 </compilerArgs>
               </configuration>
             </execution>
@@ -317,8 +319,7 @@
                   <arg>-Werror</arg>
                   <arg>-XDcompilePolicy=simple</arg>
                   <arg>--should-stop=ifError=FLOW</arg>
-                  <!-- Tests hand in null on purpose. -->
-                  <arg>-Xplugin:ErrorProne ${errorprone.flags} -Xep:NullAway:OFF</arg>
+                  <arg>${errorprone.test}</arg>
                 </compilerArgs>
               </configuration>
             </execution>
@@ -541,6 +542,21 @@
 
   <profiles>
     <profile>
+      <!-- Error Prone takes most of the compile time. The compiler plugin does not accept an
+           empty argument, so -g, which is on anyway, stands in for it. -->
+      <id>without-error-prone</id>
+      <activation>
+        <property>
+          <name>skipChecks</name>
+          <value>true</value>
+        </property>
+      </activation>
+      <properties>
+        <errorprone.main>-g</errorprone.main>
+        <errorprone.test>-g</errorprone.test>
+      </properties>
+    </profile>
+    <profile>
       <!-- The formatter for Java 17 does not run on Java 25, nor this one on Java 17. -->
       <id>format-on-java-25</id>
       <activation>
@@ -556,8 +572,7 @@
       <properties>
         <skipChecks>true</skipChecks>
         <maven.test.skip>true</maven.test.skip>
-        <errorprone.flags>-XepDisableAllChecks</errorprone.flags>
-        <nullaway.flags></nullaway.flags>
+        <errorprone.main>-g</errorprone.main>
         <maven.javadoc.skip>false</maven.javadoc.skip>
         <!-- A version that is not published yet must not get into local repositories. -->
         <maven.install.skip>true</maven.install.skip>
