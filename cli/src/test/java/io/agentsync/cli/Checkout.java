@@ -23,7 +23,7 @@ record Checkout(Path root) {
   /** Creates a checkout without build results. */
   static Checkout in(Path root) throws IOException {
     Path scripts = Files.createDirectories(root.resolve("scripts"));
-    for (String name : new String[] {"sync-diag", "build"}) {
+    for (String name : new String[] {"sync-diag", "build", "install"}) {
       Path script = scripts.resolve(name);
       Files.copy(Page.ROOT.resolve("scripts").resolve(name), script);
       makeExecutable(script);

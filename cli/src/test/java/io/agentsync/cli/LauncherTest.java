@@ -33,7 +33,9 @@ class LauncherTest {
       """
       mkdir -p examples/target/classes zookeeper/target
       touch zookeeper/target/server-class-path.txt
-      cp '%1$s/made.jar' cli/target/sync-diag.jar
+      for jar in sync-diag sync-diag-postgresql sync-diag-zookeeper; do
+        cp '%1$s/made.jar' cli/target/$jar.jar
+      done
       """;
 
   @TempDir Path directory;
@@ -53,8 +55,12 @@ class LauncherTest {
   }
 
   private Process start() throws IOException {
+    return start(checkout.launcher(), "--version");
+  }
+
+  private Process start(Path script, String argument) throws IOException {
     ProcessBuilder builder =
-        new ProcessBuilder(checkout.launcher().toString(), "--version").redirectErrorStream(true);
+        new ProcessBuilder(script.toString(), argument).redirectErrorStream(true);
     builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
     builder
         .environment()
@@ -89,6 +95,45 @@ class LauncherTest {
     String said = said(user);
     assertThat(user.waitFor()).isEqualTo(126);
     assertThat(said).endsWith("cli/target/sync-diag.jar, and it could not be built\n");
+  }
+
+  @Test
+  void theBuildShowsItsProgressWithoutEscapeCodes() throws Exception {
+    maven(BUILDS + "printf '[INFO] Building agent-sync sdk 0.1.0   [2/7]\\n\\033[0m'");
+
+    assertThat(said(start())).contains("\n  [2/7] sdk\n").doesNotContain("\033");
+  }
+
+  @Test
+  void aBuildThatFailsShowsMavensErrors() throws Exception {
+    maven("printf '[INFO] noise\\n[ERROR] no network\\033[0m\\n'; exit 1");
+
+    assertThat(said(start())).contains("[ERROR] no network\n").doesNotContain("noise");
+  }
+
+  @Tag("slow")
+  @Test
+  void theInstalledToolWorksWithoutTheCheckout() throws Exception {
+    maven(BUILDS);
+    Files.writeString(checkout.root().resolve("LICENSE"), "");
+    Path prefix = directory.resolve("my tools");
+    Process install = start(checkout.root().resolve("scripts/install"), prefix.toString());
+    assertThat(said(install)).contains("is not on your PATH");
+    assertThat(install.waitFor()).isZero();
+    Files.move(checkout.root(), directory.resolve("gone"));
+
+    assertThat(said(start(prefix.resolve("bin/sync-diag"), "--version"))).startsWith("sync-diag ");
+  }
+
+  @Test
+  void aPrefixThatCannotBeWrittenIsRefusedBeforeTheBuild() throws Exception {
+    maven(BUILDS);
+    Path file = directory.resolve("made.jar");
+    Process install = start(checkout.root().resolve("scripts/install"), file.toString());
+
+    assertThat(said(install)).startsWith("install: Cannot write to " + file);
+    assertThat(install.waitFor()).isOne();
+    assertThat(directory.resolve("maven.log")).doesNotExist();
   }
 
   /** Runs a script, which finds the launcher in {@code $tool}, and returns its stdout. */

@@ -24,7 +24,7 @@ public final class BarrierPattern {
             long part = LongStream.rangeClosed(1, 1_000_000).sum();
             agent.doing("has counted to " + part);
             SyncResult result = agent.meet("work_complete");
-            System.out.printf("finished with %s%n", result.arrived());
+            System.out.println("finished with %s".formatted(result.arrived()));
           });
     }
   }

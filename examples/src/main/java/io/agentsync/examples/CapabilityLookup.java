@@ -47,7 +47,7 @@ public final class CapabilityLookup {
           new TreeSet<>(synchronizer.registry().getAgentsWithSyncCapability("review"));
       if (reviewers.contains(getName())) {
         SyncResult review = syncWithAgents("review", reviewers).get();
-        System.out.printf("%s reviewed with %s%n", getName(), review.arrived());
+        System.out.println("%s reviewed with %s".formatted(getName(), review.arrived()));
       }
       // An agent that has finished is deregistered, so all wait until each has looked.
       syncWithAgents("finished", ALL).get();

@@ -21,7 +21,7 @@ public final class PhasesPattern {
           Set.of("agent1", "agent2", "agent3"),
           agent -> {
             for (String phase : List.of("load", "transform", "publish")) {
-              System.out.printf("%s: %s%n", phase, agent.name());
+              System.out.println("%s: %s".formatted(phase, agent.name()));
               agent.meet("phase:" + phase);
             }
           });

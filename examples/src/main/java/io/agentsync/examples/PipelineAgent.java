@@ -57,8 +57,9 @@ public final class PipelineAgent extends SynchronizedAgent {
       }
       default -> {
         SyncResult processing = synchronize("processed", STORING, List.of());
-        System.out.printf(
-            "storage: the sum of the squares is %d%n", received(processing, PROCESSORS).sum());
+        System.out.println(
+            "storage: the sum of the squares is %d"
+                .formatted(received(processing, PROCESSORS).sum()));
       }
     }
     return Map.of("outcome", synchronize("stored", ALL, List.of()).outcome());
@@ -81,7 +82,8 @@ public final class PipelineAgent extends SynchronizedAgent {
       throws Exception {
     SyncOptions options = SyncOptions.builder().timeout(TIMEOUT).payload(payload).build();
     SyncResult result = syncWithAgents(point, agents, options).get();
-    System.out.printf("%s: %s %s, with %s%n", getName(), point, result.outcome(), result.arrived());
+    System.out.println(
+        "%s: %s %s, with %s".formatted(getName(), point, result.outcome(), result.arrived()));
     if (!result.success()) {
       throw new IllegalStateException(
           "%s ended as %s without %s".formatted(point, result.outcome(), result.missing()));

@@ -38,7 +38,9 @@ public final class QuickStartAgent {
   }
 
   private static void say(Agent agent, String what) {
-    System.out.printf("[%s, pid %d] %s%n", agent.name(), ProcessHandle.current().pid(), what);
+    // printf writes a line in pieces, which would mix with the lines of other processes.
+    System.out.println(
+        "[%s, pid %d] %s".formatted(agent.name(), ProcessHandle.current().pid(), what));
   }
 
   private static long primesBelow(int limit) {

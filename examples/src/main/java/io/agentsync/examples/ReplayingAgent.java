@@ -41,9 +41,10 @@ public final class ReplayingAgent extends SynchronizedAgent {
     Map<String, Object> generations = new LinkedHashMap<>();
     for (int step = 1; step <= STEPS; step++) {
       SyncResult result = syncWithAgents("step", required, Duration.ofMinutes(1)).get();
-      System.out.printf(
-          "%s: step %d %s%s%n",
-          getName(), step, result.outcome(), result.late() ? ", completed before" : "");
+      System.out.println(
+          "%s: step %d %s%s"
+              .formatted(
+                  getName(), step, result.outcome(), result.late() ? ", completed before" : ""));
       generations.put("step" + step, result.generation());
       if (step == crashAfter) {
         // Like kill -9: the arrival is not withdrawn, and the agent is not deregistered.

@@ -37,8 +37,8 @@ public final class RetryingAgent extends SynchronizedAgent {
     Duration timeout = Duration.ofMillis(500);
     for (int attempt = 1; attempt <= ATTEMPTS; attempt++) {
       SyncResult result = syncWithAgents("handover", BOTH, timeout).get();
-      System.out.printf(
-          "attempt %d: %s, missing %s%n", attempt, result.outcome(), result.missing());
+      System.out.println(
+          "attempt %d: %s, missing %s".formatted(attempt, result.outcome(), result.missing()));
       switch (result.outcome()) {
         case COMPLETED, FORCED -> {
           return Map.of("attempts", attempt);
