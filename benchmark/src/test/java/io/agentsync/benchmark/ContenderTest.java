@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -17,6 +18,9 @@ class ContenderTest {
 
   private static final Path HOME = Path.of("..");
   private static final Duration MOMENT = Duration.ofMillis(50);
+  private static final Set<PeerKind> NEED_INSTALLED_PROGRAMS =
+      Set.of(
+          PeerKind.REDIS, PeerKind.C_BARRIER, PeerKind.POLLING, PeerKind.AGENT_SYNC_ON_POSTGRESQL);
 
   @TempDir Path directory;
 
@@ -31,7 +35,11 @@ class ContenderTest {
     int processes = kind == PeerKind.CYCLIC_BARRIER ? 1 : 2;
     try (Contender contender =
         new Contender("c", kind, HOME, new Contender.Setup(directory, directory))) {
-      assumeThatCode(() -> contender.start(4, processes, flags)).doesNotThrowAnyException();
+      if (NEED_INSTALLED_PROGRAMS.contains(kind)) {
+        assumeThatCode(() -> contender.start(4, processes, flags)).doesNotThrowAnyException();
+      } else {
+        contender.start(4, processes, flags);
+      }
 
       assertThat(contender.measure("rounds", MOMENT)).isPositive();
       assertThat(contender.measure("wakeups", MOMENT)).isPositive();

@@ -114,6 +114,25 @@ class CheckScriptTest {
     assertThat(check(0, "--all")).endsWith("  the cost\n9 passed, 0 failed, 0 skipped\n");
   }
 
+  @Test
+  void aStrictCheckFailsIfAStepLeavesSomethingOut() throws Exception {
+    replay("bin/mvn", PASSING, 0);
+    replay("scripts/check-packages", "", 0);
+    replay("scripts/check-clients", "check-clients: left out codex, which npm cannot install\n", 0);
+
+    assertThat(check(1, "--all", "--strict")).contains("left out codex", "FAILED at clients");
+  }
+
+  @Test
+  void ciFailsIfItCannotInstallWhatTheTestsNeed() throws Exception {
+    program(".ci/run", Files.readString(Page.ROOT.resolve(".ci/run")));
+    replay("bin/dpkg-query", "", 1);
+    replay("bin/apt-get", "E: no network\n", 100);
+    replay("scripts/check", "", 0);
+
+    assertThat(run(".ci/run", 100)).contains("no network");
+  }
+
   private void replay(String name, String output, int code) throws IOException {
     String start = "#!/bin/sh\nprintf '%s\\n' \"$@\" >\"$0.arguments\"\n";
     program(name, start + "cat <<'END'\n" + output + "END\nexit " + code + "\n");
@@ -126,7 +145,11 @@ class CheckScriptTest {
   }
 
   private String check(int code, String... arguments) throws Exception {
-    ProcessBuilder builder = new ProcessBuilder(root.resolve("scripts/check").toString());
+    return run("scripts/check", code, arguments);
+  }
+
+  private String run(String script, int code, String... arguments) throws Exception {
+    ProcessBuilder builder = new ProcessBuilder(root.resolve(script).toString());
     builder.command().addAll(List.of(arguments));
     builder.environment().put("PATH", root.resolve("bin") + ":" + System.getenv("PATH"));
     builder.environment().put("JAVA_HOME", root.toString());
