@@ -1,5 +1,6 @@
 package io.agentsync.benchmark;
 
+import io.agentsync.Agent;
 import io.agentsync.AgentSynchronizer;
 import io.agentsync.model.Durability;
 import io.agentsync.model.SyncResult;
@@ -12,8 +13,8 @@ import java.util.concurrent.CompletableFuture;
 
 /**
  * Agents meet at one sync point again and again, or at many new ones at once. Uses the published
- * part of the SDK only, so that this class, once compiled, runs with earlier revisions too. Has no
- * lambdas: the first one in a process takes longer than a sync point.
+ * part of the SDK only, so that this class, once compiled, runs with every earlier revision that
+ * has {@link Agent}. Has no lambdas: the first one in a process takes longer than a sync point.
  */
 final class AgentSyncPeer implements Peer {
 
@@ -39,15 +40,25 @@ final class AgentSyncPeer implements Peer {
   @Override
   public Barrier barrier(int agent) {
     String name = Integer.toString(agent);
+    return atNewPoints ? atNewPoints(name) : atOnePoint(name);
+  }
+
+  private Barrier atOnePoint(String name) {
+    Agent agent = synchronizer.agent(name).with(agents.toArray(new String[0])).join();
+    return new Barrier() {
+      @Override
+      public void meet() throws InterruptedException {
+        agent.meet("benchmark");
+      }
+    };
+  }
+
+  private Barrier atNewPoints(String name) {
     return new Barrier() {
       private int points;
 
       @Override
       public void meet() throws Exception {
-        if (!atNewPoints) {
-          check(synchronizer.meet("benchmark", name, agents));
-          return;
-        }
         List<CompletableFuture<SyncResult>> results = new ArrayList<>();
         while (results.size() < NEW_POINTS) {
           results.add(synchronizer.joinOrCreateSyncPoint("point-" + points++, name, agents));

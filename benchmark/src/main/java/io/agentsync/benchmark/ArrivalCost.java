@@ -1,5 +1,6 @@
 package io.agentsync.benchmark;
 
+import io.agentsync.Agent;
 import io.agentsync.AgentSynchronizer;
 import io.agentsync.model.AgentSyncException;
 import io.agentsync.model.Durability;
@@ -82,12 +83,13 @@ final class ArrivalCost {
   }
 
   /** Lets an agent meet the others until the synchronizer is closed. */
-  private void start(AgentSynchronizer synchronizer, String agent) {
+  private void start(AgentSynchronizer synchronizer, String name) {
+    Agent agent = synchronizer.agent(name).with(AGENTS.toArray(String[]::new)).join();
     Thread thread =
         new Thread(
             () -> {
               try {
-                while (synchronizer.meet("benchmark", agent, AGENTS).success()) {
+                while (agent.meet("benchmark").success()) {
                   arrivals.increment();
                 }
               } catch (AgentSyncException | InterruptedException e) {
@@ -96,7 +98,7 @@ final class ArrivalCost {
                 }
               }
             },
-            agent);
+            name);
     thread.setDaemon(true);
     thread.start();
   }

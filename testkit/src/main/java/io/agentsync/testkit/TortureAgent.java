@@ -1,11 +1,13 @@
 package io.agentsync.testkit;
 
+import io.agentsync.Agent;
 import io.agentsync.AgentSynchronizer;
 import io.agentsync.model.AgentSyncException;
 import io.agentsync.model.ArrivalStatus;
 import io.agentsync.model.CleanupOptions;
 import io.agentsync.model.StoreBusyException;
 import io.agentsync.model.StoreUnreachableException;
+import io.agentsync.model.SyncFailedException;
 import io.agentsync.model.SyncOptions;
 import io.agentsync.model.SyncOutcome;
 import io.agentsync.model.SyncResult;
@@ -71,7 +73,7 @@ final class TortureAgent implements Runnable {
   /** Returns the result of a call; WITHDRAWN if the agent gave up. */
   private Result call(AgentSynchronizer synchronizer, Duration timeout) {
     try {
-      return Result.of(result(synchronizer, options(timeout)));
+      return Result.of(result(synchronizer, timeout));
     } catch (InterruptedException | CancellationException e) {
       // The agent has given up.
     } catch (ExecutionException | AgentSyncException e) {
@@ -88,8 +90,12 @@ final class TortureAgent implements Runnable {
     return failure instanceof StoreUnreachableException;
   }
 
-  private SyncResult result(AgentSynchronizer synchronizer, SyncOptions options)
+  private SyncResult result(AgentSynchronizer synchronizer, Duration timeout)
       throws InterruptedException, ExecutionException {
+    if (!point.inRun() && !point.hasQuorum() && oneIn(2)) {
+      return meetAsAgent(timeout);
+    }
+    SyncOptions options = options(timeout);
     if (oneIn(4)) {
       return synchronizer.meet(point.id(), agent, point.agents(), options);
     }
@@ -104,13 +110,28 @@ final class TortureAgent implements Runnable {
     return future.get();
   }
 
+  private SyncResult meetAsAgent(Duration timeout) throws InterruptedException {
+    Agent.Arrival arrival =
+        process
+            .agent(agent)
+            .at(point.id())
+            .only(point.agents().toArray(String[]::new))
+            .within(timeout);
+    try {
+      return oneIn(40) ? arrival.fail(payload()) : arrival.bring(payload()).meet();
+    } catch (SyncFailedException e) {
+      return e.result();
+    }
+  }
+
+  private String payload() {
+    return "x".repeat(random.nextInt(point.payload()));
+  }
+
   private SyncOptions options(Duration timeout) {
     SyncOptions.Builder options =
-        SyncOptions.builder()
-            .timeout(timeout)
-            .lossGrace(Duration.ofSeconds(1))
-            .payload("x".repeat(random.nextInt(point.payload())));
-    if (point.quorum() < point.agents().size()) {
+        SyncOptions.builder().timeout(timeout).lossGrace(Duration.ofSeconds(1)).payload(payload());
+    if (point.hasQuorum()) {
       options.quorum(point.quorum());
     }
     if (oneIn(20)) {

@@ -39,7 +39,7 @@ public interface TortureContract {
             AgentSynchronizer.builder().store(location()).durability(durability).build()) {
       // While this session lives, no number of a generation is used again.
       TortureSyncPoint.ALL.stream()
-          .filter(point -> !point.inRun() && point.quorum() == point.agents().size())
+          .filter(point -> !point.inRun() && !point.hasQuorum())
           .forEach(point -> declaring.createSyncPoint(point.id(), point.agents()));
       try (TortureProcesses processes = new TortureProcesses(location(), logs, random)) {
         boolean completed = processes.allComplete();

@@ -1,5 +1,6 @@
 package io.agentsync.testkit;
 
+import io.agentsync.Agent;
 import io.agentsync.AgentSynchronizer;
 import io.agentsync.SynchronizerBuilder;
 import io.agentsync.model.AgentConflictException;
@@ -14,6 +15,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
@@ -31,6 +33,7 @@ public final class TortureProcessMain {
   private final String location;
   private final OutputStream log;
   private final Map<Optional<String>, AgentSynchronizer> synchronizers = new ConcurrentHashMap<>();
+  private final Map<String, Agent> agents = new ConcurrentHashMap<>();
   private final List<Thread> threads = new ArrayList<>();
   private volatile boolean isEnding;
 
@@ -75,6 +78,11 @@ public final class TortureProcessMain {
         });
   }
 
+  /** Returns a registered agent; its sync points are in no run. */
+  Agent agent(String name) {
+    return Objects.requireNonNull(agents.get(name));
+  }
+
   /** Logs a line of {@link TortureLog} in one write, so that a kill cannot cut it off. */
   void log(Object... words) {
     String line = Stream.of(words).map(String::valueOf).collect(Collectors.joining(" ", "", "\n"));
@@ -96,7 +104,7 @@ public final class TortureProcessMain {
   /** Returns false if the agent is still registered by an earlier, killed process. */
   private boolean registers(String agent) {
     try {
-      synchronizer(Optional.empty()).registry().registerAgent(agent, "participant", List.of());
+      agents.put(agent, synchronizer(Optional.empty()).agent(agent).role("participant").join());
       return true;
     } catch (AgentConflictException e) {
       return false;

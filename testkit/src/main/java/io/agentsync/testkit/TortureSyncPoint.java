@@ -44,6 +44,10 @@ record TortureSyncPoint(
     return IntStream.range(0, 3).mapToObj(i -> "agent-" + process + "-" + i).toList();
   }
 
+  boolean hasQuorum() {
+    return quorum < agents.size();
+  }
+
   /** Returns its present run. */
   Optional<String> run() {
     return inRun ? Optional.of("run-" + System.nanoTime() / RUN_NANOS) : Optional.empty();
