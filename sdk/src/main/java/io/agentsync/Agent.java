@@ -10,6 +10,7 @@ import io.agentsync.model.Names;
 import io.agentsync.model.SyncFailedException;
 import io.agentsync.model.SyncOptions;
 import io.agentsync.model.SyncResult;
+import io.agentsync.model.text.FreeText;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
@@ -19,6 +20,7 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
+import org.jspecify.annotations.Nullable;
 
 /**
  * An agent that takes part. Until it is closed it is registered, so that others see it alive, and
@@ -66,10 +68,14 @@ public final class Agent implements AutoCloseable {
     return new Arrival(this, Names.require("sync point id", syncId));
   }
 
-  /** Shows in the registry what the agent does now. */
-  public void doing(String action) {
+  /**
+   * Shows in the registry what the agent is doing.
+   *
+   * @param action truncated after 4,000 characters; null counts as empty
+   */
+  public void doing(@Nullable String action) {
     requireOpen();
-    lease.update(AgentStatus.ACTIVE, Arguments.require("action", action));
+    lease.update(AgentStatus.ACTIVE, FreeText.action(action));
   }
 
   /** Withdraws the arrivals that still wait, and deregisters the agent. Further calls fail. */
@@ -80,6 +86,15 @@ public final class Agent implements AutoCloseable {
         waiting.forEach(call -> call.cancel(false));
         lease.deregister();
       }
+    }
+  }
+
+  private void cancelOnClose(CompletableFuture<SyncResult> call) {
+    waiting.removeIf(CompletableFuture::isDone);
+    waiting.add(call);
+    if (closed.get()) {
+      // close() may have missed it.
+      call.cancel(false);
     }
   }
 
@@ -186,8 +201,7 @@ public final class Agent implements AutoCloseable {
      * @throws InterruptedException if the thread was interrupted; the arrival is withdrawn
      */
     public SyncResult meet() throws InterruptedException {
-      SyncOptions blocking = options.build().whileBlocking();
-      SyncResult result = BlockingWait.await(arrive(blocking), agent.name, syncId);
+      SyncResult result = arriveAndWait();
       if (!result.success()) {
         throw new SyncFailedException(result, agent.synchronizer.admin().adviceOn(syncId));
       }
@@ -198,11 +212,13 @@ public final class Agent implements AutoCloseable {
      * Reports that the agent's own part has failed. All agents that wait there get the outcome
      * {@code ABORTED} at once, and find the reason in {@link SyncResult#payloads}.
      *
+     * @param reason may be null, as the message of an exception often is; truncated after 16,000
+     *     characters
      * @return the result of the generation
      */
-    public SyncResult fail(String reason) throws InterruptedException {
-      SyncOptions failed = bring(reason).options.status(ArrivalStatus.FAILED).build();
-      return BlockingWait.await(arrive(failed.whileBlocking()), agent.name, syncId);
+    public SyncResult fail(@Nullable String reason) throws InterruptedException {
+      options.status(ArrivalStatus.FAILED).payload(reason == null ? "no reason given" : reason);
+      return arriveAndWait();
     }
 
     /**
@@ -213,7 +229,11 @@ public final class Agent implements AutoCloseable {
      *     arrival
      */
     public CompletableFuture<SyncResult> meetAsync() {
-      return arrive(options.build());
+      agent.requireOpen();
+      CompletableFuture<SyncResult> call =
+          agent.synchronizer.joinOrCreateSyncPoint(syncId, agent.name, others(), options.build());
+      agent.cancelOnClose(call);
+      return call;
     }
 
     /**
@@ -236,17 +256,10 @@ public final class Agent implements AutoCloseable {
       return values;
     }
 
-    private CompletableFuture<SyncResult> arrive(SyncOptions how) {
+    private SyncResult arriveAndWait() throws InterruptedException {
       agent.requireOpen();
-      CompletableFuture<SyncResult> call =
-          agent.synchronizer.joinOrCreateSyncPoint(syncId, agent.name, others(), how);
-      agent.waiting.removeIf(CompletableFuture::isDone);
-      agent.waiting.add(call);
-      if (agent.closed.get()) {
-        // close() may have missed it.
-        call.cancel(false);
-      }
-      return call;
+      return agent.synchronizer.meet(
+          syncId, agent.name, others(), options.build(), agent::cancelOnClose);
     }
 
     private Set<String> others() {

@@ -5,6 +5,7 @@ import io.agentsync.model.AgentConflictException;
 import io.agentsync.model.AgentStatus;
 import io.agentsync.model.AgentSyncException;
 import io.agentsync.model.SyncResult;
+import io.agentsync.model.text.FreeText;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -139,7 +140,8 @@ final class AgentExecution {
     if (held.stopped() || interrupted(failure)) {
       held.deregister();
     } else {
-      held.update(AgentStatus.ERROR, beginningOf("%s failed: %s".formatted(stage, failure)));
+      String action = "%s failed: %s".formatted(stage, failure);
+      held.update(AgentStatus.ERROR, FreeText.truncate(action, LONGEST_ACTION));
     }
   }
 
@@ -148,13 +150,6 @@ final class AgentExecution {
         || Stream.iterate(failure, Objects::nonNull, Throwable::getCause)
             .limit(MOST_CAUSES)
             .anyMatch(InterruptedException.class::isInstance);
-  }
-
-  /** Limits the text, since a message may quote a whole document. */
-  private static String beginningOf(String text) {
-    return text.codePointCount(0, text.length()) <= LONGEST_ACTION
-        ? text
-        : text.substring(0, text.offsetByCodePoints(0, LONGEST_ACTION)) + "…";
   }
 
   private static void inSpiteOf(Throwable failure, Step step) {

@@ -12,7 +12,6 @@ import io.agentsync.journal.JournalName;
 import io.agentsync.journal.JournalStore;
 import io.agentsync.journal.Space;
 import io.agentsync.model.AgentSyncException;
-import io.agentsync.model.Arguments;
 import io.agentsync.model.Cause;
 import io.agentsync.model.Check;
 import io.agentsync.model.CleanupOptions;
@@ -41,6 +40,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -61,6 +61,8 @@ public final class AgentSynchronizer implements AutoCloseable {
 
   /** The default of the maximum time from the first arrival to the end of a generation. */
   public static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(30);
+
+  private static final Consumer<CompletableFuture<SyncResult>> UNTRACKED = call -> {};
 
   private final String location;
   private final Space space;
@@ -258,10 +260,36 @@ public final class AgentSynchronizer implements AutoCloseable {
    */
   public SyncResult meet(String syncId, String agent, Set<String> agents, SyncOptions options)
       throws InterruptedException {
+    return meet(syncId, agent, agents, options, UNTRACKED);
+  }
+
+  /** Does the same, and passes the future of the call to {@code begun} before it blocks. */
+  SyncResult meet(
+      String syncId,
+      String agent,
+      Set<String> agents,
+      SyncOptions options,
+      Consumer<CompletableFuture<SyncResult>> begun)
+      throws InterruptedException {
     JournalName point = point(syncId);
     Spec expected = specs.of(agent, agents, options, timeout);
     return session()
-        .joinAndWait(handle, point, agent, Optional.of(expected), options.whileBlocking());
+        .joinAndWait(handle, point, agent, Optional.of(expected), options.whileBlocking(), begun);
+  }
+
+  /**
+   * As {@link #meet(String, String, Set, SyncOptions)}, with the agents that the sync point was
+   * declared or last opened with. This is the blocking form of {@link #joinSyncPoint}.
+   *
+   * @throws UnknownSyncPointException if there is no such sync point
+   */
+  public SyncResult meetAsDeclared(String syncId, String agent, SyncOptions options)
+      throws InterruptedException {
+    JournalName point = point(syncId);
+    Names.require("agent id", agent);
+    specs.requireRunForRound(options);
+    return session()
+        .joinAndWait(handle, point, agent, Optional.empty(), options.whileBlocking(), UNTRACKED);
   }
 
   /** As {@link #meet(String, String, Set, SyncOptions)}, with the default options. */
@@ -451,8 +479,8 @@ public final class AgentSynchronizer implements AutoCloseable {
    *
    * @return whether this call ended it; false if it had already ended, or was overdue
    */
-  public boolean forceCompleteSync(String syncId, String reason) {
-    return repair(syncId, new SyncRepair.Force(given(reason))).effective();
+  public boolean forceCompleteSync(String syncId, @Nullable String reason) {
+    return repair(syncId, new SyncRepair.Force(Optional.ofNullable(reason))).effective();
   }
 
   /**
@@ -460,8 +488,8 @@ public final class AgentSynchronizer implements AutoCloseable {
    *
    * @return whether this call ended it; false if it had already ended, or was overdue
    */
-  public boolean abortSync(String syncId, String reason) {
-    return repair(syncId, new SyncRepair.Abort(given(reason))).effective();
+  public boolean abortSync(String syncId, @Nullable String reason) {
+    return repair(syncId, new SyncRepair.Abort(Optional.ofNullable(reason))).effective();
   }
 
   /**
@@ -471,8 +499,8 @@ public final class AgentSynchronizer implements AutoCloseable {
    * @return whether this call excused it; false if it has arrived, was excused, or nothing is open
    * @throws io.agentsync.model.NotRequiredException if that agent is not required
    */
-  public boolean excuseAgent(String syncId, String agent, String reason) {
-    return repair(syncId, new SyncRepair.Excuse(agent, given(reason))).effective();
+  public boolean excuseAgent(String syncId, String agent, @Nullable String reason) {
+    return repair(syncId, new SyncRepair.Excuse(agent, Optional.ofNullable(reason))).effective();
   }
 
   /**
@@ -480,8 +508,8 @@ public final class AgentSynchronizer implements AutoCloseable {
    *
    * @return whether this call extended it; false if nothing is open, or no deadline runs
    */
-  public boolean extendSync(String syncId, Duration by, String reason) {
-    return repair(syncId, new SyncRepair.Extend(by, given(reason))).effective();
+  public boolean extendSync(String syncId, Duration by, @Nullable String reason) {
+    return repair(syncId, new SyncRepair.Extend(by, Optional.ofNullable(reason))).effective();
   }
 
   /**
@@ -511,10 +539,6 @@ public final class AgentSynchronizer implements AutoCloseable {
     } finally {
       listener.ifPresent(ListenerThread::close);
     }
-  }
-
-  private static Optional<String> given(String reason) {
-    return Optional.of(Arguments.require("reason", reason));
   }
 
   private JournalName point(String syncId) {

@@ -148,8 +148,7 @@ public abstract class SynchronizedAgent {
    */
   public SyncResult meet(String syncId, Set<String> agents, SyncOptions options)
       throws InterruptedException {
-    SyncOptions blocking = Arguments.require("options", options).whileBlocking();
-    return BlockingWait.await(syncWithAgents(syncId, agents, blocking), name, syncId);
+    return synchronizer.meet(syncId, name, agents, options, call -> results.remember(syncId, call));
   }
 
   /** Returns the last result that this agent received at a sync point; empty if there is none. */

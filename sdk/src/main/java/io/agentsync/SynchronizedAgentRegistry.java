@@ -26,6 +26,7 @@ import io.agentsync.model.RegistryStats;
 import io.agentsync.model.RegistrySurvey;
 import io.agentsync.model.StoreException;
 import io.agentsync.model.TimeSource;
+import io.agentsync.model.text.FreeText;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -34,6 +35,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The registry of agents: their roles, capabilities, status and liveness.
@@ -113,8 +115,8 @@ public final class SynchronizedAgentRegistry implements AutoCloseable {
   /**
    * Registers an agent. This process holds it until it is deregistered, and sends heartbeats for it
    * until the agent calls {@link #heartbeat} itself. Registering it again in the same process
-   * updates it; its status stays. An agent is taken over if its holder is dead, or if no process
-   * holds it and it is suspect.
+   * updates it; its status stays. An agent is taken over if its holder is dead, or if it has no
+   * holder, as after {@link #registerUnattended}.
    *
    * @param agentId its id
    * @param role its role; may be empty
@@ -228,11 +230,12 @@ public final class SynchronizedAgentRegistry implements AutoCloseable {
   /**
    * Sets the status and the last action of an agent.
    *
+   * @param action truncated after 4,000 characters; null counts as empty
    * @return whether it is registered
    * @throws StoreException if the store fails
    */
-  public boolean updateAgentStatus(String agentId, AgentStatus status, String action) {
-    return update(agentId, status, Optional.of(Arguments.require("action", action)));
+  public boolean updateAgentStatus(String agentId, AgentStatus status, @Nullable String action) {
+    return update(agentId, status, Optional.of(FreeText.action(action)));
   }
 
   /**

@@ -251,7 +251,7 @@ public final class StoreAdmin {
    * @param listener is called by a thread of the library, and must not block it
    */
   public <T> T tellingCauses(String syncId, Consumer<Cause> listener, Supplier<T> waiting) {
-    return handle.session().tellingCauses(point(syncId), listener, waiting);
+    return handle.tellingCauses(point(syncId), listener, waiting);
   }
 
   private StoreCheck check() {

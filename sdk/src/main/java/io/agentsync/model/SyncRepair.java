@@ -1,12 +1,16 @@
 package io.agentsync.model;
 
+import io.agentsync.model.text.FreeText;
 import java.time.Duration;
 import java.util.Optional;
 
 /** A repair of the open generation of a sync point. */
 public sealed interface SyncRepair {
 
-  /** Returns the reason, which all agents see; empty if none was given. */
+  /**
+   * Returns the reason, which all agents see, truncated after 16,000 characters; empty if none was
+   * given.
+   */
   Optional<String> reason();
 
   /**
@@ -70,6 +74,9 @@ public sealed interface SyncRepair {
   }
 
   private static Optional<String> said(Optional<String> reason) {
-    return Arguments.require("reason", reason).map(String::strip).filter(text -> !text.isEmpty());
+    return Arguments.require("reason", reason)
+        .map(String::strip)
+        .filter(text -> !text.isEmpty())
+        .map(FreeText::reason);
   }
 }

@@ -260,7 +260,7 @@ class AgentTest {
     CompletableFuture<Throwable> failure = new CompletableFuture<>();
     new Thread(() -> failure.complete(catchThrowable(() -> writer.meet("p")))).start();
     while (sync.registry().getAgent("writer").orElseThrow().waitingAt().isEmpty()) {
-      Thread.onSpinWait();
+      Thread.sleep(10);
     }
     writer.close();
 

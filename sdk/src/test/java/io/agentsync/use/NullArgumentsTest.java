@@ -30,12 +30,15 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Every public method of the entry classes refuses null in words, before it writes anything. */
+/**
+ * Every public method of the entry classes refuses an unexpected null before it writes anything.
+ */
 @Timeout(60)
 class NullArgumentsTest {
 
@@ -90,7 +93,9 @@ class NullArgumentsTest {
     List<Call> calls = new ArrayList<>();
     Class<?>[] types = method.getParameterTypes();
     for (int missing = 0; missing < types.length; missing++) {
-      if (!types[missing].isPrimitive()) {
+      boolean mayBeNull =
+          method.getAnnotatedParameterTypes()[missing].isAnnotationPresent(Nullable.class);
+      if (!types[missing].isPrimitive() && !mayBeNull) {
         calls.add(call(method, missing, null));
       }
       if (types[missing] == String[].class) {

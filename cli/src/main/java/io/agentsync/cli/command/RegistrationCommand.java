@@ -8,6 +8,7 @@ import io.agentsync.model.AgentStatus;
 import io.agentsync.model.Names;
 import io.agentsync.model.NearNames;
 import io.agentsync.model.RegistrySurvey;
+import io.agentsync.model.text.FreeText;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -149,7 +150,9 @@ abstract class RegistrationCommand extends Mode<ExitCode> {
               .orElseGet(() -> registry.updateAgentStatus(agent, status));
       return registered
           ? Optional.of(
-              "%s is %s%s".formatted(agent, status, action.map(text -> ": " + text).orElse("")))
+              "%s is %s%s"
+                  .formatted(
+                      agent, status, action.map(text -> ": " + FreeText.action(text)).orElse("")))
           : Optional.empty();
     }
   }

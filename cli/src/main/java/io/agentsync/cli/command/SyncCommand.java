@@ -6,7 +6,7 @@ import io.agentsync.model.SyncOptions;
 import io.agentsync.model.SyncResult;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Mixin;
@@ -57,9 +57,9 @@ final class SyncCommand extends Mode<ExitCode> {
     SyncOptions options = options();
     try (AgentSynchronizer synchronizer = call.openOrCreate();
         WithdrawBeforeExit unused = new WithdrawBeforeExit()) {
-      WaitingNotice notice = new WaitingNotice(call, synchronizer, id);
+      Supplier<SyncResult> meet = () -> meet(synchronizer, agent, options);
       SyncResult result =
-          call.ask(synchronizer, id, () -> notice.await(begin(synchronizer, agent, options)));
+          call.ask(synchronizer, id, () -> call.tellingCauses(synchronizer, id, meet));
       ExitCode code =
           call.printOutcome(
               SyncReport.of(
@@ -69,11 +69,16 @@ final class SyncCommand extends Mode<ExitCode> {
     }
   }
 
-  private CompletableFuture<SyncResult> begin(
-      AgentSynchronizer synchronizer, String agent, SyncOptions options) {
-    return arrival.others.isEmpty()
-        ? synchronizer.joinSyncPoint(id, agent, options)
-        : synchronizer.joinOrCreateSyncPoint(id, agent, arrival.others, options);
+  private SyncResult meet(AgentSynchronizer synchronizer, String agent, SyncOptions options) {
+    try (WaitingNotice unused = WaitingNotice.start(call, synchronizer, id)) {
+      return arrival.others.isEmpty()
+          ? synchronizer.meetAsDeclared(id, agent, options)
+          : synchronizer.meet(id, agent, arrival.others, options);
+    } catch (InterruptedException e) {
+      // Only a test that runs the tool within its process interrupts this thread.
+      Thread.currentThread().interrupt();
+      throw new CommandException(ExitCode.INTERRUPTED, "interrupted while waiting at " + id);
+    }
   }
 
   private SyncOptions options() {

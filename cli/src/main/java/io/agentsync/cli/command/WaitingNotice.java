@@ -2,58 +2,63 @@ package io.agentsync.cli.command;
 
 import io.agentsync.AgentSynchronizer;
 import io.agentsync.model.AgentSyncException;
-import io.agentsync.model.SyncResult;
 import io.agentsync.model.SyncStatus;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 
-/**
- * Waits for the result of an agent, and prints urgent causes; on a terminal also which agents are
- * missing.
- */
-record WaitingNotice(Invocation call, AgentSynchronizer synchronizer, String syncId) {
+/** Shows on a terminal which agents are missing at a sync point, until it is closed. */
+final class WaitingNotice implements AutoCloseable {
 
   private static final long REFRESH_MILLIS = 500;
 
-  SyncResult await(CompletableFuture<SyncResult> result) {
-    return result.isDone()
-        ? get(result)
-        : call.tellingCauses(synchronizer, syncId, () -> get(result));
+  private final Invocation call;
+  private final AgentSynchronizer synchronizer;
+  private final String syncId;
+  private final CountDownLatch closed = new CountDownLatch(1);
+  private Set<String> shown = Set.of();
+
+  private WaitingNotice(Invocation call, AgentSynchronizer synchronizer, String syncId) {
+    this.call = call;
+    this.synchronizer = synchronizer;
+    this.syncId = syncId;
   }
 
-  private SyncResult get(CompletableFuture<SyncResult> result) {
-    Set<String> shown = Set.of();
-    while (true) {
-      try {
-        return call.showsProgress()
-            ? result.get(REFRESH_MILLIS, TimeUnit.MILLISECONDS)
-            : result.get();
-      } catch (TimeoutException e) {
-        shown = show(shown);
-      } catch (ExecutionException e) {
-        if (e.getCause() instanceof AgentSyncException failure) {
-          throw failure;
+  static WaitingNotice start(Invocation call, AgentSynchronizer synchronizer, String syncId) {
+    WaitingNotice notice = new WaitingNotice(call, synchronizer, syncId);
+    if (call.showsProgress()) {
+      Thread thread = new Thread(notice::refreshUntilClosed, "sync-diag-waiting");
+      thread.setDaemon(true);
+      thread.start();
+    }
+    return notice;
+  }
+
+  /** Nothing is printed after this returns. */
+  @Override
+  public synchronized void close() {
+    closed.countDown();
+  }
+
+  private void refreshUntilClosed() {
+    try {
+      while (!closed.await(REFRESH_MILLIS, TimeUnit.MILLISECONDS)) {
+        try {
+          show(synchronizer.getSyncStatus(syncId));
+        } catch (AgentSyncException e) {
+          // The arrival is not written yet, or the store is failing. The wait itself reports that.
         }
-        throw new IllegalStateException(e);
-      } catch (InterruptedException e) {
-        // Only a test that runs the tool within its process interrupts this thread.
-        result.cancel(false);
-        Thread.currentThread().interrupt();
-        throw new CommandException(ExitCode.INTERRUPTED, "interrupted while waiting at " + syncId);
       }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
     }
   }
 
-  private Set<String> show(Set<String> shown) {
-    SyncStatus status = synchronizer.getSyncStatus(syncId);
-    if (status.open() && !status.missing().isEmpty() && !status.missing().equals(shown)) {
-      call.printProgress(
-          "Waiting at %s for %s".formatted(syncId, String.join(", ", status.missing())));
-      return status.missing();
+  private synchronized void show(SyncStatus status) {
+    Set<String> missing = status.missing();
+    if (closed.getCount() > 0 && status.open() && !missing.isEmpty() && !missing.equals(shown)) {
+      call.printProgress("Waiting at %s for %s".formatted(syncId, String.join(", ", missing)));
+      shown = missing;
     }
-    return shown;
   }
 }

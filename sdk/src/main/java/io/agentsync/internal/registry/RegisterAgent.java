@@ -78,7 +78,7 @@ public record RegisterAgent(
       return register(
           agent, replaceable.get().process(), replaceable.get().profile(), now, freshOp);
     }
-    return isMine(held) && held.process().isEmpty() && held.openConversation().isEmpty()
+    return isFree(held)
         ? register(agent, process, profile.apply(held.profile()), now, freshOp)
         : new Step.Look<>(held, session -> judge(held, session, now));
   }
@@ -94,6 +94,13 @@ public record RegisterAgent(
         .newest()
         .filter(newest -> newest.op().equals(mine.op()))
         .orElseGet(() -> mine.after(Optional.empty()));
+  }
+
+  /** Returns whether no other session, no process and no conversation holds the agent. */
+  private boolean isFree(Registration held) {
+    return (held.session().isEmpty() || isMine(held))
+        && held.process().isEmpty()
+        && held.openConversation().isEmpty();
   }
 
   /** Returns true also if no session holds the agent, nor will: any process may update it then. */

@@ -28,8 +28,7 @@ import org.slf4j.LoggerFactory;
  * waits there.
  *
  * <p>An agent that blocks becomes the leader if there is none, so that a notification wakes it
- * directly. For all other calls, a thread of this class is the leader. {@code
- * LeaderExplorationTest} explores the order of the steps.
+ * directly. For all other calls, a thread of this class is the leader.
  */
 final class Notifications implements Runnable {
 

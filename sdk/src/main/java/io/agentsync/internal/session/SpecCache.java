@@ -23,27 +23,34 @@ public final class SpecCache {
   /**
    * A spec and the agents it was made for.
    *
-   * @param given the caller's set, if that cannot change
+   * @param given the caller's set, if that cannot change and includes the caller
    * @param names the agents, to be found fast
    */
   private record Entry(@Nullable Set<String> given, Set<String> names, Spec spec) {
 
     static Entry of(Set<String> agents, Spec spec) {
-      Set<String> given = UNCHANGING.contains(agents.getClass()) ? agents : null;
-      return new Entry(given, new HashSet<>(spec.required()), spec);
+      boolean reusable =
+          UNCHANGING.contains(agents.getClass()) && agents.size() == spec.required().size();
+      return new Entry(reusable ? agents : null, new HashSet<>(spec.required()), spec);
     }
 
-    boolean isFor(Set<String> agents, CompletionRule rule, Duration timeout) {
-      return spec.rule().equals(rule) && spec.timeout().equals(timeout) && holds(agents);
+    boolean isFor(String agent, Set<String> agents, CompletionRule rule, Duration timeout) {
+      return spec.rule().equals(rule)
+          && spec.timeout().equals(timeout)
+          && names.contains(agent)
+          && holds(agent, agents);
     }
 
+    /** Returns whether the names are these agents plus the caller, which may be one of them. */
     @SuppressWarnings("ReferenceEquality") // The very same set is known to hold the same.
-    private boolean holds(@Nullable Set<String> agents) {
-      if (agents == null) {
-        // Callers without null checks get an InvalidRequestException later.
+    private boolean holds(String caller, @Nullable Set<String> agents) {
+      if (agents == null || agents.isEmpty()) {
+        // The caller gets an InvalidRequestException later.
         return false;
       }
-      return agents == given || (agents.size() == names.size() && names.containsAll(agents));
+      return agents == given
+          || (agents.size() + (agents.contains(caller) ? 0 : 1) == names.size()
+              && names.containsAll(agents));
     }
   }
 
@@ -56,14 +63,12 @@ public final class SpecCache {
   public Spec of(String agent, Set<String> agents, CompletionRule rule, Duration timeout) {
     Names.require("agent id", agent);
     Entry entry = last;
-    if (entry != null && entry.names().contains(agent) && entry.isFor(agents, rule, timeout)) {
+    if (entry != null && entry.isFor(agent, agents, rule, timeout)) {
       return entry.spec();
     }
     Names.requireAll("agent id", agents);
     Spec spec = Spec.viewOf(agent, agents, rule, timeout);
-    if (spec.required().size() == agents.size()) {
-      last = Entry.of(agents, spec);
-    }
+    last = Entry.of(agents, spec);
     return spec;
   }
 }

@@ -1,16 +1,23 @@
 package io.agentsync.internal.session;
 
+import io.agentsync.internal.session.WaitCauses.ToldCauses;
+import io.agentsync.journal.JournalName;
 import io.agentsync.journal.JournalStore;
 import io.agentsync.model.AgentSyncException;
+import io.agentsync.model.Cause;
 import io.agentsync.model.Moment;
 import io.agentsync.model.SyncResult;
 import io.agentsync.model.TimeSource;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -48,6 +55,7 @@ public final class StoreHandle {
   private final Duration shutdownGrace;
   private final Optional<? extends BiConsumer<String, SyncResult>> results;
   private final ReentrantLock lifecycle = new ReentrantLock();
+  private final List<ToldCauses> causeListeners = new CopyOnWriteArrayList<>();
   private volatile @Nullable StoreSession session;
   private volatile boolean closed;
 
@@ -76,6 +84,22 @@ public final class StoreHandle {
     }
   }
 
+  /**
+   * Runs code that waits at a sync point, and passes the new causes of this process's waits there
+   * to a listener. Does not begin a session, so a call that is refused creates no store.
+   */
+  public <T> T tellingCauses(JournalName point, Consumer<Cause> listener, Supplier<T> waiting) {
+    ToldCauses own = new ToldCauses(point, listener);
+    causeListeners.add(own);
+    present().ifPresent(begun -> begun.causeListeners.addIfAbsent(own));
+    try {
+      return waiting.get();
+    } finally {
+      causeListeners.remove(own);
+      Optional.ofNullable(session).ifPresent(begun -> begun.causeListeners.remove(own));
+    }
+  }
+
   /** Returns the session, if this handle has used it. */
   public Optional<StoreSession> present() {
     return closed ? Optional.empty() : Optional.ofNullable(session);
@@ -100,6 +124,7 @@ public final class StoreHandle {
           mine.allowGrace(this, shutdownGrace);
         }
         session = mine;
+        mine.causeListeners.addAllAbsent(causeListeners);
       }
       return mine;
     } finally {

@@ -19,22 +19,22 @@ import io.agentsync.journal.JournalStore;
 import io.agentsync.journal.JournalStore.Session;
 import io.agentsync.journal.Space;
 import io.agentsync.model.AgentSyncException;
-import io.agentsync.model.Cause;
+import io.agentsync.model.ArrivalStatus;
 import io.agentsync.model.Durability;
 import io.agentsync.model.Moment;
 import io.agentsync.model.SyncOptions;
 import io.agentsync.model.SyncResult;
 import io.agentsync.model.SyncStatus;
 import io.agentsync.model.TimeSource;
+import io.agentsync.model.text.FreeText;
 import java.time.Duration;
-import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
-import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
 /**
@@ -63,7 +63,7 @@ public final class StoreSession {
   final AgentLives lives;
   final DeadlockScanner deadlocks;
   final WaitExplainer explainer;
-  final List<ToldCauses> causeListeners = new CopyOnWriteArrayList<>();
+  final CopyOnWriteArrayList<ToldCauses> causeListeners = new CopyOnWriteArrayList<>();
 
   private final Session signOfLife;
   private final ReentrantLock closing = new ReentrantLock();
@@ -127,17 +127,6 @@ public final class StoreSession {
     return lease;
   }
 
-  /** Passes the new causes of this process's waits at a sync point on, while some work is done. */
-  public <T> T tellingCauses(JournalName point, Consumer<Cause> listener, Supplier<T> waiting) {
-    ToldCauses own = new ToldCauses(point, listener);
-    causeListeners.add(own);
-    try {
-      return waiting.get();
-    } finally {
-      causeListeners.remove(own);
-    }
-  }
-
   /** Forgets which outcomes an agent was told in a run, as if its process had just started. */
   public void beginAnew(Space run, String agent) {
     delivered.beginAnew(run, agent, time.now());
@@ -167,24 +156,29 @@ public final class StoreSession {
   }
 
   /**
-   * As {@link #join}, but waits for the result. An interrupt withdraws the arrival.
+   * As {@link #join}, but waits for the result. Every blocking arrival goes through here: its
+   * thread can share an append with other agents ({@link GroupCommit}) and receive notifications
+   * itself ({@link Notifications}). An interrupt withdraws the arrival.
    *
+   * @param begun receives the future before the thread blocks, so that others can cancel it
    * @return the result; with the interrupt flag set if the end was faster than the interrupt
    * @throws InterruptedException if the arrival was withdrawn
-   * @throws AgentSyncException if the store failed
+   * @throws AgentSyncException if the store failed, or the future was cancelled
    */
   public SyncResult joinAndWait(
       StoreHandle owner,
       JournalName point,
       String agent,
       Optional<Spec> expected,
-      SyncOptions options)
+      SyncOptions options,
+      Consumer<CompletableFuture<SyncResult>> begun)
       throws InterruptedException {
     SyncPointWorker worker = workers.enter(point);
     try {
       SyncFuture future =
           new SyncFuture(worker, owner, agent, expected, options, Thread.currentThread());
       future.arrive();
+      begun.accept(future);
       return future.await();
     } finally {
       worker.leave();
@@ -221,9 +215,16 @@ public final class StoreSession {
         options.atLeast(),
         options.status(),
         options.payload().isPresent()
-            ? SyncRecordCodec.payload(options.payload().get())
+            ? SyncRecordCodec.payload(fitted(options.payload().get(), options.status()))
             : Optional.empty(),
         options.blocking());
+  }
+
+  /** The text that comes with a failure is its reason, and must not keep it from being reported. */
+  private static Object fitted(Object payload, ArrivalStatus status) {
+    return status == ArrivalStatus.FAILED && payload instanceof String reason
+        ? FreeText.reason(reason)
+        : payload;
   }
 
   /**

@@ -10,6 +10,7 @@ import io.agentsync.model.SyncOptions;
 import io.agentsync.model.SyncOutcome;
 import io.agentsync.model.SyncResult;
 import java.util.Optional;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CountDownLatch;
@@ -56,7 +57,7 @@ public final class SyncFuture extends AwaitedFuture<SyncResult>
    * Creates the future of a call that has not begun.
    *
    * @param expected the spec that the agent expects; empty to accept the newest one
-   * @param caller the only thread that has this future; null if it is handed out
+   * @param caller the thread that blocks on this future; null if the call does not block
    */
   SyncFuture(
       SyncPointWorker worker,
@@ -123,12 +124,15 @@ public final class SyncFuture extends AwaitedFuture<SyncResult>
    *
    * @return the result; with the interrupt flag set if the end was faster than the interrupt
    * @throws InterruptedException if the arrival was withdrawn
-   * @throws AgentSyncException if the store failed
+   * @throws AgentSyncException if the store failed, or another thread cancelled the call
    */
   SyncResult await() throws InterruptedException {
     worker.runQueuedUnlessOthersFollow();
     try {
       return get();
+    } catch (CancellationException e) {
+      throw new AgentSyncException(
+          "The agent %s has ended while it waited at %s.".formatted(agent, worker.point.id()), e);
     } catch (ExecutionException e) {
       if (e.getCause() instanceof AgentSyncException failure) {
         throw failure;

@@ -1,4 +1,4 @@
-/** Shell words, and payloads as objects. Not for other modules. */
+/** Shell words, free text, and payloads as objects. Not for other modules. */
 @NullMarked
 package io.agentsync.model.text;
 

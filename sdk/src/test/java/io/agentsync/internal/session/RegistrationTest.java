@@ -115,14 +115,9 @@ class RegistrationTest {
   }
 
   @Test
-  void r01_anUnattendedAgentIsTakenOverWhenItIsSuspect() {
+  void r01_anAgentThatNothingHoldsIsTakenOverImmediately() {
     one.registerUnattended("a");
-    time.advance(Duration.ofSeconds(60));
-    assertThatThrownBy(() -> other.register("a"))
-        .isInstanceOf(AgentConflictException.class)
-        .hasMessageContaining("no process holds it");
 
-    time.advance(SECOND);
     assertThat(other.register("a").session()).hasValue(other.session.id());
   }
 

@@ -33,6 +33,24 @@ class SpecCacheTest {
   }
 
   @Test
+  void sp01_agentsThatNameOnlyTheOthersShareTheirSpec() {
+    assertThat(spec("a", Set.of("b", "c"))).isSameAs(spec("b", Set.of("a", "c")));
+  }
+
+  @Test
+  void sp01_theSameSetOfOthersMeansAnotherSpecForOneOfThem() {
+    Set<String> others = Set.of("b", "c");
+    spec("a", others);
+    assertThat(spec("b", others).required()).containsExactly("b", "c");
+  }
+
+  @Test
+  void sp01_anEmptySetIsRefusedAfterAnAgentHasMetAlone() {
+    spec("a", Set.of("a"));
+    assertThatThrownBy(() -> spec("a", Set.of())).isInstanceOf(InvalidRequestException.class);
+  }
+
+  @Test
   void sp01_otherNamesMakeAnotherSpec() {
     spec("a", AGENTS);
     assertThat(spec("a", Set.of("a", "b", "d")).required()).containsExactly("a", "b", "d");

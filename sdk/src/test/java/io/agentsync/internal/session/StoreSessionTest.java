@@ -61,7 +61,12 @@ class StoreSessionTest {
             threads.submit(
                 () ->
                     session.joinAndWait(
-                        owner, TestProcess.POINT, agent, Optional.of(more), SyncOptions.none())));
+                        owner,
+                        TestProcess.POINT,
+                        agent,
+                        Optional.of(more),
+                        SyncOptions.none(),
+                        call -> {})));
       }
       session.close();
 
