@@ -62,8 +62,6 @@ public final class AgentSynchronizer implements AutoCloseable {
   /** The default of the maximum time from the first arrival to the end of a generation. */
   public static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(30);
 
-  private static final Consumer<CompletableFuture<SyncResult>> UNTRACKED = call -> {};
-
   private final String location;
   private final Space space;
   private final Duration timeout;
@@ -260,7 +258,7 @@ public final class AgentSynchronizer implements AutoCloseable {
    */
   public SyncResult meet(String syncId, String agent, Set<String> agents, SyncOptions options)
       throws InterruptedException {
-    return meet(syncId, agent, agents, options, UNTRACKED);
+    return meet(syncId, agent, agents, options, call -> {});
   }
 
   /** Does the same, and passes the future of the call to {@code begun} before it blocks. */
@@ -289,7 +287,7 @@ public final class AgentSynchronizer implements AutoCloseable {
     Names.require("agent id", agent);
     specs.requireRunForRound(options);
     return session()
-        .joinAndWait(handle, point, agent, Optional.empty(), options.whileBlocking(), UNTRACKED);
+        .joinAndWait(handle, point, agent, Optional.empty(), options.whileBlocking(), call -> {});
   }
 
   /** As {@link #meet(String, String, Set, SyncOptions)}, with the default options. */
