@@ -16,6 +16,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
@@ -27,6 +28,7 @@ import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvFileSource;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
@@ -147,10 +149,18 @@ class HookScriptTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"sleep 600; true", "sleep '600'; true", "cd / && A=1 sleep '600'"})
+  @ValueSource(
+      strings = {
+        "sleep 600; true",
+        "sleep '600'; true",
+        "cd / && A=1 sleep '600'",
+        "A=1 sleep 600; true",
+        "sh -c 'sleep 600; true' --token 1 --verbose"
+      })
   void aPermittedCommandThatRunsShowsThatThePermissionWasGiven(String command) throws IOException {
     report("PermissionRequest", NPM_TEST.replace("npm test", command));
-    assertThat(agent().get("needs").asString()).isEqualTo("permission to run " + command);
+    assertThat(agent().get("needs").asString())
+        .isEqualTo("permission to run " + command.replace("1", "***"));
 
     call("bash -c %s &".formatted(ShellWord.of("eval " + ShellWord.of(command))), new byte[0]);
     awaitNeeds("");
@@ -320,6 +330,55 @@ class HookScriptTest {
     report(event, json);
 
     assertThat(agent().get("needs").asString("null")).isEqualTo(needs);
+  }
+
+  @ParameterizedTest
+  @CsvFileSource(resources = "masked-commands.txt", delimiterString = " => ", quoteCharacter = '\0')
+  void secretsInACommandAreMasked_andTheRestStays(String command, String shown) throws IOException {
+    report("PermissionRequest", JsonMapper.shared().writeValueAsString(Map.of("command", command)));
+
+    assertThat(agent().get("needs").asString())
+        .isEqualTo("permission to run " + (shown.equals("unchanged") ? command : shown));
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "Notification | {\"notification_type\":\"ToolPermission\",\"details\":{\"command\":\"%s\"}}",
+        "Notification | {\"notification_type\":\"permission_prompt\",\"message\":\"Run %s\"}",
+        "PermissionRequest | {\"tool_name\":\"WebFetch\",\"tool_input\":{\"url\":\"https://h/?%s\"}}",
+        "PermissionRequest | {\"tool_name\":\"Edit\",\"tool_input\":{\"file_path\":\"%s\"}}",
+        "PreToolUse | {\"tool_name\":\"AskUserQuestion\",\"question\":\"Use %s?\"}",
+        "StopFailure | {\"error\":\"%s\"}",
+      })
+  void noKindOfPromptStoresASecret(String event, String json) throws IOException {
+    report(event, json.formatted("API_TOKEN=hunter2"));
+
+    assertThat(store.resolve("agents/c.jsonl"))
+        .content()
+        .contains("API_TOKEN=***")
+        .doesNotContain("hunter2");
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {150, 1950})
+  void aPasswordThatCrossesALimitOfLengthIsMasked(int length) throws IOException {
+    String before = (length < 200 ? "a" : "A=") + "a".repeat(length);
+    String command = "%s psql://me:%s@db".formatted(before, "hunter2".repeat(20));
+    report("PermissionRequest", NPM_TEST.replace("npm test", command));
+
+    assertThat(agent().get("needs").asString()).contains("psql://").doesNotContain("hunter");
+  }
+
+  @Test
+  void theEndOfAMaskedCommandClosesItsPrompt() throws IOException {
+    String event = NPM_TEST.replace("npm test", "API_TOKEN=abc ./deploy");
+    report("PermissionRequest", event);
+    assertThat(needing()).containsExactly("c");
+    report("PostToolUse", event);
+
+    assertThat(needing()).isEmpty();
   }
 
   @Test

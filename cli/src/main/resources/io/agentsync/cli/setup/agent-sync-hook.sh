@@ -7,7 +7,8 @@
 #
 # The agent is the one that is registered with the session id of the event, or else with the process
 # of the client. The script appends one record to its journal. When a prompt begins while others wait
-# for the agent, it prints one line for the person. It needs no Java, and always exits with 0.
+# for the agent, it prints one line for the person. Other agents can read the journal, so values that
+# may be secrets are masked first. The script needs no Java, and always exits with 0.
 
 exec 3>&1 >/dev/null 2>&1
 
@@ -60,7 +61,7 @@ decode() {
   }'
 }
 
-# The rest is one program for awk, in five parts.
+# The rest is one program for awk, in six parts.
 
 json='
   BEGIN {
@@ -97,28 +98,133 @@ json='
   }
 '
 
+# ClientProcesses matches masked commands with running processes, and has to know the mask.
+secrets='
+  BEGIN {
+    MASK = "***"
+    APOSTROPHE = "\047"
+    # While a text is masked, a backslash is this byte, which needs no escaping in a pattern.
+    BACKSLASH = "\001"
+    escape[BACKSLASH] = "\\\\"
+    escape["\""] = "\\\""
+    escape["\t"] = "\\t"
+
+    QUOTE = "[\001\"\047]"
+    START = "[ \t\"\047=]"
+    SECRET = "(token|secret|pass(word|wd|phrase)?|pwd?|key|auth(orization)?|cred(ential)?|cookie|bearer|jwt|signature)s?"
+    SECRET_NAME = SECRET "([-_.][-_.a-z0-9]*)?"
+    # What stands before a secret: password: X, --api-key X, aws_secret_access_key X, Bearer X.
+    LABEL = "(" SECRET_NAME QUOTE "*[ \t]*[:=]" \
+      "|" START "-[-_.a-z0-9]*" SECRET_NAME QUOTE "*[ \t]" \
+      "|_[a-z]*" SECRET "[ \t]" \
+      "|bearer[ \t]|authorization:[ \t]*[a-z]+[ \t])[ \t]*$"
+    KNOWN_TOKEN = "^(gh[pousr]_|github_pat_|glpat-|xox[a-z]-|sk[-_][a-zA-Z0-9]+[-_]?[a-zA-Z0-9][a-zA-Z0-9]|AKIA|AIza|eyJ)"
+  }
+
+  # Returns a text of the event as text() does, but without secrets. Every text that is stored goes
+  # through here. It masks before it shortens, because half a URL does not look like a password.
+  function masked(name,  line, complete) {
+    if (!match(input, "\"" name "\"[ \t]*:[ \t]*\"")) return ""
+    line = substr(input, RSTART + RLENGTH, 2000)
+    gsub(/\\\\/, BACKSLASH, line)
+    gsub(/\\"/, "\002", line)
+    gsub(/\\t/, "\t", line)
+    gsub(/\\\//, "/", line)
+    if (match(line, /["\\]/)) {
+      complete = substr(line, RSTART, 1) == "\""
+      line = substr(line, 1, RSTART - 1)
+    }
+    gsub("\002", "\"", line)
+    return text("\"text\":\"" mask_words(mask_urls(line, complete)) (complete ? "\"" : ""), "text")
+  }
+
+  # Masks the password in user:password@host, and the token in https://token@host.
+  function mask_urls(line, complete,  done) {
+    if (!complete && match(line, /:\/\/[^ \t\/]*$/)) line = substr(line, 1, RSTART + 2) MASK
+    while (match(line, /:\/\/[^ \t\/:]*:[^ \t]*@|https?:\/\/[^ \t\/:]+@|[a-zA-Z0-9]:[^ \t\/]+@/)) {
+      done = done substr(line, 1, RSTART - 1)
+      line = substr(line, RSTART)
+      done = done user_of(substr(line, 1, RLENGTH)) MASK "@"
+      line = substr(line, RLENGTH + 1)
+    }
+    return done line
+  }
+
+  function user_of(credentials) {
+    if (credentials ~ /:\/\/[^\/:]*:/) sub(/:[^\/].*|:\/[^\/].*/, ":", credentials)
+    else if (!sub(/:\/\/.*/, "://", credentials)) sub(/:.*/, ":", credentials)
+    return credentials
+  }
+
+  # Masks from the start of each secret to the end of its shell word, and escapes the text for JSON.
+  function mask_words(line,  out, i, c, open, hiding, closers, literal) {
+    for (i = 1; i <= length(line); i++) {
+      c = substr(line, i, 1)
+      if (hiding && open == "" && !literal && c ~ /[ \t;&|]/) {
+        out = out closers
+        hiding = 0
+      } else if (!hiding && c !~ /[ \t]/ && (open != "" || c !~ /[;&|]/) && starts_secret(line, i)) {
+        out = out MASK
+        closers = open == "\"" ? escape[open] : substr(open, 1, open == APOSTROPHE)
+        hiding = 1
+      }
+      if (!hiding) out = out (c in escape ? escape[c] : c)
+      if (!literal) open = still_open(open, line, i)
+      literal = !literal && c == BACKSLASH && index(open, APOSTROPHE) != 1
+    }
+    return hiding ? out closers : out
+  }
+
+  # Returns the quotes and parentheses that remain to be closed after a character, innermost first.
+  function still_open(open, line, i,  c, inner, previous) {
+    c = substr(line, i, 1)
+    inner = substr(open, 1, 1)
+    previous = substr(" " line, i, 1)
+    if (c == inner) return substr(open, 2)
+    if (inner == APOSTROPHE) return open
+    if (c == "(" && (previous == "$" || inner == ")" || (previous == "=" && inner == ""))) return ")" open
+    if (c == "\"" || c == "`") return c open
+    if (c != APOSTROPHE || inner == "\"") return open
+    # In a question, an apostrophe may be part of an English word.
+    return previous substr(line, i + 1, 3) ~ /^[a-zA-Z](t|s|d|m|re|ve|ll) / ? open : c open
+  }
+
+  function starts_secret(line, i,  before, rest) {
+    before = substr(" " line, i > 80 ? i - 79 : 1, i > 80 ? 80 : i)
+    rest = substr(line, i, 200)
+    if (before ~ /[^-a-zA-Z0-9_]$/ && rest ~ KNOWN_TOKEN) return 1
+    if (before ~ (START "-p[ \t]*$") && line ~ /mysql|mariadb|mongo|sshpass|login/) return 1
+    if (before !~ /[ \t:=]$/) return 0
+    if (before ~ (START "-a[ \t]+$") && line ~ /redis-cli/) return 1
+    if (before ~ (START "(-[a-zA-Z]*[uU][ \t]*|--(proxy-)?user[ \t=]+)[^ \t:]*:$")) return 1
+    if (tolower(before) ~ LABEL) return 1
+    # Any assignment, but not --option=value or a comparison with ==.
+    return before ~ /[]a-zA-Z0-9_+]=$/ && before !~ (START "--[-a-zA-Z0-9]+=$") && rest !~ /^=/
+  }
+'
+
 events='
   # Returns what the client needs from a person; nothing if it works.
   function needed(  tool, object) {
     if (event == "Interrupt" || notice == "idle_prompt") return NEXT_TASK
     if (event == "Elicitation" || notice ~ /^(elicitation(_url)?_dialog|agent_needs_input)$/) return "an answer"
     if (event == "StopFailure") {
-      object = text(input, "error")
+      object = masked("error")
       if (object ~ /limit|billing/) return "help: it has reached a usage limit"
       return "help: its model has failed" (object == "" ? "" : " with " object)
     }
     if (event ~ /^(Stop|AfterAgent)$/) return ends_with_question() ? "an answer" : ""
 
-    tool = text(input, "tool_name")
+    tool = masked("tool_name")
     if (tool ~ /^(AskUserQuestion|ask_user)$|request_user_input$/ && event !~ /^(Post|After)/) {
-      return "an answer: " text(input, "question")
+      return "an answer: " masked("question")
     }
     if (event != "PermissionRequest" && notice !~ /^(permission_prompt|ToolPermission)$/) return ""
     if (tool == "ExitPlanMode") return "approval of its plan"
     if (tool == "apply_patch") return "permission to change files"
-    if ((object = text(input, "command")) != "") return "permission to run " object
-    if (tool == "") return (object = text(input, "message")) == "" ? "permission" : object
-    if ((object = text(input, "file_path")) == "") object = text(input, "url")
+    if ((object = masked("command")) != "") return "permission to run " object
+    if (tool == "") return (object = masked("message")) == "" ? "permission" : object
+    if ((object = masked("file_path")) == "") object = masked("url")
     return "permission to use " tool (object == "" ? "" : " on " object)
   }
 
@@ -129,7 +235,7 @@ events='
   # Returns whether the event is of a tool that runs beside an open prompt, as those of subagents do.
   function is_beside(request,  state) {
     if (event !~ /Tool/) return 0
-    if (request ~ /^permission to run / && request != "permission to run " text(input, "command")) {
+    if (request ~ /^permission to run / && request != "permission to run " masked("command")) {
       if (event ~ /^(Post|After)/ || word(input, "agent_id") != "") return 1
     }
     getline state < (ENVIRON["CLAUDE_SESSIONS"] "/" client ".json")
@@ -351,7 +457,7 @@ main='
 
 # report EVENT PARENT: updates the agent of the event on stdin.
 report() {
-  STORE=$store awk -v event="$1" -v parent="$2" -v self="$$" "$json$events$agents$waits$main" "$store"/agents/*.jsonl
+  STORE=$store awk -v event="$1" -v parent="$2" -v self="$$" "$json$secrets$events$agents$waits$main" "$store"/agents/*.jsonl
 }
 
 # Follows an open prompt until it or its client has gone. Claude Code and Gemini CLI call no hook

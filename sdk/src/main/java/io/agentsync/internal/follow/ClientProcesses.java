@@ -24,6 +24,9 @@ public final class ClientProcesses {
   /** Clients add quotes to a command, and shells remove them. */
   private static final Pattern QUOTING = Pattern.compile("['\"\\\\\\s]");
 
+  /** What the hook script stores in place of a value that may be a secret. */
+  private static final String MASK = "***";
+
   private static final Pattern BEFORE_LAST_PROGRAM =
       Pattern.compile("^(?:.*[;&|])?\\s*(?:\\w+=\\S*\\s+)*");
 
@@ -80,7 +83,21 @@ public final class ClientProcesses {
     String whole = unquoted(command);
     // A shell replaces itself by the last program of its command.
     String last = unquoted(BEFORE_LAST_PROGRAM.matcher(command).replaceFirst(""));
-    return (!whole.isEmpty() && line.contains(whole)) || (!last.isEmpty() && line.endsWith(last));
+    String end = last.contains(MASK) ? last.substring(last.lastIndexOf('*') + 1) : last;
+    return contains(line, whole) || (contains(line, last) && line.endsWith(end));
+  }
+
+  /** Returns whether a line contains a command, with any text in place of its masked values. */
+  private static boolean contains(String line, String command) {
+    int from = 0;
+    for (String part : command.split(Pattern.quote(MASK), -1)) {
+      int found = line.indexOf(part, from);
+      if (found < 0) {
+        return false;
+      }
+      from = found + part.length();
+    }
+    return from > 0;
   }
 
   /** A client passes the id of a conversation to its commands. */
