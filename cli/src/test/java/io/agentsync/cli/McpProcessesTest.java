@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
@@ -38,6 +39,17 @@ class McpProcessesTest {
       server.begin("meet", build("a", 0, 1_000));
 
       assertThat(server.end().lines()).allMatch(line -> line.startsWith("{\"jsonrpc\":\"2.0\""));
+    }
+  }
+
+  @Test
+  void aTimeoutIsWrittenAsOnTheCommandLine() throws Exception {
+    try (McpProcess server = new McpProcess(directory)) {
+      Map<String, Object> arguments = new HashMap<>(build("a", 0, 0));
+      arguments.put("timeout", "2h30m");
+      server.begin("meet", arguments);
+
+      assertThat(server.facts().get("message").asString()).contains("times out in 2h");
     }
   }
 

@@ -23,13 +23,14 @@ import io.agentsync.model.SyncDiagnosis;
 import io.agentsync.model.SyncRepair;
 import io.agentsync.model.SyncStatus;
 import io.agentsync.model.TimeSource;
+import io.agentsync.model.text.ShellWord;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
-import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
@@ -50,18 +51,19 @@ final class AgentTools implements AutoCloseable {
    * Creates the tools.
    *
    * @param commands adds the store to the commands in a text
+   * @param durations parses a duration; empty if the text is not one
    * @param progressInterval time between two messages of a waiting call
    */
   AgentTools(
       AgentSynchronizer synchronizer,
       TimeSource time,
       UnaryOperator<String> commands,
+      Function<String, Optional<Duration>> durations,
       Duration progressInterval) {
     this.synchronizer = synchronizer;
     this.time = time;
     this.agents = new ClientAgents(synchronizer.registry());
-    this.meet =
-        new MeetTool(synchronizer, agents, time, progressInterval, ConcurrentHashMap.newKeySet());
+    this.meet = new MeetTool(synchronizer, agents, time, durations, progressInterval);
     this.propose = new ProposeTool(synchronizer, agents, commands);
   }
 
@@ -71,28 +73,24 @@ final class AgentTools implements AutoCloseable {
    * @throws McpException if there is no such tool
    */
   ToolAnswer call(ToolCall call) throws McpException {
+    String tool = call.request().tool();
+    ToolArguments arguments = call.arguments();
     try {
-      return switch (call.tool()) {
+      return switch (tool) {
         case "meet" -> meet.call(call);
-        case "status" -> ToolAnswer.of(status());
+        case "status" -> ToolAnswer.of(belowNotes(status(), arguments));
         case "diagnose" ->
             ToolAnswer.of(
-                call.arguments().has("sync_point") ? diagnose(call.arguments()) : diagnoseAll());
-        case "extend" -> extend(call.arguments());
+                belowNotes(
+                    arguments.has("sync_point") ? diagnose(arguments) : diagnoseAll(), arguments));
+        case "extend" -> extend(arguments);
         case "propose" -> propose.call(call);
-        default ->
-            throw McpException.invalidParameters(call.request(), "There is no tool " + call.tool());
+        default -> throw McpException.invalidParameters(call.request(), "There is no tool " + tool);
       };
     } catch (AgentConflictException e) {
-      String advice =
-          agents.mayBecomeFree(e.agentId(), call)
-              ? "If that was you before /clear or a restart, call again: the name is free a minute later. Otherwise use"
-              : "Use";
-      return ToolAnswer.failure(
-          "Nothing was done: %s is another agent, %s. %s another name, and tell the agents that wait for you."
-              .formatted(e.agentId(), e.process().orElse("which may be alive"), advice));
+      return ToolAnswer.failure(arguments.notes() + nameTaken(e, call));
     } catch (AgentSyncException e) {
-      return ToolAnswer.failure(call.arguments().notes() + e.getMessage());
+      return ToolAnswer.failure(arguments.notes() + e.getMessage());
     }
   }
 
@@ -112,13 +110,9 @@ final class AgentTools implements AutoCloseable {
             .orElseThrow(
                 () -> McpException.invalidParameters(request, "There is no task \"" + id + "\""));
     try {
-      JsonFields state = meet.state(task);
-      return switch (request.method()) {
-        case "tasks/get" -> state;
-        // The client stops asking, and the arrival stays. No task needs an update.
-        case "tasks/cancel", "tasks/update" -> new JsonFields();
-        default -> throw McpException.unknownMethod(request);
-      };
+      JsonFields state = task.json(meet.state(task));
+      // A cancellation leaves the arrival, and no task needs an update.
+      return request.method().equals("tasks/get") ? state : new JsonFields();
     } catch (AgentSyncException e) {
       throw McpException.invalidParameters(request, String.valueOf(e.getMessage()));
     }
@@ -127,6 +121,40 @@ final class AgentTools implements AutoCloseable {
   /** Notes that the client has closed the connection of one conversation. */
   void release(String lease) {
     agents.release(lease);
+  }
+
+  /** Says who holds the name that the caller asked for, and how the name becomes free. */
+  private String nameTaken(AgentConflictException conflict, ToolCall call) {
+    String agent = conflict.agentId();
+    return "Nothing was done: %s is another agent, %s. %s another name, and tell the agents that wait for you."
+        .formatted(
+            agent,
+            conflict.process().orElse("which may be alive"),
+            agents
+                .otherConversation(agent, call)
+                .map(conversation -> howToEnd(conversation, agent) + " Otherwise use")
+                .orElse("Use"));
+  }
+
+  /** The shared server of Codex keeps running the turn of a conversation whose window is closed. */
+  private String howToEnd(String conversation, String agent) {
+    String state =
+        synchronizer.admin().survey().syncPoints().stream()
+            .filter(point -> point.open() && point.arrived().contains(agent))
+            .findFirst()
+            .map(
+                point ->
+                    "That conversation is still waiting at %s#%d, and closing its window does not end it. If it was yours,"
+                        .formatted(point.syncId(), point.generation()))
+            .orElse(
+                "If that was you before /clear or a restart, call again: an idle conversation ends a minute after its window is closed. If the name stays taken,");
+    return "%s ask your user to end it: run `codex resume %s`, press Esc and type /quit. The name is free a minute after that, or after /clear; then call again."
+        .formatted(state, ShellWord.of(conversation));
+  }
+
+  /** Puts the notes on a line of their own, so that a table keeps its columns. */
+  private static String belowNotes(String report, ToolArguments arguments) {
+    return (arguments.notes().strip() + "\n" + report).strip();
   }
 
   private String status() {
@@ -151,11 +179,8 @@ final class AgentTools implements AutoCloseable {
 
   private String diagnose(ToolArguments arguments) {
     SyncDiagnosis diagnosis = synchronizer.diagnoseSyncIssues(arguments.syncPoint());
-    return arguments.notes()
-        + text(
-            "",
-            diagnosis.problems(),
-            new DiagnosisReport(synchronizer.location(), now(), diagnosis));
+    return text(
+        "", diagnosis.problems(), new DiagnosisReport(synchronizer.location(), now(), diagnosis));
   }
 
   private String diagnoseAll() {

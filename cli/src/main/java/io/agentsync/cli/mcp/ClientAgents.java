@@ -75,7 +75,7 @@ final class ClientAgents implements AutoCloseable {
         return waited;
       } catch (AgentConflictException e) {
         boolean patient = waited.compareTo(patience) < 0 && waited.compareTo(HANDOVER) < 0;
-        if (!patient || !mayBecomeFree(agent, call) || !pause(1_000)) {
+        if (!patient || otherConversation(agent, call).isEmpty() || !pause(1_000)) {
           throw e;
         }
       }
@@ -102,10 +102,12 @@ final class ClientAgents implements AutoCloseable {
     }
   }
 
-  /** Returns whether the holder of a name may be an earlier conversation of the caller. */
-  boolean mayBecomeFree(String agent, ToolCall call) {
-    return call.request().conversation().isPresent()
-        && registry.getAgent(agent).flatMap(ClientAgents::conversationOf).isPresent();
+  /** Returns the conversation that holds a name, if it may be an earlier one of the caller. */
+  Optional<String> otherConversation(String agent, ToolCall call) {
+    return call.request()
+        .conversation()
+        .flatMap(own -> registry.getAgent(agent))
+        .flatMap(ClientAgents::conversationOf);
   }
 
   /** Notes that the client has closed the connection of one conversation. */

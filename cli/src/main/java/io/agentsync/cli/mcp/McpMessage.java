@@ -52,7 +52,7 @@ record McpMessage(Optional<Object> id, String method, Map<?, ?> params) {
    * @throws McpException if it speaks a newer one, or has left out what each request needs
    */
   boolean modern() throws McpException {
-    Optional<String> version = text(meta(), PREFIX + "protocolVersion");
+    Optional<String> version = field(meta(), PREFIX + "protocolVersion").map(Object::toString);
     if (version.isEmpty()) {
       return false;
     }
@@ -76,6 +76,11 @@ record McpMessage(Optional<Object> id, String method, Map<?, ?> params) {
                 .flatMap(Optional::stream)
                 .collect(Collectors.joining(" ")))
         .filter(name -> !name.isBlank());
+  }
+
+  /** Returns the name of the tool that this request calls. */
+  String tool() {
+    return text(params, "name").orElse("");
   }
 
   /** Returns whether this request declares that its client knows tasks. */

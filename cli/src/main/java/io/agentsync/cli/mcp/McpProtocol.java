@@ -7,6 +7,7 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 
 /**
@@ -64,6 +65,17 @@ record McpProtocol(String version, Object tools) {
         : result;
   }
 
+  /** Returns the arguments that the schema of a tool lists. */
+  List<String> argumentsOf(String tool) {
+    return ((List<?>) tools)
+        .stream()
+            .map(each -> (Map<?, ?>) each)
+            .filter(each -> tool.equals(each.get("name")))
+            .map(each -> McpMessage.object(McpMessage.object(each, "inputSchema"), "properties"))
+            .flatMap(properties -> properties.keySet().stream().map(Object::toString))
+            .toList();
+  }
+
   /** Adds what clients without {@code initialize} find in each result. */
   JsonFields modern(String type, JsonFields result) {
     return result
@@ -82,9 +94,7 @@ record McpProtocol(String version, Object tools) {
   }
 
   private static JsonFields discover(McpMessage request) throws McpException {
-    if (!request.modern()) {
-      throw McpException.invalidParameters(request, "server/discover needs the version in _meta");
-    }
+    requireModern(request);
     JsonFields extensions = tasks();
     if (request.declares(LEASES)) {
       extensions.put(LEASES, new JsonFields());
@@ -101,7 +111,13 @@ record McpProtocol(String version, Object tools) {
   }
 
   /** Accepts a subscription. It stays open and empty: the list of tools never changes. */
-  static JsonFields acknowledge(Object subscription) {
+  static JsonFields acknowledge(McpMessage request) throws McpException {
+    requireModern(request);
+    if (McpMessage.object(request.params(), "notifications").containsKey("taskIds")
+        && !request.knowsTasks()) {
+      throw McpException.tasksNotDeclared(request);
+    }
+    Object subscription = request.id().orElseThrow();
     return notification(
         "notifications/subscriptions/acknowledged",
         new JsonFields()
@@ -109,6 +125,13 @@ record McpProtocol(String version, Object tools) {
                 "_meta",
                 new JsonFields().put("io.modelcontextprotocol/subscriptionId", subscription))
             .put("notifications", new JsonFields()));
+  }
+
+  private static void requireModern(McpMessage request) throws McpException {
+    if (!request.modern()) {
+      throw McpException.invalidParameters(
+          request, request.method() + " needs the version in _meta");
+    }
   }
 
   static JsonFields notification(String method, JsonFields params) {

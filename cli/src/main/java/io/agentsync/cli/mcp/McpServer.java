@@ -24,6 +24,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -60,6 +61,7 @@ public final class McpServer {
    * Creates a server.
    *
    * @param commands adds the store to the commands in a text
+   * @param durations parses a duration as the command line does; empty if the text is not one
    * @param version the version of this tool
    * @param output receives one message at a time, without a line end
    */
@@ -67,9 +69,13 @@ public final class McpServer {
       AgentSynchronizer synchronizer,
       TimeSource time,
       UnaryOperator<String> commands,
+      Function<String, Optional<Duration>> durations,
       String version,
       Consumer<String> output) {
-    this(new AgentTools(synchronizer, time, commands, PROGRESS_INTERVAL), version, output);
+    this(
+        new AgentTools(synchronizer, time, commands, durations, PROGRESS_INTERVAL),
+        version,
+        output);
   }
 
   McpServer(AgentTools tools, String version, Consumer<String> output) {
@@ -136,7 +142,7 @@ public final class McpServer {
     try {
       McpMessage message = McpMessage.of(json);
       boolean takesTime =
-          message.method().equals("tools/call") || message.method().startsWith("tasks/");
+          message.method().equals("tools/call") || MeetTask.METHODS.contains(message.method());
       return message.id().isPresent() && takesTime
           ? begin(message)
           : CompletableFuture.completedFuture(respondAtOnce(message));
@@ -152,7 +158,9 @@ public final class McpServer {
         return Optional.empty();
       }
       case "subscriptions/listen" -> {
-        message.id().map(McpProtocol::acknowledge).ifPresent(this::send);
+        if (message.id().isPresent()) {
+          send(McpProtocol.acknowledge(message));
+        }
         return Optional.empty();
       }
       case "notifications/cancelled" ->
@@ -228,7 +236,8 @@ public final class McpServer {
   private ToolCall toolCall(McpMessage request) {
     return new ToolCall(
         request,
-        new ToolArguments(McpMessage.object(request.params(), "arguments")),
+        new ToolArguments(
+            McpMessage.object(request.params(), "arguments"), protocol.argumentsOf(request.tool())),
         request.client().or(() -> client),
         showsForms || request.showsForms(),
         (waited, message) -> sendProgress(request, waited, message));

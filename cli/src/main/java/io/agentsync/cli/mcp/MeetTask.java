@@ -3,6 +3,7 @@ package io.agentsync.cli.mcp;
 import io.agentsync.cli.render.JsonFields;
 import java.time.Instant;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -16,6 +17,9 @@ record MeetTask(String syncId, long generation, String agent, Instant created, l
 
   static final String EXTENSION = "io.modelcontextprotocol/tasks";
 
+  /** The methods of the extension. It has no {@code tasks/list} and no {@code tasks/result}. */
+  static final Set<String> METHODS = Set.of("tasks/get", "tasks/update", "tasks/cancel");
+
   /** No name contains the separator. */
   private static final Pattern ID =
       Pattern.compile("([^#]+)#([1-9][0-9]{0,17})#([^#]+)#([0-9]{1,15})#([0-9]{1,9})");
@@ -24,6 +28,30 @@ record MeetTask(String syncId, long generation, String agent, Instant created, l
   private static final int LONGEST_ID = 128;
 
   private static final int POLL_MILLIS = 5_000;
+
+  /**
+   * The state of a task at one moment.
+   *
+   * @param field {@code result} for a completed task, otherwise {@code statusMessage}
+   */
+  record State(String status, Instant updated, String field, Object value) {
+
+    static State working(String message, Instant now) {
+      return new State("working", now, "statusMessage", message);
+    }
+
+    static State completed(ToolAnswer answer, Instant now) {
+      return new State("completed", now, "result", answer.json());
+    }
+
+    static State cancelled(String message, Instant now) {
+      return new State("cancelled", now, "statusMessage", message);
+    }
+
+    boolean isFinal() {
+      return !status.equals("working");
+    }
+  }
 
   static Optional<MeetTask> parse(String id) {
     Matcher parts = ID.matcher(id);
@@ -48,14 +76,15 @@ record MeetTask(String syncId, long generation, String agent, Instant created, l
   }
 
   /** Returns the state of the task, as clients get it. */
-  JsonFields json(String status, Instant now) {
+  JsonFields json(State state) {
     return new JsonFields()
         .put("taskId", id())
-        .put("status", status)
+        .put("status", state.status())
         .put("createdAt", Instant.ofEpochMilli(created.toEpochMilli()).toString())
-        .put("lastUpdatedAt", now.toString())
+        .put("lastUpdatedAt", state.updated().toString())
         .put("ttlMs", Optional.empty())
-        .put("pollIntervalMs", POLL_MILLIS);
+        .put("pollIntervalMs", POLL_MILLIS)
+        .put(state.field(), state.value());
   }
 
   private String id() {

@@ -1,8 +1,8 @@
 package io.agentsync.cli.mcp;
 
 import io.agentsync.AgentSynchronizer;
+import io.agentsync.cli.mcp.MeetTask.State;
 import io.agentsync.cli.render.CauseLines;
-import io.agentsync.cli.render.JsonFields;
 import io.agentsync.cli.render.MeetAnswer;
 import io.agentsync.model.Cause;
 import io.agentsync.model.CauseKind;
@@ -10,6 +10,7 @@ import io.agentsync.model.InvalidRequestException;
 import io.agentsync.model.Severity;
 import io.agentsync.model.SyncDiagnosis;
 import io.agentsync.model.SyncOptions;
+import io.agentsync.model.SyncRepair;
 import io.agentsync.model.SyncResult;
 import io.agentsync.model.SyncStatus;
 import io.agentsync.model.TimeSource;
@@ -18,25 +19,22 @@ import io.agentsync.model.WhichGenerationException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
+import java.util.function.Function;
 
 /**
  * Lets an agent arrive, and waits for the others for a while, or until there is a cause that the
  * agent should act on. The arrival stays when the wait ends.
- *
- * @param progressInterval time between two messages about the progress
- * @param told the causes with which calls have been answered early
  */
-record MeetTool(
-    AgentSynchronizer synchronizer,
-    ClientAgents agents,
-    TimeSource time,
-    Duration progressInterval,
-    Set<List<?>> told) {
+final class MeetTool {
 
   /** Several clients end a call after 60 s. */
   private static final Duration PATIENCE = Duration.ofSeconds(50);
@@ -46,6 +44,48 @@ record MeetTool(
 
   private static final Duration SHORTEST_WAIT = Duration.ofMillis(1);
 
+  /** Deadlines that differ by less than this count as the same. */
+  private static final Duration PRECISION = Duration.ofSeconds(1);
+
+  /** Limits the memory that results take. Clients stop polling a task once it has ended. */
+  private static final int MOST_ENDED_TASKS = 100;
+
+  private final AgentSynchronizer synchronizer;
+  private final ClientAgents agents;
+  private final TimeSource time;
+  private final Function<String, Optional<Duration>> durations;
+  private final Duration progressInterval;
+
+  /** The causes with which calls have been answered early. */
+  private final Set<List<?>> told = ConcurrentHashMap.newKeySet();
+
+  /** The arrivals whose outcome has not been returned yet, with the conversation that made each. */
+  private final Map<Arrival, Optional<String>> unanswered = new ConcurrentHashMap<>();
+
+  /** The final states of tasks, the oldest first. */
+  private final Map<MeetTask, State> ended = new LinkedHashMap<>();
+
+  private record Arrival(String agent, String syncId, long generation) {}
+
+  /**
+   * Creates the tool.
+   *
+   * @param durations parses a duration; empty if the text is not one
+   * @param progressInterval time between two messages about the progress
+   */
+  MeetTool(
+      AgentSynchronizer synchronizer,
+      ClientAgents agents,
+      TimeSource time,
+      Function<String, Optional<Duration>> durations,
+      Duration progressInterval) {
+    this.synchronizer = synchronizer;
+    this.agents = agents;
+    this.time = time;
+    this.durations = durations;
+    this.progressInterval = progressInterval;
+  }
+
   ToolAnswer call(ToolCall call) {
     ToolArguments arguments = call.arguments();
     String syncId = arguments.syncPoint();
@@ -53,25 +93,31 @@ record MeetTool(
     SyncOptions.Builder options = SyncOptions.builder();
     arguments.number("after").ifPresent(options::after);
     arguments.value("payload").ifPresent(options::payload);
+    Optional<Duration> timeout = arguments.duration("timeout", durations);
+    timeout.ifPresent(options::timeout);
     Optional<Duration> asked = arguments.seconds("wait_seconds");
     Duration patience = asked.orElse(PATIENCE);
+    Optional<String> conversation = call.request().conversation();
     try {
       patience = patience.minus(agents.register(agent, call, patience));
-      SyncStatus point =
-          synchronizer.arrive(syncId, agent, arguments.names("with"), options.build());
+      SyncStatus point = arrive(syncId, agent, arguments.names("with"), options.build());
+      unanswered.put(new Arrival(agent, syncId, point.generation()), conversation);
+      String notes = arguments.notes() + timeout.map(it -> noteOnTimeout(point, it)).orElse("");
       long limit = asked.map(Duration::toSeconds).orElse(0L);
       MeetTask task = new MeetTask(syncId, point.generation(), agent, now(), limit);
       if (call.request().knowsTasks()
           && point.open()
           && patience.toSeconds() > 0
-          && arguments.notes().isEmpty()
+          && notes.isEmpty()
           && task.hasValidId()) {
-        return new ToolAnswer("task", working(task, point));
+        return new ToolAnswer("task", task.json(working(point)));
       }
       MeetAnswer answer = answer(point, awaitNews(point, agent, patience, call.progress()));
-      return complete(arguments.notes(), answer);
+      return complete(agent, notes, answer);
     } catch (WhichGenerationException e) {
-      return ToolAnswer.of(arguments.notes() + MeetAnswer.question(syncId, e, now()));
+      boolean awaited =
+          conversation.equals(unanswered.get(new Arrival(agent, syncId, e.completed())));
+      return ToolAnswer.of(arguments.notes() + MeetAnswer.question(syncId, e, awaited, now()));
     } catch (UnknownSyncPointException e) {
       return ToolAnswer.failure(
           "%sNothing was done: %s is new. Name the other agents in `with`."
@@ -79,8 +125,50 @@ record MeetTool(
     }
   }
 
-  /** Returns the state of a task, with the answer of the tool if its generation has ended. */
-  JsonFields state(MeetTask task) {
+  /**
+   * Arrives. A call that names no agents opens a generation with the timeout of the previous one
+   * (SP-2), so the deadline is extended if the caller asked for more.
+   */
+  private SyncStatus arrive(String syncId, String agent, Set<String> others, SyncOptions options) {
+    SyncStatus point = synchronizer.arrive(syncId, agent, others, options);
+    Duration lacking = options.timeout().map(it -> lacking(point, it)).orElse(Duration.ZERO);
+    if (lacking.compareTo(PRECISION) < 0 || !point.arrived().equals(Set.of(agent))) {
+      return point;
+    }
+    SyncRepair extend = new SyncRepair.Extend(lacking, Optional.of("timeout of " + agent));
+    return synchronizer.admin().repair(syncId, point.generation(), extend).after();
+  }
+
+  /** Returns by how much the deadline of an open generation falls short of a timeout. */
+  private static Duration lacking(SyncStatus point, Duration timeout) {
+    return point.open() && point.startedAt().isPresent() && point.deadline().isPresent()
+        ? Duration.between(point.deadline().get(), point.startedAt().get().plus(timeout))
+        : Duration.ZERO;
+  }
+
+  private String noteOnTimeout(SyncStatus point, Duration timeout) {
+    Instant latest = now().plus(timeout).plus(PRECISION);
+    if (lacking(point, timeout).compareTo(PRECISION) >= 0) {
+      return "Your timeout has no effect, because an earlier deadline is already set. Call extend for more time. ";
+    }
+    return point.open() && point.deadline().filter(latest::isBefore).isPresent()
+        ? "Your timeout has no effect, because a later deadline is already set. "
+        : "";
+  }
+
+  /** Returns the state of a task. Once it is final, later calls return the same state. */
+  synchronized State state(MeetTask task) {
+    State state = Objects.requireNonNullElseGet(ended.get(task), () -> currentState(task));
+    if (state.isFinal()) {
+      ended.put(task, state);
+      if (ended.size() > MOST_ENDED_TASKS) {
+        ended.remove(ended.keySet().iterator().next());
+      }
+    }
+    return state;
+  }
+
+  private State currentState(MeetTask task) {
     Optional<SyncResult> result = await(task.syncId(), task.generation(), SHORTEST_WAIT);
     if (result.isEmpty()) {
       SyncStatus newest = synchronizer.getSyncStatus(task.syncId());
@@ -90,7 +178,7 @@ record MeetTool(
         }
         return task.hasWaited(now()) || hasNews(newest, task.agent())
             ? completed(task, answer(newest, result))
-            : working(task, newest);
+            : working(newest);
       }
       // It has ended since the wait.
       result = await(task.syncId(), task.generation(), TIME_TO_READ);
@@ -114,25 +202,29 @@ record MeetTool(
     return completed(task, new MeetAnswer(point, result, Optional.empty(), now()));
   }
 
-  private JsonFields working(MeetTask task, SyncStatus point) {
-    return task.json("working", now())
-        .put(
-            "statusMessage",
-            MeetAnswer.waiting(point) + ". End your turn; the result says whether you may go on.");
+  private State working(SyncStatus point) {
+    return State.working(
+        MeetAnswer.waiting(point)
+            + MeetAnswer.deadline(point, now())
+            + ". End your turn; the result says whether you may go on.",
+        now());
   }
 
-  private JsonFields completed(MeetTask task, MeetAnswer answer) {
-    return task.json("completed", now()).put("result", complete("", answer).json());
+  private State completed(MeetTask task, MeetAnswer answer) {
+    return State.completed(complete(task.agent(), "", answer), now());
   }
 
-  private JsonFields withdrawn(MeetTask task) {
-    String message =
+  private State withdrawn(MeetTask task) {
+    return State.cancelled(
         "The arrival of %s in %s#%d was withdrawn"
-            .formatted(task.agent(), task.syncId(), task.generation());
-    return task.json("cancelled", now()).put("statusMessage", message);
+            .formatted(task.agent(), task.syncId(), task.generation()),
+        now());
   }
 
-  private static ToolAnswer complete(String notes, MeetAnswer answer) {
+  private ToolAnswer complete(String agent, String notes, MeetAnswer answer) {
+    if (answer.result().isPresent()) {
+      unanswered.remove(new Arrival(agent, answer.point().syncId(), answer.point().generation()));
+    }
     return new ToolAnswer(notes + answer.text(), Optional.of(answer.json(notes)), false);
   }
 

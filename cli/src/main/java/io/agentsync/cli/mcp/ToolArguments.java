@@ -12,6 +12,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -29,8 +30,23 @@ final class ToolArguments {
   private final Map<?, ?> values;
   private final Set<String> notes = new LinkedHashSet<>();
 
-  ToolArguments(Map<?, ?> values) {
+  /** Takes the arguments of a call, and notes the ones that are not among the {@code known}. */
+  ToolArguments(Map<?, ?> values, List<String> known) {
     this.values = values;
+    List<String> unknown =
+        values.keySet().stream()
+            .map(Object::toString)
+            .filter(name -> !known.contains(name))
+            .map(name -> "`" + name + "`")
+            .toList();
+    if (!unknown.isEmpty()) {
+      notes.add(
+          "Ignored the unknown %s %s; this tool takes %s. "
+              .formatted(
+                  unknown.size() == 1 ? "argument" : "arguments",
+                  String.join(", ", unknown),
+                  known.isEmpty() ? "no arguments" : String.join(", ", known)));
+    }
   }
 
   /** Returns the sync point, also if it is written as one of its generations. */
@@ -84,11 +100,31 @@ final class ToolArguments {
         .map(seconds -> Duration.ofMillis(seconds.movePointRight(3).longValue()));
   }
 
+  /** Returns a number of seconds, or a text that {@code parser} reads as a duration. */
+  Optional<Duration> duration(String field, Function<String, Optional<Duration>> parser) {
+    if (value(field).orElse("") instanceof Number number && number.doubleValue() > 0) {
+      return seconds(field);
+    }
+    return value(field)
+        .map(value -> value.toString().strip())
+        .filter(text -> !text.isEmpty())
+        .map(
+            text ->
+                parser
+                    .apply(text)
+                    .filter(duration -> !duration.isZero())
+                    .orElseThrow(
+                        () ->
+                            new InvalidRequestException(
+                                "%s has to be a positive duration such as 90s, 45m or 2h, not \"%s\"."
+                                    .formatted(field, text))));
+  }
+
   Optional<Object> value(String field) {
     return McpMessage.field(values, field);
   }
 
-  /** Returns which names were understood otherwise than written, to begin an answer with. */
+  /** Returns which arguments were ignored and which names were corrected, to begin an answer. */
   String notes() {
     return String.join("", notes);
   }

@@ -21,8 +21,4 @@ record ToolCall(
   interface Progress {
     void report(Duration waited, String message);
   }
-
-  String tool() {
-    return McpMessage.text(request.params(), "name").orElse("");
-  }
 }

@@ -1,12 +1,15 @@
 package io.agentsync.cli.render;
 
 import io.agentsync.model.Cause;
+import io.agentsync.model.CauseKind;
 import io.agentsync.model.SyncOutcome;
 import io.agentsync.model.SyncResult;
 import io.agentsync.model.SyncStatus;
 import io.agentsync.model.WhichGenerationException;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.EnumSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -20,6 +23,16 @@ import java.util.Set;
  */
 public record MeetAnswer(
     SyncStatus point, Optional<SyncResult> result, Optional<Cause> cause, Instant now) {
+
+  /** The causes for which an agent is not going to arrive. After a typo or a deadlock, it can. */
+  private static final Set<CauseKind> NOT_COMING =
+      EnumSet.of(
+          CauseKind.DIED,
+          CauseKind.FAILED,
+          CauseKind.LEFT,
+          CauseKind.NEVER_STARTED,
+          CauseKind.FAILS_REPEATEDLY,
+          CauseKind.GONE_ON);
 
   /** Returns the answer as text, with the data of the agents. */
   public String text() {
@@ -48,17 +61,41 @@ public record MeetAnswer(
     return payloads().isEmpty() ? fields : fields.put("payloads", payloads());
   }
 
-  /** Returns the question of a call that may repeat an earlier one, or be a new one. */
-  public static String question(String syncId, WhichGenerationException unclear, Instant now) {
-    return """
-        Nothing was done. %s#%d was completed %s, %s you. \
-        To meet again: after=%d. \
-        If that was for your present task, and you have no answer yet: after=%d."""
-        .formatted(
+  /**
+   * Returns the answer to a call that may repeat an earlier one, or be a new one. The likelier
+   * meaning comes first.
+   *
+   * @param awaited whether the caller's conversation arrived in the completed generation, and has
+   *     not received the outcome
+   */
+  public static String question(
+      String syncId, WhichGenerationException unclear, boolean awaited, Instant now) {
+    String text;
+    if (!unclear.tookPart()) {
+      text =
+          """
+          %s#%d was completed %s without you. \
+          To start a new generation, call meet again with after=%d. \
+          Use after=%d only if the others have already passed this point in your present task.""";
+    } else if (awaited) {
+      text =
+          """
+          %1$s#%2$d, in which you arrived, was completed %3$s. \
+          To get its outcome, call meet again with after=%5$d. \
+          Use after=%4$d only if you have started a new task since.""";
+    } else {
+      text =
+          """
+          An earlier conversation or task completed %s#%d %s, so its outcome and payloads are old. \
+          Start a new generation: call meet again with after=%d. \
+          (Use after=%d only if you called meet here before in this conversation and never got \
+          the outcome.)""";
+    }
+    return "Nothing was done. "
+        + text.formatted(
             syncId,
             unclear.completed(),
             TimeText.ago(unclear.completedAt(), now),
-            unclear.tookPart() ? "with" : "without",
             unclear.newest(),
             unclear.completed() - 1);
   }
@@ -66,6 +103,14 @@ public record MeetAnswer(
   /** Returns what an agent waits for. */
   public static String waiting(SyncStatus point) {
     return "Waiting for %s in %s".formatted(SentenceParts.list(point.missing()), generation(point));
+  }
+
+  /** Returns a clause that says when a generation times out; empty if no deadline is running. */
+  public static String deadline(SyncStatus point, Instant now) {
+    return point
+        .deadline()
+        .map(time -> ", which times out " + TimeText.until(time, now))
+        .orElse("");
   }
 
   /** Returns the cause first, since it decides what the agent should do. */
@@ -77,18 +122,26 @@ public record MeetAnswer(
                     "%s For your user: %s ".formatted(why.summary().get(0), why.summary().get(1)))
             .orElse("")
         + state()
-        + (cause.flatMap(Cause::fix).isPresent()
-            ? " If the team can do without a missing agent, call propose first."
-            : "");
+        + proposal();
+  }
+
+  /** Suggests {@code propose} for the agents that are missing here and are not going to arrive. */
+  private String proposal() {
+    List<String> absent =
+        cause.filter(why -> NOT_COMING.contains(why.kind()) && why.fix().isPresent()).stream()
+            .flatMap(why -> why.agents().stream())
+            .filter(missing()::contains)
+            .toList();
+    return absent.isEmpty()
+        ? ""
+        : " If the team can do without %s, call propose first."
+            .formatted(SentenceParts.list(absent));
   }
 
   private String state() {
     if (result.isEmpty()) {
       return "Still %s%s. Do not go on yet. Call meet again with after=%d."
-          .formatted(
-              waiting(point).replaceFirst("W", "w"),
-              point.deadline().map(this::deadline).orElse(""),
-              after());
+          .formatted(waiting(point).replaceFirst("W", "w"), deadline(point, now), after());
     }
     SyncResult end = result.get();
     return end.success()
@@ -99,12 +152,15 @@ public record MeetAnswer(
                 SentenceParts.list(end.arrived()),
                 without(end),
                 after())
-        : "%s %s%s. Do not go on; the others do not either. To try again: after=%d."
-            .formatted(generation(point), ending(end), without(end), after());
-  }
-
-  private String deadline(Instant time) {
-    return ", which times out " + TimeText.until(time, now);
+        : "%s %s%s. Do not go on; the others do not either. To try again: after=%d.%s"
+            .formatted(
+                generation(point),
+                ending(end),
+                without(end),
+                after(),
+                end.outcome() == SyncOutcome.TIMED_OUT
+                    ? " For more time, also pass a longer `timeout`; the default is 30m."
+                    : "");
   }
 
   /** Returns the outcome, with its age if the agent has come later. */

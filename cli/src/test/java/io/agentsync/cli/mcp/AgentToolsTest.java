@@ -5,9 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.agentsync.AgentSynchronizer;
 import io.agentsync.SynchronizedAgentRegistry;
 import io.agentsync.model.AgentInfo;
+import io.agentsync.model.AgentStatus;
 import io.agentsync.model.Proposal;
 import io.agentsync.model.SyncStatus;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
@@ -21,6 +23,7 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 
 /** What the tools tell coding agents. */
@@ -103,9 +106,144 @@ class AgentToolsTest {
 
     assertThat(TestClient.text(meet("a")))
         .matches(
-            "Nothing was done\\. build#1 was completed \\d+s ago, with you\\. To meet again: after=1\\."
-                + " If that was for your present task.*: after=0\\.");
+            "Nothing was done\\. build#1, in which you arrived, was completed \\d+s ago\\."
+                + " To get its outcome, call meet again with after=0\\. Use after=1 only if .*");
     assertThat(build().generation()).isEqualTo(1);
+  }
+
+  @Test
+  void sp19_aNewConversationIsSentToANewGeneration() {
+    List.of("a", "b", "c").forEach(this::meet);
+    client.close();
+    client = new TestClient(directory);
+
+    assertThat(TestClient.text(meet("a")))
+        .startsWith("Nothing was done. An earlier conversation or task completed build#1 ")
+        .contains("Start a new generation: call meet again with after=1.");
+  }
+
+  @Test
+  void sp19_anOutcomeThatWasReturnedIsOld_alsoIfTheServerOutlivesTheConversation() {
+    List.of("a", "b", "c").forEach(this::meet);
+    meet("a", "after", 0);
+
+    assertThat(TestClient.text(meet("a"))).contains("Start a new generation");
+  }
+
+  @Test
+  void sp19_theArrivalOfAnotherConversationInTheSameServerIsOld() {
+    Map<String, ?> call = Map.of("sync_point", "p", "agent", "a", "with", "b", "wait_seconds", 0);
+    client.call("meet", call, Map.of("_meta", Map.of("sessionId", "one")));
+    client.synchronizer().forceCompleteSync("p", "test");
+    client.synchronizer().registry().deregisterAgent("a");
+
+    assertThat(
+            TestClient.text(client.call("meet", call, Map.of("_meta", Map.of("sessionId", "two")))))
+        .contains("Start a new generation");
+  }
+
+  @Test
+  void sp19_anAgentThatWasLeftOutIsNotSaidToHaveArrived() {
+    meet("a");
+    client.synchronizer().forceCompleteSync("build", "test");
+
+    assertThat(TestClient.text(meet("b"))).contains("ago without you", "after=1", "after=0");
+  }
+
+  private Duration timeUntilDeadline() {
+    return Duration.between(build().startedAt().orElseThrow(), build().deadline().orElseThrow());
+  }
+
+  @Test
+  void aTimeoutThatIsANumberMeansSeconds() {
+    assertThat(TestClient.text(meet("a", "timeout", 7200))).startsWith("Still waiting");
+
+    assertThat(build().timeout()).isEqualTo(Duration.ofHours(2));
+  }
+
+  @Test
+  void theAdviceAfterATimeoutGivesMoreTime_alsoIfTheOthersAreNotNamedAgain() {
+    assertThat(TestClient.text(meet("a", "timeout", 0.05, "wait_seconds", 60)))
+        .contains(
+            "TIMED_OUT", "To try again: after=1. For more time, also pass a longer `timeout`");
+
+    for (int repeat = 0; repeat < 2; repeat++) {
+      meet("a", "after", 1, "timeout", "PT2H", "with", List.of());
+      assertThat(timeUntilDeadline()).isCloseTo(Duration.ofHours(2), Duration.ofSeconds(1));
+    }
+  }
+
+  @Test
+  void aTimeoutThatCannotMoveTheDeadlineIsReported() {
+    meet("a");
+
+    assertThat(TestClient.text(meet("b", "timeout", 7200)))
+        .startsWith("Your timeout has no effect, because an earlier deadline is already set.");
+    assertThat(TestClient.text(meet("a", "timeout", 60)))
+        .startsWith("Your timeout has no effect, because a later deadline is already set.");
+    assertThat(timeUntilDeadline()).isCloseTo(Duration.ofMinutes(30), Duration.ofSeconds(1));
+  }
+
+  @Test
+  void anInvalidTimeoutIsRefused_andNothingIsWritten() {
+    for (Object timeout : List.of("soon", 0, -5, true)) {
+      assertThat(TestClient.text(meet("a", "timeout", timeout)))
+          .startsWith("timeout has to be a positive duration")
+          .contains("\"" + timeout + "\"");
+    }
+    assertThat(directory).isEmptyDirectory();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"meet", "status", "diagnose", "extend", "propose"})
+  void everyToolNamesAnUnknownArgument(String tool) {
+    assertThat(client.ask(tool, Map.of("deadline", 5)))
+        .startsWith("Ignored the unknown argument `deadline`; this tool takes ");
+  }
+
+  @Test
+  void anUnknownArgumentIsAlsoNamedInTheFacts_andTheCallCounts() {
+    assertThat(meet("a", "deadline", 5).at("/structuredContent/message").asString())
+        .contains("`deadline`", "timeout", "Still waiting for b, c");
+  }
+
+  @Test
+  void proposeIsSuggestedForAnAgentThatHasFailed() {
+    fail("c");
+
+    assertThat(TestClient.text(meet("a")))
+        .endsWith("If the team can do without c, call propose first.");
+  }
+
+  @Test
+  void proposeIsNotSuggestedForAnAgentThatOnlyWaitsForAFailedOne() {
+    fail("c");
+    meet("b", "sync_point", "review", "with", "c");
+
+    assertThat(TestClient.text(meet("a", "with", "b")))
+        .contains("c has failed")
+        .doesNotContain("propose");
+  }
+
+  @Test
+  void proposeIsNotSuggestedForAMisspelledSyncPoint() {
+    meet("b", "sync_point", "biuld", "with", "a");
+
+    assertThat(TestClient.text(meet("a", "with", "b"))).contains("biuld").doesNotContain("propose");
+  }
+
+  @Test
+  void proposeIsNotSuggestedForAMisspelledAgent() {
+    client.synchronizer().registry().registerAgent("reviewer", "", List.of());
+
+    assertThat(TestClient.text(meet("a", "with", "reveiwer")))
+        .contains("reviewer")
+        .doesNotContain("propose");
+  }
+
+  private void fail(String agent) {
+    client.synchronizer().registry().registerUnattended(agent, "", List.of());
+    client.synchronizer().registry().updateAgentStatus(agent, AgentStatus.ERROR);
   }
 
   @Test

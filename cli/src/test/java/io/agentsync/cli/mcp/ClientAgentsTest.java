@@ -54,6 +54,16 @@ class ClientAgentsTest {
   }
 
   @Test
+  void aConversationThatIsStillWaitingIsNamed_withTheWayToEndIt() {
+    client.call(
+        "meet",
+        Map.of("sync_point", "merge", "agent", "api", "with", "web", "wait_seconds", 0),
+        Map.of("_meta", Map.of("sessionId", "one")));
+
+    assertThat(meet("api", "two", "2")).contains("still waiting at merge#1", "`codex resume one`");
+  }
+
+  @Test
   void r01_aCallWaitsUntilItsNameIsFree() {
     meet("api", "one", "1");
     beginToMeet("api", "two", "2", 60);

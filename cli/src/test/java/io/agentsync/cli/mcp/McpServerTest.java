@@ -15,6 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 
 /** The protocol, by the messages of clients. */
@@ -70,12 +71,12 @@ class McpServerTest {
     assertThat(tools.get("tools")).isNotEmpty();
   }
 
-  @Test
-  void aVersionOfTheFutureIsRefused_andTheErrorNamesAnotherOne() {
+  @ParameterizedTest
+  @ValueSource(strings = {"tools/list", "tools/call", "tasks/get", "subscriptions/listen"})
+  void aVersionOfTheFutureIsRefused_andTheErrorNamesAnotherOne(String method) {
     JsonNode error =
         client
-            .request(
-                "tools/list", "{\"_meta\":{\"io.modelcontextprotocol/protocolVersion\":\"3000\"}}")
+            .request(method, "{\"_meta\":{\"io.modelcontextprotocol/protocolVersion\":\"3000\"}}")
             .get("error");
 
     assertThat(error.get("code").asInt()).isEqualTo(-32022);

@@ -2,6 +2,7 @@ package io.agentsync.cli.mcp;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.agentsync.model.AgentStatus;
 import io.agentsync.model.SyncOptions;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -90,7 +91,7 @@ class MeetTaskTest {
     for (JsonNode state : List.of(created, working)) {
       assertThat(state.get("status").asString()).isEqualTo("working");
       assertThat(state.get("statusMessage").asString())
-          .startsWith("Waiting for b in p#1. End your turn");
+          .matches("Waiting for b in p#1, which times out in (30|29)m.*\\. End your turn.*");
       assertThat(state.get("createdAt")).isEqualTo(created.get("createdAt"));
       assertThat(state.get("lastUpdatedAt").asString()).endsWith("Z");
       assertThat(state.get("ttlMs").isNull()).isTrue();
@@ -130,6 +131,48 @@ class MeetTaskTest {
     }
 
     assertThat(TestClient.text(get(id).get("result"))).contains("TIMED_OUT", "missing: b");
+  }
+
+  @Test
+  void aTaskThatCompletedEarlyKeepsItsResult() {
+    String id = begin();
+    client.synchronizer().registry().registerUnattended("b", "", List.of());
+    client.synchronizer().registry().updateAgentStatus("b", AgentStatus.ERROR);
+    JsonNode completed = get(id);
+
+    assertThat(TestClient.text(completed.get("result"))).contains("b has failed");
+    assertThat(get(id)).isEqualTo(completed);
+    arrive("b", 0);
+    assertThat(get(id)).isEqualTo(completed);
+  }
+
+  @Test
+  void aCancelledTaskStaysCancelled_whenItsAgentArrivesAgain() {
+    String id =
+        meet(Map.of("sync_point", "p", "agent", "a", "with", "b,c")).get("taskId").asString();
+    arrive("b", 0);
+    client.synchronizer().withdraw("p", 1, "a");
+    get(id);
+    arrive("a", 0);
+
+    assertThat(get(id).get("status").asString()).isEqualTo("cancelled");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"tasks/list", "tasks/result"})
+  void methodsThatTheExtensionLacksAreUnknown(String method) {
+    assertThat(request(method, Map.of()).at("/error/code").asInt()).isEqualTo(-32601);
+    assertThat(request(method, Map.of(), Map.of()).at("/error/code").asInt()).isEqualTo(-32601);
+  }
+
+  @Test
+  void aSubscriptionToTasksHasToDeclareTheExtension() {
+    Map<String, ?> filter = Map.of("notifications", Map.of("taskIds", List.of(begin())));
+
+    assertThat(request("subscriptions/listen", filter, Map.of()).at("/error/code").asInt())
+        .isEqualTo(-32021);
+    assertThat(request("subscriptions/listen", filter).get("method").asString())
+        .isEqualTo("notifications/subscriptions/acknowledged");
   }
 
   @Test
