@@ -27,6 +27,12 @@ final class ServerEntry {
   /** The longest call. An agent may wait that long for others. */
   private static final int TIMEOUT_SECONDS = 3600;
 
+  /** Earlier versions did not write this key. */
+  private static final String STARTUP_TIMEOUT = "startup_timeout_sec";
+
+  /** Leaves time to start a JVM on a busy machine. */
+  private static final int STARTUP_SECONDS = 60;
+
   private static final JsonNode EARLIER_VARIABLES =
       JsonOutline.JSON.valueToTree(
           List.of("AGENT_SYNC_STORE", "AGENT_SYNC_RUN", "XDG_STATE_HOME", "JAVA_HOME"));
@@ -50,7 +56,7 @@ final class ServerEntry {
               "XDG_STATE_HOME",
               "JAVA_HOME")
           .forEach(wanted.putArray("env_vars")::add);
-      wanted.put("tool_timeout_sec", TIMEOUT_SECONDS);
+      wanted.put("tool_timeout_sec", TIMEOUT_SECONDS).put(STARTUP_TIMEOUT, STARTUP_SECONDS);
     } else {
       wanted.put("timeout", TIMEOUT_SECONDS * 1000);
     }
@@ -72,9 +78,8 @@ final class ServerEntry {
     if (Stream.of("command", "url", "httpUrl").allMatch(key -> value(key).isMissingNode())) {
       throw file.damaged(editor.offset(path), path + " has no command");
     }
-    boolean fromSetup = wanted.propertyNames().stream().allMatch(editor.get(path)::has);
     for (String key : wanted.propertyNames()) {
-      if (fromSetup && !isCurrent(key) && isEarlier(key) && !editor.isHandwritten(path.then(key))) {
+      if (updates(key)) {
         editor.put(path.then(key), wanted.get(key));
       }
     }
@@ -86,6 +91,16 @@ final class ServerEntry {
                 .formatted(path.then(key), ValueLayout.inline(wanted.get(key))));
       }
     }
+  }
+
+  /** Returns whether {@link #install} writes a key of the existing entry. */
+  boolean updates(String key) {
+    boolean fromSetup =
+        wanted.propertyNames().stream()
+            .allMatch(each -> editor.get(path).has(each) || isEarlier(each));
+    // A missing key can be added if the entry is in our notation, which its command shows.
+    KeyPath present = path.then(value(key).isMissingNode() ? "command" : key);
+    return fromSetup && !isCurrent(key) && isEarlier(key) && !editor.isHandwritten(present);
   }
 
   void remove() {
@@ -106,7 +121,7 @@ final class ServerEntry {
     }
   }
 
-  private JsonNode value(String key) {
+  JsonNode value(String key) {
     return editor.get(path.then(key));
   }
 
@@ -123,6 +138,7 @@ final class ServerEntry {
     return switch (key) {
       case "command" -> isLauncher(value(key).stringValueOpt().orElse(""));
       case "env_vars" -> value(key).equals(EARLIER_VARIABLES);
+      case STARTUP_TIMEOUT -> wanted.has(key) && value(key).isMissingNode();
       default -> false;
     };
   }

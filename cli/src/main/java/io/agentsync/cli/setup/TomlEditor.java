@@ -6,7 +6,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import tools.jackson.databind.JsonNode;
 
-/** Edits a TOML file: appends a table, replaces values in it, and removes it. */
+/** Edits a TOML file: appends a table, adds and replaces values in it, and removes it. */
 final class TomlEditor implements SettingsEditor {
 
   private final FileChange file;
@@ -48,13 +48,30 @@ final class TomlEditor implements SettingsEditor {
 
   @Override
   public void put(KeyPath path, JsonNode value) {
-    if (get(path).isMissingNode()) {
+    if (get(path).isMissingNode() && value.isObject()) {
       appendTable(path, value);
+    } else if (get(path).isMissingNode()) {
+      addKey(path, value);
     } else {
       Statement old = assignment(path).orElseThrow();
       file.replace(old.valueStart(), old.valueEnd(), ValueLayout.inline(value));
     }
     finish("+ " + path + ": " + ValueLayout.inline(value));
+  }
+
+  /** Adds a key below the last one of a table that has a header. */
+  private void addKey(KeyPath path, JsonNode value) {
+    int end =
+        outline.statements().stream()
+            .dropWhile(line -> !line.path().equals(path.parent()))
+            .skip(1)
+            .takeWhile(line -> !line.isHeader())
+            .mapToInt(Statement::end)
+            .max()
+            .orElseThrow();
+    String line = path.last() + " = " + ValueLayout.inline(value);
+    boolean lineEnds = file.text().charAt(end - 1) == '\n';
+    file.replace(end, end, lineEnds ? line + file.newline() : file.newline() + line);
   }
 
   private void appendTable(KeyPath path, JsonNode table) {

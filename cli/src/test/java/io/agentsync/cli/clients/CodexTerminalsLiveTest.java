@@ -51,6 +51,38 @@ class CodexTerminalsLiveTest {
   }
 
   @Test
+  void aConversationWhoseWindowWasClosedDuringMeetEndsAsAdvised() {
+    Terminal closed = project.open(CODEX, "api");
+    closed.begin(CODEX.meet("p", "api", "web", 900));
+    project.await("api waits", () -> project.store().admin().syncPointIds().contains("p"));
+    project.shell("tmux kill-session -t " + closed.name());
+    String id = project.agent("api").orElseThrow().metadata().get(AgentInfo.CONVERSATION);
+
+    Terminal next = project.start(CODEX, "codex");
+    assertThat(next.finish(CODEX.meet("p", "api", "web", 0)))
+        .contains("still waiting at p#1", "`codex resume %s`".formatted(id));
+    Terminal resumed = project.start(CODEX, "codex resume " + id);
+    resumed.press("Escape");
+    resumed.quit();
+    next.becomes("api");
+  }
+
+  @Test
+  void anUnattendedRunWaitsForASlowServer_ifItIsRequired() {
+    project.setUp(CODEX);
+    project.shell(
+        """
+        sed -i /mcp_optional_startup_grace_ms/d ~/.codex/config.toml
+        mv ../bin/sync-diag ../bin/real
+        printf '#!/bin/sh\\nsleep 12; exec real "$@"' >../bin/sync-diag && chmod +x ../bin/sync-diag""");
+    Job job = project.job(CODEX.meet("p", "api", "api", 0));
+    project.shell(
+        "codex exec -c mcp_servers.agent-sync.required=true '%s'".formatted(job.prompt()));
+
+    assertThat(job.read()).contains("COMPLETED");
+  }
+
+  @Test
   void anAgentOfExecEndsWithItsTerminal_andIsBackWithResume() {
     project.setUp(CODEX);
     Terminal api = project.start(CODEX, "sync-diag exec api -- codex");

@@ -13,6 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
 
 /** Setup tells its own work, also that of other versions, from that of users. */
 class ClientSetupTest {
@@ -58,6 +59,25 @@ class ClientSetupTest {
     assertThat(files.instructions()).hasSameTextualContentAs(fresh.files().instructions());
     assertThat(JsonOutline.JSON.readTree(files.hooks()))
         .isEqualTo(JsonOutline.JSON.readTree(fresh.files().hooks()));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"", "\n", "\nrequired = true\n\n[mcp_servers.agent-sync.env]\nA = 'b'\n"})
+  void anEarlierServerGetsTheStartupTimeout(String end) throws IOException {
+    write(files.servers(), EARLIER_SERVER.strip() + end);
+    codex.install(false);
+
+    JsonNode server =
+        SettingsEditor.of(FileChange.read(files.servers())).get(ServerEntry.path(Client.CODEX));
+    assertThat(server.path("startup_timeout_sec").asInt(0)).isEqualTo(60);
+  }
+
+  @Test
+  void anUpdateKeepsTheStartupTimeoutOfTheUser() throws IOException {
+    write(files.servers(), EARLIER_SERVER + "startup_timeout_sec = 5\n");
+    codex.install(false);
+
+    assertThat(files.servers()).content().endsWith("startup_timeout_sec = 5\n");
   }
 
   @Test
