@@ -14,8 +14,21 @@ public final class SetupException extends RuntimeException {
 
   private static final long serialVersionUID = 1L;
 
+  private final String fault;
+
   SetupException(String message) {
     super(message);
+    this.fault = message;
+  }
+
+  private SetupException(String fault, String advice) {
+    super(fault + ". " + advice);
+    this.fault = fault;
+  }
+
+  /** Returns what is wrong, without the advice for a run of setup. */
+  String fault() {
+    return fault;
   }
 
   /** Returns the error for a file that the system refuses to read or write. */
@@ -25,13 +38,14 @@ public final class SetupException extends RuntimeException {
 
   static SetupException refused(Path file, String reason) {
     return new SetupException(
-        "cannot change %s (%s). Nothing was changed; correct that first.".formatted(file, reason));
+        "cannot change %s (%s)".formatted(file, reason),
+        "Nothing was changed; correct that first.");
   }
 
   static SetupException damaged(Path file, long line, String fault) {
     return new SetupException(
-        "%s is damaged (line %d: %s). Nothing was changed; correct it first."
-            .formatted(file, line, fault));
+        "%s is damaged (line %d: %s)".formatted(file, line, fault),
+        "Nothing was changed; correct it first.");
   }
 
   private static String reason(IOException cause) {
