@@ -5,6 +5,7 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * Why agents wait, or have waited in vain. Causes that follow from another one are left out.
@@ -62,11 +63,17 @@ public record Cause(
         waits, others);
   }
 
-  /** Returns two lines for a log: the cause with its evidence, and the next step. */
+  /**
+   * Returns two lines for a log: the cause with its evidence, and the next step. For a deadlock,
+   * the second line has each way out, since only the user can tell which one is right.
+   */
   public List<String> summary() {
     String chain = waits.size() > 1 ? "; " + String.join("; ", waits) : "";
     String next =
-        remedies.stream().findFirst().map(best -> best.advice() + " " + best.line()).orElse("");
+        remedies.stream()
+            .limit(kind == CauseKind.DEADLOCK && !over ? remedies.size() : 1)
+            .map(step -> step.advice() + " " + step.line())
+            .collect(Collectors.joining("; "));
     return List.of("%s: %s%s.".formatted(message, evidence, chain), next.strip());
   }
 
@@ -87,12 +94,23 @@ public record Cause(
 
   /**
    * Returns the first remedy that is a command; empty if the wait is over, all seems well, or the
-   * missing agent may only need an answer.
+   * missing agent may only need an answer. An abort that prepares a change of the team is left out,
+   * because it helps only if a person also corrects the agents.
    */
   public Optional<Remedy> fix() {
     return over || !urgent() || CAREFUL.contains(kind)
         ? Optional.empty()
-        : remedies.stream().filter(remedy -> !remedy.command().isEmpty()).findFirst();
+        : remedies.stream()
+            .filter(remedy -> !remedy.command().isEmpty() && !preparesNewTeam(remedy))
+            .findFirst();
+  }
+
+  private boolean preparesNewTeam(Remedy remedy) {
+    List<String> words = remedy.command();
+    int subcommand = words.indexOf("--store") == 1 ? 3 : 1;
+    return kind != CauseKind.MISSPELT_SYNC_POINT
+        && words.size() > subcommand
+        && words.get(subcommand).equals("abort");
   }
 
   /** Returns whether it concerns a sync point. */

@@ -12,19 +12,30 @@ public class SyncFailedException extends AgentSyncException {
   public SyncFailedException(SyncResult result) {
     this(
         result,
-        " \"sync-diag diagnose %1$s\", run on its store, or diagnoseSyncIssues(\"%1$s\") explains it."
-            .formatted(result.syncId()));
+        " \"sync-diag diagnose %1$s%2$s\", run on its store, or diagnoseSyncIssues(\"%1$s\") explains it."
+            .formatted(
+                result.syncId(),
+                result.cause().flatMap(Cause::run).map(run -> " --run " + run).orElse("")));
   }
 
   /** Creates the exception with a way out, which ends its message. */
   public SyncFailedException(SyncResult result, String advice) {
-    super(message(result) + advice);
+    super(message(result) + (endsWithCommand(result) ? "\n" + advice.strip() : advice));
     this.result = result;
   }
 
   /** Returns the result, with the missing agents and the payloads of the others. */
   public SyncResult result() {
     return result;
+  }
+
+  /** A command has to end its line, so that it can be pasted. */
+  private static boolean endsWithCommand(SyncResult result) {
+    return result
+        .cause()
+        .flatMap(cause -> cause.remedies().stream().findFirst())
+        .filter(remedy -> !remedy.command().isEmpty())
+        .isPresent();
   }
 
   private static String message(SyncResult result) {

@@ -116,7 +116,15 @@ final class DiagnoseCommand extends Mode<ExitCode> {
         return yes || call.agrees("Run it now?") ? call.run(remedy.get().command()) : code;
       }
     }
-    call.printNote("There is nothing that a command could fix.");
+    boolean offered =
+        causes.stream()
+            .filter(cause -> cause.urgent() && !cause.over())
+            .flatMap(cause -> cause.remedies().stream())
+            .anyMatch(remedy -> !remedy.command().isEmpty());
+    call.printNote(
+        offered
+            ? "--fix has changed nothing, because the right step depends on your agents. Follow the advice above."
+            : "There is nothing that a command could fix.");
     return code;
   }
 }

@@ -163,8 +163,7 @@ record CauseText(
               "Use either %s or %s in all agents".formatted(agents, fact(Fact.NAME));
           case MISSPELT_SYNC_POINT, WAITS_FOR_ITSELF -> "Use one spelling in all agents";
           case DIFFERENT_SETS ->
-              "Let all agents name the same %s and start %s again"
-                  .formatted(sameTeam() ? "quorum" : "team", agents);
+              "Give every agent the same %s and restart %s".formatted(disputedSetting(), agents);
           case SILENT -> "Check whether %s hangs, and if so start it again".formatted(located);
           case BUSY -> "Wait for " + agents;
           case ABORTED ->
@@ -186,12 +185,38 @@ record CauseText(
                       first(), fact(Fact.PROCESS).replaceFirst("^pid (\\d+)", "\"kill -CONT $1\""));
           case DUPLICATE_AGENT -> "Give each process its own name, or each job its own run";
           case DEADLINE_PASSED, TIMEOUT_TOO_SHORT -> over ? "Use a longer timeout" : "";
-          case DEADLOCK -> over ? "Let all agents use these sync points in the same order" : "";
+          case DEADLOCK ->
+              over
+                  ? "Make sure that all agents use these sync points in the same order and the same number of times"
+                  : "";
           case DEADLINE_NEAR, DAMAGED -> "";
         };
     return step.isEmpty()
         ? ""
         : step + (over && severity == Severity.ERROR ? ", then call again." : ".");
+  }
+
+  /** Returns the sentence with which the advice after a refusal begins. */
+  String sameSetting() {
+    return "Give every agent the same %s.".formatted(disputedSetting());
+  }
+
+  /** Returns what a refused agent and the others disagree on. */
+  String disputedSetting() {
+    if (sameTeam()) {
+      return "quorum";
+    }
+    // An agent may name a part of the team, so such an agent was refused for its quorum.
+    return names(Fact.TEAM).containsAll(names(Fact.NAMES)) ? "team and quorum" : "team";
+  }
+
+  /** Returns whether the team has a place for the refused agent; true if that is not known. */
+  boolean refusedAgentIsRequired() {
+    return names(Fact.TEAM).contains(first()) || fact(Fact.TEAM).endsWith("...");
+  }
+
+  private List<String> names(Fact fact) {
+    return List.of(fact(fact).split(", ", -1));
   }
 
   /** Returns one sentence for each wait that the cause leads to. */
@@ -262,7 +287,7 @@ record CauseText(
     return run.map(name -> "in run " + name).orElse("without a run");
   }
 
-  private String agents() {
+  String agents() {
     return some(cause.agents(), number(Fact.MORE));
   }
 

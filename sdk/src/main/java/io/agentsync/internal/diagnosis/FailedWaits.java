@@ -6,6 +6,8 @@ import io.agentsync.internal.syncpoint.CauseFacts;
 import io.agentsync.internal.syncpoint.CauseFacts.Fact;
 import io.agentsync.internal.syncpoint.End;
 import io.agentsync.internal.syncpoint.Generation;
+import io.agentsync.internal.syncpoint.JoinRequest;
+import io.agentsync.internal.syncpoint.SyncPoint;
 import io.agentsync.internal.syncpoint.SyncStatuses;
 import io.agentsync.model.Cause;
 import io.agentsync.model.CauseKind;
@@ -114,7 +116,22 @@ public final class FailedWaits {
         .with(Fact.TEAM, required);
   }
 
-  /** Returns a cause that concerns one call: a refusal, or a warning about its outcome. */
+  /** Returns the cause of a call that was refused, with what it takes to be accepted. */
+  public static Cause ofRefusal(
+      JoinRequest call, SyncResult result, SyncPoint state, Optional<String> run, Instant now) {
+    CauseFacts facts = refusal(call.agent(), call.expected(), result.required());
+    CauseText text = new CauseText(facts, Severity.ERROR, run, now, false);
+    long number = result.generation();
+    TeamChange change = new TeamChange(call.syncId(), number, run, state.boundSpec().isPresent());
+    Remedy remedy =
+        state.generation(number).filter(Generation::open).isPresent()
+            ? change.afterRefusal(text)
+            : change.withoutOpenGeneration(
+                text, state.ended(number).filter(ended -> ended.outcome().success()).isPresent());
+    return ofCall(facts, result, run, now).with(List.of(remedy));
+  }
+
+  /** Returns a cause that concerns one call, such as a warning about its outcome. */
   public static Cause ofCall(
       CauseFacts facts, SyncResult result, Optional<String> run, Instant now) {
     Severity severity = result.success() ? Severity.WARNING : Severity.ERROR;

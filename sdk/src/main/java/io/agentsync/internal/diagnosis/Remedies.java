@@ -3,13 +3,20 @@ package io.agentsync.internal.diagnosis;
 import static io.agentsync.internal.diagnosis.Phrases.some;
 
 import io.agentsync.internal.deadlock.WaitAnalysis.WaitRoot;
+import io.agentsync.internal.syncpoint.CauseFacts;
+import io.agentsync.internal.syncpoint.CauseFacts.Fact;
 import io.agentsync.model.CauseKind;
 import io.agentsync.model.Remedy;
 import io.agentsync.model.SyncStatus;
+import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * Chooses what to do about a cause. Commands name the generation, so that they do nothing if they
@@ -19,6 +26,12 @@ final class Remedies {
 
   private static final int MOST_COMMANDS = 3;
 
+  private static final Duration LEAST_EXTENSION = Duration.ofMinutes(30);
+
+  /** The causes in which the team of the open generation may be the mistake. */
+  private static final Set<CauseKind> WRONG_TEAM =
+      Set.of(CauseKind.DIFFERENT_SETS, CauseKind.MISSPELT_AGENT, CauseKind.WAITS_FOR_ITSELF);
+
   private final Function<String, Facts> points;
 
   Remedies(Function<String, Facts> points) {
@@ -27,17 +40,57 @@ final class Remedies {
 
   /** Returns the ways to end a wait, the best first. */
   List<Remedy> of(CauseText cause, WaitRoot where) {
-    List<Remedy> remedies = new ArrayList<>();
-    String advice = cause.advice();
-    if (!advice.isEmpty()) {
-      remedies.add(new Remedy(advice, List.of()));
+    List<Remedy> remedies = new ArrayList<>(teamChanges(cause, where));
+    if (remedies.isEmpty() && !cause.advice().isEmpty()) {
+      remedies.add(new Remedy(cause.advice(), List.of()));
     }
-    remedies.addAll(commands(cause.cause().kind(), where));
+    for (Remedy next : commands(cause, where)) {
+      if (next.command().isEmpty()
+          || remedies.stream().noneMatch(earlier -> earlier.command().equals(next.command()))) {
+        remedies.add(next);
+      }
+    }
     return remedies;
   }
 
-  private List<Remedy> commands(CauseKind kind, WaitRoot where) {
-    SyncStatus point = status(where.syncId());
+  /** Returns the advice with its command, if an open generation would keep it from working. */
+  private List<Remedy> teamChanges(CauseText cause, WaitRoot where) {
+    CauseKind kind = cause.cause().kind();
+    List<Remedy> found = new ArrayList<>();
+    for (Facts point : facts(where)) {
+      SyncStatus status = point.status();
+      List<String> missing = missing(status, where);
+      // An overdue generation is ended by the next call.
+      if (missing.isEmpty() || point.overdue()) {
+        continue;
+      }
+      TeamChange change =
+          new TeamChange(
+              status.syncId(), status.generation(), status.run(), point.past().usage().declared());
+      Remedy remedy;
+      if (kind == CauseKind.DIFFERENT_SETS && hasRefused(point, missing)) {
+        remedy = change.afterRefusal(cause);
+      } else if (kind == CauseKind.WAITS_FOR_ITSELF && !point.quorum()) {
+        String words = "%s To let the open generation complete, excuse the name %s:";
+        remedy =
+            command(
+                words.formatted(cause.advice(), missing.get(0)), "excuse", status, missing.get(0));
+      } else if (kind == CauseKind.MISSPELT_AGENT || kind == CauseKind.WAITS_FOR_ITSELF) {
+        remedy = change.afterTypo(cause);
+      } else {
+        continue;
+      }
+      found.add(found.isEmpty() ? remedy : new Remedy(andAt(status), remedy.command()));
+    }
+    return firstOf(found);
+  }
+
+  private static boolean hasRefused(Facts point, List<String> agents) {
+    return point.mismatches().stream().anyMatch(refusal -> agents.contains(refusal.agent()));
+  }
+
+  private List<Remedy> commands(CauseText cause, WaitRoot where) {
+    CauseKind kind = cause.cause().kind();
     if (kind == CauseKind.DAMAGED) {
       return List.of(
           new Remedy("Find out what else writes there:", List.of("sync-diag", "doctor")));
@@ -46,13 +99,13 @@ final class Remedies {
       return List.of();
     }
     if (where.syncIds().stream().anyMatch(this::overdue)) {
-      // Any other repair would find it timed out.
-      return moreTime(where);
+      // Any other repair would find it timed out. More time would also keep a wrong team in place.
+      return WRONG_TEAM.contains(kind) ? List.of() : moreTime(where);
     }
     return switch (kind) {
-      case DEADLOCK -> List.of(breakUp(where));
+      case DEADLOCK -> DeadlockExits.of(where.agents(), facts(where), MOST_COMMANDS);
       case MISSPELT_SYNC_POINT -> {
-        SyncStatus smallest = smaller(where);
+        SyncStatus smallest = smallerSpelling(cause.cause(), where);
         yield List.of(
             command(
                 "To call %s back from %s:".formatted(some(smallest.arrived()), smallest.syncId()),
@@ -60,19 +113,28 @@ final class Remedies {
                 smallest));
       }
       case DEADLINE_NEAR, TIMEOUT_TOO_SHORT -> {
-        SyncStatus pressed =
-            where.syncIds().stream()
-                .map(points)
-                .filter(Facts::nearDeadline)
-                .map(Facts::status)
-                .findFirst()
-                .orElse(point);
-        List<Remedy> remedies = new ArrayList<>(List.of(extend("Give it more time:", pressed)));
-        remedies.addAll(without(where));
-        yield remedies;
+        List<Facts> pressed = facts(where).stream().filter(Facts::nearDeadline).toList();
+        List<Remedy> remedies = new ArrayList<>();
+        for (Facts point : pressed.isEmpty() ? List.of(points.apply(where.syncId())) : pressed) {
+          remedies.add(
+              extend(remedies.isEmpty() ? "Give it more time:" : andAt(point.status()), point));
+        }
+        yield Stream.concat(firstOf(remedies).stream(), without(where).stream()).toList();
       }
       default -> without(where);
     };
+  }
+
+  private List<Facts> facts(WaitRoot where) {
+    return where.syncIds().stream().map(points).toList();
+  }
+
+  private static List<String> missing(SyncStatus point, WaitRoot where) {
+    return point.missing().stream().filter(where.agents()::contains).toList();
+  }
+
+  private static String andAt(SyncStatus point) {
+    return "And at %s:".formatted(point.syncId());
   }
 
   private boolean overdue(String syncId) {
@@ -82,21 +144,21 @@ final class Remedies {
   private List<Remedy> moreTime(WaitRoot where) {
     List<Remedy> found = new ArrayList<>();
     for (String syncId : where.syncIds()) {
-      if (overdue(syncId) && found.size() < MOST_COMMANDS) {
+      if (overdue(syncId)) {
         String words =
             found.isEmpty()
                 ? "The deadline of %s has passed. Give it more time first:"
                 : "The same for %s:";
-        found.add(extend(words.formatted(syncId), status(syncId)));
+        found.add(extend(words.formatted(syncId), points.apply(syncId)));
       }
     }
-    return found;
+    return firstOf(found);
   }
 
   static Remedy cleanup(SyncStatus point) {
     return new Remedy(
         "To remove failed sync points from the list:",
-        words(List.of("cleanup", "--state", "error"), point));
+        words(List.of("cleanup", "--state", "error"), point.run()));
   }
 
   private SyncStatus status(String syncId) {
@@ -107,12 +169,8 @@ final class Remedies {
   private List<Remedy> without(WaitRoot where) {
     List<Remedy> found = new ArrayList<>();
     for (String syncId : where.syncIds()) {
-      if (found.size() == MOST_COMMANDS) {
-        break;
-      }
       Facts facts = points.apply(syncId);
-      List<String> missing =
-          facts.status().missing().stream().filter(where.agents()::contains).toList();
+      List<String> missing = missing(facts.status(), where);
       String words = found.isEmpty() ? "Or continue without %s:" : "And at %2$s:";
       if (missing.size() == 1 && !facts.quorum()) {
         found.add(
@@ -123,57 +181,57 @@ final class Remedies {
         found.add(command(words.formatted("them", syncId), "force", facts.status()));
       }
     }
-    return found;
+    return firstOf(found);
   }
 
-  /** Returns how to let the agents of a deadlock go on: one wait has to do without the others. */
-  private Remedy breakUp(WaitRoot where) {
-    for (String syncId : where.syncIds()) {
-      Facts facts = points.apply(syncId);
-      SyncStatus point = facts.status();
-      boolean inCircle =
-          where.agents().containsAll(point.missing())
-              && point.arrived().stream().anyMatch(where.agents()::contains);
-      if (inCircle && point.missing().size() == 1 && !facts.quorum()) {
-        String other = point.missing().iterator().next();
-        return command(
-            "Let %s continue without %s:".formatted(some(point.arrived()), other),
-            "excuse",
-            point,
-            other);
-      }
+  /** Shortens a list with one command for each sync point, and says so. */
+  private static List<Remedy> firstOf(List<Remedy> all) {
+    if (all.size() <= MOST_COMMANDS) {
+      return all;
     }
-    SyncStatus first = status(where.syncId());
-    return command("Let %s continue:".formatted(some(first.arrived())), "force", first);
+    List<Remedy> first = new ArrayList<>(all.subList(0, MOST_COMMANDS));
+    String words = "These are the first %d of %d sync points. Diagnose again to get the next ones.";
+    first.add(new Remedy(words.formatted(MOST_COMMANDS, all.size()), List.of()));
+    return first;
   }
 
-  private static Remedy extend(String words, SyncStatus point) {
-    return command(words, "extend", point, "30m");
+  /** Adds half of the time so far, and at least as much as the sync point usually takes. */
+  private static Remedy extend(String words, Facts point) {
+    Duration more =
+        Collections.max(
+            List.of(
+                LEAST_EXTENSION,
+                point.whole().dividedBy(2),
+                point.past().usual().orElse(Duration.ZERO)));
+    return command(words, "extend", point.status(), more.toMinutes() + "m");
   }
 
-  /** Returns the sync point where fewer agents wait: they are called back. */
-  private SyncStatus smaller(WaitRoot where) {
+  /** Returns the spelling where fewer agents wait: they are called back. */
+  private SyncStatus smallerSpelling(CauseFacts cause, WaitRoot where) {
+    List<String> spellings =
+        Stream.of(Fact.POINT, Fact.NAME).flatMap(fact -> cause.get(fact).stream()).toList();
     return where.syncIds().stream()
+        .filter(spellings::contains)
         .map(this::status)
         .min(
             Comparator.<SyncStatus>comparingInt(point -> point.arrived().size())
                 .thenComparing(SyncStatus::syncId, Comparator.reverseOrder()))
-        .orElseThrow();
+        .orElseGet(() -> status(where.syncId()));
   }
 
-  private static Remedy command(String words, String mode, SyncStatus point, String... more) {
+  static Remedy command(String words, String mode, SyncStatus point, String... more) {
     List<String> command = new ArrayList<>();
     command.add(mode);
     command.add(point.syncId() + "#" + point.generation());
     command.addAll(List.of(more));
-    return new Remedy(words, words(command, point));
+    return new Remedy(words, words(command, point.run()));
   }
 
-  private static List<String> words(List<String> command, SyncStatus point) {
+  static List<String> words(List<String> command, Optional<String> run) {
     List<String> words = new ArrayList<>();
     words.add("sync-diag");
     words.addAll(command);
-    point.run().ifPresent(run -> words.addAll(List.of("--run", run)));
+    run.ifPresent(name -> words.addAll(List.of("--run", name)));
     return words;
   }
 }

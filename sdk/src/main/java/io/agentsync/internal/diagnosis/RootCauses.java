@@ -216,6 +216,8 @@ public final class RootCauses {
     return List.of(
         cause.kind(),
         cause.get(Fact.NAME),
+        // Each stopped process needs a command of its own.
+        cause.get(Fact.PROCESS).filter(process -> cause.kind() == CauseKind.STOPPED),
         cause.get(Fact.TEXT).filter(text -> !ended),
         cause.get(Fact.ACTION).filter(text -> !ended));
   }

@@ -2,10 +2,13 @@ package io.agentsync.internal.diagnosis;
 
 import io.agentsync.internal.syncpoint.End;
 import io.agentsync.internal.syncpoint.Generation;
+import io.agentsync.internal.syncpoint.SyncPoint;
 import io.agentsync.model.SyncOutcome;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -18,16 +21,37 @@ import java.util.TreeSet;
  * @param usual the median time from the first arrival to the end of the completed generations;
  *     empty if there are fewer than three
  * @param previous the last of them, unless all agents had arrived there and it was completed
+ * @param usage how the sync point has been used; known only while a generation is open
  */
 public record TrackRecord(
-    int failures, Set<String> missing, Optional<Duration> usual, Optional<Generation> previous) {
+    int failures,
+    Set<String> missing,
+    Optional<Duration> usual,
+    Optional<Generation> previous,
+    Usage usage) {
 
   /** A past of which nothing is known. */
   public static final TrackRecord NONE =
-      new TrackRecord(0, Set.of(), Optional.empty(), Optional.empty());
+      new TrackRecord(0, Set.of(), Optional.empty(), Optional.empty(), Usage.NONE);
 
   private static final int ENOUGH = 3;
   private static final int MOST = 200;
+
+  /**
+   * How a sync point has been used.
+   *
+   * @param passes the number of completed generations in which each agent had arrived
+   * @param since the first generation that was counted; earlier ones are archived
+   * @param declared whether a declaration binds its team
+   */
+  record Usage(Map<String, Integer> passes, long since, boolean declared) {
+    static final Usage NONE = new Usage(Map.of(), 1, false);
+
+    /** Returns about how often it has completed, archived generations included. */
+    long rounds() {
+      return since - 1 + passes.values().stream().max(Integer::compare).orElse(0);
+    }
+  }
 
   /** Judges the last of some ended generations, the oldest first. */
   public static TrackRecord of(List<Generation> all) {
@@ -55,7 +79,28 @@ public record TrackRecord(
         missing,
         usual(generations),
         previous.filter(
-            last -> !last.completed() || !last.arrived().equals(last.spec().required())));
+            last -> !last.completed() || !last.arrived().equals(last.spec().required())),
+        Usage.NONE);
+  }
+
+  /** Adds how a sync point has been used, if it is open. */
+  public TrackRecord withUsageOf(SyncPoint point) {
+    if (point.open().isEmpty()) {
+      return this;
+    }
+    Map<String, Integer> passes = new HashMap<>();
+    for (Generation generation : point.generations()) {
+      if (generation.completed()) {
+        generation.arrived().forEach(agent -> passes.merge(agent, 1, Integer::sum));
+      }
+    }
+    long since = point.generations().get(0).number();
+    return new TrackRecord(
+        failures,
+        missing,
+        usual,
+        previous,
+        new Usage(passes, since, point.boundSpec().isPresent()));
   }
 
   /** Returns whether an agent fails again and again, with some more failures. */

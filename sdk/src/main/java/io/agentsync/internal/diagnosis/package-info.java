@@ -4,7 +4,8 @@
  * <ul>
  *   <li>Facts: {@link io.agentsync.internal.diagnosis.Facts}.
  *   <li>Causes: {@code RootCauses} finds them, with {@code AbsentAgents} for the state of one
- *       agent. {@code CauseText} and {@code Remedies} put them in words.
+ *       agent. {@code CauseText} and {@code Remedies} put them in words, with {@code TeamChange}
+ *       and {@code DeadlockExits} for the advice on a wrong team and on a deadlock.
  *   <li>The story of a journal: {@code JournalExplainer}.
  *   <li>Wording that they share: {@code Phrases}.
  * </ul>

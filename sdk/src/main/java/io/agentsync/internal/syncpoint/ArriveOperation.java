@@ -1,6 +1,5 @@
 package io.agentsync.internal.syncpoint;
 
-import io.agentsync.model.AgentSyncException;
 import io.agentsync.model.Moment;
 import io.agentsync.model.SyncOutcome;
 import io.agentsync.model.SyncResult;
@@ -49,7 +48,7 @@ public record ArriveOperation(JoinRequest request, Operation<SyncResult> join)
 
   private Step<SyncStatus> done(SyncResult result, SyncPoint point, Moment now) {
     if (result.outcome() == SyncOutcome.MISMATCH) {
-      throw new AgentSyncException(result.reason().orElseThrow());
+      throw new RefusedArrival(request, result);
     }
     Generation ended =
         point

@@ -1,0 +1,89 @@
+package io.agentsync.internal.diagnosis;
+
+import static io.agentsync.internal.diagnosis.Phrases.some;
+
+import io.agentsync.model.Remedy;
+import io.agentsync.model.SyncStatus;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/**
+ * Lists the ways out of a deadlock: at each of its sync points, the waiting agents can continue
+ * without the missing ones. The store cannot prove which way lets all agents finish, so each comes
+ * with the number of times that the agents have passed that sync point.
+ */
+final class DeadlockExits {
+
+  private static final int MOST_COUNTS = 3;
+
+  private DeadlockExits() {}
+
+  /**
+   * Returns the ways out, the most used sync point first. That one is usually in a loop, which the
+   * missing agents have left for good.
+   *
+   * @param agents the agents that are waiting for each other
+   * @param points the sync points that the deadlock blocks
+   */
+  static List<Remedy> of(Set<String> agents, List<Facts> points, int most) {
+    List<Facts> cycle =
+        points.stream()
+            .filter(point -> !Collections.disjoint(agents, point.status().arrived()))
+            .filter(point -> !Collections.disjoint(agents, point.status().missing()))
+            .sorted(
+                Comparator.<Facts>comparingLong(point -> point.past().usage().rounds()).reversed())
+            .limit(most)
+            .toList();
+    List<Remedy> exits = new ArrayList<>();
+    for (Facts point : cycle) {
+      exits.add(exit(exits.isEmpty() ? "Let" : "Or let", point, agents));
+    }
+    return exits;
+  }
+
+  private static Remedy exit(String let, Facts point, Set<String> agents) {
+    SyncStatus status = point.status();
+    List<String> stuck = status.missing().stream().filter(agents::contains).toList();
+    boolean excuse = stuck.size() == 1 && !point.quorum();
+    String words =
+        "%s %s continue without %s at %s (%s):"
+            .formatted(
+                let,
+                some(status.arrived()),
+                some(excuse ? stuck : status.missing()),
+                status.syncId(),
+                passes(point));
+    return excuse
+        ? Remedies.command(words, "excuse", status, stuck.get(0))
+        : Remedies.command(words, "force", status);
+  }
+
+  /** Returns such as {@code a has passed it 3 times, b and c 2 times}. */
+  private static String passes(Facts point) {
+    TrackRecord.Usage usage = point.past().usage();
+    Map<Integer, Set<String>> byCount = new TreeMap<>(Comparator.reverseOrder());
+    for (String agent : point.status().required()) {
+      byCount
+          .computeIfAbsent(usage.passes().getOrDefault(agent, 0), count -> new TreeSet<>())
+          .add(agent);
+    }
+    List<String> parts = new ArrayList<>();
+    byCount.forEach(
+        (count, agents) -> {
+          String verb = agents.size() == 1 ? " has passed it" : " have passed it";
+          parts.add(
+              some(agents)
+                  + (parts.isEmpty() ? verb : "")
+                  + (count == 1 ? " once" : " %d times".formatted(count)));
+        });
+    return (usage.since() > 1 ? "since generation %d, ".formatted(usage.since()) : "")
+        + String.join(", ", parts.subList(0, Math.min(MOST_COUNTS, parts.size())))
+        + (parts.size() > MOST_COUNTS ? ", the others less often" : "");
+  }
+}

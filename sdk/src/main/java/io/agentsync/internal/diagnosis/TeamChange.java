@@ -1,0 +1,68 @@
+package io.agentsync.internal.diagnosis;
+
+import io.agentsync.model.Remedy;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The advice for agents that have to change their team or quorum. A generation keeps both until it
+ * ends, and a declaration keeps them for later generations too (SP-2), so correcting the agents is
+ * not enough.
+ *
+ * @param generation the generation that has the old team
+ * @param declared whether a declaration binds the sync point
+ */
+record TeamChange(String syncId, long generation, Optional<String> run, boolean declared) {
+
+  private static final String DECLARE = "declare %s again with createSyncPoint";
+
+  /** Returns the advice for agents that the open generation has refused. */
+  Remedy afterRefusal(CauseText cause) {
+    String setting = cause.disputedSetting();
+    return abort(
+        cause.refusedAgentIsRequired()
+            ? "%s If generation %d of %s has the right one, restart only %s. Otherwise,"
+                .formatted(cause.sameSetting(), generation, syncId, cause.agents())
+            : "%s To add %s to the team,".formatted(cause.sameSetting(), cause.agents()),
+        setting);
+  }
+
+  /** Returns the advice for an open generation that waits for a name that no agent uses. */
+  Remedy afterTypo(CauseText cause) {
+    return abort("%s If %s is the typo,".formatted(cause.advice(), cause.agents()), "name");
+  }
+
+  /**
+   * Returns the advice for an agent that was refused although no generation is open.
+   *
+   * @param completed whether the call was for a generation that had completed
+   */
+  Remedy withoutOpenGeneration(CauseText cause, boolean completed) {
+    String setting = cause.disputedSetting();
+    String advice;
+    if (completed && run.isPresent()) {
+      advice =
+          "%s Generation %d of %s has already completed in run %s, so use a new run to change the %s."
+              .formatted(cause.sameSetting(), generation, syncId, run.get(), setting);
+    } else if (declared) {
+      advice =
+          "%s To change the declared %s, %s."
+              .formatted(cause.sameSetting(), setting, DECLARE.formatted(syncId));
+    } else {
+      advice = cause.advice();
+    }
+    return new Remedy(advice, List.of());
+  }
+
+  private Remedy abort(String condition, String setting) {
+    return new Remedy(
+        "%s abort %s#%d, which still requires the old %s, and then %srestart all agents:"
+            .formatted(
+                condition,
+                syncId,
+                generation,
+                setting,
+                declared ? DECLARE.formatted(syncId) + " and " : ""),
+        Remedies.words(List.of("abort", syncId + "#" + generation), run));
+  }
+}
