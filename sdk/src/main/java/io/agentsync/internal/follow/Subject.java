@@ -44,7 +44,8 @@ public record Subject(
                     name,
                     status.inRun(name.space().run()),
                     reading.state().newest(),
-                    TrackRecord.of(generations.subList(0, Math.max(0, generations.size() - 1))),
+                    TrackRecord.of(generations.subList(0, Math.max(0, generations.size() - 1)))
+                        .withUsageOf(reading.state()),
                     seen(name, generations),
                     reading.problems()));
   }
