@@ -4,6 +4,7 @@ import io.agentsync.internal.follow.JournalFollower;
 import io.agentsync.internal.syncpoint.Generation;
 import io.agentsync.internal.syncpoint.JoinOperation;
 import io.agentsync.internal.syncpoint.Operation.Step;
+import io.agentsync.internal.syncpoint.RefusedArrival;
 import io.agentsync.internal.syncpoint.SyncPoint;
 import io.agentsync.internal.syncpoint.SyncRecord;
 import io.agentsync.internal.syncpoint.SyncRecord.Arrive;
@@ -228,6 +229,8 @@ final class OperationRunner {
       }
     } catch (StoreUnreachableException e) {
       throw e;
+    } catch (RefusedArrival e) {
+      outcomes.fail(operation, causes.explain(e, point, now));
     } catch (AgentSyncException e) {
       outcomes.fail(operation, e);
     }

@@ -9,12 +9,14 @@ import io.agentsync.internal.syncpoint.CauseFacts.Fact;
 import io.agentsync.internal.syncpoint.End;
 import io.agentsync.internal.syncpoint.Generation;
 import io.agentsync.internal.syncpoint.JoinRequest;
+import io.agentsync.internal.syncpoint.RefusedArrival;
 import io.agentsync.internal.syncpoint.SyncPoint;
 import io.agentsync.internal.syncpoint.SyncRecord.Arrive;
 import io.agentsync.journal.JournalName;
 import io.agentsync.journal.JournalStore;
 import io.agentsync.journal.JournalStore.Life;
 import io.agentsync.journal.JournalStore.SessionInfo;
+import io.agentsync.model.AgentSyncException;
 import io.agentsync.model.Cause;
 import io.agentsync.model.CauseKind;
 import io.agentsync.model.Moment;
@@ -193,14 +195,20 @@ final class WaitCauses {
     return result.withCause(cause);
   }
 
+  /** Returns the error of an arrival that was refused, with the advice. */
+  AgentSyncException explain(RefusedArrival refusal, SyncPoint state, Moment now) {
+    Cause cause = causeOf(refusal.result(), refusal.request(), state, now).orElseThrow();
+    return new AgentSyncException(refusal.getMessage() + ". " + cause.summary().get(1));
+  }
+
   private Optional<Cause> causeOf(
       SyncResult result, @Nullable JoinRequest call, SyncPoint state, Moment now) {
     Optional<String> run = point.space().run();
     Function<CauseFacts, Cause> ofCall =
         facts -> FailedWaits.ofCall(facts, result, run, now.wall());
     if (call != null && result.outcome() == SyncOutcome.MISMATCH) {
-      return Optional.of(FailedWaits.refusal(call.agent(), call.expected(), result.required()))
-          .map(ofCall);
+      return Optional.of(
+          namingTheStore(FailedWaits.ofRefusal(call, result, state, run, now.wall())));
     }
     Generation ended = state.whole(result.generation()).orElse(null);
     if (ended == null || !result.outcome().ofGeneration()) {
