@@ -29,6 +29,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -42,8 +43,8 @@ final class ChangesCheck {
   private static final Patience PATIENCE =
       new Patience(Duration.ofHours(12), Duration.ZERO, Duration.ofHours(1));
 
-  /** So that a mail of cron has at most 20 lines. */
-  private static final int MOST_LINES = 17;
+  /** The length of a mail of cron. */
+  private static final int MOST_LINES = 20;
 
   /** The place of the problem that nothing can be read. */
   private static final String STORE = "store";
@@ -156,19 +157,29 @@ final class ChangesCheck {
     }
     List<String> mail = new ArrayList<>();
     mail.add("Store: " + call.location());
-    mail.addAll(lines.subList(0, Math.min(MOST_LINES, lines.size())));
-    if (lines.size() > MOST_LINES) {
-      mail.add("and %d more".formatted(lines.size() - MOST_LINES));
+    List<String> steps = nextSteps();
+    // The store and the number of further lines take one line each.
+    int room = MOST_LINES - 2 - Math.max(1, steps.size());
+    mail.addAll(lines.subList(0, Math.min(room, lines.size())));
+    if (lines.size() > room) {
+      mail.add("and %d more".formatted(lines.size() - room));
     }
-    if (!commands.isEmpty()) {
+    for (String step : steps) {
       // A mail is read in another shell.
       mail.add(
-          "What to do: sync-diag --store %s %s"
-              .formatted(
-                  ShellWord.of(call.location()),
-                  commands.size() == 1 ? commands.iterator().next() : "stats --check"));
+          "What to do: sync-diag --store %s %s".formatted(ShellWord.of(call.location()), step));
     }
     call.printLines(mail);
+  }
+
+  /** Returns the commands that together print the remedies of all new problems. */
+  private List<String> nextSteps() {
+    Predicate<String> diagnoses = command -> command.startsWith("diagnose ");
+    if (commands.stream().filter(diagnoses).count() < 2) {
+      return List.copyOf(commands);
+    }
+    String all = "diagnose --all" + call.run().map(run -> " --run " + run).orElse("");
+    return Stream.concat(Stream.of(all), commands.stream().filter(diagnoses.negate())).toList();
   }
 
   /** Returns whether a sync point or an agent is no longer in the store. */

@@ -1,6 +1,7 @@
 package io.agentsync.cli.command;
 
 import io.agentsync.AgentSynchronizer;
+import io.agentsync.cli.render.HealthProblem;
 import io.agentsync.cli.render.RegistryReport;
 import io.agentsync.model.AgentInfo;
 import io.agentsync.model.AgentStatus;
@@ -56,7 +57,23 @@ final class RegistryCommand extends Mode<ExitCode> {
             "No %sagents in %s"
                 .formatted(survey.agents().isEmpty() ? "" : "matching ", synchronizer.location()));
       }
+      adviseOn(shown);
       return call.printProblems(survey.problems());
+    }
+  }
+
+  /** Says what to do about the agents that {@code stats --check} reports. */
+  private void adviseOn(List<AgentInfo> agents) {
+    List<AgentInfo> unhealthy = agents.stream().filter(HealthProblem::concerns).toList();
+    if (!unhealthy.isEmpty()) {
+      String agent = unhealthy.get(0).agentId();
+      call.printNote(
+          unhealthy.size() == 1
+              ? "Check %s and restart it. If it is no longer needed, stop it and deregister it:"
+                  .formatted(agent)
+              : "Check and restart the %d agents that are dead, silent or have failed. If one is no longer needed, stop it and deregister it, for example:"
+                  .formatted(unhealthy.size()));
+      call.printNote(call.inCommands("  sync-diag deregister " + agent));
     }
   }
 

@@ -175,6 +175,11 @@ public record HealthProblem(Kind kind, Severity severity, String id, String reas
     return kind.named(id) + ": " + reason;
   }
 
+  /** Returns whether an agent is not healthy. */
+  public static boolean concerns(AgentInfo agent) {
+    return of(agent).isPresent();
+  }
+
   /** Returns what is wrong with an agent, if anything is. */
   private static Optional<HealthProblem> of(AgentInfo agent) {
     if (agent.status() == AgentStatus.ERROR) {
