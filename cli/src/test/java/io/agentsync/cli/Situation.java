@@ -32,7 +32,9 @@ record Situation(String title, String kind, String agents, List<String> lines) {
   }
 
   List<String> steps() {
-    return lines.stream().filter(line -> !line.matches("(then|aside|without) .*")).toList();
+    return lines.stream()
+        .filter(line -> !line.matches("(then|aside|without|fix|never|way) .*"))
+        .toList();
   }
 
   /** Returns the rest of each line that begins with a word. */

@@ -44,6 +44,7 @@ final class SituationMaker implements AutoCloseable {
   private final AgentSynchronizer synchronizer;
   private final Map<String, Process> processes = new HashMap<>();
   private final List<Call> calls = new ArrayList<>();
+  private final List<String> failedSteps = new ArrayList<>();
 
   /** A call of {@code sync} or {@code wait}. */
   record Call(Thread thread, Future<Tool.Ran> result) {
@@ -158,18 +159,36 @@ final class SituationMaker implements AutoCloseable {
   void complete() {
     for (SyncStatus point : waits()) {
       for (String agent : point.missing()) {
-        run(
-            true,
-            inRun(
-                point,
-                "arrive",
-                point.syncId(),
-                "--agent",
-                agent,
-                "--after",
-                String.valueOf(point.generation() - 1)));
+        arrive(point, agent, point.generation() - 1);
       }
     }
+  }
+
+  /** Lets an agent arrive in the generation after the given one. */
+  void arrive(SyncStatus point, String agent, long after, String... options) {
+    String[] words =
+        inRun(point, "arrive", point.syncId(), "--agent", agent, "--after", String.valueOf(after));
+    run(true, Tool.plus(words, options));
+  }
+
+  /** Returns the mail that cron would send if it had never run before. */
+  List<String> mail() throws IOException {
+    Path state = Files.createTempDirectory(store.getParent(), "state");
+    return Tool.in(Map.of("AGENT_SYNC_STORE", store.toString(), "XDG_STATE_HOME", state.toString()))
+        .by(clock)
+        .run("stats", "--check", "--changes")
+        .lines();
+  }
+
+  /** Returns the error output of the calls that were refused. */
+  List<String> refusals() throws Exception {
+    List<String> all = new ArrayList<>(failedSteps);
+    for (Call call : calls) {
+      if (call.result().isDone() && call.await().out().contains("MISMATCH")) {
+        all.add(call.await().err());
+      }
+    }
+    return all;
   }
 
   void killAll() {
@@ -214,6 +233,9 @@ final class SituationMaker implements AutoCloseable {
     Tool.Ran ran = tool().run(words);
     if ((ran.code() == 0) != succeeds) {
       throw new IllegalStateException(String.join(" ", words) + ": " + ran);
+    }
+    if (!succeeds) {
+      failedSteps.add(ran.err());
     }
   }
 

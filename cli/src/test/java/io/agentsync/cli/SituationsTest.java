@@ -15,14 +15,17 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.function.Function;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
-import tools.jackson.databind.JsonNode;
 
-/** Whether the right cause comes first in broken situations, and all is quiet in healthy ones. */
+/**
+ * Whether the right cause comes first in broken situations, its advice works, and all is quiet in
+ * healthy ones.
+ */
 @EnabledOnOs(OS.LINUX)
 class SituationsTest {
 
@@ -49,63 +52,45 @@ class SituationsTest {
 
   @Test
   @Tag("slow")
-  void theCommandsOfTheFirstCauseEndIt_andChangeNoOtherStore() throws Exception {
+  void theAdviceLetsTheAgentsFinish_andChangesNoOtherStore() throws Exception {
     Path other = directory.resolve("other");
     try (TestStore decoy = new TestStore(other)) {
       decoy.waiting("p").waiting("q");
     }
     Tool shell = Tool.on(other);
     String before = shell.run("list", "-o", "plain").out();
-    int number = 0;
-    for (Situation situation : Situation.all()) {
-      if (situation.broken() && situation.has(Form.JSON)) {
-        try (SituationMaker maker = new SituationMaker(directory.resolve("fixed-" + ++number))) {
-          maker.make(situation.steps());
-          follow(situation, maker, shell.by(maker::now));
-        }
-      }
-    }
+    List<Situation> broken =
+        Situation.all().stream().filter(each -> each.broken() && each.has(Form.JSON)).toList();
+
+    Map<Situation, List<String>> failures = forEach(broken, each -> followAdvice(each, shell));
+
+    assertThat(failures.values().stream().flatMap(List::stream)).isEmpty();
     assertThat(shell.run("list", "-o", "plain").out()).isEqualTo(before);
   }
 
-  /** Pastes the commands, one after the other, until the cause is gone. */
-  private static void follow(Situation situation, SituationMaker maker, Tool shell) {
-    JsonNode cause = causes(maker).get(0);
-    List<String[]> commands =
-        cause
-            .get("remedies")
-            .valueStream()
-            .map(remedy -> remedy.get("command").valueStream().map(JsonNode::asString))
-            .map(words -> words.skip(1).toArray(String[]::new))
-            .filter(words -> words.length > 0 && !List.of(words).contains("doctor"))
-            .toList();
-    for (String[] command : commands) {
-      if (has(causes(maker), cause)) {
-        assertThat(shell.run(command).code())
-            .as("%s: %s", situation.title(), String.join(" ", command))
-            .isZero();
+  /** Takes each way out in a store of its own, and returns what went wrong. */
+  private List<String> followAdvice(Situation situation, Tool shell) {
+    List<String> failures = new ArrayList<>();
+    int tried = 0;
+    List<Integer> ways = List.of();
+    do {
+      try (SituationMaker maker =
+          new SituationMaker(Files.createTempDirectory(directory, "it's a store"))) {
+        maker.make(situation.steps());
+        SituationRepair repair = new SituationRepair(situation, maker, shell);
+        ways = repair.waysToTry();
+        if (!ways.isEmpty()) {
+          repair.follow(ways.get(tried));
+        }
+      } catch (Exception | AssertionError e) {
+        failures.add("%n%s, attempt %d: %s".formatted(situation.title(), tried + 1, e));
       }
-    }
-    if (!commands.isEmpty() && !cause.get("over").asBoolean()) {
-      assertThat(has(causes(maker), cause)).as(situation.title()).isFalse();
-    }
-  }
-
-  private static boolean has(JsonNode causes, JsonNode cause) {
-    return causes
-        .valueStream()
-        .anyMatch(
-            each ->
-                each.get("kind").equals(cause.get("kind"))
-                    && each.get("lookFirstAt").equals(cause.get("lookFirstAt")));
-  }
-
-  private static JsonNode causes(SituationMaker maker) {
-    return maker.tool().run("diagnose", "--json").json().get("causes");
+    } while (++tried < ways.size());
+    return failures;
   }
 
   private void score(List<Situation> situations) throws Exception {
-    Map<Situation, Map<Form, String>> faults = judge(situations);
+    Map<Situation, Map<Form, String>> faults = forEach(situations, this::judge);
     List<Situation> broken = situations.stream().filter(Situation::broken).toList();
     List<Situation> healthy = situations.stream().filter(each -> !each.broken()).toList();
     List<String> lines = new ArrayList<>();
@@ -142,17 +127,18 @@ class SituationsTest {
     assertThat(wrong).isEmpty();
   }
 
-  private Map<Situation, Map<Form, String>> judge(List<Situation> situations) throws Exception {
-    List<Callable<Map<Form, String>>> tasks = new ArrayList<>();
-    situations.forEach(each -> tasks.add(() -> judge(each)));
+  private static <T> Map<Situation, T> forEach(
+      List<Situation> situations, Function<Situation, T> work) throws Exception {
+    List<Callable<T>> tasks = new ArrayList<>();
+    situations.forEach(each -> tasks.add(() -> work.apply(each)));
     ExecutorService threads = Executors.newFixedThreadPool(3);
     try {
-      List<Future<Map<Form, String>>> results = threads.invokeAll(tasks);
-      Map<Situation, Map<Form, String>> faults = new HashMap<>();
+      List<Future<T>> futures = threads.invokeAll(tasks);
+      Map<Situation, T> results = new HashMap<>();
       for (int i = 0; i < situations.size(); i++) {
-        faults.put(situations.get(i), results.get(i).get());
+        results.put(situations.get(i), futures.get(i).get());
       }
-      return faults;
+      return results;
     } finally {
       threads.shutdown();
     }
@@ -160,9 +146,14 @@ class SituationsTest {
 
   private Map<Form, String> judge(Situation situation) {
     try (SituationMaker maker = new SituationMaker(Files.createTempDirectory(directory, "store"))) {
-      return new SituationJudge(situation, maker).faults();
-    } catch (Exception e) {
-      throw new AssertionError("cannot make the situation: " + situation.title(), e);
+      Map<Form, String> faults = new SituationJudge(situation, maker).faults();
+      if (situation.broken()) {
+        Tool shell = Tool.on(directory.resolve("unused"));
+        new SituationRepair(situation, maker, shell).followAfterFailure();
+      }
+      return faults;
+    } catch (Exception | AssertionError e) {
+      throw new AssertionError("cannot make or repair the situation: " + situation.title(), e);
     }
   }
 }
