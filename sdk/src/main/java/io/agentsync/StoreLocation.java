@@ -2,6 +2,7 @@ package io.agentsync;
 
 import io.agentsync.journal.Location;
 import io.agentsync.model.InvalidRequestException;
+import io.agentsync.model.text.Passwords;
 import io.agentsync.model.text.ShellWord;
 import java.nio.file.Path;
 import java.util.Map;
@@ -65,7 +66,8 @@ public record StoreLocation(String location, boolean given) {
     String here = absolute();
     return here.equals(found.absolute())
         ? text
-        : text.replace("sync-diag ", "sync-diag --store %s ".formatted(ShellWord.of(here)));
+        : text.replace(
+            "sync-diag ", "sync-diag --store %s ".formatted(ShellWord.of(Passwords.mask(here))));
   }
 
   /** Returns whether each working directory has another store of that location. */

@@ -33,14 +33,14 @@ public final class SynchronizerBuilder {
 
   SynchronizerBuilder() {}
 
-  /** Uses a directory as the store. */
+  /**
+   * Uses a directory as the store.
+   *
+   * @throws InvalidRequestException if the path would be refused as a string, such as {@code
+   *     ~/agents}
+   */
   public SynchronizerBuilder store(Path directory) {
-    String text = Arguments.require("directory", directory).toString();
-    if (text.startsWith("postgresql:/") || text.startsWith("zookeeper:/")) {
-      throw new InvalidRequestException(
-          "The location of a server is no path. Pass it as a string, without Path.of.");
-    }
-    return store(Location.of(directory));
+    return store(Location.ofChecked(Arguments.require("directory", directory), environment));
   }
 
   /** Uses the store at a path or a URI. */

@@ -39,7 +39,8 @@ record DatabaseLocation(
   private static final Pattern FORM =
       Pattern.compile("postgresql://(?:([^@/?]+)@)?([^@/?]*)(?:/([^@/?#\\s]*)/?)?(?:\\?(.*))?");
   private static final Pattern PASSWORD =
-      Pattern.compile("(?is)^[^/]*//[^@/]*:(?!\\d+[/,]).*@|^[^/]*//[^/?]*:[^/?]*@|password\\s*=");
+      Pattern.compile(
+          "(?is)^[^/]*//[^@/]*:(?!\\d+[/,]).*@|^[^/]*//[^/?]*:[^/?]*@|(password|passwd|pwd)\\s*(=|%3D)");
   private static final Pattern SERVER =
       Pattern.compile("(?<host>[\\w.-]+|\\[[\\w:.%]+]|\\w*:\\w*:[\\w:.%]+)(?::(?<port>\\d+))?");
   private static final Pattern SCHEMA = Pattern.compile("(?!pg_|public$)[a-z_][a-z0-9_]{0,62}");

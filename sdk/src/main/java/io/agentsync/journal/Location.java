@@ -1,6 +1,7 @@
 package io.agentsync.journal;
 
 import io.agentsync.model.InvalidRequestException;
+import io.agentsync.model.text.Passwords;
 import java.io.IOException;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
@@ -20,9 +21,13 @@ import java.util.stream.Stream;
  * The place of a store, read from text. Every process has to read the same text as the same place,
  * whether it comes from a command line, a variable, a settings file or a program.
  *
- * <p>Text that only a shell understands, such as {@code ~/agents}, is refused with the form to
- * write instead. Taken literally, it would name a directory below the working directory: another
- * one for each process.
+ * <p>A location is a URI, an absolute path, a path that starts with {@code ./} or {@code ../}, or a
+ * relative path made of ordinary names, such as {@code data/agents}. Any other text is refused
+ * unless a store of that name already exists. It is far more likely to be the address of a server
+ * or an unexpanded placeholder than the name of a directory, and taken literally it would give each
+ * working directory a store of its own.
+ *
+ * <p>Shell syntax such as {@code ~/agents} is refused, too, with the form to write instead.
  *
  * @param scheme the scheme of an engine; {@code file} for a directory
  * @param address the absolute path of a directory, or the URI for another engine
@@ -32,6 +37,10 @@ public record Location(String scheme, String address) {
   private static final String DIRECTORY = "file";
   private static final String WHOLE_PATH =
       "Write the whole path, such as /srv/agents/shared-state.";
+
+  private static final String FORMS =
+      "Name a directory like /srv/agents/shared-state, or a server like"
+          + " postgresql://user@host:5432/database or zookeeper://host:2181/team.";
 
   /** Java has it in the place of characters that its locale does not know. */
   private static final String LOST = "\uFFFD";
@@ -56,6 +65,20 @@ public record Location(String scheme, String address) {
     static final Pattern UNEXPANDED =
         Pattern.compile("\\$\\{?(\\w[\\w.]*)}?|\\$\\(|(?<=^|^file:)(~[^/]*|%h|\\?)(?=/|$)");
 
+    /** Words in any script. Addresses and placeholders are made with other ASCII punctuation. */
+    static final Pattern ORDINARY_NAME =
+        Pattern.compile("[\\w.\\P{ASCII}][\\w.\\P{ASCII}+,&'() -]*(?<! )");
+
+    /** Made of ordinary characters, but an IP address or a command with options. */
+    static final Pattern NO_PATH =
+        Pattern.compile("^\\d{1,3}(\\.\\d{1,3}){3}([/,]|$)| --?\\p{Alpha}");
+
+    /**
+     * What can introduce a password. A colon is harmless after "file", or before a port or path.
+     */
+    static final Pattern MAYBE_SECRET =
+        Pattern.compile("(?i)[@=]|(?<!^file):(?![/\\\\]|\\d+([/,]|$))| -|passw|secret|token");
+
     static final Pattern WINDOWS = Pattern.compile("([A-Za-z]:[\\\\/]|\\\\\\\\).*", Pattern.DOTALL);
   }
 
@@ -75,7 +98,9 @@ public record Location(String scheme, String address) {
     }
     if (!bare.equals(text)) {
       throw refused(
-          "", "has blanks or quotes around it", existing(text).or(() -> expand(bare, environment)));
+          "",
+          "has spaces or quotes around it",
+          existing(text).or(() -> expand(bare, environment)).filter(right -> canShow(bare)));
     }
     Matcher unexpanded = Forms.UNEXPANDED.matcher(text);
     if (unexpanded.find()) {
@@ -86,21 +111,104 @@ public record Location(String scheme, String address) {
       }
       throw refused(
           text,
-          "contains \"%s\", which only a shell replaces".formatted(unexpanded.group()),
-          existing(text).or(() -> expand(text, environment)));
+          "contains %s, which only a shell replaces"
+              .formatted(canShow(text) ? '"' + unexpanded.group() + '"' : "a variable or a ~"),
+          existing(text).or(() -> expand(text, environment)).filter(right -> canShow(text)));
     }
     Matcher uri = Forms.URI.matcher(text);
-    if (text.matches("(\\w+=\\S* +)*dbname=.*")) {
-      throw new InvalidRequestException(
-          "The location of the store is a list of settings for psql. Write postgresql://user@host/database.");
-    }
     if (!uri.matches()) {
-      return directory(text);
+      return recognizedDirectory(text);
     }
     String scheme = uri.group(1).toLowerCase(Locale.ROOT);
-    return scheme.equals(DIRECTORY)
-        ? directory(pathOf(text, uri.group(2)))
-        : new Location(scheme, scheme + ":" + uri.group(2));
+    if (!scheme.equals(DIRECTORY)) {
+      return new Location(scheme, scheme + ":" + uri.group(2));
+    }
+    String path = pathOf(text, uri.group(2));
+    return path.startsWith("/") ? directory(path) : recognizedDirectory(path);
+  }
+
+  /**
+   * Checks a path that a user has given by the rules for text, and returns it as {@link #of} does.
+   * The rules do not apply to an existing store, or to the part of an absolute path that exists.
+   *
+   * @param environment the environment variables, by which a refusal names the form to write
+   * @throws InvalidRequestException if the path would be refused as text, or is a URI
+   */
+  public static String ofChecked(Path directory, Map<String, String> environment) {
+    String text = directory.toString();
+    if (isPlainPath(text) || isStore(directory)) {
+      return of(directory);
+    }
+    if (Forms.URI.matcher(text).matches()) {
+      throw new InvalidRequestException(
+          "The location of the store is a URI or the address of a server, not a path. Pass it as a"
+              + " string, without Path.of. For a directory of that name, start the path with ./");
+    }
+    if (!directory.isAbsolute() || !isUnusualOnlyWhereItExists(directory)) {
+      read(text, environment);
+    }
+    return of(directory);
+  }
+
+  private static boolean isUnusualOnlyWhereItExists(Path absolute) {
+    Path existing = absolute;
+    while (!exists(existing) && existing.getParent() != null) {
+      existing = existing.getParent();
+    }
+    String missing = absolute.toString().substring(existing.toString().length());
+    return isRecognized(missing.startsWith("/") ? missing : "/" + missing);
+  }
+
+  private static boolean isRecognized(String path) {
+    try {
+      read(path, Map.of());
+      return true;
+    } catch (InvalidRequestException e) {
+      return false;
+    }
+  }
+
+  /** Returns the directory if the text is clearly meant as a path, or names an existing store. */
+  private static Location recognizedDirectory(String path) {
+    Location location = directory(path);
+    Path directory = Path.of(location.address());
+    if (path.startsWith("./") || path.startsWith("../") || isStore(directory)) {
+      return location;
+    }
+    // Two slashes at the start may be a URI that has lost its scheme.
+    boolean absolute = path.startsWith("/") && !path.startsWith("//");
+    if (Passwords.areIn(path) && !(absolute && exists(directory))) {
+      throw new InvalidRequestException(
+          "The location of the store is not a path or a URI, and seems to contain a password. "
+              + FORMS
+              + " Put the password in ~/.pgpass or PGPASSWORD.");
+    }
+    if (absolute || hasOrdinaryNames(path.replaceFirst("^/+", ""))) {
+      return location;
+    }
+    throw new InvalidRequestException(
+        "The location%s of the store is not a URI, and does not look like a path%s. %s If you do mean a directory of that name, %s"
+            .formatted(
+                quoted(path),
+                path.matches("(?s).*[%{<].*")
+                    ? ": it may contain a placeholder that was not replaced"
+                    : "",
+                FORMS,
+                path.startsWith("/") ? "start it with a single /" : "start it with ./"));
+  }
+
+  private static boolean hasOrdinaryNames(String relative) {
+    return !Forms.NO_PATH.matcher(relative).find()
+        && Stream.of(relative.replaceFirst("/+$", "").split("/", -1))
+            .allMatch(name -> Forms.ORDINARY_NAME.matcher(name).matches());
+  }
+
+  private static boolean isStore(Path directory) {
+    return exists(directory.resolve("settings/store.properties"));
+  }
+
+  private static boolean exists(Path path) {
+    return realPath(path.toString()).isPresent();
   }
 
   private static boolean isPlainPath(String text) {
@@ -116,13 +224,8 @@ public record Location(String scheme, String address) {
   /** Returns the text that names a directory to every process, whatever its name is. */
   public static String of(Path directory) {
     Path absolute = directory.toAbsolutePath();
-    try {
-      read(absolute.toString(), Map.of());
-      return absolute.toString();
-    } catch (InvalidRequestException e) {
-      // Its name ends with a blank, for example.
-      return uri(absolute);
-    }
+    // Its name may end with a space, for example.
+    return isRecognized(absolute.toString()) ? absolute.toString() : uri(absolute);
   }
 
   private static String uri(Path directory) {
@@ -131,8 +234,12 @@ public record Location(String scheme, String address) {
 
   /** Returns the URI of a place that is really named like this, if there is one. */
   private static Optional<String> existing(String text) {
+    return realPath(text).map(Location::uri);
+  }
+
+  private static Optional<Path> realPath(String text) {
     try {
-      return Optional.of(uri(Path.of(text).toRealPath()));
+      return Optional.of(Path.of(text).toRealPath());
     } catch (IOException | InvalidPathException e) {
       return Optional.empty();
     }
@@ -154,7 +261,7 @@ public record Location(String scheme, String address) {
 
   private static Location directory(String path) {
     if (Forms.WINDOWS.matcher(path).matches()) {
-      throw refused(path, "is a path of Windows", Optional.empty());
+      throw refused(path, "is a Windows path", Optional.empty());
     }
     try {
       Path absolute = Path.of(path).toAbsolutePath();
@@ -164,12 +271,13 @@ public record Location(String scheme, String address) {
     } catch (InvalidPathException e) {
       if (path.contains("\0")) {
         throw new InvalidRequestException(
-            "\"%s\" cannot be a directory: %s.".formatted(path, e.getReason()));
+            "The location%s of the store cannot be a directory: %s."
+                .formatted(quoted(path), e.getReason()));
       }
     }
     throw new InvalidRequestException(
-        "\"%s\" has characters that the locale of this process does not know. Set LANG to a UTF-8 locale, such as C.UTF-8."
-            .formatted(path));
+        "The location%s of the store has characters that the locale of this process does not know. Set LANG to a UTF-8 locale, such as C.UTF-8."
+            .formatted(quoted(path)));
   }
 
   private static String pathOf(String text, String rest) {
@@ -233,14 +341,19 @@ public record Location(String scheme, String address) {
 
   private static InvalidRequestException refused(
       String text, String reason, Optional<String> right) {
-    String shown = text.isEmpty() || mayHavePassword(text) ? "" : " \"%s\"".formatted(text);
-    String remedy =
-        right.filter(form -> !mayHavePassword(form)).map("Write %s."::formatted).orElse(WHOLE_PATH);
+    String remedy = right.filter(Location::canShow).map("Write %s."::formatted).orElse(WHOLE_PATH);
     return new InvalidRequestException(
-        "The location%s of the store %s. %s".formatted(shown, reason, remedy));
+        "The location%s of the store %s. %s".formatted(quoted(text), reason, remedy));
   }
 
-  private static boolean mayHavePassword(String text) {
-    return text.contains("@") || text.toLowerCase(Locale.ROOT).contains("password=");
+  private static String quoted(String text) {
+    return text.isEmpty() || !canShow(text) ? "" : " \"%s\"".formatted(text);
+  }
+
+  /**
+   * Text of unknown syntax cannot be masked, so it is shown only if it has no room for a secret.
+   */
+  private static boolean canShow(String text) {
+    return !Forms.MAYBE_SECRET.matcher(text).find();
   }
 }

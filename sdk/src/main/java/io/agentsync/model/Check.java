@@ -1,5 +1,6 @@
 package io.agentsync.model;
 
+import io.agentsync.model.text.Passwords;
 import java.util.Optional;
 
 /**
@@ -11,6 +12,11 @@ import java.util.Optional;
  * @param remedy what to do about it; empty if nothing has to be done
  */
 public record Check(String name, Grade grade, String found, Optional<String> remedy) {
+
+  public Check {
+    found = Passwords.mask(found);
+    remedy = remedy.map(Passwords::mask);
+  }
 
   /** How well the store does in a check. */
   public enum Grade {

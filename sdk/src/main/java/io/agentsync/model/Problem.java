@@ -1,5 +1,7 @@
 package io.agentsync.model;
 
+import io.agentsync.model.text.Passwords;
+
 /**
  * Something in the store that could not be read, or that no process uses.
  *
@@ -8,6 +10,10 @@ package io.agentsync.model;
  * @param unused whether another program wrote it in vain: then nothing that counts is missing
  */
 public record Problem(String path, String reason, boolean unused) {
+
+  public Problem {
+    path = Passwords.mask(path);
+  }
 
   /** Creates a problem because of which something that counts may be missing. */
   public Problem(String path, String reason) {

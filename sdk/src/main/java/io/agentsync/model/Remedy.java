@@ -1,5 +1,6 @@
 package io.agentsync.model;
 
+import io.agentsync.model.text.Passwords;
 import io.agentsync.model.text.ShellWord;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,7 +21,7 @@ public record Remedy(String advice, List<String> command) {
   /** Returns the same for a command that names its store. */
   public Remedy in(String store) {
     List<String> words = new ArrayList<>(command);
-    words.addAll(1, List.of("--store", store));
+    words.addAll(1, List.of("--store", Passwords.mask(store)));
     return new Remedy(advice, words);
   }
 

@@ -1,5 +1,6 @@
 package io.agentsync.model;
 
+import io.agentsync.model.text.Passwords;
 import org.jspecify.annotations.Nullable;
 
 /** Thrown when the store, or something in it, cannot be read or written. */
@@ -17,9 +18,9 @@ public class StoreException extends AgentSyncException {
    * @param cause the error of the operating system, if there is one
    */
   public StoreException(String place, String reason, @Nullable Throwable cause) {
-    super(place + ": " + reason, cause);
-    this.place = place;
-    this.reason = reason;
+    super(Passwords.mask(place) + ": " + Passwords.mask(reason), cause);
+    this.place = Passwords.mask(place);
+    this.reason = Passwords.mask(reason);
   }
 
   /** Returns what is wrong, and what to do. */

@@ -57,7 +57,7 @@ record EnsembleLocation(
     List<String> hosts = Stream.of(whole.group(1).split(",", -1)).map(host -> host(host)).toList();
     String root = whole.group(2);
     if (!NAMESPACE.matcher(root).matches() || RESERVED.matcher(root).matches()) {
-      throw refused("\"%s\" cannot be a namespace".formatted(root.substring(1)));
+      throw refused("\"%s\" cannot be a namespace".formatted(withoutValues(root.substring(1))));
     }
     LocationSettings settings = new LocationSettings(whole.group(3), EnsembleLocation::refused);
     EnsembleLocation location =
@@ -86,12 +86,16 @@ record EnsembleLocation(
     String host = text.strip();
     Matcher named = HOST.matcher(host);
     if (!named.matches() || (named.group(2) != null && !isPort(named.group(2)))) {
-      // What stands behind a colon may be a password.
       throw refused(
           "\"%s\" is not a host with a port, such as h1:2181 or [::1]:2181"
-              .formatted(host.replaceFirst("(?s):.*", ":…")));
+              .formatted(withoutValues(host)));
     }
     return named.group(2) == null ? host + ":" + DEFAULT_PORT : host;
+  }
+
+  /** Cuts a text after its first colon or equals sign, since a password may follow. */
+  private static String withoutValues(String text) {
+    return text.replaceFirst("(?s)([:=]).*", "$1…");
   }
 
   private static boolean isPort(String digits) {

@@ -1,6 +1,7 @@
 package io.agentsync.internal.directory;
 
 import io.agentsync.model.StoreException;
+import io.agentsync.model.text.Passwords;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -76,7 +77,7 @@ final class FileSystems {
       LOG.warn(
           "{} is in the layers of a container image: other containers do not see it. "
               + "Use a volume or a bind mount.",
-          root);
+          Passwords.mask(root.toString()));
     }
   }
 }

@@ -1,5 +1,6 @@
 package io.agentsync.internal.directory;
 
+import io.agentsync.model.text.Passwords;
 import org.slf4j.Logger;
 
 /** Logs a failure that may last long: once when it begins, and once when it is over. */
@@ -16,7 +17,7 @@ final class OnceLogger {
    */
   OnceLogger(Logger log, String failure) {
     this.log = log;
-    this.failure = failure;
+    this.failure = Passwords.mask(failure);
   }
 
   void begins(Exception cause) {

@@ -5,6 +5,7 @@ import io.agentsync.journal.JournalName;
 import io.agentsync.journal.Notifier;
 import io.agentsync.journal.Space;
 import io.agentsync.model.StoreException;
+import io.agentsync.model.text.Passwords;
 import java.io.IOException;
 import java.net.StandardProtocolFamily;
 import java.net.UnixDomainSocketAddress;
@@ -87,13 +88,18 @@ final class SocketNotifier implements Notifier {
   static Optional<Notifier> open(Path directory, String session) {
     Path socket = socket(directory, session);
     if (socket.toString().getBytes(StandardCharsets.UTF_8).length > MAX_PATH_BYTES) {
-      LOG.info("{} is too long for a socket; changes are noticed by watching files", socket);
+      LOG.info(
+          "{} is too long for a socket; changes are noticed by watching files",
+          Passwords.mask(socket.toString()));
       return Optional.empty();
     }
     try {
       return Optional.of(new SocketNotifier(directory, socket));
     } catch (IOException | UnsupportedOperationException e) {
-      LOG.info("no socket at {}; changes are noticed by watching files", socket, e);
+      LOG.info(
+          "no socket at {}; changes are noticed by watching files",
+          Passwords.mask(socket.toString()),
+          e);
       return Optional.empty();
     }
   }

@@ -3,6 +3,8 @@ package io.agentsync.internal.memory;
 import io.agentsync.journal.JournalEngine;
 import io.agentsync.journal.JournalStore;
 import io.agentsync.model.Durability;
+import io.agentsync.model.InvalidRequestException;
+import io.agentsync.model.text.Passwords;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
@@ -21,6 +23,10 @@ public final class MemoryEngine implements JournalEngine {
 
   @Override
   public JournalStore open(String location, Durability durability) {
+    if (Passwords.areIn(location)) {
+      throw new InvalidRequestException(
+          "A store in memory takes no password. Name it like memory://test.");
+    }
     return STORES.computeIfAbsent(location, name -> new MemoryStore(name, durability));
   }
 }

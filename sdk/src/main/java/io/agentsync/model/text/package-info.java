@@ -1,4 +1,4 @@
-/** Shell words, and payloads as objects. Not for other modules. */
+/** Shell words, masked passwords, and the values of payloads. Not for other modules. */
 @NullMarked
 package io.agentsync.model.text;
 
