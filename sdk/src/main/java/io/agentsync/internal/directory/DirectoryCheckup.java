@@ -176,9 +176,10 @@ final class DirectoryCheckup {
     }
     PosixFileAttributes found = attributes(root);
     UserPrincipal user = FileOwnership.me();
-    String owner = found.owner().getName();
+    UserPrincipal storeOwner = FileOwnership.ownerOf(root);
+    String owner = storeOwner.getName();
     String me = user.getName();
-    if (!found.owner().equals(user) && !FileOwnership.BY_ROOT) {
+    if (!storeOwner.equals(user) && !FileOwnership.BY_ROOT) {
       return Check.problem(
           name,
           "belongs to %s, and you are %s: neither can use what the other creates here"
@@ -199,7 +200,7 @@ final class DirectoryCheckup {
           "all users may write to %s, and so could replace the store".formatted(parent),
           "chmod +t " + ShellWord.of(parent.toString()));
     }
-    if (!found.owner().equals(user)) {
+    if (!storeOwner.equals(user)) {
       return Check.warning(
           name,
           "belongs to %s, and you are %s: what you create here is given to %s"
@@ -341,6 +342,8 @@ final class DirectoryCheckup {
     TemporaryDirectory(Path root) throws IOException {
       directory = root.resolve("trial-" + UUID.randomUUID() + StateFiles.TEMPORARY);
       Files.createDirectory(directory);
+      // If this process is killed, the cleanup by the owner of the store has to delete it.
+      FileOwnership.inherit(directory);
     }
 
     Path file(String name) {

@@ -13,6 +13,7 @@ import io.agentsync.model.Moment;
 import io.agentsync.model.NotDurableException;
 import io.agentsync.model.Problem;
 import io.agentsync.model.StoreException;
+import io.agentsync.model.text.Passwords;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
@@ -28,6 +29,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -45,6 +47,10 @@ final class DirectoryStore implements JournalStore, StoreCheckup {
   /** The number of journals from which on a look at each takes long. */
   private static final int MANY = 1_000;
 
+  /** The directories with a password in their path that this process has opened. */
+  private static final CopyOnWriteArrayList<Path> MASKED = new CopyOnWriteArrayList<>();
+
+  private final String location;
   private final DirectoryLayout layout;
   private final Durability wanted;
   private final SessionFiles sessions;
@@ -76,6 +82,8 @@ final class DirectoryStore implements JournalStore, StoreCheckup {
       Optional<String> boot,
       DirectoryJournal.FileOpener files,
       InstantSource clock) {
+    this.location = withoutPassword(layout.root());
+    FileOwnership.addStore(layout.root());
     this.layout = layout;
     this.wanted = wanted;
     this.files = files;
@@ -92,7 +100,18 @@ final class DirectoryStore implements JournalStore, StoreCheckup {
 
   @Override
   public String location() {
-    return layout.root().toString();
+    return location;
+  }
+
+  /** Stores with equal locations share a session, so masking must not make two of them equal. */
+  private static String withoutPassword(Path root) {
+    String masked = Passwords.mask(root.toString());
+    if (masked.equals(root.toString())) {
+      return masked;
+    }
+    MASKED.addIfAbsent(root);
+    int index = MASKED.indexOf(root);
+    return index == 0 ? masked : "%s (%d)".formatted(masked, index + 1);
   }
 
   @Override

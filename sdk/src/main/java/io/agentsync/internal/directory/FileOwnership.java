@@ -1,20 +1,27 @@
 package io.agentsync.internal.directory;
 
+import io.agentsync.model.text.Passwords;
 import io.agentsync.model.text.ShellWord;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.attribute.FileOwnerAttributeView;
+import java.nio.file.attribute.PosixFileAttributeView;
+import java.nio.file.attribute.PosixFileAttributes;
 import java.nio.file.attribute.UserPrincipal;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Finds and keeps the owner of files. Only the owner may use a store, so root gives that user what
- * it creates there.
+ * Keeps a store usable for its owner when another user creates files in it.
+ *
+ * <p>The owner of a store is the user whose agent wrote its settings. That need not be the owner of
+ * its directory: a volume often belongs to root, and is writable by a group.
  */
 final class FileOwnership {
 
@@ -22,7 +29,23 @@ final class FileOwnership {
   private static final Path SELF = Path.of("/proc/self");
   static final boolean BY_ROOT = isRoot();
 
+  /** The directories of the stores that this process has opened. */
+  private static final Set<Path> STORES = ConcurrentHashMap.newKeySet();
+
+  private static final int FOR_OWNER = 0700;
+  private static final int FOR_OTHERS = 0007;
+  private static final int GROUP_WRITE = 0020;
+  private static final int READ_WRITE = 0666;
+
+  /** The permissions and the set-group-ID bit. A sticky bit would keep the owner from deleting. */
+  private static final int INHERITED = 02777;
+
   private FileOwnership() {}
+
+  /** Declares a directory to be a store, so that {@link #inherit} finds the owner for its files. */
+  static void addStore(Path store) {
+    STORES.add(store);
+  }
 
   private static boolean isRoot() {
     try {
@@ -50,18 +73,95 @@ final class FileOwnership {
     }
   }
 
-  /** Gives a new file to the owner of its directory, if root created it. */
+  /**
+   * Returns the owner of a store. Before there are settings, that is the owner of the directory.
+   */
+  static UserPrincipal ownerOf(Path store) throws IOException {
+    return Files.getOwner(ownersFile(store));
+  }
+
+  private static Path ownersFile(Path store) throws IOException {
+    Path settings = store.resolve("settings");
+    return Files.isDirectory(settings, LinkOption.NOFOLLOW_LINKS) && !isRoots(settings)
+        ? settings
+        : store;
+  }
+
+  /**
+   * Makes a file or directory that this process has just created usable for the owner of the store.
+   * Root gives it away. Other users cannot do that, so they pass on the access that has let them
+   * write there. So does root while it cannot know which member of a group will use the store.
+   */
   static void inherit(Path created) throws IOException {
     Path directory = Objects.requireNonNull(created.getParent());
-    if (!BY_ROOT || isRoots(directory)) {
-      return;
+    Path store = directory;
+    while (store != null && !STORES.contains(store)) {
+      store = store.getParent();
     }
     try {
-      Files.getFileAttributeView(created, FileOwnerAttributeView.class, LinkOption.NOFOLLOW_LINKS)
-          .setOwner(Files.getOwner(directory));
+      if (BY_ROOT) {
+        Path model = store == null ? directory : ownersFile(store);
+        if (!isRoots(model)) {
+          giveAway(created, model);
+        } else if (!isRoots(directory)) {
+          giveAway(created, directory);
+        } else if (store != null && isOpenToGroup(directory)) {
+          share(created, directory, INHERITED & ~FOR_OTHERS);
+        }
+      } else if (store != null && hasSettingsOfAnotherUser(store, created)) {
+        share(created, directory, INHERITED);
+      }
+    } catch (NoSuchFileException e) {
+      // The store has no settings yet, or a cleanup has already deleted the file.
     } catch (IOException e) {
-      LOG.warn("{} belongs to root. The owner of the store cannot use it.", created, e);
+      LOG.warn(
+          "The owner of the store may be unable to use {}, since its owner or permissions could not be changed: {}.",
+          Passwords.mask(created.toString()),
+          FileErrors.reason(e));
     }
+  }
+
+  private static boolean hasSettingsOfAnotherUser(Path store, Path own) throws IOException {
+    return !Files.getOwner(store.resolve("settings")).equals(Files.getOwner(own));
+  }
+
+  private static boolean isOpenToGroup(Path directory) throws IOException {
+    return (mode(directory) & GROUP_WRITE) != 0
+        && !Files.getAttribute(directory, "unix:gid").equals(0);
+  }
+
+  private static void giveAway(Path created, Path model) throws IOException {
+    PosixFileAttributes wanted = Files.readAttributes(model, PosixFileAttributes.class);
+    view(created).setOwner(wanted.owner());
+    view(created).setGroup(wanted.group());
+  }
+
+  /** Copies the group of a directory, and those of its permissions that are in a mask. */
+  private static void share(Path created, Path directory, int mask) throws IOException {
+    PosixFileAttributes found = view(created).readAttributes();
+    if (found.isOther()) {
+      // A socket cannot be changed without following links. Its process also polls.
+      return;
+    }
+    int mode = (mode(directory) & mask) | FOR_OWNER;
+    // With write access for everyone, this user need not be a member of the group.
+    if ((mode & FOR_OTHERS) != FOR_OTHERS) {
+      view(created).setGroup(Files.readAttributes(directory, PosixFileAttributes.class).group());
+    }
+    Files.setAttribute(
+        created,
+        "unix:mode",
+        found.isDirectory() ? mode : mode & READ_WRITE,
+        LinkOption.NOFOLLOW_LINKS);
+  }
+
+  private static int mode(Path file) throws IOException {
+    return (Integer) Files.getAttribute(file, "unix:mode");
+  }
+
+  private static PosixFileAttributeView view(Path file) {
+    return Files.getFileAttributeView(
+        file, PosixFileAttributeView.class, LinkOption.NOFOLLOW_LINKS);
   }
 
   /** Returns a warning for root, if a store belongs to another user. */
@@ -70,11 +170,11 @@ final class FileOwnership {
       return Optional.empty();
     }
     try {
-      return isRoots(store)
+      return isRoots(ownersFile(store))
           ? Optional.empty()
           : Optional.of(
               "The store belongs to %s. Clean it up as that user."
-                  .formatted(Files.getOwner(store).getName()));
+                  .formatted(ownerOf(store).getName()));
     } catch (IOException e) {
       throw FileErrors.of(store, "cannot be looked at", e);
     }

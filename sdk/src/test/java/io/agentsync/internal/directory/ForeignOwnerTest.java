@@ -7,11 +7,13 @@ import io.agentsync.AgentSynchronizer;
 import io.agentsync.model.Check;
 import io.agentsync.model.CleanupOptions;
 import io.agentsync.model.CleanupReport;
+import io.agentsync.model.Durability;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.nio.file.attribute.UserPrincipal;
 import java.nio.file.attribute.UserPrincipalNotFoundException;
 import java.time.Duration;
@@ -22,11 +24,14 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Root works in the store of another user without shutting that user out. */
 class ForeignOwnerTest {
 
   private static final Set<String> ALONE = Set.of("a");
+  private static final int GROUP = 47_100;
 
   @TempDir Path directory;
   private UserPrincipal owner;
@@ -40,6 +45,57 @@ class ForeignOwnerTest {
 
   @Test
   void whatRootCreatesBelongsToTheOwnerOfTheStore() throws Exception {
+    assertThatAllNewFilesGoToTheOwner();
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {0, 47_102})
+  void theOwnerOfAStoreIsTheOwnerOfItsSettings_notOfItsDirectory(int ownerOfDirectory)
+      throws Exception {
+    DirectorySettings.create(new DirectoryLayout(directory).settings(), Durability.PROCESS);
+    Files.setAttribute(directory, "unix:uid", ownerOfDirectory);
+    Files.setAttribute(directory, "unix:mode", 02770);
+
+    assertThatAllNewFilesGoToTheOwner();
+
+    assertThat(FileOwnership.warning(directory).orElseThrow()).contains(owner.getName());
+  }
+
+  @Test
+  void aStoreThatRootCreatesOnTheVolumeOfAGroupIsUsableForThatGroup() throws Exception {
+    Files.setAttribute(directory, "unix:uid", 0);
+    Files.setAttribute(directory, "unix:gid", GROUP);
+    Files.setAttribute(directory, "unix:mode", 0775);
+
+    try (AgentSynchronizer store = inRun("night")) {
+      store.joinOrCreateSyncPoint("p", "a", ALONE).get();
+    }
+
+    try (Stream<Path> all = Files.walk(directory)) {
+      assertThat(all.skip(1).toList())
+          .isNotEmpty()
+          .allSatisfy(
+              path -> {
+                assertThat(Files.getAttribute(path, "unix:gid")).as("%s", path).isEqualTo(GROUP);
+                assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(path)))
+                    .isEqualTo(Files.isDirectory(path) ? "rwxrwx---" : "rw-rw----");
+              });
+    }
+  }
+
+  @Test
+  void settingsBesideAStoreDoNotMakeTheirOwnerItsOwner() throws Exception {
+    DirectorySettings.create(new DirectoryLayout(directory).settings(), Durability.PROCESS);
+    Files.setAttribute(directory, "unix:uid", 0);
+
+    try (AgentSynchronizer store = AgentSynchronizer.open(directory.resolve("agents"))) {
+      store.joinOrCreateSyncPoint("p", "a", ALONE).get();
+    }
+
+    assertThat(Files.getAttribute(directory.resolve("agents"), "unix:uid")).isEqualTo(0);
+  }
+
+  private void assertThatAllNewFilesGoToTheOwner() throws Exception {
     try (AgentSynchronizer store = inRun("night");
         AgentSynchronizer living = AgentSynchronizer.open(directory)) {
       store.joinOrCreateSyncPoint("removed", "a", ALONE).get();
@@ -51,7 +107,7 @@ class ForeignOwnerTest {
       living.registry().registerAgent("a", "", List.of());
 
       try (Stream<Path> all = Files.walk(directory)) {
-        assertThat(all.toList())
+        assertThat(all.skip(1).toList())
             .hasSizeGreaterThan(25)
             .allSatisfy(
                 path ->
