@@ -74,7 +74,7 @@ public final class SynchronizedAgentRegistry implements AutoCloseable {
 
   /** Opens the registry of the store in a directory. */
   public static SynchronizedAgentRegistry open(Path directory) {
-    return open(Location.of(Arguments.require("directory", directory)));
+    return open(Location.ofChecked(Arguments.require("directory", directory), System.getenv()));
   }
 
   /** Opens the registry of a store, given by a path or a URI. */
