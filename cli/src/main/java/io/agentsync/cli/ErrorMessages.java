@@ -13,6 +13,7 @@ import io.agentsync.model.NotRequiredException;
 import io.agentsync.model.StoreBusyException;
 import io.agentsync.model.StoreException;
 import io.agentsync.model.UnknownSyncPointException;
+import io.agentsync.model.text.Passwords;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
@@ -69,7 +70,9 @@ record ErrorMessages(Console console, GlobalOptions options, boolean nagios) {
     return failure instanceof StoreException ? ExitCode.STORE : ExitCode.FINDINGS;
   }
 
-  int print(ExitCode code, String line) {
+  int print(ExitCode code, String message) {
+    // A location that was not quoted, or lacks --store, is reported as a wrong argument.
+    String line = code == ExitCode.USAGE ? Passwords.mask(message) : message;
     if (nagios) {
       NagiosLine unknown = NagiosLine.unknown(line);
       try {

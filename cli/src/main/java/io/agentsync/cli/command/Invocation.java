@@ -18,6 +18,7 @@ import io.agentsync.model.StoreException;
 import io.agentsync.model.SyncStatus;
 import io.agentsync.model.TimeSource;
 import io.agentsync.model.UnknownSyncPointException;
+import io.agentsync.model.text.Passwords;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
@@ -163,7 +164,7 @@ final class Invocation {
     if (store.isRelative()) {
       printNote(
           "%s is another store in each working directory. Write %s."
-              .formatted(store.location(), store.absolute()));
+              .formatted(Passwords.mask(store.location()), location()));
     }
   }
 
@@ -399,7 +400,7 @@ final class Invocation {
 
   /** Returns the location of the store, whether it can be opened or not. */
   String location() {
-    return storeLocation().absolute();
+    return Passwords.mask(storeLocation().absolute());
   }
 
   private StoreLocation storeLocation() {
