@@ -8,10 +8,12 @@ import io.agentsync.cli.setup.ClientSetup;
 import io.agentsync.cli.setup.FileChange;
 import io.agentsync.cli.setup.SetupException;
 import io.agentsync.cli.setup.SetupPlan;
+import io.agentsync.journal.Location;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileOwnerAttributeView;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Objects;
@@ -66,6 +68,12 @@ final class SetupCommand extends Mode<ExitCode> {
     }
     if (allow && remove) {
       throw CommandException.usage("--remove takes the permission back, too. Leave out --allow.");
+    }
+    if (!remove) {
+      // Clients inherit the variable, and their servers would fail where nobody sees it.
+      call.variable(StoreLocation.VARIABLE)
+          .filter(location -> !location.isBlank())
+          .ifPresent(location -> Location.read(location, System.getenv()));
     }
     // Java would write into another directory.
     TypedArguments.refuseLost(
@@ -128,6 +136,11 @@ final class SetupCommand extends Mode<ExitCode> {
       Files.createDirectory(
           store,
           PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+      if (Files.getAttribute(store, "unix:uid").equals(0)) {
+        // Under sudo, the agents will run as the owner of the repository.
+        Files.getFileAttributeView(store, FileOwnerAttributeView.class, LinkOption.NOFOLLOW_LINKS)
+            .setOwner(Files.getOwner(store.resolve("..")));
+      }
       plan.apply();
       print("created", store);
     } catch (IOException e) {
