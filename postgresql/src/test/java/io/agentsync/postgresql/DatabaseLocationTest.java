@@ -96,6 +96,7 @@ class DatabaseLocationTest {
         "me:12/secret@db/a",
         "me@org:secret@db/a",
         "db/a?password=secret",
+        "127.0.0.1:1/a;pwd=secret",
         "db/a?SSLPassword=secret",
         "db/a?sslpass%77ord=secret",
         "db/a?password=secret$x",

@@ -64,6 +64,22 @@ class AutoConfigurationTest {
 
   @ParameterizedTest
   @CsvSource({
+    "host=127.0.0.1 password=hunter2, password",
+    "postgresql://me:hunter2ü@127.0.0.1:1/a, ISO 8859-1",
+    "postgresql://me:hunter2@${NO_SUCH_HOST}/a, NO_SUCH_HOST"
+  })
+  void aRefusedStoreIsReportedWithoutItsPassword(String store, String problem) throws IOException {
+    Path file =
+        Files.writeString(directory.resolve("application.properties"), "agent-sync.store=" + store);
+    assertThatThrownBy(() -> start(Application.class, "--spring.config.location=" + file))
+        .rootCause()
+        .isInstanceOf(InvalidRequestException.class)
+        .hasMessageContaining(problem)
+        .hasMessageNotContaining("hunter2");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
     "application.properties, agent-sync.store=memory://für-alle, ISO 8859-1",
     "application.yml, agent-sync.run: 1.10, quotes",
     "application.yml, agent-sync.run: no, quotes"

@@ -31,6 +31,8 @@ class EnsembleLocationTest {
         "zookeeper://h1:SECRET/ns",
         "zookeeper://h1/ns?password=SECRET",
         "zookeeper://h1/ns?SECRET",
+        "zookeeper://h1/ns;password=SECRET",
+        "zookeeper://h1;password=SECRET/ns",
         "zookeeper://h1/ns?=SECRET",
         "zookeeper://h1/ns/?session-timeout=1x&digest=team:SECRET",
         "ZooKeeper://team:SECRET@h1:2181/ns",
