@@ -14,6 +14,7 @@ import com.tngtech.archunit.core.importer.ImportOption.DoNotIncludeTests;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
+import io.agentsync.cli.render.JsonText;
 import io.agentsync.journal.Location;
 import java.time.Clock;
 import java.time.Instant;
@@ -115,7 +116,7 @@ class ArchitectureTest {
           .that()
           .resideInAPackage("io.agentsync.cli..")
           .and()
-          .doNotHaveSimpleName("JsonText")
+          .doNotBelongToAnyOf(JsonText.class)
           .and()
           .resideOutsideOfPackage("io.agentsync.cli.setup")
           .should()

@@ -1,9 +1,8 @@
 package io.agentsync.model;
 
 import io.agentsync.model.text.PayloadReader;
+import io.agentsync.model.text.Payloads;
 import java.time.Duration;
-import java.util.Collections;
-import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -20,7 +19,8 @@ import java.util.Set;
  * @param arrived the agents that had arrived at the end, sorted
  * @param missing the required agents that had neither arrived nor been excused, sorted
  * @param excused the excused agents that had not arrived, sorted
- * @param payloads the values that arrived agents passed, by agent; JDK types only
+ * @param payloads the values that arrived agents passed, by agent; JDK types only. A fraction is a
+ *     {@code Double}, or a {@code BigDecimal} if a double cannot hold its digits
  * @param reason the reason for the outcome, if there is one
  * @param actor the operator or agent that ended it, if it did not end by itself
  * @param waited the duration of this call
@@ -73,7 +73,7 @@ public record SyncResult(
   }
 
   public SyncResult {
-    payloads = Collections.unmodifiableMap(new LinkedHashMap<>(payloads));
+    payloads = Payloads.of(payloads);
   }
 
   /** Returns whether the caller may continue: {@code COMPLETED} or {@code FORCED}. */
@@ -94,18 +94,20 @@ public record SyncResult(
   }
 
   /**
-   * Returns the value that an agent passed, as an object; empty if it passed none.
+   * Returns the value that an agent passed, as an object; empty if it passed none. A {@code
+   * BigDecimal} has the digits and the scale with which it was sent.
    *
    * @param type its type, such as a record
-   * @throws AgentSyncException if it has another form
+   * @throws AgentSyncException if it does not fit the type, as a fraction does not fit an {@code
+   *     int}
    */
   public <T> Optional<T> payload(String agent, Class<T> type) {
     Arguments.require("type", type);
-    return Optional.ofNullable(payloads.get(Arguments.require("agent", agent)))
+    return Optional.ofNullable(Payloads.exact(payloads).get(Arguments.require("agent", agent)))
         .map(
             payload ->
                 PayloadReader.get()
-                    .read(type, payload, "The value of %s at %s".formatted(agent, syncId)));
+                    .read(type, payload, "The payload of agent %s at %s".formatted(agent, syncId)));
   }
 
   /** Returns the same result with another duration. */

@@ -19,6 +19,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.slf4j.Logger;
 import tools.jackson.core.json.JsonFactory;
 import tools.jackson.databind.json.JsonMapper;
@@ -71,7 +73,7 @@ class ModuleTest {
   @Tag("slow")
   @Test
   void aModularProgramRuns_alsoInARuntimeOfItsOwn() throws Exception {
-    compileProgram();
+    compileProgram("opens demo;");
     Path java = Path.of(System.getProperty("java.home"), "bin", "java");
     assertThat(outputOf(java.toString(), "--module-path", modules, "-m", "demo/demo.Main", store()))
         .endsWith("7 pages");
@@ -82,13 +84,30 @@ class ModuleTest {
         .endsWith("7 pages");
   }
 
-  private void compileProgram() throws IOException {
+  @Tag("slow")
+  @ParameterizedTest
+  @CsvSource({"'', cannot be written", "opens demo to io.agentsync;, cannot be read"})
+  void aPackageThatIsNotOpenIsReportedWithALineThatFixesIt(String opens, String failure)
+      throws Exception {
+    String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
+    String[] command = {java, "--module-path", modules, "-m", "demo/demo.Main", store()};
+    compileProgram(opens);
+    Process refused = new ProcessBuilder(command).redirectErrorStream(true).start();
+    String error = new String(refused.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+    assertThat(error).contains("payload of agent a", failure, "module-info.java");
+
+    compileProgram(error.replaceFirst("(?s).*?Add the line `(.*?)`.*", "$1"));
+
+    assertThat(outputOf(command)).endsWith("7 pages");
+  }
+
+  private void compileProgram(String opens) throws IOException {
     Path sources = Files.createDirectories(directory.resolve("sources").resolve("demo"));
     Path main = Files.writeString(sources.resolve("Main.java"), PROGRAM);
     Path descriptor =
         Files.writeString(
             directory.resolve("sources").resolve("module-info.java"),
-            "module demo { requires io.agentsync; opens demo; }");
+            "module demo { requires io.agentsync; %s }".formatted(opens));
     String classes = directory.resolve("classes").toString();
     run("javac", "-d", classes, "-p", modules, descriptor.toString(), main.toString());
   }

@@ -33,9 +33,18 @@ final class PayloadSource {
   /**
    * Returns the payload as a value of the JDK.
    *
-   * @throws CommandException if it cannot be read, or is not JSON
+   * @throws CommandException if it cannot be read, is not JSON, or is null
    */
   Object read() {
+    Object payload = parse();
+    if (payload == null) {
+      throw refusal(
+          "the other agents cannot tell null from no payload; leave --payload out, or put null in an object, such as {\"result\":null}");
+    }
+    return payload;
+  }
+
+  private Object parse() {
     if (given.equals("-") || given.equals("@-")) {
       if (call.inputIsTerminal()) {
         throw refusal("standard input is a terminal; use a pipe, or --payload @FILE");
@@ -76,7 +85,7 @@ final class PayloadSource {
     }
     if (bytes.length > LONGEST) {
       throw refusal(
-          "this is longer than 1 MiB, and a payload has at most about 200 KiB; pass a path or a URL instead");
+          "this is longer than 1 MiB, and a payload is limited to just under 256 KiB; pass a path or a URL instead");
     }
     String text = decode(bytes);
     if (text.isBlank()) {

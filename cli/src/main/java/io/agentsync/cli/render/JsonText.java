@@ -1,13 +1,20 @@
 package io.agentsync.cli.render;
 
+import io.agentsync.model.text.ExactNumber;
 import java.math.BigDecimal;
 import java.util.Iterator;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
 import tools.jackson.core.StreamReadFeature;
 import tools.jackson.core.TokenStreamLocation;
+import tools.jackson.databind.DeserializationContext;
 import tools.jackson.databind.DeserializationFeature;
+import tools.jackson.databind.ValueDeserializer;
 import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.module.SimpleModule;
 
 /** Writes answers as JSON, one object per line. No other class uses the JSON library. */
 public final class JsonText {
@@ -16,19 +23,35 @@ public final class JsonText {
   private static final String FOR_PROGRAMMERS =
       "(?s) \\((?:for|start marker) .*|[ :,(]+[^:(]*`[A-Z].*";
 
+  /** Created on first use, since the library takes long to start. */
+  private static final class Exact {
+    static final JsonMapper MAPPER =
+        JsonMapper.builder()
+            .addModule(new SimpleModule().addDeserializer(Number.class, new NumberAsWritten()))
+            .build();
+  }
+
+  private static final class NumberAsWritten extends ValueDeserializer<Number> {
+    @Override
+    public Number deserialize(JsonParser parser, DeserializationContext context) {
+      String text = parser.getString();
+      boolean fraction = parser.hasToken(JsonToken.VALUE_NUMBER_FLOAT);
+      return ExactNumber.of(text, fraction ? Double.valueOf(text) : parser.getNumberValue());
+    }
+  }
+
   private JsonText() {}
 
   /**
-   * Parses JSON into a value of the JDK, without losing a digit or a field.
+   * Parses JSON into maps, lists and values, without losing a field or changing a number.
    *
    * @throws IllegalArgumentException if the text is not JSON, or has a field twice; the message
    *     names line and column
    */
   public static Object read(String text) {
     try {
-      return JsonMapper.shared()
+      return Exact.MAPPER
           .readerFor(Object.class)
-          .with(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS)
           .with(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
           .readValue(text);
     } catch (JacksonException e) {
@@ -75,6 +98,15 @@ public final class JsonText {
   static void append(@Nullable Object value, StringBuilder to) {
     if (value instanceof JsonFields fields) {
       to.append(fields.text).append('}');
+    } else if (value instanceof Map<?, ?> fields) {
+      String separator = "";
+      to.append('{');
+      for (Map.Entry<?, ?> field : fields.entrySet()) {
+        append(String.valueOf(field.getKey()), to.append(separator));
+        append(field.getValue(), to.append(':'));
+        separator = ",";
+      }
+      to.append('}');
     } else if (value instanceof Iterable<?> elements) {
       append(elements.iterator(), to);
     } else if (value instanceof Iterator<?> elements) {
@@ -93,7 +125,9 @@ public final class JsonText {
         || value instanceof Boolean
         || value instanceof Integer
         || value instanceof Long
-        || value instanceof BigDecimal) {
+        || value instanceof BigDecimal
+        || value instanceof ExactNumber
+        || (value instanceof Double number && Double.isFinite(number))) {
       to.append(value);
     } else {
       // Only strings hold characters that could drive a terminal, and allow escapes.

@@ -5,6 +5,7 @@ import io.agentsync.model.SyncDiagnosis;
 import io.agentsync.model.SyncOutcome;
 import io.agentsync.model.SyncResult;
 import io.agentsync.model.SyncStatus;
+import io.agentsync.model.text.Payloads;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -58,7 +59,7 @@ public record SyncReport(
         result.arrived(),
         result.missing(),
         result.excused(),
-        result.payloads(),
+        Payloads.exact(result.payloads()),
         result.reason(),
         result.actor(),
         Optional.empty(),

@@ -1,6 +1,6 @@
 package io.agentsync.internal.codec;
 
-import io.agentsync.model.InvalidRequestException;
+import io.agentsync.model.text.ExactNumber;
 import java.io.ByteArrayOutputStream;
 import java.math.BigDecimal;
 import java.math.MathContext;
@@ -9,7 +9,6 @@ import java.nio.charset.CharacterCodingException;
 import java.nio.charset.CharsetDecoder;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -25,6 +24,8 @@ import tools.jackson.core.StreamReadConstraints;
 import tools.jackson.core.StreamWriteConstraints;
 import tools.jackson.core.exc.StreamConstraintsException;
 import tools.jackson.core.json.JsonFactory;
+import tools.jackson.core.json.JsonReadFeature;
+import tools.jackson.core.json.JsonWriteFeature;
 
 /** Converts a JSON object to a map of JDK values and back. Refuses everything that is dubious. */
 final class Json {
@@ -35,7 +36,13 @@ final class Json {
   /** The maximum number of objects and arrays around a value. */
   static final int DEEPEST = 32;
 
-  /** No double is written with more digits. */
+  /** The field of a record in which numbers keep their text. */
+  static final String PAYLOAD = "payload";
+
+  static final String TOO_DEEP =
+      "it contains itself, or is nested more than " + (DEEPEST - 1) + " levels deep";
+
+  /** The most digits that it takes to identify a double. */
   private static final int DIGITS_OF_DOUBLES = 17;
 
   private static final int SHOWN = 120;
@@ -48,7 +55,13 @@ final class Json {
             .streamReadConstraints(StreamReadConstraints.builder().maxNestingDepth(DEEPEST).build())
             .streamWriteConstraints(
                 StreamWriteConstraints.builder().maxNestingDepth(DEEPEST).build())
+            // So that a payload with NaN is refused, instead of arriving with a string in its
+            // place.
+            .disable(JsonWriteFeature.WRITE_NAN_AS_STRINGS)
             .build();
+
+    static final JsonFactory WITH_NON_FINITE_NUMBERS =
+        FACTORY.rebuild().enable(JsonReadFeature.ALLOW_NON_NUMERIC_NUMBERS).build();
   }
 
   private Json() {}
@@ -67,50 +80,6 @@ final class Json {
     return text.toByteArray();
   }
 
-  /**
-   * Writes a value and reads it back, so that all agents get the same JDK values.
-   *
-   * @throws InvalidRequestException if it cannot be written, or would be read as another value
-   */
-  static @Nullable Object throughJson(Object value) {
-    try {
-      Object read = read(new FieldWriter().put("value", value).toBytes()).get("value");
-      if (holdsInfinity(read)) {
-        throw refusal("it has a number that is too large for a double; bring it as text");
-      }
-      return read;
-    } catch (StreamConstraintsException e) {
-      throw tooDeep();
-    } catch (DamagedRecordException e) {
-      throw refusal("it " + e.reason());
-    } catch (JacksonException e) {
-      throw refusal(firstLine(e.getOriginalMessage()));
-    }
-  }
-
-  /** Returns whether a number was too large. Infinity itself is written as text. */
-  private static boolean holdsInfinity(@Nullable Object read) {
-    if (read instanceof Map<?, ?> fields) {
-      return holdsInfinity(fields.values());
-    }
-    if (read instanceof Collection<?> values) {
-      for (Object value : values) {
-        if (holdsInfinity(value)) {
-          return true;
-        }
-      }
-    }
-    return read instanceof Double number && number.isInfinite();
-  }
-
-  static InvalidRequestException tooDeep() {
-    return refusal("it contains itself, or is nested more than %d deep".formatted(DEEPEST - 1));
-  }
-
-  private static InvalidRequestException refusal(String why) {
-    return new InvalidRequestException("The payload cannot be written as JSON: " + why + ".");
-  }
-
   static Map<?, ?> read(byte[] bytes) throws DamagedRecordException {
     if (bytes.length > LONGEST) {
       throw new DamagedRecordException("is longer than 256 KiB");
@@ -119,50 +88,62 @@ final class Json {
     return plain != null ? plain : readByLibrary(bytes);
   }
 
+  /** Reads like {@link #read}, but also NaN and Infinity, which are not JSON. */
+  static Map<?, ?> readWithNonFiniteNumbers(byte[] bytes) throws DamagedRecordException {
+    Map<?, ?> plain = PlainLineReader.read(bytes);
+    return plain != null ? plain : readByLibrary(bytes, Library.WITH_NON_FINITE_NUMBERS);
+  }
+
   /** Reads like {@link #read}, but always by the JSON library, and records of any length. */
   static Map<?, ?> readByLibrary(byte[] bytes) throws DamagedRecordException {
+    return readByLibrary(bytes, Library.FACTORY);
+  }
+
+  private static Map<?, ?> readByLibrary(byte[] bytes, JsonFactory factory)
+      throws DamagedRecordException {
     // The parser itself might guess a wrong encoding.
     CharsetDecoder utf8 = StandardCharsets.UTF_8.newDecoder();
     try (JsonParser parser =
-        Library.FACTORY.createParser(
+        factory.createParser(
             ObjectReadContext.empty(), utf8.decode(ByteBuffer.wrap(bytes)).toString())) {
       if (parser.nextToken() != JsonToken.START_OBJECT) {
         throw new DamagedRecordException("is not a JSON object");
       }
-      Map<?, ?> fields = object(parser);
+      Map<?, ?> fields = object(parser, false);
       if (parser.nextToken() != null) {
         throw new DamagedRecordException("has something after its end");
       }
       return fields;
     } catch (CharacterCodingException e) {
       throw new DamagedRecordException("is not UTF-8");
+    } catch (StreamConstraintsException e) {
+      throw new DamagedRecordException(
+          "exceeds a limit: " + e.getOriginalMessage().replaceFirst(", from `.*`", ""));
     } catch (JacksonException e) {
       throw new DamagedRecordException("is not JSON: " + firstLine(e.getOriginalMessage()));
     }
   }
 
-  private static Map<?, ?> object(JsonParser parser) throws DamagedRecordException {
+  private static Map<?, ?> object(JsonParser parser, boolean exact) throws DamagedRecordException {
     Map<String, @Nullable Object> fields = new LinkedHashMap<>();
     for (String name = parser.nextName(); name != null; name = parser.nextName()) {
       if (fields.containsKey(name)) {
         throw new DamagedRecordException("says " + name + " twice");
       }
       parser.nextToken();
-      fields.put(name, value(parser));
+      fields.put(name, value(parser, exact || name.equals(PAYLOAD)));
     }
     return Collections.unmodifiableMap(fields);
   }
 
-  private static @Nullable Object value(JsonParser parser) throws DamagedRecordException {
+  private static @Nullable Object value(JsonParser parser, boolean exact)
+      throws DamagedRecordException {
     return switch (parser.currentToken()) {
-      case START_OBJECT -> object(parser);
-      case START_ARRAY -> array(parser);
+      case START_OBJECT -> object(parser, exact);
+      case START_ARRAY -> array(parser, exact);
       case VALUE_STRING -> parser.getString();
-      case VALUE_NUMBER_INT ->
-          parser.getNumberType() == JsonParser.NumberType.BIG_INTEGER
-              ? parser.getBigIntegerValue()
-              : (Object) parser.getLongValue();
-      case VALUE_NUMBER_FLOAT -> decimal(parser);
+      case VALUE_NUMBER_INT, VALUE_NUMBER_FLOAT ->
+          exact ? ExactNumber.of(parser.getString(), number(parser)) : number(parser);
       case VALUE_TRUE -> true;
       case VALUE_FALSE -> false;
       case VALUE_NULL -> null;
@@ -170,38 +151,42 @@ final class Json {
     };
   }
 
+  private static Number number(JsonParser parser) {
+    if (parser.hasToken(JsonToken.VALUE_NUMBER_FLOAT)) {
+      return decimal(parser.getString());
+    }
+    return parser.getNumberType() == JsonParser.NumberType.BIG_INTEGER
+        ? parser.getBigIntegerValue()
+        : (Number) parser.getLongValue();
+  }
+
   /** Returns a double, unless that would lose digits. */
-  private static Number decimal(JsonParser parser) {
-    double rounded = parser.getDoubleValue();
-    if (parser.getStringLength() <= DIGITS_OF_DOUBLES) {
+  private static Number decimal(String text) {
+    double rounded = Double.parseDouble(text);
+    if (!Double.isFinite(rounded) || Double.toString(rounded).equals(text)) {
       return rounded;
     }
-    BigDecimal whole = parser.getDecimalValue();
-    return whole.precision() <= DIGITS_OF_DOUBLES || isWhole(rounded, whole) ? rounded : whole;
+    try {
+      BigDecimal whole = new BigDecimal(text);
+      return hasAllDigits(rounded, whole) ? rounded : whole;
+    } catch (NumberFormatException e) {
+      // The exponent does not fit into an int.
+      return rounded;
+    }
   }
 
-  /**
-   * Writes a number. If a double would lose a digit of it, it gets more zeros than a double has
-   * digits, so that it is not read as one.
-   */
-  static String write(BigDecimal number) {
-    int zeros = DIGITS_OF_DOUBLES + 1 - number.precision();
-    return zeros <= 0 || number.scale() == 0 || isWhole(number.doubleValue(), number)
-        ? number.toString()
-        : number.setScale(number.scale() + zeros).toString();
-  }
-
-  /** Returns whether a double has all digits of a number, or cannot hold it at all. */
-  private static boolean isWhole(double rounded, BigDecimal number) {
+  /** Languages print a double with the fewest digits that identify it, or with a fixed number. */
+  private static boolean hasAllDigits(double rounded, BigDecimal number) {
     MathContext digits = new MathContext(number.precision());
-    return Double.isInfinite(rounded)
+    return (number.precision() <= DIGITS_OF_DOUBLES
+            && BigDecimal.valueOf(rounded).compareTo(number) == 0)
         || new BigDecimal(rounded).round(digits).compareTo(number) == 0;
   }
 
-  private static List<?> array(JsonParser parser) throws DamagedRecordException {
+  private static List<?> array(JsonParser parser, boolean exact) throws DamagedRecordException {
     List<@Nullable Object> values = new ArrayList<>();
     while (parser.nextToken() != JsonToken.END_ARRAY) {
-      values.add(value(parser));
+      values.add(value(parser, exact));
     }
     return Collections.unmodifiableList(values);
   }

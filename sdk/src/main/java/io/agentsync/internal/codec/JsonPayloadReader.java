@@ -1,6 +1,7 @@
 package io.agentsync.internal.codec;
 
 import io.agentsync.model.text.PayloadReader;
+import io.agentsync.model.text.Payloads;
 
 /** Reads payloads by the JSON library. */
 public final class JsonPayloadReader implements PayloadReader {
@@ -10,6 +11,7 @@ public final class JsonPayloadReader implements PayloadReader {
 
   @Override
   public <T> T read(Class<T> type, Object payload, String what) {
-    return type.isInstance(payload) ? type.cast(payload) : PayloadMapper.read(type, payload, what);
+    Object plain = Payloads.plain(payload);
+    return type.isInstance(plain) ? type.cast(plain) : PayloadMapper.read(type, payload, what);
   }
 }

@@ -1,7 +1,7 @@
 package io.agentsync.internal.codec;
 
 import io.agentsync.model.AgentSyncException;
-import io.agentsync.model.InvalidRequestException;
+import io.agentsync.model.text.Payloads;
 import java.lang.invoke.MethodType;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Field;
@@ -55,6 +55,7 @@ final class PayloadMapper {
     static final JsonMapper MAPPER =
         JsonMapper.builder(Json.Library.FACTORY)
             .addModule(new SimpleModule().setSerializerModifier(new RefusalOfHiddenFields()))
+            .addModule(PayloadNumbers.module())
             .build();
   }
 
@@ -69,8 +70,8 @@ final class PayloadMapper {
         List<BeanPropertyWriter> visible) {
       Class<?> type = described.getBeanClass();
       if (visible.isEmpty() && described.get().findAnyGetter() == null && hasFields(type)) {
-        throw new InvalidRequestException(
-            "A payload of %s would arrive without its fields: use a record, or add getters."
+        throw new UnwritableValueException(
+            "%s would arrive without its fields. Use a record, or add getters"
                 .formatted(type.getName()));
       }
       return visible;
@@ -103,7 +104,10 @@ final class PayloadMapper {
     } catch (UnsupportedOperationException e) {
       throw tooOld(type);
     } catch (JacksonException | IllegalArgumentException | DateTimeException e) {
-      throw new AgentSyncException("%s is no %s.".formatted(what, type.getName()), e);
+      throw new AgentSyncException(
+          "%s cannot be read as %s: %s."
+              .formatted(what, type.getName(), PayloadErrors.ofReading(e, payload)),
+          e);
     }
   }
 
@@ -175,7 +179,8 @@ final class PayloadMapper {
         return record(simple, fields);
       }
       Class<?> boxed = MethodType.methodType(simple).wrap().returnType();
-      return boxed.isInstance(value) ? value : ofText(boxed, String.valueOf(value));
+      Object plain = value == null ? null : Payloads.plain(value);
+      return boxed.isInstance(plain) ? plain : ofText(boxed, String.valueOf(value));
     }
 
     private static @Nullable Object read(ParameterizedType type, @Nullable Object value) {
@@ -208,7 +213,7 @@ final class PayloadMapper {
       Object[] values = new Object[components.length];
       for (int i = 0; i < components.length; i++) {
         types[i] = components[i].getType();
-        values[i] = read(components[i].getGenericType(), fields.get(components[i].getName()));
+        values[i] = component(components[i], fields.get(components[i].getName()));
       }
       try {
         Constructor<?> constructor = type.getDeclaredConstructor(types);
@@ -216,6 +221,19 @@ final class PayloadMapper {
         return constructor.newInstance(values);
       } catch (ReflectiveOperationException e) {
         throw new IllegalArgumentException(e);
+      }
+    }
+
+    private static @Nullable Object component(RecordComponent component, @Nullable Object value) {
+      try {
+        return read(component.getGenericType(), value);
+      } catch (IllegalArgumentException | DateTimeException e) {
+        throw new IllegalArgumentException(
+            "%s does not fit the type %s"
+                .formatted(
+                    PayloadErrors.subject(component.getName()),
+                    component.getType().getSimpleName()),
+            e);
       }
     }
 

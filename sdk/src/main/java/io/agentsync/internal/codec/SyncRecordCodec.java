@@ -51,8 +51,14 @@ public final class SyncRecordCodec {
     write(out, record);
     byte[] bytes = out.toBytes();
     if (bytes.length > Json.LONGEST) {
+      if (record instanceof Arrive it && it.payload().isPresent()) {
+        int size = PayloadWriter.size(it.agent(), it.payload().get());
+        if (bytes.length - size <= Json.LONGEST) {
+          throw PayloadErrors.tooLarge(it.agent(), size, bytes.length);
+        }
+      }
       throw new InvalidRequestException(
-          "A record of %d bytes exceeds the limit of 256 KiB. Use a smaller payload or fewer agents."
+          "A record of %d bytes exceeds the limit of 256 KiB. Use fewer agents or shorter text."
               .formatted(bytes.length));
     }
     return bytes;
@@ -79,12 +85,12 @@ public final class SyncRecordCodec {
   }
 
   /**
-   * Returns a payload as it will be read from the journal: in JDK values; empty for null.
+   * Returns an agent's payload as it will be read from the journal; empty for an empty optional.
    *
-   * @throws InvalidRequestException if it cannot be written as JSON
+   * @throws InvalidRequestException if it is too large, or would not arrive unchanged
    */
-  public static Optional<Object> payload(Object value) {
-    return Optional.ofNullable(Json.throughJson(value));
+  public static Optional<Object> payload(String agent, Object value) {
+    return PayloadWriter.throughJson(agent, value);
   }
 
   /** Reads a record. Too long to be inlined, so it is compiled only once. */

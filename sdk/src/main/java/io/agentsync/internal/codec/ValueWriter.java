@@ -2,7 +2,7 @@ package io.agentsync.internal.codec;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
-import io.agentsync.model.InvalidRequestException;
+import io.agentsync.model.text.ExactNumber;
 import java.lang.reflect.Array;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.RecordComponent;
@@ -69,16 +69,10 @@ class ValueWriter {
       writeText(text);
     } else if (value == null || value instanceof Long || value instanceof Boolean) {
       append(String.valueOf(value).getBytes(ISO_8859_1));
-    } else if (value instanceof BigDecimal number) {
-      append(Json.write(number).getBytes(ISO_8859_1));
-    } else if (value instanceof Number && value.getClass().getClassLoader() == null) {
-      String number = value.toString();
-      // The others are words, such as NaN.
-      if (Character.isDigit(number.charAt(number.length() - 1))) {
-        append(number.getBytes(ISO_8859_1));
-      } else {
-        writeText(number);
-      }
+    } else if (value instanceof ExactNumber
+        || value instanceof BigDecimal
+        || (value instanceof Number && value.getClass().getClassLoader() == null)) {
+      append(value.toString().getBytes(ISO_8859_1));
     } else if (value instanceof Map<?, ?> fields) {
       writeMap(fields);
     } else if (value instanceof Collection<?> values) {
@@ -172,8 +166,8 @@ class ValueWriter {
       component.getAccessor().setAccessible(true);
       return component.getAccessor().invoke(record);
     } catch (InvocationTargetException | IllegalAccessException e) {
-      throw new InvalidRequestException(
-          "A payload of %s cannot be written as JSON: its %s() fails with %s"
+      throw new UnwritableValueException(
+          "%s.%s() threw %s"
               .formatted(record.getClass().getName(), component.getName(), e.getCause()));
     }
   }
@@ -181,7 +175,7 @@ class ValueWriter {
   final void begin(byte[] bracket) {
     // This also ends the recursion for a value that contains itself.
     if (++depth > Json.DEEPEST) {
-      throw Json.tooDeep();
+      throw new UnwritableValueException(Json.TOO_DEEP);
     }
     append(bracket);
   }

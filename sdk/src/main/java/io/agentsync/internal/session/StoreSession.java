@@ -221,7 +221,7 @@ public final class StoreSession {
         options.atLeast(),
         options.status(),
         options.payload().isPresent()
-            ? SyncRecordCodec.payload(options.payload().get())
+            ? SyncRecordCodec.payload(agent, options.payload().get())
             : Optional.empty(),
         options.blocking());
   }

@@ -18,7 +18,7 @@ public interface PayloadReader {
   /**
    * Returns a payload as an object.
    *
-   * @param payload a value of the JDK, as results hold it
+   * @param payload a value of the JDK, which may contain {@link ExactNumber}s
    * @param what names the payload in the error
    * @throws io.agentsync.model.AgentSyncException if it has another form
    */

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonValue;
 import io.agentsync.model.InvalidRequestException;
+import io.agentsync.model.text.Payloads;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.math.MathContext;
@@ -127,11 +128,14 @@ class PayloadTest {
             Stream.of("", "é€😀\n\"\\\u0000", "cut \ud83d", 'c', true, new StringBuilder("b")),
             Stream.of(
                 (byte) 1, (short) 2, 3, Long.MIN_VALUE, 0.1f, 0.1, 1e300, -0.0, Double.MIN_VALUE),
-            Stream.of(Float.NaN, Double.NaN, Double.POSITIVE_INFINITY, Float.MAX_VALUE),
+            Stream.of(Float.MAX_VALUE, Double.MAX_VALUE),
             Stream.of(BigInteger.TEN.pow(40), BigInteger.TWO, new BigDecimal("1.50")),
             Stream.of(new BigDecimal("1E+3"), new BigDecimal("0.1234567890123456789012345")),
             Stream.of(new AtomicInteger(1), new AtomicLong(2), new AtomicBoolean(true)),
-            Stream.of(new AtomicReference<>("r"), new AtomicReference<>(), Optional.of(List.of(1))),
+            Stream.of(
+                new AtomicReference<>("r"),
+                List.of(new AtomicReference<>()),
+                Optional.of(List.of(1))),
             Stream.of(Optional.empty(), OptionalInt.of(1), OptionalInt.empty(), OptionalLong.of(2)),
             Stream.of(OptionalLong.empty(), OptionalDouble.of(1.5), OptionalDouble.empty()),
             Stream.of(Colour.values()),
@@ -180,16 +184,16 @@ class PayloadTest {
   @ParameterizedTest
   @MethodSource({"plainValues", "valuesForTheMapper"})
   void aPayloadIsWrittenAsTheLibraryWritesIt(Object value) throws Exception {
-    byte[] byMapper = JsonMapper.shared().writeValueAsBytes(Map.of("value", value));
+    byte[] byMapper = JsonMapper.shared().writeValueAsBytes(Map.of("payload", value));
 
-    assertThat(SyncRecordCodec.payload(value))
-        .isEqualTo(Optional.ofNullable(Json.readByLibrary(byMapper).get("value")));
+    assertThat(SyncRecordCodec.payload("a", value))
+        .isEqualTo(Optional.ofNullable(Json.readByLibrary(byMapper).get("payload")));
   }
 
   @Test
   void textIsKeptExactly() {
     for (String text : List.of("\ud800", "a\udc00b", "€".repeat(5000) + "\ud83d", "\ud83d\ude00")) {
-      assertThat(SyncRecordCodec.payload(text)).hasValue(text);
+      assertThat(SyncRecordCodec.payload("a", text)).hasValue(text);
     }
   }
 
@@ -211,7 +215,7 @@ class PayloadTest {
   @ParameterizedTest(name = "{index}")
   @MethodSource("valuesThatContainThemselves")
   void aPayloadThatContainsItselfIsRefused(Object value) {
-    assertThatThrownBy(() -> SyncRecordCodec.payload(value))
+    assertThatThrownBy(() -> SyncRecordCodec.payload("a", value))
         .isInstanceOf(InvalidRequestException.class)
         .hasMessageContaining("contains itself");
   }
@@ -221,7 +225,7 @@ class PayloadTest {
     BigDecimal huge = new BigDecimal("1e999999999");
     for (Object value :
         List.of(huge, List.of(huge.negate()), Map.of("n", huge), new Bean().with(huge))) {
-      assertThatThrownBy(() -> SyncRecordCodec.payload(value))
+      assertThatThrownBy(() -> SyncRecordCodec.payload("a", value))
           .isInstanceOf(InvalidRequestException.class)
           .hasMessageContaining("number");
     }
@@ -239,7 +243,7 @@ class PayloadTest {
   void aNumberKeepsAllItsDigits(String digits) {
     BigDecimal number = new BigDecimal(digits);
 
-    Object arrived = SyncRecordCodec.payload(number).orElseThrow();
+    Object arrived = Payloads.plain(SyncRecordCodec.payload("a", number).orElseThrow());
 
     assertThat(new BigDecimal(arrived.toString())).isEqualByComparingTo(number);
   }
@@ -250,8 +254,8 @@ class PayloadTest {
     for (int i = 0; i < 10_000; i++) {
       double number = random.nextDouble();
       BigDecimal longer = new BigDecimal(number).round(new MathContext(17 + random.nextInt(20)));
-      assertThat(SyncRecordCodec.payload(number)).hasValue(number);
-      assertThat(SyncRecordCodec.payload(longer)).hasValue(number);
+      assertThat(SyncRecordCodec.payload("a", number)).hasValue(number);
+      assertThat(SyncRecordCodec.payload("a", longer).map(Payloads::plain)).hasValue(number);
     }
   }
 
@@ -268,20 +272,20 @@ class PayloadTest {
         };
 
     for (Object payload : List.of(hidden, List.of(hidden), new Bean().with(hidden))) {
-      assertThatThrownBy(() -> SyncRecordCodec.payload(payload))
+      assertThatThrownBy(() -> SyncRecordCodec.payload("a", payload))
           .isInstanceOf(InvalidRequestException.class)
           .hasMessageContainingAll(hidden.getClass().getName(), "getters");
     }
-    assertThat(SyncRecordCodec.payload(new Object() {})).hasValue(Map.of());
+    assertThat(SyncRecordCodec.payload("a", new Object() {})).hasValue(Map.of());
   }
 
   @Test
   void aMapWithANullKeyOrTheSameNameTwiceIsRefused() {
     Map<Object, Object> keys = new HashMap<>();
     keys.put(null, 1);
-    assertThatThrownBy(() -> SyncRecordCodec.payload(keys))
+    assertThatThrownBy(() -> SyncRecordCodec.payload("a", keys))
         .isInstanceOf(InvalidRequestException.class);
-    assertThatThrownBy(() -> SyncRecordCodec.payload(Map.of(1, "a", "1", "b")))
+    assertThatThrownBy(() -> SyncRecordCodec.payload("a", Map.of(1, "a", "1", "b")))
         .isInstanceOf(InvalidRequestException.class);
   }
 }

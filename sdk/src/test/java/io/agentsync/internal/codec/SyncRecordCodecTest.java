@@ -98,7 +98,7 @@ class SyncRecordCodecTest {
             Optional.empty(),
             Optional.of(2),
             ArrivalStatus.FAILED,
-            SyncRecordCodec.payload(Map.of("list", List.of(1, 2.5, true, "é"))),
+            SyncRecordCodec.payload("a", Map.of("list", List.of(1, 2.5, true, "é"))),
             true,
             AT),
         new Lost("o", 1, "n", Set.of("a"), "a is lost: its process is gone", Optional.empty(), AT),

@@ -22,7 +22,6 @@ import java.util.Set;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
-import tools.jackson.databind.json.JsonMapper;
 
 /** Records are read as the JSON library's mapper reads them. */
 class ValueReaderTest {
@@ -47,7 +46,8 @@ class ValueReaderTest {
       new All(
           Arrays.asList(
               new Numbers((byte) 1, (short) 2, 3, 4, 0.1f, 1e300, BigInteger.TEN, BigDecimal.ONE),
-              new Numbers((byte) 0, (short) 0, 0, 0, 0, Double.NaN, BigInteger.TWO, BigDecimal.TEN),
+              new Numbers(
+                  (byte) 0, (short) 0, 0, 0, 0, -0.0, BigInteger.TWO, new BigDecimal("19.90")),
               null),
           Map.of(
               "t",
@@ -74,11 +74,11 @@ class ValueReaderTest {
 
   @Test
   void aRecordArrivesAsItWas() {
-    Object payload = SyncRecordCodec.payload(ALL).orElseThrow();
+    Object payload = SyncRecordCodec.payload("a", ALL).orElseThrow();
 
     assertThat(ValueReader.read(All.class, payload))
         .isEqualTo(ALL)
-        .isEqualTo(JsonMapper.shared().convertValue(payload, All.class));
+        .isEqualTo(PayloadMapper.read(All.class, payload, "The payload"));
   }
 
   @Test

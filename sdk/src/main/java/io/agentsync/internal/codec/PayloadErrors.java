@@ -1,0 +1,176 @@
+package io.agentsync.internal.codec;
+
+import io.agentsync.model.InvalidRequestException;
+import java.lang.reflect.InaccessibleObjectException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.exc.InputCoercionException;
+import tools.jackson.databind.DatabindException;
+import tools.jackson.databind.exc.InvalidDefinitionException;
+import tools.jackson.databind.exc.MismatchedInputException;
+import tools.jackson.databind.exc.ValueInstantiationException;
+
+/** Explains why a payload cannot be written or read, and what to change. */
+final class PayloadErrors {
+
+  private static final int LONGEST_QUOTE = 40;
+
+  private PayloadErrors() {}
+
+  /**
+   * Returns the error for a payload that is too large, where bytes includes what travels with it.
+   */
+  static InvalidRequestException tooLarge(String agent, int payloadBytes, int bytes) {
+    return new InvalidRequestException(
+        String.format(
+            Locale.ROOT,
+            "The payload of agent %s is too large: it takes %d bytes (%d KiB) as JSON, and an arrival"
+                + " is limited to %d KiB in all, which it exceeds by at least %d bytes. Store the data"
+                + " elsewhere, and pass a path or a URL.",
+            agent,
+            payloadBytes,
+            Math.round(payloadBytes / 1024.0),
+            Json.LONGEST / 1024,
+            bytes - Json.LONGEST));
+  }
+
+  /** Explains why the mapper could not write a value. */
+  static String ofWriting(JacksonException failure) {
+    String at = failure.getPath().isEmpty() ? "" : subject(path(failure)) + ": ";
+    return closedPackage(failure).orElseGet(() -> at + rootMessage(failure));
+  }
+
+  /** Explains why a payload could not be converted to a type. */
+  static String ofReading(RuntimeException failure, Object payload) {
+    Optional<String> closed = closedPackage(failure);
+    if (closed.isPresent() || !(failure instanceof JacksonException known)) {
+      return closed.orElseGet(() -> String.valueOf(failure.getMessage()));
+    }
+    String path = path(known);
+    Class<?> expected = expectedType(known);
+    if (expected == null) {
+      return (path.isEmpty() ? "" : subject(path) + ": ") + rootMessage(known);
+    }
+    return "%s is %s, which does not fit the type %s. Make sure that all agents use the same type"
+        .formatted(subject(path), describe(valueAt(known, payload)), expected.getSimpleName());
+  }
+
+  /** Names a place in a payload, given as a path such as {@code items[2].price}. */
+  static String subject(String path) {
+    return path.isEmpty() ? "the value" : "the field \"%s\"".formatted(path);
+  }
+
+  /** Returns the path of a field in the object at a path. */
+  static String field(String path, Object name) {
+    return path.isEmpty() ? name.toString() : path + "." + name;
+  }
+
+  /** Returns the remedy if the mapper was denied access to a class in a named module. */
+  private static Optional<String> closedPackage(Throwable failure) {
+    boolean denied =
+        chain(failure)
+            .anyMatch(
+                e ->
+                    e instanceof IllegalAccessException
+                        || e instanceof InaccessibleObjectException);
+    if (!denied || !(failure instanceof JacksonException known)) {
+      return Optional.empty();
+    }
+    Module mapper = DatabindException.class.getModule();
+    return classesOf(known)
+        .filter(type -> !type.getModule().isOpen(type.getPackageName(), mapper))
+        .reduce((outer, inner) -> inner)
+        .map(PayloadErrors::howToOpen);
+  }
+
+  /** Returns the classes that the mapper was working on, the outermost first. */
+  private static Stream<Class<?>> classesOf(JacksonException failure) {
+    List<Class<?>> classes = new ArrayList<>();
+    for (JacksonException.Reference step : failure.getPath()) {
+      Object from = step.from();
+      if (from != null) {
+        classes.add(from instanceof Class<?> type ? type : from.getClass());
+      }
+    }
+    if (failure instanceof ValueInstantiationException e && e.getType() != null) {
+      classes.add(e.getType().getRawClass());
+    } else if (failure instanceof InvalidDefinitionException e && e.getType() != null) {
+      classes.add(e.getType().getRawClass());
+    }
+    return classes.stream();
+  }
+
+  private static String howToOpen(Class<?> type) {
+    String module = type.getModule().getName();
+    if (module.startsWith("java.") || module.startsWith("jdk.")) {
+      return "%s has no JSON form. Pass its data in a record".formatted(type.getName());
+    }
+    return "module %s does not open the package of %s. Add the line `opens %s to io.agentsync, tools.jackson.databind;` to its module-info.java"
+        .formatted(module, type.getName(), type.getPackageName());
+  }
+
+  private static @Nullable Class<?> expectedType(JacksonException failure) {
+    if (failure instanceof InputCoercionException outOfRange) {
+      return outOfRange.getTargetType();
+    }
+    return failure instanceof MismatchedInputException mismatch ? mismatch.getTargetType() : null;
+  }
+
+  private static String path(JacksonException failure) {
+    String path = "";
+    for (JacksonException.Reference step : failure.getPath()) {
+      String name = step.getPropertyName();
+      path = name == null ? path + "[" + step.getIndex() + "]" : field(path, name);
+    }
+    return path;
+  }
+
+  private static @Nullable Object valueAt(JacksonException failure, Object payload) {
+    Object value = payload;
+    for (JacksonException.Reference step : failure.getPath()) {
+      int index = step.getIndex();
+      if (value instanceof Map<?, ?> fields) {
+        value = fields.get(step.getPropertyName());
+      } else if (value instanceof List<?> elements && index >= 0 && index < elements.size()) {
+        value = elements.get(index);
+      }
+    }
+    return value;
+  }
+
+  private static String describe(@Nullable Object value) {
+    if (value == null) {
+      return "missing or null";
+    } else if (value instanceof Map) {
+      return "an object";
+    } else if (value instanceof List) {
+      return "an array";
+    }
+    String text = value.toString();
+    String shown =
+        text.codePointCount(0, text.length()) > LONGEST_QUOTE
+            ? text.substring(0, text.offsetByCodePoints(0, LONGEST_QUOTE)) + "…"
+            : text;
+    return value instanceof String ? "the string \"" + shown + "\"" : shown;
+  }
+
+  /** Returns the first line of the innermost message, without a period at its end. */
+  private static String rootMessage(Throwable failure) {
+    Throwable root = chain(failure).reduce((outer, inner) -> inner).orElseThrow();
+    String message =
+        root instanceof JacksonException known ? known.getOriginalMessage() : root.getMessage();
+    return Objects.requireNonNullElse(message, root.toString())
+        .replaceFirst("(?s)\\.?(\\R.*)?$", "");
+  }
+
+  private static Stream<Throwable> chain(Throwable failure) {
+    return Stream.iterate(failure, Objects::nonNull, Throwable::getCause);
+  }
+}

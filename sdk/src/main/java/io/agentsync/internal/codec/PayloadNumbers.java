@@ -1,0 +1,121 @@
+package io.agentsync.internal.codec;
+
+import io.agentsync.model.text.ExactNumber;
+import java.math.BigDecimal;
+import java.math.BigInteger;
+import java.util.Set;
+import tools.jackson.core.JsonGenerator;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
+import tools.jackson.core.exc.InputCoercionException;
+import tools.jackson.core.util.JsonParserDelegate;
+import tools.jackson.databind.BeanDescription;
+import tools.jackson.databind.DeserializationConfig;
+import tools.jackson.databind.DeserializationContext;
+import tools.jackson.databind.SerializationContext;
+import tools.jackson.databind.ValueDeserializer;
+import tools.jackson.databind.ValueSerializer;
+import tools.jackson.databind.deser.ValueDeserializerModifier;
+import tools.jackson.databind.deser.std.DelegatingDeserializer;
+import tools.jackson.databind.module.SimpleModule;
+import tools.jackson.databind.type.ArrayType;
+
+/** Keeps the mapper from changing a number while it converts a payload to a user's type. */
+final class PayloadNumbers {
+
+  private static final Set<Class<?>> INTEGERS =
+      Set.of(
+          byte.class,
+          short.class,
+          int.class,
+          long.class,
+          Byte.class,
+          Short.class,
+          Integer.class,
+          Long.class,
+          BigInteger.class);
+
+  private PayloadNumbers() {}
+
+  static SimpleModule module() {
+    return new SimpleModule("payload-numbers")
+        .addSerializer(ExactNumber.class, new AsWritten())
+        .setDeserializerModifier(new NoTruncation());
+  }
+
+  /** Hands over the text of a number, from which a {@link BigDecimal} gets its scale. */
+  private static final class AsWritten extends ValueSerializer<ExactNumber> {
+    @Override
+    public void serialize(ExactNumber number, JsonGenerator out, SerializationContext context) {
+      if (number.value() instanceof BigDecimal decimal) {
+        out.writeNumber(decimal);
+      } else if (number.value() instanceof Long whole) {
+        out.writeNumber(whole);
+      } else {
+        out.writeNumber(number.toString());
+      }
+    }
+  }
+
+  /** Refuses 19.9 as an integer. The mapper's own setting for that would refuse 19.0, too. */
+  private static final class NoTruncation extends ValueDeserializerModifier {
+    private static final long serialVersionUID = 1L;
+
+    @Override
+    public ValueDeserializer<?> modifyDeserializer(
+        DeserializationConfig config, BeanDescription.Supplier type, ValueDeserializer<?> usual) {
+      return checked(type.getBeanClass(), usual);
+    }
+
+    @Override
+    public ValueDeserializer<?> modifyArrayDeserializer(
+        DeserializationConfig config,
+        ArrayType type,
+        BeanDescription.Supplier description,
+        ValueDeserializer<?> usual) {
+      Class<?> element = type.getContentType().getRawClass();
+      return element.isPrimitive() ? checked(element, usual) : usual;
+    }
+
+    private static ValueDeserializer<?> checked(Class<?> type, ValueDeserializer<?> usual) {
+      return INTEGERS.contains(type) ? new WholeNumbers(type, usual) : usual;
+    }
+  }
+
+  /** Reads an integer or an array of them, and fails at a number with a fraction. */
+  private static final class WholeNumbers extends DelegatingDeserializer {
+    private final Class<?> type;
+
+    WholeNumbers(Class<?> type, ValueDeserializer<?> usual) {
+      super(usual);
+      this.type = type;
+    }
+
+    @Override
+    protected ValueDeserializer<?> newDelegatingInstance(ValueDeserializer<?> usual) {
+      return new WholeNumbers(type, usual);
+    }
+
+    @Override
+    public Object deserialize(JsonParser parser, DeserializationContext context) {
+      requireWhole(parser);
+      return super.deserialize(
+          new JsonParserDelegate(parser) {
+            @Override
+            public JsonToken nextToken() {
+              JsonToken token = super.nextToken();
+              requireWhole(parser);
+              return token;
+            }
+          },
+          context);
+    }
+
+    private void requireWhole(JsonParser parser) {
+      if (parser.hasToken(JsonToken.VALUE_NUMBER_FLOAT)
+          && parser.getDecimalValue().stripTrailingZeros().scale() > 0) {
+        throw new InputCoercionException(parser, "not a whole number", parser.currentToken(), type);
+      }
+    }
+  }
+}

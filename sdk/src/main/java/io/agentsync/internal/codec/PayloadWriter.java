@@ -1,0 +1,99 @@
+package io.agentsync.internal.codec;
+
+import io.agentsync.model.InvalidRequestException;
+import io.agentsync.model.text.ExactNumber;
+import java.math.BigInteger;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalDouble;
+import java.util.OptionalInt;
+import java.util.OptionalLong;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.exc.StreamConstraintsException;
+
+/** Turns a payload into the value that every agent will read from the journal, or refuses it. */
+final class PayloadWriter {
+
+  /** The length of the record that {@link #throughJson} puts around a payload. */
+  private static final int ENVELOPE = "{\"payload\":}".length();
+
+  private PayloadWriter() {}
+
+  /**
+   * Writes a payload and reads it back.
+   *
+   * @return empty for an empty optional, which stands for no payload
+   * @throws InvalidRequestException if it cannot be written, or would be read as another value
+   */
+  static Optional<Object> throughJson(String agent, Object payload) {
+    byte[] record = write(agent, payload);
+    if (record.length > Json.LONGEST) {
+      throw PayloadErrors.tooLarge(agent, record.length - ENVELOPE, record.length);
+    }
+    Object read;
+    try {
+      read = Json.readWithNonFiniteNumbers(record).get(Json.PAYLOAD);
+    } catch (DamagedRecordException e) {
+      throw refusal(agent, "it " + e.reason());
+    }
+    if (read == null && !isOptional(payload)) {
+      throw refusal(
+          agent, "it is null, which the others cannot tell from no payload. Leave it out");
+    }
+    requireFinite(agent, "", read);
+    return Optional.ofNullable(read);
+  }
+
+  /** Returns the size of a payload as JSON, in bytes. */
+  static int size(String agent, Object payload) {
+    return write(agent, payload).length - ENVELOPE;
+  }
+
+  private static byte[] write(String agent, Object payload) {
+    try {
+      return new FieldWriter().put(Json.PAYLOAD, payload).toBytes();
+    } catch (UnwritableValueException e) {
+      throw refusal(agent, String.valueOf(e.getMessage()));
+    } catch (StreamConstraintsException e) {
+      throw refusal(agent, Json.TOO_DEEP);
+    } catch (JacksonException e) {
+      throw refusal(agent, PayloadErrors.ofWriting(e));
+    }
+  }
+
+  private static boolean isOptional(Object value) {
+    return value instanceof Optional
+        || value instanceof OptionalInt
+        || value instanceof OptionalLong
+        || value instanceof OptionalDouble;
+  }
+
+  private static void requireFinite(String agent, String path, @Nullable Object value) {
+    if (value instanceof Map<?, ?> fields) {
+      fields.forEach((name, each) -> requireFinite(agent, PayloadErrors.field(path, name), each));
+    } else if (value instanceof List<?> elements) {
+      for (int i = 0; i < elements.size(); i++) {
+        requireFinite(agent, path + "[" + i + "]", elements.get(i));
+      }
+    } else if (value instanceof Number number
+        && !(value instanceof BigInteger)
+        && !Double.isFinite(number.doubleValue())) {
+      throw refusal(
+          agent,
+          "%s is %s, which %s. Pass it as a string"
+              .formatted(
+                  PayloadErrors.subject(path),
+                  number,
+                  number instanceof ExactNumber
+                      ? "is too large for a double"
+                      : "JSON cannot represent"));
+    }
+  }
+
+  private static InvalidRequestException refusal(String agent, String reason) {
+    return new InvalidRequestException(
+        "The payload of agent %s cannot be written as JSON: %s.".formatted(agent, reason));
+  }
+}
