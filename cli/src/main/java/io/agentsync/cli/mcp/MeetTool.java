@@ -52,7 +52,7 @@ record MeetTool(
     String agent = arguments.name("agent");
     SyncOptions.Builder options = SyncOptions.builder();
     arguments.number("after").ifPresent(options::after);
-    arguments.value("payload").ifPresent(options::payload);
+    arguments.payload().ifPresent(options::payload);
     Optional<Duration> asked = arguments.seconds("wait_seconds");
     Duration patience = asked.orElse(PATIENCE);
     try {

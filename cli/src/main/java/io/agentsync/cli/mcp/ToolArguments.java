@@ -88,6 +88,15 @@ final class ToolArguments {
     return McpMessage.field(values, field);
   }
 
+  /** Returns the payload. Unlike for other arguments, null may be meant as a value. */
+  Optional<Object> payload() {
+    if (values.containsKey("payload") && values.get("payload") == null) {
+      throw new InvalidRequestException(
+          "payload is null, which the other agents cannot tell from no payload. Call again without payload, or pass text.");
+    }
+    return value("payload");
+  }
+
   /** Returns which names were understood otherwise than written, to begin an answer with. */
   String notes() {
     return String.join("", notes);

@@ -5,6 +5,7 @@ import io.agentsync.model.SyncOutcome;
 import io.agentsync.model.SyncResult;
 import io.agentsync.model.SyncStatus;
 import io.agentsync.model.WhichGenerationException;
+import io.agentsync.model.text.Payloads;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
@@ -133,7 +134,7 @@ public record MeetAnswer(
   }
 
   private Map<String, Object> payloads() {
-    return result.map(SyncResult::payloads).orElse(Map.of());
+    return result.map(SyncResult::payloads).map(Payloads::exact).orElse(Map.of());
   }
 
   private long after() {
