@@ -87,7 +87,7 @@ final class PayloadWriter {
                   PayloadErrors.subject(path),
                   number,
                   number instanceof ExactNumber
-                      ? "is too large for a double"
+                      ? "is too large a number for a double"
                       : "JSON cannot represent"));
     }
   }
