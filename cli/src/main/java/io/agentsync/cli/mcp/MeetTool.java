@@ -92,7 +92,7 @@ final class MeetTool {
     String agent = arguments.name("agent");
     SyncOptions.Builder options = SyncOptions.builder();
     arguments.number("after").ifPresent(options::after);
-    arguments.value("payload").ifPresent(options::payload);
+    arguments.payload().ifPresent(options::payload);
     Optional<Duration> timeout = arguments.duration("timeout", durations);
     timeout.ifPresent(options::timeout);
     Optional<Duration> asked = arguments.seconds("wait_seconds");

@@ -124,6 +124,14 @@ final class ToolArguments {
     return McpMessage.field(values, field);
   }
 
+  /** Returns the payload. Models pass null for "none", but it may also be meant as a value. */
+  Optional<Object> payload() {
+    if (values.containsKey("payload") && values.get("payload") == null) {
+      notes.add("payload is null, so no payload was sent. ");
+    }
+    return value("payload");
+  }
+
   /** Returns which arguments were ignored and which names were corrected, to begin an answer. */
   String notes() {
     return String.join("", notes);

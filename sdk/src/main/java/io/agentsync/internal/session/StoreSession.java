@@ -215,7 +215,7 @@ public final class StoreSession {
         options.atLeast(),
         options.status(),
         options.payload().isPresent()
-            ? SyncRecordCodec.payload(fitted(options.payload().get(), options.status()))
+            ? SyncRecordCodec.payload(agent, fitted(options.payload().get(), options.status()))
             : Optional.empty(),
         options.blocking());
   }
