@@ -248,7 +248,11 @@ public final class Agent implements AutoCloseable {
      */
     public <T> Map<String, T> exchange(T value, Class<T> type) throws InterruptedException {
       Arguments.require("type", type);
-      SyncResult result = bring(value).meet();
+      // JSON has no NaN or infinity. The typed read below converts their names back.
+      boolean nonFinite =
+          (value instanceof Double || value instanceof Float)
+              && !Double.isFinite(((Number) value).doubleValue());
+      SyncResult result = bring(nonFinite ? value.toString() : value).meet();
       Map<String, T> values = new TreeMap<>();
       for (String from : result.payloads().keySet()) {
         result.payload(from, type).ifPresent(payload -> values.put(from, payload));

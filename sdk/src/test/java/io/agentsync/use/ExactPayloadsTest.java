@@ -3,6 +3,7 @@ package io.agentsync.use;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.agentsync.Agent;
 import io.agentsync.AgentSynchronizer;
 import io.agentsync.model.AgentSyncException;
 import io.agentsync.model.InvalidRequestException;
@@ -32,12 +33,7 @@ class ExactPayloadsTest {
 
   record Order(List<Item> items) {}
 
-  /** Not a record, so that the mapper writes it. */
-  public static final class Scores {
-    public double[] getValues() {
-      return new double[] {1, Double.NaN};
-    }
-  }
+  record Score(double loss) {}
 
   private static SyncResult send(Object payload) {
     try (AgentSynchronizer store = AgentSynchronizer.open("memory://" + UUID.randomUUID())) {
@@ -99,11 +95,26 @@ class ExactPayloadsTest {
     assertThat(send(huge).payloads()).containsEntry("writer", huge);
   }
 
+  @Test
+  void aRecordMayHoldNaN() {
+    assertThat(send(new Score(Double.NaN)).payload("writer", Score.class))
+        .hasValue(new Score(Double.NaN));
+  }
+
+  @Test
+  void agentsMayExchangeNaN() throws Exception {
+    try (AgentSynchronizer store = AgentSynchronizer.open("memory://" + UUID.randomUUID())) {
+      Agent alone = store.agent("a").with("a").join();
+
+      assertThat(alone.at("p").exchange(Double.NaN, Double.class)).containsEntry("a", Double.NaN);
+    }
+  }
+
   static Stream<Arguments> valuesThatWouldChange() {
     return Stream.of(
         Arguments.of(Double.NaN, "the value is NaN"),
         Arguments.of(Map.of("loss", Float.NEGATIVE_INFINITY), "\"loss\" is -Infinity"),
-        Arguments.of(new Scores(), "\"values[1]\" is NaN"),
+        Arguments.of(List.of(1, Double.NaN), "\"[1]\" is NaN"),
         Arguments.of(
             new Order(List.of(new Item(new BigDecimal("1e400"), 1))),
             "\"items[0].price\" is 1E+400"),

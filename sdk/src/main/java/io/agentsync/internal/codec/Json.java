@@ -24,8 +24,6 @@ import tools.jackson.core.StreamReadConstraints;
 import tools.jackson.core.StreamWriteConstraints;
 import tools.jackson.core.exc.StreamConstraintsException;
 import tools.jackson.core.json.JsonFactory;
-import tools.jackson.core.json.JsonReadFeature;
-import tools.jackson.core.json.JsonWriteFeature;
 
 /** Converts a JSON object to a map of JDK values and back. Refuses everything that is dubious. */
 final class Json {
@@ -55,13 +53,7 @@ final class Json {
             .streamReadConstraints(StreamReadConstraints.builder().maxNestingDepth(DEEPEST).build())
             .streamWriteConstraints(
                 StreamWriteConstraints.builder().maxNestingDepth(DEEPEST).build())
-            // So that a payload with NaN is refused, instead of arriving with a string in its
-            // place.
-            .disable(JsonWriteFeature.WRITE_NAN_AS_STRINGS)
             .build();
-
-    static final JsonFactory WITH_NON_FINITE_NUMBERS =
-        FACTORY.rebuild().enable(JsonReadFeature.ALLOW_NON_NUMERIC_NUMBERS).build();
   }
 
   private Json() {}
@@ -88,23 +80,12 @@ final class Json {
     return plain != null ? plain : readByLibrary(bytes);
   }
 
-  /** Reads like {@link #read}, but also NaN and Infinity, which are not JSON. */
-  static Map<?, ?> readWithNonFiniteNumbers(byte[] bytes) throws DamagedRecordException {
-    Map<?, ?> plain = PlainLineReader.read(bytes);
-    return plain != null ? plain : readByLibrary(bytes, Library.WITH_NON_FINITE_NUMBERS);
-  }
-
   /** Reads like {@link #read}, but always by the JSON library, and records of any length. */
   static Map<?, ?> readByLibrary(byte[] bytes) throws DamagedRecordException {
-    return readByLibrary(bytes, Library.FACTORY);
-  }
-
-  private static Map<?, ?> readByLibrary(byte[] bytes, JsonFactory factory)
-      throws DamagedRecordException {
     // The parser itself might guess a wrong encoding.
     CharsetDecoder utf8 = StandardCharsets.UTF_8.newDecoder();
     try (JsonParser parser =
-        factory.createParser(
+        Library.FACTORY.createParser(
             ObjectReadContext.empty(), utf8.decode(ByteBuffer.wrap(bytes)).toString())) {
       if (parser.nextToken() != JsonToken.START_OBJECT) {
         throw new DamagedRecordException("is not a JSON object");

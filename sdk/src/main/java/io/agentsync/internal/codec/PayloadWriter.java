@@ -1,9 +1,8 @@
 package io.agentsync.internal.codec;
 
 import io.agentsync.model.InvalidRequestException;
-import io.agentsync.model.text.ExactNumber;
 import java.math.BigInteger;
-import java.util.List;
+import java.util.Collection;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalDouble;
@@ -34,7 +33,7 @@ final class PayloadWriter {
     }
     Object read;
     try {
-      read = Json.readWithNonFiniteNumbers(record).get(Json.PAYLOAD);
+      read = Json.read(record).get(Json.PAYLOAD);
     } catch (DamagedRecordException e) {
       throw refusal(agent, "it " + e.reason());
     }
@@ -42,6 +41,8 @@ final class PayloadWriter {
       throw refusal(
           agent, "it is null, which the others cannot tell from no payload. Leave it out");
     }
+    // NaN would arrive as a string, unless it is in an object, which is read by its type.
+    requireFinite(agent, "", payload);
     requireFinite(agent, "", read);
     return Optional.ofNullable(read);
   }
@@ -73,9 +74,10 @@ final class PayloadWriter {
   private static void requireFinite(String agent, String path, @Nullable Object value) {
     if (value instanceof Map<?, ?> fields) {
       fields.forEach((name, each) -> requireFinite(agent, PayloadErrors.field(path, name), each));
-    } else if (value instanceof List<?> elements) {
-      for (int i = 0; i < elements.size(); i++) {
-        requireFinite(agent, path + "[" + i + "]", elements.get(i));
+    } else if (value instanceof Collection<?> elements) {
+      int index = 0;
+      for (Object each : elements) {
+        requireFinite(agent, path + "[" + index++ + "]", each);
       }
     } else if (value instanceof Number number
         && !(value instanceof BigInteger)
@@ -86,9 +88,9 @@ final class PayloadWriter {
               .formatted(
                   PayloadErrors.subject(path),
                   number,
-                  number instanceof ExactNumber
-                      ? "is too large a number for a double"
-                      : "JSON cannot represent"));
+                  ValueWriter.isNonFinite(number)
+                      ? "JSON cannot represent"
+                      : "is too large a number for a double"));
     }
   }
 

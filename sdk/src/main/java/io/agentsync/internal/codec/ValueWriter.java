@@ -69,6 +69,8 @@ class ValueWriter {
       writeText(text);
     } else if (value == null || value instanceof Long || value instanceof Boolean) {
       append(String.valueOf(value).getBytes(ISO_8859_1));
+    } else if (isNonFinite(value)) {
+      writeText(value.toString());
     } else if (value instanceof ExactNumber
         || value instanceof BigDecimal
         || (value instanceof Number && value.getClass().getClassLoader() == null)) {
@@ -170,6 +172,12 @@ class ValueWriter {
           "%s.%s() threw %s"
               .formatted(record.getClass().getName(), component.getName(), e.getCause()));
     }
+  }
+
+  /** JSON has no such numbers. They are written as strings, which a typed read converts back. */
+  static boolean isNonFinite(@Nullable Object value) {
+    return (value instanceof Double || value instanceof Float)
+        && !Double.isFinite(((Number) value).doubleValue());
   }
 
   final void begin(byte[] bracket) {

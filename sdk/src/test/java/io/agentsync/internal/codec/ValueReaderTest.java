@@ -47,7 +47,14 @@ class ValueReaderTest {
           Arrays.asList(
               new Numbers((byte) 1, (short) 2, 3, 4, 0.1f, 1e300, BigInteger.TEN, BigDecimal.ONE),
               new Numbers(
-                  (byte) 0, (short) 0, 0, 0, 0, -0.0, BigInteger.TWO, new BigDecimal("19.90")),
+                  (byte) 0,
+                  (short) 0,
+                  0,
+                  0,
+                  0,
+                  Double.NaN,
+                  BigInteger.TWO,
+                  new BigDecimal("19.90")),
               null),
           Map.of(
               "t",
