@@ -144,9 +144,14 @@ final class AbsentAgents {
 
   private boolean leftWithEarlierJob(String agent, Facts at) {
     Instant left = at.registry().end(agent).departed().orElseThrow();
+    boolean seen = sightings.last(agent, horizon).isPresent();
+    // The next job may start before the last agent of the previous job has left, and a cleanup may
+    // have removed the sync points where that agent was seen.
     return left.isBefore(began(at).minus(SAME_JOB))
-        || (sightings.last(agent, horizon).isPresent()
-            && at.status().arrived().stream().allMatch(other -> startedAfter(left, other, at)));
+        || (seen && at.status().arrived().stream().allMatch(it -> startedAfter(left, it, at)))
+        || (!at.status().arrived().isEmpty()
+            && at.status().arrived().stream()
+                .allMatch(it -> at.registry().hasRejoinedSinceWorkingWith(it, agent)));
   }
 
   /** Returns whether an agent of the generation before is back, so that the others may follow. */

@@ -68,6 +68,14 @@ public record Facts(
     /** Returns how an agent has ended that is dead, has failed, or is no longer registered. */
     AgentEnd end(String id);
 
+    /**
+     * Returns whether an agent has left and registered again since the last registration of a
+     * departed agent began.
+     */
+    default boolean hasRejoinedSinceWorkingWith(String id, String departed) {
+      return false;
+    }
+
     boolean isStopped(AgentInfo agent);
 
     /** Returns the agents that arrived in a generation from processes that have died since. */

@@ -54,6 +54,7 @@ public final class AgentFacts implements Facts.Registry {
   private final Map<String, List<?>> states = new HashMap<>();
   private OptionalLong version = OptionalLong.empty();
   private @Nullable Set<String> names;
+  private boolean namesAreOld;
 
   /** Creates a reader that reads only the agents that it is asked about. */
   public AgentFacts(JournalStore store, TimeSource time) {
@@ -76,16 +77,38 @@ public final class AgentFacts implements Facts.Registry {
     return all;
   }
 
+  /**
+   * Returns a reader that reads agents again when it is asked about them. It keeps what is known of
+   * the registry as a whole: names, proposals and problems.
+   */
+  public AgentFacts again() {
+    AgentFacts again = new AgentFacts(store, time);
+    again.names = names;
+    again.namesAreOld = true;
+    again.proposing.addAll(proposing);
+    again.problems.addAll(problems);
+    return again;
+  }
+
   @Override
   public Optional<AgentInfo> agent(String id) {
-    return names != null && !names.contains(id)
+    return names != null && !namesAreOld && !names.contains(id)
         ? Optional.empty()
         : agents.computeIfAbsent(id, any -> info(id, statuses));
   }
 
   @Override
   public AgentEnd end(String id) {
-    return history(id).end(Instant.MAX, agent(id).isPresent());
+    boolean registered = agent(id).isPresent();
+    // The history is read later than the agent, and may end with a registration that came since.
+    AgentHistory history = history(id);
+    return history.end(registered ? Instant.MAX : history.lastDeparture(), registered);
+  }
+
+  @Override
+  public boolean hasRejoinedSinceWorkingWith(String id, String departed) {
+    return agent(id).isPresent()
+        && !history(id).lastDeparture().isBefore(history(departed).lastRegistration());
   }
 
   @Override
@@ -276,6 +299,24 @@ public final class AgentFacts implements Facts.Registry {
       Instant time = change.at().wall();
       boolean inOrder = changes.isEmpty() || time.isAfter(changes.lastKey());
       changes.put(inOrder ? time : changes.lastKey().plusNanos(1), change);
+    }
+
+    /** Returns the time of the last change that may have ended a registration. */
+    Instant lastDeparture() {
+      return changes.descendingMap().entrySet().stream()
+          .filter(it -> it.getValue().registration().map(Registration::endsWithClient).orElse(true))
+          .map(Map.Entry::getKey)
+          .findFirst()
+          .orElse(Instant.MIN);
+    }
+
+    /** Returns when the agent was last registered; {@link Instant#MAX} if it never was. */
+    Instant lastRegistration() {
+      return changes.descendingMap().values().stream()
+          .flatMap(change -> change.registration().stream())
+          .map(held -> held.since().wall())
+          .findFirst()
+          .orElse(Instant.MAX);
     }
 
     /**

@@ -1,16 +1,23 @@
 package io.agentsync.internal.follow;
 
+import io.agentsync.internal.machine.ProcessTable;
+import io.agentsync.internal.registry.AgentProcess;
 import io.agentsync.internal.registry.AgentRecord;
 import io.agentsync.internal.registry.AgentState;
 import io.agentsync.internal.registry.Registration;
 import io.agentsync.internal.registry.SignsOfLife;
+import io.agentsync.internal.registry.SignsOfLife.ProcessLife;
+import io.agentsync.internal.thread.Threads;
 import io.agentsync.journal.JournalName;
 import io.agentsync.journal.JournalStore;
 import io.agentsync.model.AgentInfo;
+import io.agentsync.model.AgentStatus;
+import io.agentsync.model.Liveness;
 import io.agentsync.model.Problem;
 import io.agentsync.model.RegistrySurvey;
 import io.agentsync.model.StoreException;
 import io.agentsync.model.TimeSource;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -19,6 +26,11 @@ import java.util.TreeMap;
 
 /** Reads the registry without changing it. */
 public final class AgentReader {
+
+  /** How long {@code sync-diag exec} may take to record the end of its command. */
+  private static final Duration TIME_TO_RECORD_EXIT = Duration.ofSeconds(1);
+
+  private static final Duration PAUSE = Duration.ofMillis(20);
 
   private final JournalStore store;
   private final TimeSource time;
@@ -73,7 +85,61 @@ public final class AgentReader {
     return new RegistrySurvey(agents, problems);
   }
 
+  /**
+   * Returns an agent with its liveness. An agent that leaves properly deregisters before its
+   * process ends, perhaps after its journal was read. So it is dead or suspect only if its journal
+   * is still the same afterwards.
+   */
   Optional<AgentInfo> info(String agent, Registration standing, SignsOfLifeReader statuses) {
+    Optional<AgentInfo> found = judge(agent, standing, statuses);
+    Liveness liveness = found.map(AgentInfo::liveness).orElse(Liveness.UNKNOWN);
+    if (liveness != Liveness.DEAD && liveness != Liveness.SUSPECT) {
+      return found;
+    }
+    try {
+      AgentState state = state(agent);
+      for (long left = TIME_TO_RECORD_EXIT.dividedBy(PAUSE);
+          left > 0 && liveness == Liveness.DEAD && isExitUnrecorded(standing, state);
+          left--) {
+        Threads.pause(PAUSE.toNanos());
+        state = state(agent);
+      }
+      Optional<Registration> current = state.registration();
+      return current.equals(Optional.of(standing))
+          ? found
+          : current.flatMap(next -> judge(agent, next, new SignsOfLifeReader(store)));
+    } catch (StoreException unreadable) {
+      // The next read reports that.
+      return found;
+    }
+  }
+
+  private AgentState state(String agent) {
+    return reader
+        .read(AgentJournals.of(agent))
+        .map(JournalReader.Reading::state)
+        .orElseGet(AgentState::new);
+  }
+
+  /**
+   * Returns whether a dead agent was started by a {@code sync-diag exec} that is still running, and
+   * so is about to record whether the command succeeded.
+   */
+  private static boolean isExitUnrecorded(Registration dead, AgentState state) {
+    return dead.status() != AgentStatus.ERROR
+        && state.registration().equals(Optional.of(dead))
+        && state.changes().stream()
+            .flatMap(change -> change.registration().flatMap(Registration::process).stream())
+            .filter(AgentProcess::starter)
+            .reduce((earlier, later) -> later)
+            .filter(starter -> ProcessTable.life(starter) == ProcessLife.RUNNING)
+            .map(starter -> ProcessTable.arguments(starter.pid()))
+            .filter(words -> words.contains("exec") || words.contains("--exec"))
+            .isPresent();
+  }
+
+  private Optional<AgentInfo> judge(
+      String agent, Registration standing, SignsOfLifeReader statuses) {
     SignsOfLife status = statuses.of(agent, standing);
     if (standing.endedWithClient(status)) {
       return Optional.empty();

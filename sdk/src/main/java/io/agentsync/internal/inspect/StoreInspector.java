@@ -7,6 +7,7 @@ import io.agentsync.internal.follow.JournalReader.Reading;
 import io.agentsync.internal.follow.Subject;
 import io.agentsync.internal.follow.Surroundings;
 import io.agentsync.internal.follow.SyncPointReader;
+import io.agentsync.internal.follow.WaitEvidence;
 import io.agentsync.internal.syncpoint.SyncPoint;
 import io.agentsync.internal.syncpoint.SyncStatuses;
 import io.agentsync.journal.JournalName;
@@ -30,6 +31,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
 
@@ -38,6 +40,9 @@ public final class StoreInspector {
 
   /** The number of sync points from which on all processors read. */
   private static final int MANY = 256;
+
+  /** How often to read again before leaving out an alarm whose waits keep changing. */
+  private static final int MOST_CONFIRMATIONS = 3;
 
   private final JournalStore store;
   private final SyncPointReader reader;
@@ -80,12 +85,13 @@ public final class StoreInspector {
     List<Cause> causes = new ArrayList<>();
     List<Problem> problems = new ArrayList<>();
     for (Space space : spaces) {
-      List<Subject> subjects = readAll(space, false, problems);
-      for (Subject subject : subjects) {
+      Examined read = examine(space, agents, runs, unread -> readAll(space, false, unread));
+      problems.addAll(read.problems());
+      for (Subject subject : read.subjects()) {
         found.add(subject.status());
         problems.addAll(subject.problems());
       }
-      causes.addAll(diagnoser(space, subjects, agents, runs).causes());
+      causes.addAll(read.causes());
     }
     List<Cause> sorted = worstFirst(causes);
     return new StoreSurvey(run, found, Blocker.among(sorted), problems, sorted);
@@ -102,20 +108,32 @@ public final class StoreInspector {
 
   /** Diagnoses a sync point; by its history if it was cleaned up. */
   public SyncDiagnosis diagnose(JournalName point) {
-    Optional<Reading<SyncPoint>> current = reader.read(point);
-    Subject subject =
-        current
-            .or(() -> history.read(point).newest())
-            .flatMap(reading -> subject(point, reading))
-            .orElseThrow(() -> unknown(point, current.map(Reading::problems).orElse(List.of())));
-    List<Subject> all = new ArrayList<>(readAll(point.space(), false, new ArrayList<>()));
-    all.removeIf(other -> other.name().equals(point));
-    all.add(subject);
-    Diagnoser diagnoser =
-        diagnoser(point.space(), all, AgentFacts.ofAll(store, time), new Surroundings(store, time));
+    AtomicBoolean cleanedUp = new AtomicBoolean();
+    Examined read =
+        examine(
+            point.space(),
+            AgentFacts.ofAll(store, time),
+            new Surroundings(store, time),
+            unread -> {
+              Optional<Reading<SyncPoint>> current = reader.read(point);
+              cleanedUp.set(current.isEmpty());
+              Subject own = currentOrArchived(point, current);
+              List<Subject> all = new ArrayList<>(readAll(point.space(), false, unread));
+              all.removeIf(other -> other.name().equals(point));
+              all.add(own);
+              return all;
+            });
+    Subject subject = read.subjects().get(read.subjects().size() - 1);
     List<Cause> causes =
-        diagnoser.causes().stream().filter(cause -> cause.concerns(subject.status())).toList();
-    return diagnoser.diagnose(subject, causes, current.isEmpty());
+        read.causes().stream().filter(cause -> cause.concerns(subject.status())).toList();
+    return read.diagnoser().diagnose(subject, causes, cleanedUp.get());
+  }
+
+  private Subject currentOrArchived(JournalName point, Optional<Reading<SyncPoint>> current) {
+    return current
+        .or(() -> history.read(point).newest())
+        .flatMap(reading -> subject(point, reading))
+        .orElseThrow(() -> unknown(point, current.map(Reading::problems).orElse(List.of())));
   }
 
   /** Explains all records of a sync point, also of one that was cleaned up. */
@@ -143,28 +161,66 @@ public final class StoreInspector {
     List<Cause> causes = new ArrayList<>();
     List<Problem> problems = new ArrayList<>();
     for (Space space : spaces) {
-      List<Subject> subjects = readAll(space, true, problems);
-      Diagnoser diagnoser = diagnoser(space, subjects, agents, runs);
+      Examined read = examine(space, agents, runs, unread -> readAll(space, true, unread));
+      problems.addAll(read.problems());
       Map<String, List<Cause>> byPoint = new HashMap<>();
-      for (Cause cause : diagnoser.causes()) {
+      for (Cause cause : read.causes()) {
         causes.add(cause);
         cause
             .syncIds()
             .forEach(id -> byPoint.computeIfAbsent(id, its -> new ArrayList<>()).add(cause));
       }
-      for (Subject subject : subjects) {
+      for (Subject subject : read.subjects()) {
         found.add(
-            diagnoser.diagnose(
-                subject, byPoint.getOrDefault(subject.name().id(), List.of()), false));
+            read.diagnoser()
+                .diagnose(subject, byPoint.getOrDefault(subject.name().id(), List.of()), false));
       }
     }
     List<Cause> sorted = worstFirst(causes);
     return new StoreDiagnosis(found, Blocker.among(sorted), problems, sorted);
   }
 
-  private Diagnoser diagnoser(
-      Space space, List<Subject> subjects, AgentFacts agents, Surroundings runs) {
-    return new Diagnoser(subjects, agents, id -> runs.inOtherRuns(space, id), time.now());
+  /** The sync points of a space with their causes, and the reasons why some are not among them. */
+  private record Examined(
+      List<Subject> subjects, List<Problem> problems, Diagnoser diagnoser, List<Cause> causes) {}
+
+  /**
+   * Reads a space and finds its causes. If one is an alarm, reads the sync points and the agents
+   * again. An alarm counts only if its waits were there both before and after that read (SP-22).
+   */
+  private Examined examine(
+      Space space, AgentFacts agents, Surroundings runs, SpaceReader subjects) {
+    Examined read = examineOnce(space, agents, runs, subjects);
+    List<Cause> doubtful = read.causes().stream().filter(WaitEvidence::needsConfirmation).toList();
+    for (int i = 0; i < MOST_CONFIRMATIONS && !doubtful.isEmpty(); i++) {
+      WaitEvidence before = WaitEvidence.of(read.subjects());
+      runs.refresh(agent -> true);
+      read = examineOnce(space, agents.again(), runs, subjects);
+      WaitEvidence during = WaitEvidence.of(read.subjects());
+      WaitEvidence after = WaitEvidence.fresh(store, space);
+      doubtful =
+          read.causes().stream()
+              .filter(WaitEvidence::needsConfirmation)
+              .filter(cause -> !during.confirms(cause, before) || !during.confirms(cause, after))
+              .toList();
+    }
+    List<Cause> confirmed = new ArrayList<>(read.causes());
+    confirmed.removeAll(doubtful);
+    return new Examined(read.subjects(), read.problems(), read.diagnoser(), confirmed);
+  }
+
+  private Examined examineOnce(
+      Space space, AgentFacts agents, Surroundings runs, SpaceReader subjects) {
+    List<Problem> problems = new ArrayList<>();
+    List<Subject> read = subjects.read(problems);
+    Diagnoser diagnoser =
+        new Diagnoser(read, agents, id -> runs.inOtherRuns(space, id), time.now());
+    return new Examined(read, problems, diagnoser, diagnoser.causes());
+  }
+
+  /** Reads the sync points of a space, and adds the reasons why some are not among them. */
+  private interface SpaceReader {
+    List<Subject> read(List<Problem> unread);
   }
 
   private List<Cause> worstFirst(List<Cause> causes) {

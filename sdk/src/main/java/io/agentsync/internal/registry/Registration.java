@@ -67,9 +67,12 @@ public record Registration(
 
   /** Returns whether a coding client has closed the agent's conversation and then ended. */
   public boolean endedWithClient(SignsOfLife session) {
-    return status == AgentStatus.INACTIVE
-        && session.named() == ProcessLife.GONE
-        && profile.metadata().containsKey(Profile.CLIENT);
+    return endsWithClient() && session.named() == ProcessLife.GONE;
+  }
+
+  /** Returns whether the end of its process would count as a deregistration. */
+  public boolean endsWithClient() {
+    return status == AgentStatus.INACTIVE && profile.metadata().containsKey(Profile.CLIENT);
   }
 
   /** Returns this registration after a change of its status. */

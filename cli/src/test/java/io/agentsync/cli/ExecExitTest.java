@@ -1,0 +1,43 @@
+package io.agentsync.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.agentsync.AgentSynchronizer;
+import io.agentsync.model.AgentInfo;
+import io.agentsync.model.Liveness;
+import java.nio.file.Path;
+import java.util.EnumSet;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
+
+/** There is a moment between the end of a command and the record that {@code exec} writes. */
+@EnabledOnOs(OS.LINUX)
+@Timeout(120)
+class ExecExitTest {
+
+  @TempDir private Path store;
+
+  @Test
+  void sp22_aCommandThatSucceedsNeverShowsAsDead() throws Exception {
+    Set<Liveness> seen = EnumSet.noneOf(Liveness.class);
+    Process exec = new ProcessBuilder(Tool.command(store, "exec", "a", "--", "cat")).start();
+    try (AgentSynchronizer sync = AgentSynchronizer.open(store)) {
+      while (exec.isAlive() && exec.children().findAny().isEmpty()) {
+        Thread.sleep(10);
+      }
+      exec.getOutputStream().close();
+      while (exec.isAlive()) {
+        sync.admin().agents().agents().stream().map(AgentInfo::liveness).forEach(seen::add);
+      }
+    } finally {
+      exec.destroyForcibly();
+    }
+
+    assertThat(exec.exitValue()).isZero();
+    assertThat(seen).doesNotContain(Liveness.DEAD);
+  }
+}
