@@ -31,6 +31,11 @@ public final class Surroundings {
   private static final int MOST_RUNS = 100;
   private static final long MOST_BYTES = 8L * 1024 * 1024;
 
+  /** So many sync points can be searched between the last question and the deadline. */
+  private static final int MOST_SEARCHED = 2_000;
+
+  private static final long MOST_SEARCHED_BYTES = 2 * MOST_BYTES;
+
   private static final long LONG_BYTES = 64 * 1024;
 
   // Costs, in looks at a file.
@@ -101,6 +106,22 @@ public final class Surroundings {
         .filter(name -> name.space().equals(space))
         .flatMap(name -> subject(name).stream())
         .toList();
+  }
+
+  /** Returns whether a space has too many sync points for {@link #readRest}. */
+  public boolean isTooLargeToSearch(Space space) {
+    return list(space).size() > MOST_SEARCHED;
+  }
+
+  /**
+   * Reads the other sync points of a space too, unless their journals are too long.
+   *
+   * @return whether {@link #in} now returns all of them
+   */
+  public boolean readRest(Space space) {
+    List<JournalName> all = List.copyOf(list(space));
+    read(space, all, MOST_SEARCHED_BYTES);
+    return known.keySet().containsAll(all);
   }
 
   private List<JournalName> readRecent(Space space) {

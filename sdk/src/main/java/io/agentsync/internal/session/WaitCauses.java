@@ -26,6 +26,7 @@ import java.time.Instant;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -33,6 +34,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -103,10 +105,9 @@ final class WaitCauses {
       cancelLastQuestion();
     } else if (beforeDeadline == null) {
       Duration delay = left.minus(explainer.lead());
-      beforeDeadline = explainer.ask(Wait.of(point, open), Optional.of(now.wallAfter(left)), delay);
-      CompletableFuture<?> unused = beforeDeadline.thenAccept(answer -> newest = answer);
+      beforeDeadline = explainer.askAboutEnd(Wait.of(point, open), now.wallAfter(left), delay);
       if (explainer.isCold() && !due) {
-        unused = explainer.ask(Wait.of(point, open), Optional.empty(), Duration.ZERO);
+        CompletableFuture<?> unused = explainer.askForNews(Wait.of(point, open), List.of());
       }
     }
     if (due) {
@@ -114,10 +115,11 @@ final class WaitCauses {
       pause = PAUSE;
       ToldCauses logged = log == null ? new ToldCauses(point, this::log) : log;
       log = logged;
+      Wait wait = Wait.of(point, open);
+      Answer last = newest;
+      List<Cause> told = last != null && last.about().equals(wait) ? last.news() : List.of();
       CompletableFuture<?> unused =
-          explainer
-              .ask(Wait.of(point, open), Optional.empty(), Duration.ZERO)
-              .thenAccept(answer -> tell(answer, logged));
+          explainer.askForNews(wait, told).thenAccept(answer -> tell(answer, logged));
     }
   }
 
@@ -155,10 +157,16 @@ final class WaitCauses {
    */
   Optional<CauseFacts> ofEnd(Generation generation, Instant end, Predicate<CauseFacts> fits) {
     Wait wait = Wait.of(point, generation);
-    return Optional.ofNullable(newest)
+    Answer prepared =
+        beforeDeadline == null || beforeDeadline.isCompletedExceptionally()
+            ? null
+            : beforeDeadline.getNow(null);
+    return Stream.of(prepared, newest)
+        .filter(Objects::nonNull)
         .filter(answer -> answer.about().equals(wait) && answer.at().wallAfter(FRESH).isAfter(end))
-        .flatMap(Answer::ofFailure)
+        .flatMap(answer -> answer.ofFailure().stream())
         .filter(fits)
+        .findFirst()
         .or(() -> explainer.askNow(wait, end).flatMap(Answer::ofFailure).filter(fits));
   }
 

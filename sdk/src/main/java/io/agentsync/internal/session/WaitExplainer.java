@@ -7,6 +7,7 @@ import io.agentsync.internal.follow.AgentFacts;
 import io.agentsync.internal.follow.Diagnoser;
 import io.agentsync.internal.follow.Subject;
 import io.agentsync.internal.follow.Surroundings;
+import io.agentsync.internal.follow.WaitEvidence;
 import io.agentsync.internal.syncpoint.CauseFacts;
 import io.agentsync.internal.syncpoint.Generation;
 import io.agentsync.internal.thread.Threads;
@@ -33,6 +34,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -41,6 +43,9 @@ import org.slf4j.LoggerFactory;
 /**
  * Finds the causes of the waits of this process, on a thread of its own, so that no worker reads
  * other journals. {@link WaitCauses} says when.
+ *
+ * <p>To save CPU time, its view of the other sync points may be old or partial. Such a view may
+ * make a cause late or vague, but never false (SP-22).
  */
 final class WaitExplainer {
 
@@ -65,6 +70,21 @@ final class WaitExplainer {
   private static final Duration PATIENCE = Duration.ofMillis(500);
   private static final Duration LEAD = Duration.ofMillis(250);
 
+  /** The causes that claim that an agent has not been seen at any sync point. */
+  private static final Set<CauseKind> NEVER_SEEN =
+      Set.of(CauseKind.NEVER_STARTED, CauseKind.MISSPELT_AGENT);
+
+  /** The causes that no later arrival at another sync point can disprove. */
+  private static final Set<CauseKind> PROVEN =
+      Set.of(
+          CauseKind.DEADLOCK,
+          CauseKind.DIED,
+          CauseKind.FAILED,
+          CauseKind.STOPPED,
+          CauseKind.SILENT,
+          CauseKind.NEEDS_PERSON,
+          CauseKind.DIFFERENT_SETS);
+
   private final JournalStore store;
   private final TimeSource time;
   private final ScheduledThreadPoolExecutor thread = Threads.scheduler("agent-sync-causes");
@@ -73,7 +93,7 @@ final class WaitExplainer {
   private volatile long patientFrom = System.nanoTime();
 
   // The rest belongs to the thread.
-  private @Nullable Surroundings surroundings;
+  private final Surroundings surroundings;
   private long listed;
   private long refreshed;
   private long restedAt = System.nanoTime();
@@ -102,32 +122,78 @@ final class WaitExplainer {
   /**
    * The causes of a wait at one moment.
    *
-   * @param patientUntil when the time ends that unknown agents have for their start
+   * @param patientUntil when time alone may change the causes
    * @param news what its agents should be told
-   * @param ofFailure what to store if it fails
+   * @param ofFailure what to store if it fails; empty if that is not certain
    */
   record Answer(
       Wait about,
       Moment at,
       Instant patientUntil,
       List<Cause> news,
-      Optional<CauseFacts> ofFailure) {}
+      Optional<CauseFacts> ofFailure) {
 
-  /** A question, with the end of the wait if that has come or is near. */
-  private record Question(Wait about, Optional<Instant> end, CompletableFuture<Answer> answer) {}
+    Answer with(List<Cause> otherNews, Optional<CauseFacts> otherFailure) {
+      return new Answer(about, at, patientUntil, otherNews, otherFailure);
+    }
+  }
+
+  /**
+   * A question about a wait.
+   *
+   * @param end the end of the wait, if that has come or is near
+   * @param told the causes that its agents know already
+   */
+  private record Question(
+      Wait about, Optional<Instant> end, List<Cause> told, CompletableFuture<Answer> answer) {
+
+    /** A known deadlock is confirmed again, since it may be stored with the end. */
+    boolean isToConfirm(Cause cause) {
+      return isNew(cause) || cause.circular();
+    }
+
+    boolean isNew(Cause cause) {
+      return told.stream().noneMatch(it -> it.message().equals(cause.message()));
+    }
+  }
+
+  /** An answer that is not confirmed yet, with the generation and the waits that it came from. */
+  private record Draft(
+      Question question, Generation generation, WaitEvidence waits, Answer answer) {
+
+    boolean hasNews() {
+      return question.end().isEmpty() && answer.news().stream().anyMatch(question::isNew);
+    }
+
+    boolean claimsNeverSeen() {
+      return question.end().isPresent()
+          ? answer.ofFailure().filter(it -> NEVER_SEEN.contains(it.kind())).isPresent()
+          : answer.news().stream().anyMatch(it -> NEVER_SEEN.contains(it.kind()));
+    }
+  }
 
   WaitExplainer(JournalStore store, TimeSource time) {
     this.store = store;
     this.time = time;
+    this.surroundings = new Surroundings(store, time);
   }
 
   /**
-   * Asks for the causes of a wait after a delay. Cancelling the answer withdraws the question.
+   * Asks what to tell the agents of a wait.
    *
-   * @param end when the wait ends; empty if that is far away
+   * @param told the causes that they know already
    */
-  CompletableFuture<Answer> ask(Wait wait, Optional<Instant> end, Duration delay) {
-    Question question = new Question(wait, end, new CompletableFuture<>());
+  CompletableFuture<Answer> askForNews(Wait wait, List<Cause> told) {
+    return ask(
+        new Question(wait, Optional.empty(), told, new CompletableFuture<>()), Duration.ZERO);
+  }
+
+  /** Asks after a delay why a wait ends. Cancelling the answer withdraws the question. */
+  CompletableFuture<Answer> askAboutEnd(Wait wait, Instant end, Duration delay) {
+    return ask(new Question(wait, Optional.of(end), List.of(), new CompletableFuture<>()), delay);
+  }
+
+  private CompletableFuture<Answer> ask(Question question, Duration delay) {
     Runnable enqueue =
         () -> {
           if (!question.answer().isDone()) {
@@ -150,7 +216,7 @@ final class WaitExplainer {
     if (System.nanoTime() - patientFrom < 0) {
       return Optional.empty();
     }
-    CompletableFuture<Answer> answer = ask(wait, Optional.of(end), Duration.ZERO);
+    CompletableFuture<Answer> answer = askAboutEnd(wait, end, Duration.ZERO);
     if (!Threads.await(PATIENCE.toNanos(), answer)) {
       patientFrom = System.nanoTime() + 10 * PATIENCE.toNanos();
       return Optional.empty();
@@ -185,16 +251,23 @@ final class WaitExplainer {
       if (repeatAnswers(due)) {
         return;
       }
-      Surroundings known = surroundings(due);
-      AgentFacts read = new AgentFacts(store, time);
-      agents = read;
       answers.clear();
-      due.stream()
-          .collect(Collectors.groupingBy(each -> each.about().point().space()))
-          .forEach((space, its) -> answer(space, its, known, read));
-      read.remember();
-      cost = known.cost();
-      listed = known.listed();
+      boolean current = refreshIfDue(due);
+      List<Draft> drafts = drafts(due, current);
+      if (!current && drafts.stream().anyMatch(Draft::hasNews)) {
+        current = true;
+        refresh(agent -> true);
+        drafts = drafts(due, current);
+      }
+      Map<Space, WaitEvidence> afterwards = new HashMap<>();
+      for (Draft draft : drafts) {
+        WaitEvidence after =
+            afterwards.computeIfAbsent(
+                draft.answer().about().point().space(), space -> WaitEvidence.fresh(store, space));
+        deliver(draft, after, current);
+      }
+      cost = surroundings.cost();
+      listed = surroundings.listed();
     } catch (RuntimeException e) {
       LOG.debug("cannot find the causes of waits", e);
     } finally {
@@ -217,11 +290,9 @@ final class WaitExplainer {
     return hold;
   }
 
-  /** Time alone makes an agent suspicious that is unknown or gone, but not one that is at work. */
   private static boolean holds(@Nullable Answer answer, Moment now) {
     return answer != null
-        && (answer.ofFailure().filter(it -> it.kind() == CauseKind.DEADLINE_PASSED).isPresent()
-            || now.wall().isBefore(answer.patientUntil())
+        && (now.wall().isBefore(answer.patientUntil())
             || !answer.at().wall().isBefore(answer.patientUntil()));
   }
 
@@ -231,81 +302,164 @@ final class WaitExplainer {
         && (version.isEmpty() || !version.equals(store.version(KIND)));
   }
 
-  private Surroundings surroundings(List<Question> due) {
+  /** Refreshes the view if the thread has rested enough. Returns whether all of it is current. */
+  private boolean refreshIfDue(List<Question> due) {
     boolean ending = due.stream().anyMatch(each -> each.end().isPresent());
-    Surroundings known = surroundings == null ? new Surroundings(store, time) : surroundings;
     long now = System.nanoTime();
     long shortRest = SHORT_REST_NANOS * Math.max(0, cost - 1_000);
-    if (surroundings == null || (ending ? now - refreshed >= shortRest : isWorthALook())) {
-      version = store.version(KIND);
-      AgentFacts last = agents;
-      known.refresh(
-          agent ->
-              ending
-                  || (last != null && last.wasAsked(agent))
-                  || due.stream().anyMatch(each -> each.about().missing().contains(agent)));
-      refreshed = now;
-      restedAt = now + Math.max(0, restedAt - now) + (ending ? 0 : REST_NANOS * cost);
+    if (!isCold() && !(ending ? now - refreshed >= shortRest : isWorthALook())) {
+      return false;
     }
-    surroundings = known;
-    return known;
+    boolean all = ending || isCold();
+    AgentFacts last = agents;
+    refresh(
+        agent ->
+            all
+                || (last != null && last.wasAsked(agent))
+                || due.stream().anyMatch(each -> each.about().missing().contains(agent)));
+    restedAt = now + Math.max(0, restedAt - now) + (ending ? 0 : REST_NANOS * cost);
+    return all;
   }
 
-  private void answer(Space space, List<Question> due, Surroundings known, AgentFacts agents) {
+  private void refresh(Predicate<String> ofInterest) {
+    version = store.version(KIND);
+    surroundings.refresh(ofInterest);
+    refreshed = System.nanoTime();
+  }
+
+  private List<Draft> drafts(List<Question> due, boolean current) {
+    AgentFacts read = new AgentFacts(store, time);
+    agents = read;
+    List<Draft> drafts = new ArrayList<>();
+    due.stream()
+        .collect(Collectors.groupingBy(each -> each.about().point().space()))
+        .forEach((space, its) -> drafts.addAll(searchedDrafts(space, its, read, current)));
+    read.remember();
+    return drafts;
+  }
+
+  /** Only a view of all sync points of a space can show that an agent was never seen. */
+  private List<Draft> searchedDrafts(
+      Space space, List<Question> due, AgentFacts agents, boolean current) {
+    List<Draft> drafts = drafts(space, due, agents);
+    if (drafts.stream().noneMatch(Draft::claimsNeverSeen)) {
+      return drafts;
+    }
+    if (surroundings.isTooLargeToSearch(space) || (current && !surroundings.readRest(space))) {
+      return drafts.stream().map(WaitExplainer::withoutNeverSeen).toList();
+    }
+    return current ? drafts(space, due, agents) : drafts;
+  }
+
+  private static Draft withoutNeverSeen(Draft draft) {
+    Answer answer = draft.answer();
+    return new Draft(
+        draft.question(),
+        draft.generation(),
+        draft.waits(),
+        answer.with(
+            answer.news().stream().filter(it -> !NEVER_SEEN.contains(it.kind())).toList(),
+            answer.ofFailure().filter(it -> !NEVER_SEEN.contains(it.kind()))));
+  }
+
+  private List<Draft> drafts(Space space, List<Question> due, AgentFacts agents) {
     List<Optional<Subject>> points = new ArrayList<>();
     for (Question question : due) {
       Wait wait = question.about();
-      points.add(known.get(wait.point(), wait::is));
+      points.add(surroundings.get(wait.point(), wait::is));
       for (String missing : wait.missing()) {
         agents
             .agent(missing)
             .flatMap(AgentInfo::waitingAt)
             .ifPresent(
                 id ->
-                    known.get(
+                    surroundings.get(
                         space.journal(id),
                         it -> it.status().open() && it.status().arrived().contains(missing)));
       }
     }
     Moment now = time.now();
+    List<Subject> subjects = surroundings.in(space);
+    WaitEvidence waits = WaitEvidence.of(subjects);
     Diagnoser diagnoser =
-        new Diagnoser(known.in(space), agents, id -> known.inOtherRuns(space, id), now);
+        new Diagnoser(subjects, agents, id -> surroundings.inOtherRuns(space, id), now);
+    List<Draft> drafts = new ArrayList<>();
     for (int i = 0; i < due.size(); i++) {
       Question question = due.get(i);
-      points
-          .get(i)
-          .filter(
-              point ->
-                  point.newest().map(Generation::nonce).orElse("").equals(question.about().nonce()))
-          .map(point -> answer(point, question.end(), diagnoser, now))
-          .ifPresent(
-              answer -> {
-                answers.put(answer.about(), answer);
-                question.answer().complete(answer);
-              });
+      Subject point = points.get(i).orElse(null);
+      Generation newest = point == null ? null : point.newest().orElse(null);
+      if (point != null && newest != null && newest.nonce().equals(question.about().nonce())) {
+        drafts.add(
+            new Draft(question, newest, waits, answer(point, question.end(), diagnoser, now)));
+      }
     }
+    return drafts;
+  }
+
+  /**
+   * Answers a question with the part of a draft that is certain.
+   *
+   * @param after the waits as they are after the draft was made
+   * @param current whether the view was read after the question was asked
+   */
+  private void deliver(Draft draft, WaitEvidence after, boolean current) {
+    Question question = draft.question();
+    Answer found = draft.answer();
+    // The worker itself checks that the wait that it ends is still the same.
+    WaitEvidence later =
+        question.end().isPresent()
+            ? after.knowing(found.about().point().id(), draft.generation())
+            : after;
+    List<Cause> news =
+        found.news().stream()
+            .filter(cause -> !question.isToConfirm(cause) || draft.waits().confirms(cause, later))
+            .toList();
+    boolean confirmed = news.size() == found.news().size();
+    boolean inHindsight = !draft.generation().open() || isPast(question.end(), found.at());
+    Optional<CauseFacts> ofFailure =
+        found
+            .ofFailure()
+            .filter(cause -> confirmed)
+            .filter(
+                cause ->
+                    (current && question.end().isPresent()) || (!inHindsight && isProven(cause)));
+    Answer answer = found.with(news, draft.generation().cause().or(() -> ofFailure));
+    if (confirmed && question.end().isEmpty()) {
+      answers.put(answer.about(), answer);
+    }
+    question.answer().complete(answer);
+  }
+
+  /** A cause that names another sync point rests on where its agent was seen last. */
+  private static boolean isProven(CauseFacts cause) {
+    return PROVEN.contains(cause.kind()) && cause.get(CauseFacts.Fact.POINT).isEmpty();
+  }
+
+  private static boolean isPast(Optional<Instant> end, Moment now) {
+    return end.filter(time -> time.plus(JUST_NOW).isBefore(now.wall())).isPresent();
   }
 
   private static Answer answer(
       Subject point, Optional<Instant> end, Diagnoser diagnoser, Moment now) {
     Generation generation = point.newest().orElseThrow();
     Wait wait = Wait.of(point.name(), generation);
-    Instant patientUntil = point.status().startedAt().orElse(now.wall()).plus(Facts.PATIENCE);
     if (!generation.open()) {
       return new Answer(
           wait,
           now,
-          patientUntil,
+          Instant.MAX,
           List.of(),
           diagnoser.failure(point.name(), generation, point.past()).map(Failure::facts));
     }
-    Optional<Instant> past = end.filter(time -> time.plus(JUST_NOW).isBefore(now.wall()));
+    Optional<Instant> past = end.filter(any -> isPast(end, now));
     RootCauses causes = diagnoser.around(point.name(), generation, point.past(), past);
-    return new Answer(
-        wait,
-        now,
-        patientUntil,
-        causes.news(point.name().id()),
-        causes.ofFailure(point.name().id()));
+    Optional<CauseFacts> ofFailure = causes.ofFailure(point.name().id());
+    // Time alone makes an agent suspicious that is unknown or gone, but not one that is at work.
+    Instant patientUntil =
+        ofFailure.filter(it -> it.kind() == CauseKind.DEADLINE_PASSED).isPresent()
+            ? Instant.MAX
+            : point.status().startedAt().orElse(now.wall()).plus(Facts.PATIENCE);
+    List<Cause> news = past.isPresent() ? List.of() : causes.news(point.name().id());
+    return new Answer(wait, now, patientUntil, news, ofFailure);
   }
 }
