@@ -36,14 +36,29 @@ public final class SignsOfLifeReader {
 
   /** Returns what the session or the process of an agent tells about it. */
   public SignsOfLife of(String agent, Registration registration) {
+    SignsOfLife probed = probe(registration);
+    return registration
+        .session()
+        .map(
+            session ->
+                new SignsOfLife(
+                    probed.life(),
+                    process(session),
+                    heartbeat(agent, registration, session),
+                    probed.named()))
+        .orElse(probed);
+  }
+
+  /** Returns only whether the session or the process of an agent is alive, which costs less. */
+  public SignsOfLife probe(Registration registration) {
     return registration
         .session()
         .map(
             session ->
                 new SignsOfLife(
                     Optional.of(lives.computeIfAbsent(session, id -> words(store.probe(id)))),
-                    process(session),
-                    heartbeat(agent, registration, session),
+                    Optional.empty(),
+                    Optional.empty(),
                     ProcessLife.UNKNOWN))
         .or(() -> registration.process().map(it -> SignsOfLife.of(it, ProcessTable.life(it))))
         .orElse(SignsOfLife.NO_SESSION);

@@ -13,6 +13,8 @@ import io.agentsync.model.Liveness;
 import io.agentsync.model.Moment;
 import io.agentsync.model.TimeSource;
 import java.time.Duration;
+import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -29,10 +31,23 @@ final class AgentLives {
   /** All sync points ask once a second, one after the other, and often for the same agent. */
   private static final Duration ONE_LOOK = Duration.ofMillis(250);
 
+  /** On average, {@link #noteAlive} reads an agent once in this time, so that loops stay fast. */
+  private static final Duration PROBE_INTERVAL = Duration.ofSeconds(1);
+
+  /** So many reads may follow each other without that interval. */
+  private static final int PROBE_BURST = 8;
+
+  /** Bounds the memory of a process whose jobs keep using new agent names. */
+  private static final int MOST_AGENTS = 10_000;
+
   private final JournalStore store;
   private final TimeSource time;
   private final JournalReader<AgentRecord, AgentState> reader;
-  private final Map<String, Observation> observations = new ConcurrentHashMap<>();
+  private final Map<String, Observation> observations = recentlyUsed();
+
+  /** For each agent, the monotonic time by which its probes so far are paid for. */
+  private final Map<String, Long> probesPaidAt = recentlyUsed();
+
   private volatile @Nullable Unregistered unregistered;
 
   AgentLives(JournalStore store, TimeSource time) {
@@ -52,7 +67,9 @@ final class AgentLives {
    */
   private record Observation(String registration, Optional<Moment> alive, Optional<Moment> gone) {
     Observation alive(Moment now) {
-      return new Observation(registration, Optional.of(now), gone);
+      // Threads may report their moments out of order.
+      Moment latest = alive.filter(known -> known.nanos() - now.nanos() > 0).orElse(now);
+      return new Observation(registration, Optional.of(latest), gone);
     }
 
     Observation gone(Moment now) {
@@ -61,21 +78,53 @@ final class AgentLives {
   }
 
   /**
-   * Reads what is known of an agent.
+   * Notes whether an agent is alive as a wait for it begins. A death has no timestamp, so only this
+   * tells a death early in the wait from one before it. If the agent has just been read many times,
+   * it counts as alive unless it was found dead.
    *
-   * @param since the opening of the generation: an agent that has not lived since is not lost
+   * @param sessions shares the probes of sessions among the agents of one wait
    * @throws io.agentsync.model.StoreException if the registry cannot be read
    */
-  AgentLife of(String agent, Moment since) {
+  void noteAlive(String agent, SignsOfLifeReader sessions, Moment now) {
+    if (!mayProbe(agent, now)) {
+      observations.computeIfPresent(
+          agent, (id, seen) -> seen.gone().isEmpty() ? seen.alive(now) : seen);
+      return;
+    }
+    Registration held = read(agent).registration().orElse(null);
+    if (held != null) {
+      SignsOfLife signs = sessions.probe(held);
+      observe(agent, held, signs, AgentLiveness.of(held, signs, now), now);
+    }
+  }
+
+  /** Returns a reader for {@link #noteAlive}. */
+  SignsOfLifeReader sessions() {
+    return new SignsOfLifeReader(store);
+  }
+
+  private boolean mayProbe(String agent, Moment now) {
+    long owed = Math.max(0, probesPaidAt.getOrDefault(agent, now.nanos()) - now.nanos());
+    if (owed > (PROBE_BURST - 1) * PROBE_INTERVAL.toNanos()) {
+      return false;
+    }
+    probesPaidAt.put(agent, now.nanos() + owed + PROBE_INTERVAL.toNanos());
+    return true;
+  }
+
+  /**
+   * Reads what is known of an agent.
+   *
+   * @param since when the wait began, by one or more clocks: an agent that has not lived since is
+   *     not lost
+   * @throws io.agentsync.model.StoreException if the registry cannot be read
+   */
+  AgentLife of(String agent, Moment... since) {
     Set<String> unknown = justFoundUnregistered();
     if (unknown.contains(agent)) {
       return AgentLife.UNREGISTERED;
     }
-    AgentState state =
-        reader
-            .read(AgentJournals.of(agent))
-            .map(JournalReader.Reading::state)
-            .orElseGet(AgentState::new);
+    AgentState state = read(agent);
     Registration newest = state.newest().orElse(null);
     if (newest == null) {
       observations.remove(agent);
@@ -92,14 +141,35 @@ final class AgentLives {
     }
     SignsOfLife session = new SignsOfLifeReader(store).of(agent, newest);
     AgentLiveness liveness = AgentLiveness.of(newest, session, now);
-    boolean dead = liveness.liveness() == Liveness.DEAD;
-    boolean alive = session.provenAlive();
-    Observation observed =
-        see(agent, newest, seen -> dead ? seen.gone(now) : alive ? seen.alive(now) : seen);
+    Observation observed = observe(agent, newest, session, liveness, now);
     boolean lived = livedAfter(since, newest, session.lastSeen(newest), observed);
-    return dead
+    return liveness.liveness() == Liveness.DEAD
         ? AgentLife.dead(observed.gone().orElse(now), lived, liveness.evidence())
         : AgentLife.alive(lived, liveness.evidence());
+  }
+
+  private AgentState read(String agent) {
+    return reader
+        .read(AgentJournals.of(agent))
+        .map(JournalReader.Reading::state)
+        .orElseGet(AgentState::new);
+  }
+
+  private Observation observe(
+      String agent, Registration held, SignsOfLife signs, AgentLiveness liveness, Moment now) {
+    boolean dead = liveness.liveness() == Liveness.DEAD;
+    return see(
+        agent, held, seen -> dead ? seen.gone(now) : signs.provenAlive() ? seen.alive(now) : seen);
+  }
+
+  private static <V> Map<String, V> recentlyUsed() {
+    return Collections.synchronizedMap(
+        new LinkedHashMap<>(16, 0.75f, true) {
+          @Override
+          protected boolean removeEldestEntry(Map.Entry<String, V> eldest) {
+            return size() > MOST_AGENTS;
+          }
+        });
   }
 
   private Set<String> justFoundUnregistered() {
@@ -123,13 +193,14 @@ final class AgentLives {
   }
 
   private static boolean livedAfter(
-      Moment since, Registration newest, Moment lastSeen, Observation observed) {
+      Moment[] since, Registration newest, Moment lastSeen, Observation observed) {
     return Stream.concat(Stream.of(newest.since(), lastSeen), observed.alive().stream())
         .anyMatch(moment -> after(since, moment));
   }
 
-  private static boolean after(Moment since, Moment moment) {
-    return since.until(moment).map(gap -> !gap.isNegative()).orElse(false);
+  private static boolean after(Moment[] since, Moment moment) {
+    return Stream.of(since)
+        .anyMatch(began -> began.until(moment).filter(gap -> !gap.isNegative()).isPresent());
   }
 
   /**

@@ -6,6 +6,7 @@ import io.agentsync.internal.syncpoint.CauseFacts;
 import io.agentsync.internal.syncpoint.Deadline;
 import io.agentsync.internal.syncpoint.DeadlineClock;
 import io.agentsync.internal.syncpoint.Generation;
+import io.agentsync.internal.syncpoint.SyncPoint;
 import io.agentsync.internal.syncpoint.SyncRecord;
 import io.agentsync.internal.syncpoint.SyncRecord.Abort;
 import io.agentsync.internal.syncpoint.SyncRecord.Arrive;
@@ -13,6 +14,7 @@ import io.agentsync.internal.syncpoint.SyncRecord.Lost;
 import io.agentsync.journal.JournalName;
 import io.agentsync.model.Moment;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -52,6 +54,11 @@ final class GenerationMonitor {
 
   boolean isOverdue(Generation open, Moment now) {
     return deadlines.judge(open, now).isPresent();
+  }
+
+  /** Prepares to watch the waits that some records begin. */
+  void beforeAppending(List<SyncRecord> records, SyncPoint point) {
+    losses.beforeAppending(records, point);
   }
 
   /** Returns the record that ends the generation; empty if it goes on. */

@@ -1,11 +1,18 @@
 package io.agentsync.internal.session;
 
+import io.agentsync.internal.follow.SignsOfLifeReader;
 import io.agentsync.internal.session.AgentLives.AgentLife;
 import io.agentsync.internal.syncpoint.Generation;
+import io.agentsync.internal.syncpoint.Spec;
+import io.agentsync.internal.syncpoint.SyncPoint;
+import io.agentsync.internal.syncpoint.SyncRecord;
+import io.agentsync.internal.syncpoint.SyncRecord.Arrive;
 import io.agentsync.internal.syncpoint.SyncRecord.Lost;
 import io.agentsync.model.Moment;
 import io.agentsync.model.StoreException;
 import java.time.Duration;
+import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -26,11 +33,18 @@ final class LostAgentMonitor {
   /** Keeps a turn short where very many agents are missing. */
   private static final int MOST_AT_ONCE = 50;
 
+  /** With more missing agents than that, how long reading them may delay an arrival. */
+  private static final Duration LONGEST_DELAY = Duration.ofMillis(200);
+
   private final AgentLives lives;
   private final Set<String> suspects = new TreeSet<>();
   private String nonce = "";
   private String lastAsked = "";
   private @Nullable Moment lastLook;
+
+  /** The arrival with which this process last began to wait. */
+  private @Nullable Arrive beginning;
+
   private boolean unreadable;
   private boolean anyGone = true;
   private boolean anyRegistered;
@@ -38,6 +52,61 @@ final class LostAgentMonitor {
 
   LostAgentMonitor(AgentLives lives) {
     this.lives = lives;
+  }
+
+  /**
+   * Notes which of the agents that an arrival will wait for are alive. This comes after the arrival
+   * got its time and before it is appended, so these agents have lived during the wait, however
+   * soon they die (SP-13).
+   */
+  void beforeAppending(List<SyncRecord> records, SyncPoint point) {
+    Arrive arrival = null;
+    for (SyncRecord record : records) {
+      if (arrival == null && record instanceof Arrive it && it.session().isPresent()) {
+        arrival = it;
+      }
+    }
+    if (arrival == null || isNoted(arrival)) {
+      return;
+    }
+    beginning = arrival;
+    Generation open = point.open().orElse(null);
+    Set<String> awaited =
+        new HashSet<>(
+            open != null
+                ? open.missing()
+                : arrival.view().spec().or(point::newestSpec).map(Spec::required).orElse(Set.of()));
+    for (SyncRecord record : records) {
+      if (record instanceof Arrive it) {
+        awaited.remove(it.agent());
+      }
+    }
+    // If every process read all of a large team, the reads would grow with the square of its size.
+    boolean firstToWait =
+        open == null || open.claims().stream().allMatch(claim -> claim.session().isEmpty());
+    noteAlive(awaited, firstToWait ? LONGEST_DELAY : Duration.ZERO, arrival.at());
+  }
+
+  private boolean isNoted(Arrive arrival) {
+    return beginning != null
+        && beginning.generation() == arrival.generation()
+        && !isLongAgo(beginning.at(), arrival.at());
+  }
+
+  private void noteAlive(Set<String> agents, Duration longestDelay, Moment now) {
+    long end = System.nanoTime() + longestDelay.toNanos();
+    SignsOfLifeReader sessions = lives.sessions();
+    int read = 0;
+    try {
+      for (String agent : agents) {
+        if (read++ >= MOST_AT_ONCE && System.nanoTime() - end >= 0) {
+          return;
+        }
+        lives.noteAlive(agent, sessions, now);
+      }
+    } catch (StoreException e) {
+      // The arrival does not depend on the registry. The first check logs the error if it lasts.
+    }
   }
 
   /** Returns whether it is time to ask: once a second, and not in the first second. */
@@ -114,8 +183,13 @@ final class LostAgentMonitor {
   private Map<String, String> gone(
       Generation open, Set<String> agents, Duration grace, boolean failFast, Moment now) {
     Map<String, String> gone = new TreeMap<>();
+    // Another process may have opened the generation a moment later, or by another clock.
+    Moment own =
+        beginning != null && beginning.generation() == open.number()
+            ? beginning.at()
+            : open.openedAt();
     for (String agent : agents) {
-      AgentLife life = lives.of(agent, open.openedAt());
+      AgentLife life = lives.of(agent, open.openedAt(), own);
       anyRegistered |= life.state() != AgentLife.State.UNREGISTERED;
       anyGone |= life.goneSince().isPresent();
       if ((life.livedAfter() || (failFast && life.state() == AgentLife.State.DEAD))

@@ -4,10 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.agentsync.internal.syncpoint.Generation;
 import io.agentsync.internal.syncpoint.SyncPoint;
+import io.agentsync.internal.syncpoint.SyncRecord.Arrive;
 import io.agentsync.internal.syncpoint.SyncRecord.Head;
 import io.agentsync.internal.syncpoint.SyncRecord.Lost;
 import io.agentsync.internal.syncpoint.SyncRecord.Withdraw;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -59,6 +61,61 @@ class LostAgentMonitorTest {
     time.advance(GRACE.multipliedBy(2));
 
     assertThat(lost(open)).isEmpty();
+  }
+
+  @Test
+  void sp13_anAgentThatDiedAMillisecondBeforeTheWaitIsNotLost() {
+    TestRegistry process = live("b");
+    beginWait(1, "b");
+    process.close();
+    time.advance(Duration.ofMillis(1));
+
+    Generation open = beginWait(2, "b");
+    time.advance(GRACE.multipliedBy(2));
+
+    assertThat(lost(open)).isEmpty();
+  }
+
+  @Test
+  void sp13_aFastLoopReadsTheRegistryRarely_andStillNoticesAnEarlyDeath() {
+    TestRegistry process = live("b");
+    for (int generation = 1; generation < 100; generation++) {
+      time.advance(Duration.ofMillis(1));
+      beginWait(generation, "b");
+    }
+    time.advance(Duration.ofMillis(1));
+    Generation open = beginWait(100, "b");
+    assertThat(store.calls("open")).isLessThan(10);
+
+    process.close();
+
+    assertThat(lostAfterTheGrace(open)).isPresent();
+  }
+
+  @Test
+  void sp13_aFastLoopDoesNotReviveAnAgentThatWasFoundDead() {
+    live("b").close();
+    for (int generation = 1; generation < 100; generation++) {
+      time.advance(Duration.ofMillis(1));
+      beginWait(generation, "b");
+    }
+
+    assertThat(lostAfterTheGrace(beginWait(100, "b"))).isEmpty();
+  }
+
+  @Test
+  void sp13_anEarlyDeathCountsIfAnotherMachineOpenedTheGeneration() {
+    TestRegistry process = live("b");
+    time.advance(GRACE);
+    SyncPoint point = SyncPoint.startingAt(Head.FIRST);
+    point.accept(StoreContent.arrival("c1", 1, "c", new ManualClock("far").now(), "a", "b", "c"));
+    Arrive own = StoreContent.arrival("a1", 1, "a", time.now(), "a", "b", "c");
+    monitor.beforeAppending(List.of(own), point);
+    point.accept(own);
+
+    process.close();
+
+    assertThat(lostAfterTheGrace(point.open().orElseThrow())).isPresent();
   }
 
   @Test
@@ -140,6 +197,25 @@ class LostAgentMonitorTest {
   private void die(String agent) {
     live(agent).close();
     lives.of(agent, time.now());
+  }
+
+  /** Opens a generation as a worker does, with an arrival of agent a. */
+  private Generation beginWait(long generation, String missing) {
+    SyncPoint point = SyncPoint.startingAt(Head.FIRST);
+    for (long earlier = 1; earlier < generation; earlier++) {
+      point.accept(StoreContent.arrival("alone" + earlier, earlier, "a", time.now(), "a"));
+    }
+    Arrive arrival =
+        StoreContent.arrival("a" + generation, generation, "a", time.now(), "a", missing);
+    monitor.beforeAppending(List.of(arrival), point);
+    point.accept(arrival);
+    return point.open().orElseThrow();
+  }
+
+  private Optional<Lost> lostAfterTheGrace(Generation open) {
+    assertThat(lost(open)).isEmpty();
+    time.advance(GRACE);
+    return lost(open);
   }
 
   private Optional<Lost> lost(Generation open) {
