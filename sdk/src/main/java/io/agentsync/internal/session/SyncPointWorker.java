@@ -319,6 +319,7 @@ final class SyncPointWorker {
 
   /** Appends records and reads the journal up to them. */
   private void append(RecordBatch batch) {
+    monitor.beforeAppending(batch.records(), journal.state());
     try {
       journal.appendAndRead(batch.records());
       now = time.now();
