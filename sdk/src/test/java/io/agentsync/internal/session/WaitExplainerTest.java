@@ -22,6 +22,8 @@ import java.util.concurrent.Future;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** An old or partial view of the store may give a vague cause, but never a false one. */
 @Timeout(120)
@@ -104,11 +106,13 @@ class WaitExplainerTest {
     assertThat(store.calls("list")).isEqualTo(lists);
   }
 
-  @Test
-  void sp22_anAgentThatArrivesAndLeavesDuringTheSearchIsNotReported() {
+  @ParameterizedTest
+  @ValueSource(ints = {1, 2, 3})
+  void sp22_anAgentThatArrivesAndLeavesDuringTheSearchIsNotReported(int journalsOpened) {
     arrive("p", "a", "b");
     store.before(
-        "history",
+        "open",
+        journalsOpened,
         () -> {
           sync.agent("b").join().close();
           arrive("p", "b", "a");
