@@ -50,13 +50,18 @@ class NoFalseAlarmsTest {
   /** A journal with two of these in each generation rotates after 11 generations. */
   private static final String LARGE_PAYLOAD = "x".repeat(200_000);
 
-  @TempDir private Path store;
+  /** Checks get rare as a store grows, so a long run starts over with a new store this often. */
+  private static final Duration STAGE = Duration.ofSeconds(15);
+
+  @TempDir private Path directory;
 
   private final ExecutorService threads = Executors.newCachedThreadPool();
   private final List<Future<?>> loops = new ArrayList<>();
   private final Queue<String> alarms = new ConcurrentLinkedQueue<>();
   private final Map<String, Integer> repetitions = new ConcurrentSkipListMap<>();
-  private final long end = System.nanoTime() + duration().toNanos();
+  private final Random seeds = new Random(SEED);
+  private Path store;
+  private long endOfStage;
 
   private interface Step {
     void run(int number, Random random) throws Exception;
@@ -73,6 +78,20 @@ class NoFalseAlarmsTest {
 
   @Test
   void sp22_healthyJobsRaiseNoAlarm() throws Exception {
+    long end = System.nanoTime() + duration().toNanos();
+    int stage = 0;
+    do {
+      store = directory.resolve("store" + ++stage);
+      endOfStage = System.nanoTime() + Math.min(STAGE.toNanos(), end - System.nanoTime());
+      runStage();
+    } while (System.nanoTime() - end < 0);
+
+    System.out.println("Seed " + SEED + ", repetitions: " + repetitions);
+    assertThat(alarms.stream().limit(20)).as("%d alarms, seed %d", alarms.size(), SEED).isEmpty();
+  }
+
+  private void runStage() throws Exception {
+    loops.clear();
     try (AgentSynchronizer sync = open()) {
       for (int i = 0; i < 6; i++) {
         String lane = "short" + i;
@@ -92,9 +111,6 @@ class NoFalseAlarmsTest {
         loop.get();
       }
     }
-
-    System.out.println("Seed " + SEED + ", repetitions: " + repetitions);
-    assertThat(alarms.stream().limit(20)).as("%d alarms, seed %d", alarms.size(), SEED).isEmpty();
   }
 
   /** A writer and a critic take turns. */
@@ -281,15 +297,15 @@ class NoFalseAlarmsTest {
 
   /** Repeats a step on a thread of its own until the time is up, and at least once. */
   private void repeat(String name, Step step) {
-    Random random = new Random(SEED * 1_000 + loops.size());
+    Random random = new Random(seeds.nextLong());
     loops.add(
         threads.submit(
             () -> {
               int number = 0;
               do {
                 step.run(++number, random);
-                repetitions.put(name, number);
-              } while (System.nanoTime() - end < 0);
+                repetitions.merge(name, 1, Integer::sum);
+              } while (System.nanoTime() - endOfStage < 0);
               return null;
             }));
   }
