@@ -100,8 +100,7 @@ class BadIdsTest {
   }
 
   @ParameterizedTest
-  @ValueSource(
-      strings = {"5", "-5s", "PT", "1x", "5 s", "s", "99999999999999999999d", "1s1h", "", "P1Y"})
+  @ValueSource(strings = {"-5s", "PT", "1x", "s", "99999999999999999999d", "1s1h", "", "P1Y"})
   void badDurationsAreRefused(String time) {
     for (String call : List.of("wait p --timeout", "cleanup --older-than")) {
       Ran ran = Tool.on(directory).run(Tool.plus(call.split(" ", -1), time));

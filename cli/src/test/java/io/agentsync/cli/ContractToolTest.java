@@ -115,7 +115,10 @@ class ContractToolTest {
                                 .as("%s %s", name, option.longestName())
                                 .singleElement()
                                 .extracting(each -> each.getClass().getSimpleName())
-                                .isIn("DurationConverter", "InSeconds")));
+                                .isIn(
+                                    name.equals("cleanup")
+                                        ? Set.of("Age")
+                                        : Set.of("DurationConverter", "InSeconds"))));
   }
 
   private static Map<String, Set<String>> fromTable(String column) {

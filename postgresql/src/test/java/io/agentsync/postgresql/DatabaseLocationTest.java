@@ -77,7 +77,7 @@ class DatabaseLocationTest {
     "db/agents?schema=Team,Team",
     "db/agents?schema=public,public",
     "db/agents?shema=team,shema",
-    "db/agents?session-timeout=10,duration",
+    "db/agents?session-timeout=soon,duration",
     "db/agents?session-timeout=1s,shorter",
     "db/agents?service=unheard,unheard"
   })

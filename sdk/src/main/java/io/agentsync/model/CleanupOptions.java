@@ -58,7 +58,8 @@ public record CleanupOptions(
    */
   public static Duration requireAge(Duration age) {
     if (Arguments.require("age", age).isNegative()) {
-      throw new InvalidRequestException("An age of %s is negative.".formatted(age));
+      throw new InvalidRequestException(
+          "An age of %s is negative.".formatted(Durations.format(age)));
     }
     return age;
   }

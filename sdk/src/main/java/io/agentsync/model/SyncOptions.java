@@ -239,7 +239,8 @@ public final class SyncOptions {
     public Builder lossGrace(Duration value) {
       if (Arguments.require("lossGrace", value).isNegative()) {
         throw new InvalidRequestException(
-            "A loss grace of %s is not possible: use zero or more.".formatted(value));
+            "A loss grace of %s is not possible: use zero or more."
+                .formatted(Durations.format(value)));
       }
       this.lossGrace = Optional.of(value);
       return this;

@@ -26,7 +26,7 @@ public final class Timeouts {
         || timeout.compareTo(LONGEST) > 0) {
       throw new InvalidRequestException(
           "%s of %s is not possible: use at least 1 ms and at most 10 years."
-              .formatted(what, timeout));
+              .formatted(what, timeout == null ? "null" : Durations.format(timeout)));
     }
     return Duration.ofMillis(timeout.toMillis());
   }

@@ -35,7 +35,18 @@ class AutoConfigurationTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"30, PT30S", "30s, PT30S", "500ms, PT0.5S", "2m, PT2M", "PT1H, PT1H"})
+  @CsvSource({
+    "30, PT30S",
+    "30s, PT30S",
+    "500ms, PT0.5S",
+    "2m, PT2M",
+    "PT1H, PT1H",
+    "1.5, PT1.5S",
+    "1.5h, PT1H30M",
+    "5min, PT5M",
+    "1w, P7D",
+    "${unset:1h30m}, PT1H30M"
+  })
   void aNumberWithoutAUnitMeansSeconds(String written, Duration meant) {
     try (ConfigurableApplicationContext context =
         start(
@@ -46,6 +57,22 @@ class AutoConfigurationTest {
       assertThat(properties.timeout()).isEqualTo(meant);
       assertThat(properties.shutdownGrace()).isEqualTo(meant);
     }
+  }
+
+  @Test
+  void aYamlFractionMeansSeconds() throws IOException {
+    Path file = Files.writeString(directory.resolve("application.yml"), "agent-sync.timeout: 1.5");
+    try (ConfigurableApplicationContext context =
+        start(Application.class, "--spring.config.location=" + file)) {
+      assertThat(context.getBean(AgentSyncProperties.class).timeout()).hasMillis(1_500);
+    }
+  }
+
+  @Test
+  void otherTextIsNotADuration() {
+    assertThatThrownBy(() -> start(Application.class, "--agent-sync.timeout=soon"))
+        .rootCause()
+        .hasMessageContaining("soon");
   }
 
   @Test

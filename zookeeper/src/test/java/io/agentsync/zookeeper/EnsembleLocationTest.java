@@ -106,8 +106,7 @@ class EnsembleLocationTest {
         "session-timeout=25000m&session-timeout=5s",
         "session-timeout=",
         "session-timeout= ",
-        "session-timeout=10",
-        "session-timeout=10 s",
+        "session-timeout=0.1ms",
         "session-timeout=10%25",
         "session-timeout=\"10s\"",
         "connect-timeout=999999999m&session-timeout=1x"
@@ -116,6 +115,14 @@ class EnsembleLocationTest {
     assertThatThrownBy(() -> EnsembleLocation.parse("zookeeper://h1/ns?" + settings))
         .isInstanceOf(InvalidRequestException.class)
         .hasMessageContaining("\"session-timeout");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"90", "90s", "1.5min", "1m30s", "PT90S"})
+  void aTimeoutIsWrittenLikeAnyOtherDuration(String written) {
+    assertThat(
+            EnsembleLocation.parse("zookeeper://h1/ns?session-timeout=" + written).sessionTimeout())
+        .isEqualTo(Duration.ofSeconds(90));
   }
 
   @Test

@@ -24,7 +24,7 @@ final class CleanupCommand extends Mode<ExitCode> {
       names = "--older-than",
       paramLabel = "D",
       defaultValue = "0s",
-      converter = DurationConverter.class,
+      converter = DurationConverter.Age.class,
       description = "Minimum time since the end, such as 7d (default: 0s).")
   Duration olderThan = Duration.ZERO;
 
@@ -41,7 +41,7 @@ final class CleanupCommand extends Mode<ExitCode> {
       arity = "0..1",
       fallbackValue = "24h",
       paramLabel = "D",
-      converter = DurationConverter.class,
+      converter = DurationConverter.Age.class,
       description =
           "Also remove agents without a heartbeat for D (default: ${FALLBACK-VALUE}), unless they"
               + " may be alive.")
@@ -50,7 +50,7 @@ final class CleanupCommand extends Mode<ExitCode> {
   @Option(
       names = "--history-older-than",
       paramLabel = "D",
-      converter = DurationConverter.class,
+      converter = DurationConverter.Age.class,
       description =
           "Minimum age of history to delete (default: 30d). For a run: time since its last"
               + " activity.")

@@ -21,6 +21,16 @@ class DurationConverterTest {
     "1h30m, PT1H30M",
     "1d2h3m4s5ms, PT26H3M4.005S",
     "0s, PT0S",
+    "30, PT30S",
+    "0.25, PT0.25S",
+    "1.5h, PT1H30M",
+    ".5d, PT12H",
+    "0.30000000000000004s, PT0.3S",
+    "5min, PT5M",
+    "1w, PT168H",
+    "2 weeks 1 day, PT360H",
+    "3 min 30 s, PT3M30S",
+    "2H, PT2H",
     "PT1H, PT1H",
     "p7d, PT168H",
     "pt0.5s, PT0.5S"
@@ -34,15 +44,17 @@ class DurationConverterTest {
       strings = {
         "",
         " ",
-        "7",
         "7x",
-        "7w",
+        "1M",
+        "1h30",
+        "1,5h",
+        "1e3",
         "-1s",
-        "1.5h",
+        "1.5.5h",
         "30m1h",
         "1h1h",
         "s",
-        "7 d",
+        "1 1d",
         "PT-5S",
         "P1M",
         "P",
@@ -55,5 +67,13 @@ class DurationConverterTest {
         .isInstanceOf(TypeConversionException.class)
         .hasMessageContaining("\"" + text + "\" is not a duration")
         .hasMessageContaining("1h30m");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"7", "0", "1.5", " 7"})
+  void anAgeNeedsItsUnit(String text) {
+    assertThatThrownBy(() -> new DurationConverter.Age().convert(text))
+        .isInstanceOf(TypeConversionException.class)
+        .hasMessageContaining("needs a unit");
   }
 }

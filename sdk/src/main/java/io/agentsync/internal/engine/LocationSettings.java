@@ -1,5 +1,6 @@
 package io.agentsync.internal.engine;
 
+import io.agentsync.model.Durations;
 import io.agentsync.model.InvalidRequestException;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
@@ -10,20 +11,13 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** The settings at the end of a location. Each refusal names the setting. */
 public final class LocationSettings {
 
-  private static final Pattern DURATION = Pattern.compile("0*([0-9]+)(ms|s|m)");
-
   /** Servers count milliseconds in 31 bits. */
   private static final Duration LONGEST = Duration.ofDays(24);
-
-  /** More are too many in every unit. */
-  private static final int MAX_DIGITS = 10;
 
   private final Function<String, InvalidRequestException> refused;
   private final Map<String, String> values = new LinkedHashMap<>();
@@ -74,27 +68,17 @@ public final class LocationSettings {
     if (value == null) {
       return defaultValue;
     }
-    Matcher parts = DURATION.matcher(value);
-    if (!parts.matches() || parts.group(1).equals("0")) {
+    Duration duration = Durations.parse(value).orElse(Duration.ZERO);
+    if (duration.compareTo(Duration.ofMillis(1)) < 0) {
       throw refused.apply(
-          "\"%s=%s\" is not a duration such as 10s or 500ms".formatted(name, value));
+          "\"%s=%s\" is not a duration of 1ms or more, such as 10s or 500ms"
+              .formatted(name, value));
     }
-    boolean fits = parts.group(1).length() <= MAX_DIGITS;
-    Duration duration = fits ? duration(parts.group(1), parts.group(2)) : LONGEST.plusDays(1);
     if (duration.compareTo(LONGEST) > 0) {
       throw refused.apply(
           "\"%s=%s\" is longer than %d days".formatted(name, value, LONGEST.toDays()));
     }
     return duration;
-  }
-
-  private static Duration duration(String digits, String unit) {
-    long count = Long.parseLong(digits);
-    return switch (unit) {
-      case "ms" -> Duration.ofMillis(count);
-      case "s" -> Duration.ofSeconds(count);
-      default -> Duration.ofMinutes(count);
-    };
   }
 
   public Optional<Path> takeFile(String name) {
