@@ -10,9 +10,11 @@ import io.agentsync.model.Liveness;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
@@ -135,6 +137,63 @@ class ExecTest {
   void theExitCodeIsThatOfTheCommand_andStaysInTheRegistry(String command, int code) {
     assertThat(Tool.on(directory).run("exec", "a", "--", command)).isEqualTo(new Ran(code, "", ""));
     assertFailed("exit code " + code);
+  }
+
+  /** Starts exec in the store's directory, with almost no environment. */
+  private Process startThere(String... command) throws IOException {
+    ProcessBuilder builder =
+        new ProcessBuilder(
+            Tool.command(directory, Tool.plus(new String[] {"exec", "a", "--"}, command)));
+    builder.environment().clear();
+    builder.environment().putAll(Map.of("PATH", directory + ":/bin:/usr/bin", "odd.name", "kept"));
+    Process exec = builder.directory(directory.toFile()).start();
+    started.add(exec.toHandle());
+    return exec;
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"./dt=1", "dt=1", "-", "-a=b"})
+  void aProgramRunsWhateverItsName(String program) throws Exception {
+    Files.createSymbolicLink(directory.resolve(program), Path.of("/bin/sh"));
+    assertThat(startThere(program, "-c", "echo ran").inputReader().lines()).endsWith("ran");
+  }
+
+  @Test
+  void aPathWithAnEqualsSignGetsTheWholeEnvironment() throws Exception {
+    Files.createSymbolicLink(directory.resolve("dt=1"), Path.of("/usr/bin"));
+    assertThat(startThere("dt=1/printenv", "odd.name").inputReader().lines())
+        .containsExactly("kept");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"A=b, 127", "-, 127", "--model=x, 127", "./dt=1, 126", "./dt=1/text, 126"})
+  void aFirstWordThatCannotRunFails(String program, int code) throws Exception {
+    Files.createFile(Files.createDirectory(directory.resolve("dt=1")).resolve("text"));
+    Process exec = startThere(program);
+
+    assertThat(exec.getInputStream()).isEmpty();
+    assertThat(codeOf(exec)).isEqualTo(code);
+    assertFailed("exit code " + code);
+  }
+
+  @Test
+  void anAssignmentThatTheLocaleCannotReadFailsToo() throws Exception {
+    ProcessBuilder builder = new ProcessBuilder("sh", "-c", "\"$@\" \"$(printf 'A=\\351')\"", "sh");
+    builder.environment().put("LC_ALL", "C");
+    builder.command().addAll(Tool.command(directory, "exec", "a", "--"));
+    Process exec = builder.start();
+
+    assertThat(exec.getInputStream()).isEmpty();
+    assertThat(codeOf(exec)).isEqualTo(127);
+  }
+
+  @Test
+  void shellCodeGetsACommandThatWorks() {
+    Tool tool = Tool.on(directory);
+    assertThat(tool.run("exec", "a", "python agent.py --model=x").err())
+        .endsWith("did you mean: sync-diag exec a -- sh -c 'python agent.py --model=x'\n");
+    assertThat(tool.run("exec", "a", "--", "CC=gcc", "make").err())
+        .endsWith("did you mean: sync-diag exec a -- env CC=gcc make\n");
   }
 
   @Test

@@ -7,6 +7,7 @@ import io.agentsync.model.AgentInfo;
 import io.agentsync.model.AgentStatus;
 import io.agentsync.model.AgentSyncException;
 import io.agentsync.model.Liveness;
+import java.io.File;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.List;
@@ -14,8 +15,10 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
 
 /** Runs a command that is an agent while it runs. */
 @Command(
@@ -28,6 +31,9 @@ final class ExecCommand extends Mode<Integer> {
   private static final long HEARTBEAT_SECONDS = 20;
 
   private static final int CANNOT_RUN = 126;
+  private static final int NOT_FOUND = 127;
+
+  @Spec CommandSpec spec = CommandSpec.create();
 
   @Parameters(index = "0", paramLabel = "AGENT", description = "Agent.")
   String agent = "";
@@ -59,11 +65,33 @@ final class ExecCommand extends Mode<Integer> {
         sendHeartbeat(registry, since);
       }
       recordEnd(registry, since, process.exitValue());
+      if (process.exitValue() == NOT_FOUND) {
+        explainShellSyntax();
+      }
       return process.exitValue();
     } catch (IOException e) {
       call.printError("cannot start the command: " + e.getMessage());
       return CANNOT_RUN;
     }
+  }
+
+  /** Suggests another command if the first word looks like a command line or an assignment. */
+  private void explainShellSyntax() {
+    String program = command.get(0);
+    if (new File(program).exists()) {
+      return;
+    }
+    List<String> words = SuggestedCommand.typed(spec);
+    int start = words.size() - command.size();
+    if (command.size() == 1 && program.contains(" ")) {
+      words.addAll(start, List.of("sh", "-c"));
+    } else if (command.size() > 1 && program.matches("(?s)\\w+=.*")) {
+      words.add(start, "env");
+    } else {
+      return;
+    }
+    call.printError(
+        "exec runs a program, not a line of shell code" + SuggestedCommand.question(words));
   }
 
   private ProcessBuilder builder() {

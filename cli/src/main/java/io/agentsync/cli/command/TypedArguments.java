@@ -1,5 +1,6 @@
 package io.agentsync.cli.command;
 
+import java.io.File;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -20,6 +21,9 @@ public final class TypedArguments {
   private static final String REFUSAL =
       "\"%s\" has characters that the locale of this process does not know. Set LANG to the one in"
           + " which it was written, such as C.UTF-8.";
+
+  /** Runs the arguments of a shell. In bash, exec has options and needs "--"; dash refuses it. */
+  private static final String EXEC = "(exec --) 2>/dev/null && set -- -- \"$@\"; exec \"$@\"";
 
   private TypedArguments() {}
 
@@ -45,11 +49,22 @@ public final class TypedArguments {
    * @throws CommandException if a part of them is lost for good
    */
   static List<String> starting(List<String> command) {
-    // Unlike Java, env reports as shells do what it cannot run.
-    List<String> start = List.of("/usr/bin/env", "--");
-    if (command.stream().noneMatch(TypedArguments::isLost)) {
-      return Stream.concat(start.stream(), command.stream()).toList();
+    if (command.stream().anyMatch(TypedArguments::isLost)) {
+      return fromBytes(command);
     }
+    String program = command.get(0);
+    if (!program.contains("=") && !program.equals("-")) {
+      // Unlike Java, env exits with 126 or 127 if it cannot run the program. Unlike a shell, it
+      // passes on every variable. But it takes a word with "=" for a variable, and "-" for -i.
+      return after(List.of("/usr/bin/env", "--"), command.stream());
+    }
+    File file = new File(program);
+    return program.contains("/") && file.isFile() && file.canExecute()
+        ? command
+        : inShell(EXEC, command.stream());
+  }
+
+  private static List<String> fromBytes(List<String> command) {
     List<byte[]> typed = typed();
     if (typed.size() < command.size()) {
       refuseLost(command);
@@ -57,14 +72,19 @@ public final class TypedArguments {
     // Java can only hand on what it can read, so a shell puts the bytes together. It gets each word
     // by itself, since Linux limits the length of one argument.
     List<byte[]> words = typed.subList(typed.size() - command.size(), typed.size());
-    return Stream.concat(
-            Stream.of(
-                "sh",
-                "-c",
-                "IFS=; eval \"exec " + String.join(" ", start) + "$(printf \"$*\")\"",
-                "sh"),
-            words.stream().map(TypedArguments::quote))
-        .toList();
+    return inShell(
+        "IFS=; eval \"set --$(printf \"$*\")\"; "
+            + "case $1 in *=* | -) ;; *) exec /usr/bin/env -- \"$@\" ;; esac; "
+            + EXEC,
+        words.stream().map(TypedArguments::quote));
+  }
+
+  private static List<String> inShell(String script, Stream<String> arguments) {
+    return after(List.of("/bin/sh", "-c", script, "sh"), arguments);
+  }
+
+  private static List<String> after(List<String> start, Stream<String> rest) {
+    return Stream.concat(start.stream(), rest).toList();
   }
 
   /** Quotes a word for a shell, written for {@code printf}. */

@@ -1,0 +1,60 @@
+package io.agentsync.cli.command;
+
+import io.agentsync.model.text.ShellWord;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.StringJoiner;
+import picocli.CommandLine.Model.CommandSpec;
+
+/** Shows a corrected command line in an error message, quoted for a shell and without secrets. */
+public final class SuggestedCommand {
+
+  /** A longer word, such as a payload, would bury the correction. */
+  private static final int LONGEST_WORD = 200;
+
+  private SuggestedCommand() {}
+
+  /** Returns the end of an error message that suggests these arguments. */
+  public static String question(List<String> arguments) {
+    return "; did you mean: " + of(arguments);
+  }
+
+  /** Returns the whole command. */
+  public static String of(List<String> arguments) {
+    StringJoiner line = new StringJoiner(" ").add("sync-diag");
+    for (String argument : arguments) {
+      String word = shown(argument);
+      // A leading = is special in zsh.
+      boolean plain = word.matches("[\\w./:@%+,-][\\w./:@%+,=-]*");
+      line.add(plain ? word : ShellWord.of(word));
+    }
+    return line.toString();
+  }
+
+  /** Returns an argument as it may be repeated in a message, which may end up in a log. */
+  public static String shown(String argument) {
+    return argument.length() > LONGEST_WORD
+        ? "..."
+        : argument
+            .replaceFirst("(?s)^((?:.*?://)?[^/:@]*:)(?!//).*@", "$1***@")
+            .replaceFirst("(?is)((?:password|pwd|digest|secret|token|key)\\w*\\s*=).*", "$1***");
+  }
+
+  /** Returns a modifiable copy of the arguments of the command that is running. */
+  static List<String> typed(CommandSpec running) {
+    return new ArrayList<>(running.root().commandLine().getParseResult().originalArgs());
+  }
+
+  /** Returns the arguments of the command that is running, with another value for one option. */
+  static List<String> withValue(CommandSpec running, String option, String old, String value) {
+    List<String> words = typed(running);
+    for (int i = 0; i < words.size(); i++) {
+      if (words.get(i).equals(option + "=" + old)) {
+        words.set(i, option + "=" + value);
+      } else if (i > 0 && words.get(i - 1).equals(option) && words.get(i).equals(old)) {
+        words.set(i, value);
+      }
+    }
+    return words;
+  }
+}
