@@ -1,6 +1,6 @@
 package io.agentsync.cli.render;
 
-import java.util.function.IntPredicate;
+import io.agentsync.model.text.SafeText;
 
 /**
  * Escapes text from a store before it is printed. Ids, reasons and paths come from files that any
@@ -10,14 +10,14 @@ public final class TextEscaper {
 
   private TextEscaper() {}
 
-  /** Escapes control characters and invisible characters. */
+  /** Escapes what {@link SafeText} considers unsafe. */
   public static String text(String text) {
-    return isPlain(text, true) ? text : escape(text, TextEscaper::dangerous);
+    return isPlain(text, true) ? text : SafeText.of(text);
   }
 
   /** Escapes everything beyond ASCII, too. */
   public static String ascii(String text) {
-    return isPlain(text, false) ? text : escape(text, c -> c > 0x7e || dangerous(c));
+    return isPlain(text, false) ? text : SafeText.ascii(text);
   }
 
   /**
@@ -33,46 +33,5 @@ public final class TextEscaper {
       }
     }
     return true;
-  }
-
-  private static String escape(String text, IntPredicate wanted) {
-    StringBuilder shown = new StringBuilder(text.length() + 16);
-    text.codePoints()
-        .forEach(
-            c -> {
-              if (wanted.test(c)) {
-                Character.toString(c)
-                    .chars()
-                    .forEach(unit -> shown.append("\\u%04x".formatted(unit)));
-              } else {
-                shown.appendCodePoint(c);
-              }
-            });
-    return shown.toString();
-  }
-
-  private static boolean dangerous(int c) {
-    return switch (Character.getType(c)) {
-      // FORMAT holds the bidirectional controls, the zero-width characters and the tags.
-      case Character.CONTROL,
-          Character.FORMAT,
-          Character.SURROGATE,
-          Character.LINE_SEPARATOR,
-          Character.PARAGRAPH_SEPARATOR,
-          Character.PRIVATE_USE,
-          Character.UNASSIGNED ->
-          true;
-      default -> invisible(c);
-    };
-  }
-
-  private static boolean invisible(int c) {
-    return c == 0x034f // combining grapheme joiner
-        || c == 0x115f // Hangul fillers
-        || c == 0x1160
-        || c == 0x3164
-        || c == 0xffa0
-        || (c >= 0xfe00 && c <= 0xfe0f) // variation selectors
-        || (c >= 0xe0100 && c <= 0xe01ef);
   }
 }

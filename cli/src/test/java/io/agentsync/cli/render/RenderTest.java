@@ -23,12 +23,33 @@ class RenderTest {
   @ParameterizedTest
   @ValueSource(
       ints = {
-        0x00, 0x07, 0x0a, 0x0d, 0x1b, 0x7f, 0x80, 0x9b, 0x9f, 0x200b, 0x200d, 0x200e, 0x2028,
-        0x2029, 0x202a, 0x202e, 0x2066, 0x2069, 0xfeff, 0xad, 0x61c, 0xe000, 0x3164, 0xfe0f
+        0x00, 0x07, 0x0a, 0x0d, 0x1b, 0x7f, 0x80, 0x9b, 0x9f, 0x200b, 0x200e, 0x2028, 0x2029,
+        0x202a, 0x202e, 0x2066, 0x2069, 0xfeff, 0xad, 0x61c, 0xe000, 0x3164, 0x2065
       })
   void deceptiveCharactersAreEscaped(int c) {
     assertThat(TextEscaper.text("a" + Character.toString(c) + "b"))
         .isEqualTo("a\\u%04xb".formatted(c));
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "\u26a0\ufe0f",
+        "1\ufe0f\u20e3",
+        "\ud83d\udc69\u200d\ud83d\udcbb",
+        "\u0645\u06cc\u200c\u062e\u0648\u0627\u0647\u0645",
+        "\u845b\udb40\udd00",
+        "\ud83e\udee0",
+        "\ud83c\udff4\udb40\udc67\udb40\udc62\udb40\udc73\udb40\udc63\udb40\udc74\udb40\udc7f"
+      })
+  void emojiAndWordsKeepTheirInvisibleParts(String text) {
+    assertThat(TextEscaper.text(text)).isEqualTo(text);
+  }
+
+  @Test
+  void aFlagCannotHideText() {
+    assertThat(TextEscaper.text("\ud83c\udff4" + "\udb40\udc67".repeat(7) + "\udb40\udc7f"))
+        .isEqualTo("\ud83c\udff4" + "\\udb40\\udc67".repeat(7) + "\\udb40\\udc7f");
   }
 
   @Test
