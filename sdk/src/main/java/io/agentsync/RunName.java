@@ -22,8 +22,10 @@ public final class RunName {
    */
   public static Optional<String> find(Optional<String> given, Map<String, String> environment) {
     String name = given.isPresent() ? given.get() : environment.getOrDefault(VARIABLE, "");
+    String what =
+        given.isPresent() ? "run" : "run (from the environment variable " + VARIABLE + ")";
     return given.isEmpty() && name.isBlank()
         ? Optional.empty()
-        : Optional.of(Names.require("run", name));
+        : Optional.of(Names.require(what, name));
   }
 }

@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.agentsync.cli.Tool.Ran;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -70,11 +72,27 @@ class BadIdsTest {
     Ran ran = Tool.on(directory).run(words);
     assertThat(ran.code()).isEqualTo(2);
     assertThat(ran.out()).isEmpty();
-    assertThat(ran.err()).matches("[\\x20-\\x7e\u2026]+\\R").hasSizeLessThan(400);
+    assertThat(ran.err()).matches("[\\x20-\\x7e\u00e9\u0301]+\\R").hasSizeLessThan(400);
     if (!id.isEmpty()) {
       assertThat(ran.err()).contains("A-Z a-z 0-9");
     }
     assertThat(directory).isEmptyDirectory();
+  }
+
+  @Test
+  void aListWithSpacesGetsTheCommandWithCommas() {
+    assertThat(Tool.on(directory).run("arrive", "p", "--agent", "a", "--with", "b c,d").err())
+        .endsWith("separate names with commas: sync-diag arrive p --agent a --with b,c,d\n");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"AGENT_SYNC_RUN", "AGENT_SYNC_AGENT"})
+  void aBadNameFromTheEnvironmentNamesItsVariable(String variable) {
+    Map<String, String> environment =
+        new HashMap<>(Map.of("AGENT_SYNC_STORE", directory.toString(), "AGENT_SYNC_AGENT", "a"));
+    environment.put(variable, "my name");
+    assertThat(Tool.in(environment).run("arrive", "p", "--with", "b").err())
+        .contains("\"my name\"", "variable " + variable, "\"my-name\"");
   }
 
   @Test

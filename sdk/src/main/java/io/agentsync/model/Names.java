@@ -6,7 +6,6 @@ import java.util.Collection;
 import java.util.Iterator;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Checks the names of sync points, agents and runs, and sorts them for reports. */
@@ -16,7 +15,7 @@ public final class Names {
   public static final String RULE =
       "1 to 128 of the characters A-Z a-z 0-9 . _ - : / @ +, the first one a letter, digit or _";
 
-  private static final int LONGEST = 128;
+  static final int LONGEST = 128;
 
   private Names() {}
 
@@ -24,14 +23,16 @@ public final class Names {
    * Returns {@code name} if it is valid.
    *
    * @param what the kind of name for the message, such as "agent id"
-   * @throws InvalidRequestException if it is not; the message quotes the rule
+   * @throws InvalidRequestException if it is not; the message quotes the rule and suggests a name
    */
   public static String require(String what, @Nullable String name) {
     if (name != null && allowed(name)) {
       return name;
     }
     throw new InvalidRequestException(
-        "%s is not a valid %s: use %s.".formatted(quoted(name), what, RULE));
+        name == null
+            ? "null is not a valid %s: use %s.".formatted(what, RULE)
+            : NameRefusal.of(what, name));
   }
 
   /**
@@ -46,6 +47,10 @@ public final class Names {
           "null is not a set of %ss: name at least one.".formatted(what));
     }
     for (String name : names) {
+      if (name != null && name.contains(",")) {
+        throw new InvalidRequestException(
+            NameRefusal.of(what, name) + " If these are several names, pass each one separately.");
+      }
       require(what, name);
     }
   }
@@ -117,16 +122,5 @@ public final class Names {
     public int hashCode() {
       return super.hashCode();
     }
-  }
-
-  private static String quoted(@Nullable String name) {
-    if (name == null) {
-      return "null";
-    }
-    String shown = name.length() <= 40 ? name : name.substring(0, 40) + "…";
-    return shown
-        .codePoints()
-        .mapToObj(c -> c < ' ' || c > 0x7e ? "\\u%04x".formatted(c) : Character.toString(c))
-        .collect(Collectors.joining("", "\"", "\""));
   }
 }

@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The rule for ids at both of its ends, character by character. */
 class NamesTest {
@@ -37,8 +39,42 @@ class NamesTest {
     assertThatThrownBy(() -> Names.require("agent id", "a\u001b b"))
         .isInstanceOf(InvalidRequestException.class)
         .hasMessage(
-            "\"a\\u001b b\" is not a valid agent id: use 1 to 128 of the characters A-Z a-z 0-9 . _ - : / @ +, the first one a letter, digit or _.");
+            "\"a\\u001b b\" is not a valid agent id: use 1 to 128 of the characters A-Z a-z 0-9 . _ - : / @ +, the first one a letter, digit or _. Try \"a-b\".");
     assertThatThrownBy(() -> Names.require("agent id", null)).hasMessageContaining("null is not");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "Senior Research Analyst, senior-research-analyst",
+    "J\u00fcrgen, jurgen",
+    "Ju\u0308rgen, jurgen",
+    "S\u00f8ren Stra\u00dfe, soren-strasse",
+    "QA - lead (2), qa-lead-2",
+    "../p, p",
+    "\u7814\u7a76\u5458, review-1",
+    "'', review-1"
+  })
+  void aRefusalShowsTheNameAsTyped_andAValidOne(String typed, String valid) {
+    assertThatThrownBy(() -> Names.require("agent id", typed))
+        .hasMessageStartingWith("\"" + typed + "\" is not")
+        .hasMessageEndingWith("\"" + valid + "\".");
+  }
+
+  @Test
+  void aRefusalNamesACharacterThatCannotBeSeen() {
+    assertThatThrownBy(() -> Names.require("run", "a\u200db")).hasMessageContaining("U+200D");
+  }
+
+  @Test
+  void aRefusalGivesTheLengthOfALongName() {
+    assertThatThrownBy(() -> Names.require("run", "a".repeat(129)))
+        .hasMessageContaining("It has 129 characters.");
+  }
+
+  @Test
+  void aListInOneNameIsPointedOut() {
+    assertThatThrownBy(() -> Names.requireAll("agent id", List.of("b,c")))
+        .hasMessageContaining("pass each one separately");
   }
 
   @Test

@@ -5,6 +5,7 @@ import io.agentsync.SyncListener;
 import io.agentsync.SynchronizedAgent;
 import io.agentsync.SynchronizedAgentRegistry;
 import io.agentsync.SynchronizerBuilder;
+import io.agentsync.model.Names;
 import java.util.List;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
@@ -39,7 +40,10 @@ public class AgentSyncAutoConfiguration {
     SynchronizerBuilder builder = AgentSynchronizer.builder().timeout(properties.timeout());
     PropertyMapper settings = PropertyMapper.get();
     settings.from(properties::store).whenHasText().to(builder::store);
-    settings.from(properties::run).whenHasText().to(builder::run);
+    settings
+        .from(properties::run)
+        .whenHasText()
+        .to(run -> builder.run(Names.require("run (from agent-sync.run or AGENT_SYNC_RUN)", run)));
     settings.from(properties::shutdownGrace).to(builder::shutdownGrace);
     listeners.orderedStream().forEach(builder::listener);
     return builder.build();

@@ -1,14 +1,22 @@
 package io.agentsync.cli.command;
 
 import io.agentsync.model.ArrivalStatus;
+import io.agentsync.model.InvalidRequestException;
+import io.agentsync.model.Names;
 import io.agentsync.model.SyncOptions;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
 
 /** The options that every arrival has, whether it waits or not. */
 final class ArrivalOptions {
+
+  @Spec(Spec.Target.MIXEE)
+  CommandSpec spec = CommandSpec.create();
 
   @Option(
       names = "--agent",
@@ -59,6 +67,7 @@ final class ArrivalOptions {
 
   /** Returns the options for the library, or refuses combinations that have no effect. */
   SyncOptions.Builder checked(Invocation call) {
+    others.forEach(this::checkOther);
     requireOthersFor("--timeout", timeout, "timeout");
     if (round.isPresent() && call.run().isEmpty()) {
       throw CommandException.usage(
@@ -71,6 +80,24 @@ final class ArrivalOptions {
     round.ifPresent(options::round);
     payload.map(given -> new PayloadSource(call, given).read()).ifPresent(options::payload);
     return options;
+  }
+
+  /** Refuses an invalid name in {@code --with}, which may be a list with the wrong separator. */
+  private void checkOther(String name) {
+    try {
+      Names.require("agent id", name);
+    } catch (InvalidRequestException e) {
+      List<String> parts = List.of(name.strip().split("[\\s;]+", -1));
+      if (parts.size() < 2 || !parts.stream().allMatch(Names::allowed)) {
+        throw e;
+      }
+      String list = String.join(",", parts);
+      List<String> words =
+          SuggestedCommand.withValue(spec, "--with", value -> value.replace(name, list));
+      throw CommandException.usage(
+          "%s For several agents, separate names with commas: %s"
+              .formatted(e.getMessage(), SuggestedCommand.of(words)));
+    }
   }
 
   /** Says that an agent has met only itself, which may be a slip. */

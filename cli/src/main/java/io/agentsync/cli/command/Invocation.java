@@ -13,6 +13,7 @@ import io.agentsync.cli.render.TextWidth;
 import io.agentsync.journal.Location;
 import io.agentsync.model.Cause;
 import io.agentsync.model.Moment;
+import io.agentsync.model.Names;
 import io.agentsync.model.Problem;
 import io.agentsync.model.StoreException;
 import io.agentsync.model.SyncStatus;
@@ -254,10 +255,17 @@ final class Invocation {
   /** Returns the agent that the user named, by option or by variable. */
   String agent(Optional<String> option) {
     return option
-        .or(() -> Optional.ofNullable(console.environment().get(AGENT_VARIABLE)))
+        .or(this::agentFromVariable)
         .filter(name -> !name.isEmpty())
         .orElseThrow(
             () -> CommandException.usage("name the agent: --agent A, or " + AGENT_VARIABLE));
+  }
+
+  private Optional<String> agentFromVariable() {
+    String what = "agent id (from the environment variable " + AGENT_VARIABLE + ")";
+    return variable(AGENT_VARIABLE)
+        .filter(name -> !name.isEmpty())
+        .map(name -> Names.require(what, name));
   }
 
   /** Returns the run that the user named. */

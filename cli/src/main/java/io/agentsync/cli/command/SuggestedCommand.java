@@ -4,6 +4,7 @@ import io.agentsync.model.text.ShellWord;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.StringJoiner;
+import java.util.function.UnaryOperator;
 import picocli.CommandLine.Model.CommandSpec;
 
 /** Shows a corrected command line in an error message, quoted for a shell and without secrets. */
@@ -46,13 +47,14 @@ public final class SuggestedCommand {
   }
 
   /** Returns the arguments of the command that is running, with another value for one option. */
-  static List<String> withValue(CommandSpec running, String option, String old, String value) {
+  static List<String> withValue(CommandSpec running, String option, UnaryOperator<String> change) {
     List<String> words = typed(running);
     for (int i = 0; i < words.size(); i++) {
-      if (words.get(i).equals(option + "=" + old)) {
-        words.set(i, option + "=" + value);
-      } else if (i > 0 && words.get(i - 1).equals(option) && words.get(i).equals(old)) {
-        words.set(i, value);
+      String word = words.get(i);
+      if (word.startsWith(option + "=")) {
+        words.set(i, option + "=" + change.apply(word.substring(option.length() + 1)));
+      } else if (i > 0 && words.get(i - 1).equals(option)) {
+        words.set(i, change.apply(word));
       }
     }
     return words;
