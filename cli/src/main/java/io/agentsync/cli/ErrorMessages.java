@@ -36,24 +36,46 @@ record ErrorMessages(Console console, GlobalOptions options, boolean nagios) {
     return FOR_NAGIOS.matcher(String.join("\n", own)).find();
   }
 
-  int codeOf(Exception failure) {
+  /**
+   * Prints a failure.
+   *
+   * @throws OutOfMemoryError if that has caused the failure; {@link OutOfMemoryExit} reports it
+   */
+  int codeOf(Throwable failure) {
+    OutOfMemoryError noMemory = OutOfMemoryExit.behind(failure);
+    if (noMemory != null) {
+      throw noMemory;
+    }
     if (failure instanceof OutputException output) {
       return output.readerGone() && !nagios
           ? ExitCode.DONE.code()
           : print(ExitCode.STORE, "cannot write the output: " + output.reason());
     }
-    if (options.verbose()) {
-      Arrays.stream(failure.getStackTrace())
-          .forEach(frame -> console.printToStderr("  at " + frame));
-    }
+    printStack(failure);
     if (failure instanceof CommandException exception) {
       return print(exception.code(), String.valueOf(exception.getMessage()));
     }
     if (failure instanceof AgentSyncException known) {
       return print(code(known), String.valueOf(known.getMessage()));
     }
-    return print(
-        ExitCode.STORE, "this is a bug: " + failure + ". Please report it with the output of -v.");
+    return print(ExitCode.STORE, bug(failure));
+  }
+
+  /** Prints the failure of a background thread, which does not end the subcommand. */
+  void printBug(Throwable failure) {
+    printStack(failure);
+    console.printToStderr("sync-diag: " + bug(failure));
+  }
+
+  private void printStack(Throwable failure) {
+    if (options.verbose()) {
+      Arrays.stream(failure.getStackTrace())
+          .forEach(frame -> console.printToStderr("  at " + frame));
+    }
+  }
+
+  private static String bug(Throwable failure) {
+    return "this is a bug: " + failure + ". Please report it with the output of -v.";
   }
 
   private static ExitCode code(AgentSyncException failure) {

@@ -34,13 +34,20 @@ public final class Main {
 
   /** Runs the tool, and ends the JVM. */
   public static void main(String[] args) {
-    System.exit(run(Console.ofProcess(), args));
+    Console console = Console.ofProcess();
+    List<String> arguments = List.of(args);
+    Main main = new Main(console, arguments);
+    OutOfMemoryExit.install(main.errors, arguments, code -> Runtime.getRuntime().halt(code));
+    System.exit(main.run(arguments));
   }
 
   /** Runs the tool without ending the JVM, and returns the exit code. */
   static int run(Console console, String... args) {
-    List<String> arguments = List.of(args);
-    int code = new Main(console, arguments).runNamed(arguments);
+    return new Main(console, List.of(args)).run(List.of(args));
+  }
+
+  private int run(List<String> arguments) {
+    int code = runNamed(arguments);
     return code == NEEDS_ALL_MODES ? new Main(console, arguments).runWithAll(arguments) : code;
   }
 
@@ -71,7 +78,8 @@ public final class Main {
         console.write(help.toString(), console.charset());
       }
       return code;
-    } catch (CommandException | OutputException e) {
+    } catch (CommandException | OutputException | Error e) {
+      // Left to the JVM, an Error would exit with 1, which means that a generation failed.
       return errors.codeOf(e);
     }
   }

@@ -9,7 +9,7 @@ public enum ExitCode {
   FINDINGS(1, "problems found: unhealthy, or not successful"),
   USAGE(2, "invalid usage"),
   UNKNOWN(3, "no such sync point or agent"),
-  STORE(4, "store or part of it unreadable, or output not writable"),
+  STORE(4, "store or part of it unreadable, output not writable, or out of memory"),
   BUSY(5, "locked by another process"),
   OPEN(6, "still open after the maximum wait"),
   INTERRUPTED(130, "interrupted by Ctrl-C"),

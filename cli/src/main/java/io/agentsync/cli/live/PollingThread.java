@@ -16,7 +16,7 @@ public final class PollingThread implements AutoCloseable {
   private final Function<Optional<SyncPointId>, PollResult> poll;
   private final PollInterval pollInterval;
   private Optional<PollResult> result = Optional.empty();
-  private Optional<RuntimeException> failure = Optional.empty();
+  private Optional<Throwable> failure = Optional.empty();
   private Optional<SyncPointId> focus = Optional.empty();
   private Duration interval;
   private boolean urgent;
@@ -50,7 +50,10 @@ public final class PollingThread implements AutoCloseable {
       TimeUnit.NANOSECONDS.timedWait(this, end - System.nanoTime());
     }
     if (failure.isPresent()) {
-      throw failure.get();
+      // The loop's thread restores the terminal before the failure is reported.
+      throw failure.get() instanceof RuntimeException known
+          ? known
+          : new IllegalStateException(failure.get());
     }
     Optional<PollResult> taken = result;
     result = Optional.empty();
@@ -89,7 +92,7 @@ public final class PollingThread implements AutoCloseable {
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-    } catch (RuntimeException e) {
+    } catch (RuntimeException | Error e) {
       fail(e);
     }
   }
@@ -114,7 +117,7 @@ public final class PollingThread implements AutoCloseable {
     }
   }
 
-  synchronized void fail(RuntimeException unexpected) {
+  synchronized void fail(Throwable unexpected) {
     failure = Optional.of(unexpected);
     notifyAll();
   }

@@ -5,6 +5,7 @@ import io.agentsync.internal.syncpoint.DeadlineClock;
 import io.agentsync.internal.syncpoint.Generation;
 import io.agentsync.internal.syncpoint.SyncPoint;
 import io.agentsync.internal.syncpoint.SyncRecord;
+import io.agentsync.internal.thread.BestEffort;
 import io.agentsync.model.AgentSyncException;
 import io.agentsync.model.JournalAlteredException;
 import io.agentsync.model.Moment;
@@ -67,6 +68,7 @@ final class StoreOutage {
    * @param patient whether the thread has waited seconds for another process, not milliseconds
    */
   void failed(Throwable error, boolean patient, Moment now) {
+    BestEffort.report(error);
     if (error instanceof JournalAlteredException altered) {
       // The outcome of the open generation may have been among the lost records.
       operations.failActive(altered);

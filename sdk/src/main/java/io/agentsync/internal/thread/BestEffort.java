@@ -1,7 +1,10 @@
 package io.agentsync.internal.thread;
 
 import java.time.Duration;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
@@ -10,6 +13,8 @@ public final class BestEffort {
 
   private static final int MOST_ATTEMPTS = 100;
   private static final long PAUSE_NANOS = Duration.ofMillis(10).toNanos();
+
+  private static volatile @Nullable Consumer<Throwable> observer;
 
   private @Nullable Throwable last;
 
@@ -52,8 +57,35 @@ public final class BestEffort {
     }
   }
 
+  /** Sets the observer of all errors that threads of this library catch and survive. */
+  public static void observe(Consumer<Throwable> errors) {
+    observer = errors;
+  }
+
+  /** Passes an error that the calling thread survives to the observer, if there is one. */
+  public static void report(Throwable error) {
+    Consumer<Throwable> present = observer;
+    if (present != null) {
+      present.accept(error);
+    }
+  }
+
+  /** Reports the error of a task that has ended, which its executor would keep to itself. */
+  static void reportFailureOf(Runnable task) {
+    if (observer != null && task instanceof Future<?> end && end.isDone() && !end.isCancelled()) {
+      try {
+        end.get();
+      } catch (ExecutionException e) {
+        report(e);
+      } catch (InterruptedException e) {
+        Thread.currentThread().interrupt();
+      }
+    }
+  }
+
   /** Logs an unexpected error; a full heap does not end the calling thread. */
   public static void log(Logger log, String message, Throwable error) {
+    report(error);
     try {
       log.error(message, error);
     } catch (OutOfMemoryError | LinkageError again) {

@@ -11,6 +11,7 @@ import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import org.jspecify.annotations.Nullable;
 
 /** Creates daemon threads, and waits in spite of interrupts. */
 public final class Threads {
@@ -49,7 +50,12 @@ public final class Threads {
   public static ScheduledThreadPoolExecutor scheduler(String name) {
     ScheduledThreadPoolExecutor thread =
         new ScheduledThreadPoolExecutor(
-            1, new Daemons(name), new ThreadPoolExecutor.DiscardPolicy());
+            1, new Daemons(name), new ThreadPoolExecutor.DiscardPolicy()) {
+          @Override
+          protected void afterExecute(Runnable task, @Nullable Throwable thrown) {
+            BestEffort.reportFailureOf(task);
+          }
+        };
     thread.setKeepAliveTime(IDLE_SECONDS, TimeUnit.SECONDS);
     thread.allowCoreThreadTimeOut(true);
     thread.setRemoveOnCancelPolicy(true);
