@@ -94,7 +94,7 @@ final class ArgumentRewriter {
       String argument = arguments.get(i);
       int equals = argument.indexOf('=');
       String name = equals < 0 ? argument : argument.substring(0, equals);
-      if (!name.startsWith("--") || !modes.containsKey(name)) {
+      if (!name.startsWith("--") || !modes.containsKey(name) || isMeantAsOption(name)) {
         rest.add(argument);
         continue;
       }
@@ -110,6 +110,12 @@ final class ArgumentRewriter {
     words.addAll(rest);
     words.addAll(arguments.subList(options, arguments.size()));
     return words;
+  }
+
+  /** After a subcommand, these flags are the options that other tools have, not subcommands. */
+  private boolean isMeantAsOption(String flag) {
+    return Set.of("--force", "--wait").contains(flag)
+        && (!front.isEmpty() || wordAmongOptions().isPresent());
   }
 
   private void begin(String flag) {

@@ -11,6 +11,7 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.util.List;
 import picocli.CommandLine;
+import picocli.CommandLine.MissingParameterException;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.ParseResult;
 import picocli.CommandLine.RunLast;
@@ -84,6 +85,15 @@ public final class Main {
     }
   }
 
+  /** In {@code exec -- make test}, the parser takes "make" for the agent, and would run "test". */
+  private static void refuseExecWithoutAgent(ParseResult parsed, CommandLine mode) {
+    if (mode.getCommandName().equals("exec")
+        && new TypedLine(parsed.commandSpec(), parsed.originalArgs()).arguments.isEmpty()) {
+      throw new MissingParameterException(
+          mode, mode.getCommandSpec().positionalParameters().get(0), "exec needs an agent");
+    }
+  }
+
   private int execute(ParseResult parsed) {
     ParseResult named = parsed.hasSubcommand() ? parsed.subcommand() : parsed;
     CommandLine mode = named.commandSpec().commandLine();
@@ -92,6 +102,7 @@ public final class Main {
       mode.getOut().print(CommandTree.help(mode));
       return ExitCode.DONE.code();
     }
+    refuseExecWithoutAgent(parsed, mode);
     if (options.contradictory()) {
       throw new ParameterException(
           parsed.commandSpec().commandLine(), "--json contradicts the other format given by -o");

@@ -1,102 +1,231 @@
 package io.agentsync.cli;
 
+import io.agentsync.cli.command.CommandException;
 import io.agentsync.cli.command.ExitCode;
-import io.agentsync.model.NearNames;
+import io.agentsync.cli.command.SuggestedCommand;
+import io.agentsync.model.Names;
 import java.util.List;
 import java.util.Optional;
-import java.util.TreeSet;
 import picocli.CommandLine;
 import picocli.CommandLine.IParameterExceptionHandler;
+import picocli.CommandLine.MissingParameterException;
+import picocli.CommandLine.Model.ArgSpec;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
+import picocli.CommandLine.Model.PositionalParamSpec;
+import picocli.CommandLine.OverwrittenOptionException;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.UnmatchedArgumentException;
 
-/** Prints in one line what is wrong with the arguments, and suggests a correction. */
+/** Prints in one line what is wrong with the arguments, and the command that was probably meant. */
 record UsageErrors(ErrorMessages errors) implements IParameterExceptionHandler {
+
+  /** With more mistakes than this, a correction is unlikely to be right. */
+  private static final int MOST_MISTAKES = 4;
+
+  /**
+   * The first thing that is wrong with a command line.
+   *
+   * @param guesses command lines in which it is corrected
+   * @param remark what to add if none of the guesses parses
+   */
+  private record Mistake(String problem, List<List<String>> guesses, String remark) {
+    Mistake(String problem, List<List<String>> guesses) {
+      this(problem, guesses, "");
+    }
+  }
 
   @Override
   public int handleParseException(ParameterException failure, String[] args) {
-    CommandLine command = failure.getCommandLine();
-    String line =
-        failure instanceof UnmatchedArgumentException unmatched
-            ? unmatched(command, unmatched.getUnmatched().get(0)) + blankInList(unmatched, args)
-            : words(failure);
+    CommandSpec command = failure.getCommandLine().getCommandSpec();
+    TypedLine line = new TypedLine(command.root(), List.of(args));
+    Mistake mistake = mistake(line, failure);
+    Optional<List<String>> meant =
+        lacksArguments(line, failure)
+            ? Optional.of(completed(line))
+            : firstThatParses(line, mistake, MOST_MISTAKES);
     return errors.print(
         ExitCode.USAGE,
-        "%s (see: %s --help)".formatted(line, command.getCommandSpec().qualifiedName()));
+        mistake.problem()
+            + meant
+                .map(SuggestedCommand::question)
+                .orElse(
+                    "%s (see: %s --help)".formatted(mistake.remark(), command.qualifiedName())));
   }
 
-  /** Explains a word that belongs to the list before it, as in {@code --with b, c}. */
-  private static String blankInList(UnmatchedArgumentException failure, String[] args) {
-    String word = failure.getUnmatched().get(0);
-    int index = List.of(args).indexOf(word);
-    return index > 0 && args[index - 1].endsWith(",")
-        ? "; write lists without blanks: %s%s".formatted(args[index - 1], word)
-        : "";
+  private Optional<List<String>> firstThatParses(TypedLine line, Mistake mistake, int left) {
+    return mistake.guesses().stream()
+        .filter(guess -> left > 0 && !guess.equals(line.words))
+        .distinct()
+        .map(guess -> corrected(line.with(guess), left - 1))
+        .flatMap(Optional::stream)
+        .findFirst();
   }
 
-  private static String words(ParameterException failure) {
+  private Optional<List<String>> corrected(TypedLine guess, int left) {
+    CommandLine parser = guess.root.commandLine();
+    TypedLine line = guess;
+    try {
+      line = guess.with(ArgumentRewriter.rewrite(parser, guess.words));
+      parser.parseArgs(line.words.toArray(String[]::new));
+      return Optional.of(completed(line));
+    } catch (CommandException e) {
+      return Optional.empty();
+    } catch (ParameterException e) {
+      return lacksArguments(line, e)
+          ? Optional.of(completed(line))
+          : firstThatParses(line, mistake(line, e), left);
+    }
+  }
+
+  private static boolean lacksArguments(TypedLine line, ParameterException failure) {
+    return line.unknownOptions.isEmpty()
+        && failure instanceof MissingParameterException missing
+        && missing.getMissing().stream().allMatch(ArgSpec::isPositional);
+  }
+
+  /** Adds a placeholder for everything else that the subcommand needs. */
+  private List<String> completed(TypedLine typed) {
+    String name = typed.command.name();
+    if (typed.has("--help") || typed.has("-h")) {
+      return typed.words;
+    }
+    if (name.equals("exec")) {
+      return completedExec(typed);
+    }
+    if (name.equals("status") && typed.arguments.isEmpty()) {
+      // Elsewhere, "status" shows the state of things.
+      return typed.under("list");
+    }
+    TypedLine line = typed;
+    for (PositionalParamSpec argument : typed.command.positionalParameters()) {
+      if (argument.arity().min() > 0 && argument.index().min() >= line.arguments.size()) {
+        int at = line.arguments.stream().reduce(line.subcommand, Math::max) + 1;
+        line = line.with(line.replace(at, at, argument.paramLabel()));
+      }
+    }
+    boolean arrives = name.equals("sync") || name.equals("arrive");
+    if ((arrives || name.equals("withdraw"))
+        && !line.has("--agent")
+        && errors.console().environment().getOrDefault("AGENT_SYNC_AGENT", "").isEmpty()) {
+      line = line.with(line.replace(line.end, line.end, "--agent", "AGENT"));
+    }
+    boolean needsOthers =
+        line.has("--timeout") || line.has("--quorum") || typed.arguments.isEmpty();
+    return arrives && needsOthers && !line.has("--with")
+        ? line.replace(line.end, line.end, "--with", "OTHERS")
+        : line.words;
+  }
+
+  private static List<String> completedExec(TypedLine typed) {
+    TypedLine line = typed;
+    if (line.end == line.words.size()) {
+      int first = line.arguments.isEmpty() ? line.end : line.arguments.get(0);
+      int at = first < line.end && Names.allowed(line.words.get(first)) ? line.end : first;
+      line = line.with(line.replace(at, at, "--"));
+    }
+    if (line.arguments.isEmpty()) {
+      line = line.with(line.replace(line.end, line.end, "AGENT"));
+    }
+    int size = line.words.size();
+    return line.end == size - 1 ? line.replace(size, size, "COMMAND") : line.words;
+  }
+
+  private static Mistake mistake(TypedLine line, ParameterException failure) {
+    boolean strayWord = line.subcommand < 0 && !line.arguments.isEmpty();
+    if (!line.unknownOptions.isEmpty()
+        && !(strayWord && line.arguments.get(0) < line.unknownOptions.get(0))) {
+      return unknownOption(line, line.unknownOptions.get(0));
+    }
+    if (failure instanceof UnmatchedArgumentException unmatched) {
+      return unmatched(line, unmatched);
+    }
+    if (failure instanceof MissingParameterException missing && lacksArguments(line, failure)) {
+      boolean noAgent = line.command.name().equals("exec") && line.arguments.isEmpty();
+      String label = noAgent ? "AGENT" : missing.getMissing().get(0).paramLabel();
+      return new Mistake(
+          "%s needs the argument %s".formatted(line.command.name(), label), List.of());
+    }
+    if (failure instanceof OverwrittenOptionException twice) {
+      return new Mistake(name(twice.getOverwritten()) + " may be given only once", List.of());
+    }
+    ArgSpec of = failure.getArgSpec();
+    String value = failure.getValue();
+    if (of != null && value != null) {
+      return new Mistake(invalidValue(failure, of, value), Guesses.forValue(line, of, value));
+    }
     String message = String.valueOf(failure.getMessage());
-    return (Character.toLowerCase(message.charAt(0)) + message.substring(1))
-        .replace("is not an int", "is not a number")
-        .replace(" (case-insensitive)", "");
+    return new Mistake(Character.toLowerCase(message.charAt(0)) + message.substring(1), List.of());
   }
 
-  private static String unmatched(CommandLine command, String argument) {
-    return argument.startsWith("-") && argument.length() > 1
-        ? unknownOption(command, argument.replaceFirst("=.*", ""))
-        : unknownWord(command, argument);
-  }
-
-  private static String unknownOption(CommandLine command, String option) {
-    Optional<String> owner =
-        root(command).getSubcommands().values().stream()
-            .filter(mode -> optionNames(mode).contains(option))
-            .map(CommandLine::getCommandName)
-            .findFirst();
-    if (owner.isPresent()) {
-      return "%s is an option of %s, not of %s"
-          .formatted(option, owner.get(), command.getCommandName());
+  private static Mistake unknownOption(TypedLine line, int at) {
+    String option = line.name(at);
+    String command = line.command.name();
+    List<List<String>> guesses = Guesses.forOption(line, at);
+    if (at < line.subcommand && line.option(option).isPresent()) {
+      return new Mistake("%s must come after %s".formatted(option, command), guesses);
     }
-    TreeSet<String> known = optionNames(command);
-    if (isRoot(command)) {
-      known.addAll(command.getSubcommands().keySet());
-      known.removeIf(name -> !name.startsWith("-"));
+    String owners = String.join(", ", Guesses.owners(line, option));
+    String shown = SuggestedCommand.shown(option);
+    if (line.subcommand < 0) {
+      return new Mistake(
+          owners.isEmpty() ? "unknown option " + shown : shown + " is an option of " + owners,
+          guesses);
     }
-    return "unknown option \"%s\"%s".formatted(option, near(option, known));
+    return new Mistake(
+        "%s has no option %s".formatted(command, shown),
+        guesses,
+        owners.isEmpty() ? "" : "; it is an option of " + owners);
   }
 
-  private static String unknownWord(CommandLine command, String word) {
-    if (isRoot(command)) {
-      TreeSet<String> known = new TreeSet<>(command.getSubcommands().keySet());
-      known.removeIf(name -> name.startsWith("-"));
-      known.add("--help");
-      known.add("--version");
-      return "unknown mode \"%s\"%s".formatted(word, near(word, known));
+  private static Mistake unmatched(TypedLine line, UnmatchedArgumentException failure) {
+    String word = failure.getUnmatched().get(0).replaceFirst(" \\(while processing option.*", "");
+    int taken = line.command.positionalParameters().size();
+    boolean asSubcommand = failure.getCommandLine().getParent() == null;
+    int at =
+        line.arguments.stream()
+            .skip(asSubcommand ? 0 : taken)
+            .filter(position -> line.words.get(position).equals(word))
+            .findFirst()
+            .orElse(line.words.indexOf(word));
+    String shown = SuggestedCommand.shown(word);
+    if (word.startsWith("-") && at >= 0 && at < line.end && word.length() > 1) {
+      return unknownOption(line, at);
     }
-    if (root(command).getSubcommands().containsKey(word)) {
-      return "%s and %s are two modes; use one at a time".formatted(command.getCommandName(), word);
+    boolean guessable = line.arguments.contains(at);
+    if (asSubcommand) {
+      return new Mistake(
+          "unknown subcommand \"%s\"".formatted(shown),
+          guessable ? Guesses.forSubcommand(line, at) : List.of());
     }
-    return "\"%s\" is one argument too many for %s".formatted(word, command.getCommandName());
+    String command = line.command.name();
+    return new Mistake(
+        line.root.subcommands().containsKey(word)
+            ? "%s and %s are two modes; use one at a time".formatted(command, word)
+            : "\"%s\" is one argument too many for %s".formatted(shown, command),
+        guessable ? Guesses.forExtraWord(line, at) : List.of());
   }
 
-  private static String near(String typed, TreeSet<String> known) {
-    return NearNames.question(NearNames.of(typed, known));
-  }
-
-  private static TreeSet<String> optionNames(CommandLine command) {
-    TreeSet<String> names = new TreeSet<>();
-    for (OptionSpec option : command.getCommandSpec().options()) {
-      names.addAll(List.of(option.names()));
+  private static String invalidValue(ParameterException failure, ArgSpec of, String value) {
+    String quoted = "\"" + SuggestedCommand.shown(value) + "\"";
+    Class<?> type = of.auxiliaryTypes()[0];
+    String reason;
+    if (of.typeInfo().isMap()) {
+      reason = quoted + " is not of the form KEY=VALUE";
+    } else if (type.isEnum()) {
+      reason = quoted + " is not one of " + String.join(", ", of.completionCandidates());
+    } else if (type == Integer.class || type == Long.class) {
+      reason = quoted + (value.matches("-?\\d+") ? " is out of range" : " is not a whole number");
+    } else if (of.typeInfo().isBoolean()) {
+      return name(of) + " takes no value";
+    } else {
+      // Our own converters word their errors; the parser only puts the name in front.
+      reason = String.valueOf(failure.getMessage()).replaceFirst("^.*?: ", "");
     }
-    return names;
+    return "invalid value for %s: %s".formatted(name(of), reason);
   }
 
-  private static boolean isRoot(CommandLine command) {
-    return command.getParent() == null;
-  }
-
-  private static CommandLine root(CommandLine command) {
-    return Optional.ofNullable(command.getParent()).orElse(command);
+  private static String name(ArgSpec argument) {
+    return argument instanceof OptionSpec option ? option.longestName() : argument.paramLabel();
   }
 }

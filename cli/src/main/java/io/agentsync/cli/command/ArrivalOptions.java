@@ -1,9 +1,11 @@
 package io.agentsync.cli.command;
 
+import io.agentsync.cli.render.JsonText;
 import io.agentsync.model.ArrivalStatus;
 import io.agentsync.model.InvalidRequestException;
 import io.agentsync.model.Names;
 import io.agentsync.model.SyncOptions;
+import java.io.File;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -78,8 +80,31 @@ final class ArrivalOptions {
     atLeast.ifPresent(options::atLeast);
     status.ifPresent(options::status);
     round.ifPresent(options::round);
-    payload.map(given -> new PayloadSource(call, given).read()).ifPresent(options::payload);
+    payload.map(given -> readPayload(call, given)).ifPresent(options::payload);
     return options;
+  }
+
+  /** Reads the payload. A file name without {@code @}, or text without quotes, gets a hint. */
+  private Object readPayload(Invocation call, String given) {
+    try {
+      return new PayloadSource(call, given).read();
+    } catch (CommandException e) {
+      boolean file =
+          given.matches("(?i)[^@{\\[\"].*\\.json")
+              || (!given.startsWith("@")
+                  && new File(call.directory().toAbsolutePath().toFile(), given).isFile())
+              || (given.startsWith("/") && new File(given).isFile());
+      if (!file && (given.equals("null") || !given.matches("\\p{L}.*"))) {
+        throw e;
+      }
+      String meant = file ? "@" + given : JsonText.write(given);
+      throw CommandException.usage(
+          "--payload needs JSON or @FILE, and \"%s\" is neither%s"
+              .formatted(
+                  SuggestedCommand.shown(given),
+                  SuggestedCommand.question(
+                      SuggestedCommand.withValue(spec, "--payload", any -> meant))));
+    }
   }
 
   /** Refuses an invalid name in {@code --with}, which may be a list with the wrong separator. */

@@ -1,7 +1,11 @@
 package io.agentsync.cli.command;
 
 import java.io.IOException;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.FileSystemException;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
@@ -25,10 +29,23 @@ final class OutputFile {
         replaceResolved(resolved(file), content);
       }
     } catch (IOException e) {
-      String reason = e.getClass().getSimpleName().replaceFirst("Exception$", "");
-      throw new CommandException(
-          ExitCode.STORE, "cannot write %s: %s: %s".formatted(file, reason, e.getMessage()));
+      throw new CommandException(ExitCode.STORE, "cannot write %s: %s".formatted(file, reason(e)));
     }
+  }
+
+  /**
+   * Returns why a file cannot be created, without the name of the exception or a temporary file.
+   */
+  static String reason(IOException failure) {
+    if (failure instanceof NoSuchFileException) {
+      return "its directory does not exist";
+    } else if (failure instanceof AccessDeniedException) {
+      return "permission denied";
+    } else if (failure instanceof FileAlreadyExistsException other) {
+      return other.getFile() + " is in the way";
+    }
+    String said = failure instanceof FileSystemException e ? e.getReason() : failure.getMessage();
+    return said == null ? "the file system gave no reason" : said;
   }
 
   private static void replaceResolved(Path file, byte[] content) throws IOException {

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.OverlappingFileLockException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
@@ -57,11 +58,11 @@ final class ProblemMemory implements AutoCloseable {
       memory.close();
       throw new CommandException(
           ExitCode.BUSY, "another check has used %s for a minute; end it".formatted(file));
-    } catch (IOException | InvalidPathException e) {
-      throw unusable(
-          "%s: %s"
-              .formatted(
-                  e.getClass().getSimpleName().replaceFirst("Exception$", ""), e.getMessage()));
+    } catch (IOException e) {
+      String path = e instanceof FileSystemException named ? named.getFile() + ": " : "";
+      throw unusable(path + OutputFile.reason(e));
+    } catch (InvalidPathException e) {
+      throw unusable(String.valueOf(e.getMessage()));
     }
   }
 

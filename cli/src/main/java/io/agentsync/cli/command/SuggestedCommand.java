@@ -37,8 +37,9 @@ public final class SuggestedCommand {
     return argument.length() > LONGEST_WORD
         ? "..."
         : argument
-            .replaceFirst("(?s)^((?:.*?://)?[^/:@]*:)(?!//).*@", "$1***@")
-            .replaceFirst("(?is)((?:password|pwd|digest|secret|token|key)\\w*\\s*=).*", "$1***");
+            .replaceFirst("(?s)(://[^/:@]*:|^(?:--store=)?[\\w.-]+:(?![/ ])).*@", "$1***@")
+            .replaceFirst(
+                "(?is)((?:password|pwd|digest|secret|token|api_?key)\\w*\\s*=).*", "$1***");
   }
 
   /** Returns a modifiable copy of the arguments of the command that is running. */

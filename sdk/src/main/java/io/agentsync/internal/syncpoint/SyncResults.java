@@ -83,10 +83,13 @@ final class SyncResults {
   /** Returns the result of a call with a view that does not agree with the spec. */
   static SyncResult mismatched(JoinRequest request, long number, Spec spec) {
     String reason =
-        "%s expects %s, but generation %d of \"%s\" requires %s"
+        "%s %s generation %d of \"%s\" requires %s"
             .formatted(
                 request.agent(),
-                request.view().map(SyncResults::words).orElse("to be one of them"),
+                request
+                    .view()
+                    .map(view -> "expects " + words(view) + ", but")
+                    .orElse("is not a required agent:"),
                 number,
                 request.syncId(),
                 words(spec));
