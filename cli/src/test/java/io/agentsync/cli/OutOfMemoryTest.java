@@ -69,6 +69,14 @@ class OutOfMemoryTest {
   }
 
   @Test
+  void theMcpServerExitsInsteadOfNeverAnswering() throws Exception {
+    String call =
+        "{\"jsonrpc\":\"2.0\",\"id\":1,\"method\":\"tools/call\","
+            + "\"params\":{\"name\":\"diagnose\",\"arguments\":{\"sync_point\":\"p\"}}}\n";
+    assertReported(run("mcp", call));
+  }
+
+  @Test
   void nagiosGetsUnknown() throws Exception {
     Tool.Ran ran = run("stats --check -o nagios", "");
     assertThat(ran.lines()).singleElement().asString().contains("UNKNOWN: out of memory");

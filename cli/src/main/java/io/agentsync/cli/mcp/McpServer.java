@@ -1,6 +1,7 @@
 package io.agentsync.cli.mcp;
 
 import io.agentsync.AgentSynchronizer;
+import io.agentsync.admin.SurvivedErrors;
 import io.agentsync.cli.render.JsonFields;
 import io.agentsync.cli.render.JsonText;
 import io.agentsync.model.TimeSource;
@@ -202,7 +203,12 @@ public final class McpServer {
     } catch (McpException e) {
       return e.response();
     } catch (RuntimeException e) {
+      SurvivedErrors.report(e);
       return McpException.internal(request, e).response();
+    } catch (OutOfMemoryError e) {
+      // The task would swallow it, and the client would never get an answer.
+      SurvivedErrors.report(e);
+      throw e;
     }
   }
 
@@ -248,7 +254,12 @@ public final class McpServer {
   }
 
   private synchronized void send(Object message) {
-    output.accept(JsonText.write(message));
+    try {
+      output.accept(JsonText.write(message));
+    } catch (OutOfMemoryError e) {
+      SurvivedErrors.report(e);
+      throw e;
+    }
   }
 
   /** Lets short calls end, then interrupts those that wait, which get their answer, too. */
