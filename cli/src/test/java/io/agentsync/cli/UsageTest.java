@@ -91,6 +91,7 @@ class UsageTest {
         "sync p --agent a --with b --payload {\"a\":1,\"a\":2} | Duplicate Object property \"a\"",
         "sync p --agent a --with b --payload 1,2    | (line 1, column 2)",
         "sync p --agent a --with b --payload b.json | or @FILE",
+        "sync p --agent a --with b --payload /*x*/1 | comment? (line 1, column 1)",
         "sync p --agent a --with b --payload @      | name a file",
         "sync p --agent a --with b --payload @/no   | /no (No such file",
         "sync p --agent a --with b --payload @/etc  | /etc (Is a directory)",

@@ -14,7 +14,7 @@ public final class JsonText {
 
   /** The end of some messages, which is about the settings of the library. */
   private static final String FOR_PROGRAMMERS =
-      "(?s) \\((?:for|start marker) .*|[ :,(]+[^:(]*`[A-Z].*";
+      "(?s) \\((?:for|start marker|not recognized as one) .*|[ :,(]+[^:(]*`[A-Z].*";
 
   private JsonText() {}
 
