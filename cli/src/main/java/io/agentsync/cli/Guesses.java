@@ -3,6 +3,7 @@ package io.agentsync.cli;
 import static java.util.Map.entry;
 
 import io.agentsync.model.Durations;
+import io.agentsync.model.Names;
 import io.agentsync.model.NearNames;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -191,7 +192,7 @@ final class Guesses {
     UNNAMED_OPTIONS.getOrDefault(line.command.name(), List.of()).stream()
         .filter(option -> !line.has(option))
         .forEach(option -> guesses.add(line.replace(at, at, option)));
-    if (Set.of("list", "stats").contains(line.command.name())) {
+    if (Set.of("list", "stats").contains(line.command.name()) && Names.allowed(word)) {
       guesses.add(line.under("diagnose"));
     }
     return guesses;

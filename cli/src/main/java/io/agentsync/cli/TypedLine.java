@@ -39,7 +39,8 @@ final class TypedLine {
       if (option != null) {
         i += takesNext(option, i) ? 1 : 0;
       } else if (word.startsWith("-") && word.length() > 1) {
-        if (!current.posixOptionsMap().containsKey(word.charAt(1))) {
+        boolean lacksADash = current.optionsMap().containsKey("-" + name(i));
+        if (lacksADash || !current.posixOptionsMap().containsKey(word.charAt(1))) {
           unknownOptions.add(i);
         } else if (word.matches("-[qv]+o")) {
           i++;

@@ -44,6 +44,8 @@ class HintsTest {
         "--format json list => list --output json",
         "list --format=json => list --output=json",
         "list -o jsn => list -o json",
+        "list -output json => list --output json",
+        "list -verbose => list --verbose",
         "list --plain => list --output plain",
         "list --no-color => list --color never",
         "list --status failed => list --state error",
