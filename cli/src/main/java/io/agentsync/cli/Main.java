@@ -11,6 +11,7 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.util.List;
 import picocli.CommandLine;
+import picocli.CommandLine.MissingParameterException;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.ParseResult;
 import picocli.CommandLine.RunLast;
@@ -34,13 +35,20 @@ public final class Main {
 
   /** Runs the tool, and ends the JVM. */
   public static void main(String[] args) {
-    System.exit(run(Console.ofProcess(), args));
+    Console console = Console.ofProcess();
+    List<String> arguments = List.of(args);
+    Main main = new Main(console, arguments);
+    OutOfMemoryExit.install(main.errors, arguments, code -> Runtime.getRuntime().halt(code));
+    System.exit(main.run(arguments));
   }
 
   /** Runs the tool without ending the JVM, and returns the exit code. */
   static int run(Console console, String... args) {
-    List<String> arguments = List.of(args);
-    int code = new Main(console, arguments).runNamed(arguments);
+    return new Main(console, List.of(args)).run(List.of(args));
+  }
+
+  private int run(List<String> arguments) {
+    int code = runNamed(arguments);
     return code == NEEDS_ALL_MODES ? new Main(console, arguments).runWithAll(arguments) : code;
   }
 
@@ -71,8 +79,18 @@ public final class Main {
         console.write(help.toString(), console.charset());
       }
       return code;
-    } catch (CommandException | OutputException e) {
+    } catch (CommandException | OutputException | Error e) {
+      // Left to the JVM, an Error would exit with 1, which means that a generation failed.
       return errors.codeOf(e);
+    }
+  }
+
+  /** In {@code exec -- make test}, the parser takes "make" for the agent, and would run "test". */
+  private static void refuseExecWithoutAgent(ParseResult parsed, CommandLine mode) {
+    if (mode.getCommandName().equals("exec")
+        && new TypedLine(parsed.commandSpec(), parsed.originalArgs()).arguments.isEmpty()) {
+      throw new MissingParameterException(
+          mode, mode.getCommandSpec().positionalParameters().get(0), "exec needs an agent");
     }
   }
 
@@ -84,6 +102,7 @@ public final class Main {
       mode.getOut().print(CommandTree.help(mode));
       return ExitCode.DONE.code();
     }
+    refuseExecWithoutAgent(parsed, mode);
     if (options.contradictory()) {
       throw new ParameterException(
           parsed.commandSpec().commandLine(), "--json contradicts the other format given by -o");

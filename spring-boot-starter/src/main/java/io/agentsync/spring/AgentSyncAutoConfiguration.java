@@ -5,6 +5,7 @@ import io.agentsync.SyncListener;
 import io.agentsync.SynchronizedAgent;
 import io.agentsync.SynchronizedAgentRegistry;
 import io.agentsync.SynchronizerBuilder;
+import io.agentsync.model.Names;
 import java.util.List;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
@@ -12,6 +13,7 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnSingleCandidate;
+import org.springframework.boot.context.properties.ConfigurationPropertiesBindHandlerAdvisor;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.boot.context.properties.PropertyMapper;
 import org.springframework.context.annotation.Bean;
@@ -21,6 +23,11 @@ import org.springframework.core.env.Environment;
 @AutoConfiguration
 @EnableConfigurationProperties(AgentSyncProperties.class)
 public class AgentSyncAutoConfiguration {
+
+  @Bean
+  static ConfigurationPropertiesBindHandlerAdvisor agentSyncDurationBinding() {
+    return DurationBinding::new;
+  }
 
   @Bean
   @ConditionalOnMissingBean
@@ -33,7 +40,10 @@ public class AgentSyncAutoConfiguration {
     SynchronizerBuilder builder = AgentSynchronizer.builder().timeout(properties.timeout());
     PropertyMapper settings = PropertyMapper.get();
     settings.from(properties::store).whenHasText().to(builder::store);
-    settings.from(properties::run).whenHasText().to(builder::run);
+    settings
+        .from(properties::run)
+        .whenHasText()
+        .to(run -> builder.run(Names.require("run (from agent-sync.run or AGENT_SYNC_RUN)", run)));
     settings.from(properties::shutdownGrace).to(builder::shutdownGrace);
     listeners.orderedStream().forEach(builder::listener);
     return builder.build();

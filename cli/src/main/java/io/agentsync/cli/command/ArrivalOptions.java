@@ -1,14 +1,24 @@
 package io.agentsync.cli.command;
 
+import io.agentsync.cli.render.JsonText;
 import io.agentsync.model.ArrivalStatus;
+import io.agentsync.model.InvalidRequestException;
+import io.agentsync.model.Names;
 import io.agentsync.model.SyncOptions;
+import java.io.File;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
 
 /** The options that every arrival has, whether it waits or not. */
 final class ArrivalOptions {
+
+  @Spec(Spec.Target.MIXEE)
+  CommandSpec spec = CommandSpec.create();
 
   @Option(
       names = "--agent",
@@ -59,6 +69,7 @@ final class ArrivalOptions {
 
   /** Returns the options for the library, or refuses combinations that have no effect. */
   SyncOptions.Builder checked(Invocation call) {
+    others.forEach(this::checkOther);
     requireOthersFor("--timeout", timeout, "timeout");
     if (round.isPresent() && call.run().isEmpty()) {
       throw CommandException.usage(
@@ -69,8 +80,49 @@ final class ArrivalOptions {
     atLeast.ifPresent(options::atLeast);
     status.ifPresent(options::status);
     round.ifPresent(options::round);
-    payload.map(given -> new PayloadSource(call, given).read()).ifPresent(options::payload);
+    payload.map(given -> readPayload(call, given)).ifPresent(options::payload);
     return options;
+  }
+
+  /** Reads the payload. A file name without {@code @}, or text without quotes, gets a hint. */
+  private Object readPayload(Invocation call, String given) {
+    try {
+      return new PayloadSource(call, given).read();
+    } catch (CommandException e) {
+      boolean file =
+          given.matches("(?i)[^@{\\[\"].*\\.json")
+              || (!given.startsWith("@")
+                  && new File(call.directory().toAbsolutePath().toFile(), given).isFile())
+              || (given.startsWith("/") && new File(given).isFile());
+      if (!file && (given.equals("null") || !given.matches("\\p{L}.*"))) {
+        throw e;
+      }
+      String meant = file ? "@" + given : JsonText.write(given);
+      throw CommandException.usage(
+          "--payload needs JSON or @FILE, and \"%s\" is neither%s"
+              .formatted(
+                  SuggestedCommand.shown(given),
+                  SuggestedCommand.question(
+                      SuggestedCommand.withValue(spec, "--payload", any -> meant))));
+    }
+  }
+
+  /** Refuses an invalid name in {@code --with}, which may be a list with the wrong separator. */
+  private void checkOther(String name) {
+    try {
+      Names.require("agent id", name);
+    } catch (InvalidRequestException e) {
+      List<String> parts = List.of(name.strip().split("[\\s;]+", -1));
+      if (parts.size() < 2 || !parts.stream().allMatch(Names::allowed)) {
+        throw e;
+      }
+      String list = String.join(",", parts);
+      List<String> words =
+          SuggestedCommand.withValue(spec, "--with", value -> value.replace(name, list));
+      throw CommandException.usage(
+          "%s For several agents, separate names with commas: %s"
+              .formatted(e.getMessage(), SuggestedCommand.of(words)));
+    }
   }
 
   /** Says that an agent has met only itself, which may be a slip. */
