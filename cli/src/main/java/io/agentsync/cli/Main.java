@@ -7,11 +7,15 @@ import io.agentsync.cli.command.ExitCode;
 import io.agentsync.cli.command.Format;
 import io.agentsync.cli.command.GlobalOptions;
 import io.agentsync.cli.command.OutputException;
+import io.agentsync.model.Names;
+import java.io.File;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.util.List;
+import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.MissingParameterException;
+import picocli.CommandLine.Model.PositionalParamSpec;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.ParseResult;
 import picocli.CommandLine.RunLast;
@@ -85,13 +89,26 @@ public final class Main {
     }
   }
 
-  /** In {@code exec -- make test}, the parser takes "make" for the agent, and would run "test". */
+  /**
+   * In {@code exec -- make test}, the parser takes "make" for the agent, and would run "test". The
+   * agent may come after "--", but not if it is the name of a program.
+   */
   private static void refuseExecWithoutAgent(ParseResult parsed, CommandLine mode) {
     if (mode.getCommandName().equals("exec")
         && new TypedLine(parsed.commandSpec(), parsed.originalArgs()).arguments.isEmpty()) {
-      throw new MissingParameterException(
-          mode, mode.getCommandSpec().positionalParameters().get(0), "exec needs an agent");
+      PositionalParamSpec agent = mode.getCommandSpec().positionalParameters().get(0);
+      if (isProgram(agent.getValue())) {
+        throw new MissingParameterException(mode, agent, "exec needs an agent");
+      }
     }
+  }
+
+  private static boolean isProgram(String word) {
+    String path = System.getenv().getOrDefault("PATH", "/usr/bin:/bin");
+    return !Names.allowed(word)
+        || Stream.concat(Stream.of("."), Stream.of(path.split(File.pathSeparator, -1)))
+            .map(directory -> new File(directory, word))
+            .anyMatch(file -> file.isFile() && file.canExecute());
   }
 
   private int execute(ParseResult parsed) {

@@ -192,8 +192,18 @@ class ExecTest {
     Tool tool = Tool.on(directory);
     assertThat(tool.run("exec", "a", "python agent.py --model=x").err())
         .endsWith("did you mean: sync-diag exec a -- sh -c 'python agent.py --model=x'\n");
-    assertThat(tool.run("exec", "a", "--", "CC=gcc", "make").err())
-        .endsWith("did you mean: sync-diag exec a -- env CC=gcc make\n");
+  }
+
+  @Test
+  void assignmentsBeforeAProgramSetItsVariables() {
+    assertThat(Tool.on(directory).run("exec", "a", "--", "CODE=7", "sh", "-c", "exit $CODE").code())
+        .isEqualTo(7);
+  }
+
+  @Test
+  void theAgentMayFollowTheTwoDashes() {
+    assertThat(Tool.on(directory).run("exec", "--", "builder", "sh", "-c", "exit 7").code())
+        .isEqualTo(7);
   }
 
   @Test

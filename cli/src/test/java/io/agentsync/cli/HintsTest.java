@@ -75,7 +75,7 @@ class HintsTest {
         "abort p took too long => abort p --reason 'took too long'",
         "force p --reason took too long -q => force p --reason 'took too long' -q",
         "exec -- make => exec AGENT -- make",
-        "exec -- make test => exec AGENT -- make test",
+        "exec -- sh test => exec AGENT -- sh test",
         "exec --agent a -- make => exec a -- make",
         "exec a => exec a -- COMMAND",
         "exec ./job => exec AGENT -- ./job",

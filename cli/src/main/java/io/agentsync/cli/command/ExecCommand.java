@@ -75,23 +75,15 @@ final class ExecCommand extends Mode<Integer> {
     }
   }
 
-  /** Suggests another command if the first word looks like a command line or an assignment. */
+  /** Suggests another command if the program looks like a whole command line. */
   private void explainShellSyntax() {
     String program = command.get(0);
-    if (new File(program).exists()) {
-      return;
+    if (command.size() == 1 && program.contains(" ") && !new File(program).exists()) {
+      List<String> words = SuggestedCommand.typed(spec);
+      words.addAll(words.size() - 1, List.of("sh", "-c"));
+      call.printError(
+          "exec runs a program, not a line of shell code" + SuggestedCommand.question(words));
     }
-    List<String> words = SuggestedCommand.typed(spec);
-    int start = words.size() - command.size();
-    if (command.size() == 1 && program.contains(" ")) {
-      words.addAll(start, List.of("sh", "-c"));
-    } else if (command.size() > 1 && program.matches("(?s)\\w+=.*")) {
-      words.add(start, "env");
-    } else {
-      return;
-    }
-    call.printError(
-        "exec runs a program, not a line of shell code" + SuggestedCommand.question(words));
   }
 
   private ProcessBuilder builder() {

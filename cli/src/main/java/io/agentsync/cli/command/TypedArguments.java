@@ -52,16 +52,28 @@ public final class TypedArguments {
     if (command.stream().anyMatch(TypedArguments::isLost)) {
       return fromBytes(command);
     }
-    String program = command.get(0);
-    if (!program.contains("=") && !program.equals("-")) {
+    if (envCanRun(command)) {
       // Unlike Java, env exits with 126 or 127 if it cannot run the program. Unlike a shell, it
-      // passes on every variable. But it takes a word with "=" for a variable, and "-" for -i.
+      // passes on every variable.
       return after(List.of("/usr/bin/env", "--"), command.stream());
     }
+    String program = command.get(0);
     File file = new File(program);
     return program.contains("/") && file.isFile() && file.canExecute()
         ? command
         : inShell(EXEC, command.stream());
+  }
+
+  /**
+   * Returns whether a command is a program that env recognizes as one, after any assignments such
+   * as {@code CC=gcc}. env takes every word with "=" for an assignment, and "-" for an option.
+   */
+  private static boolean envCanRun(List<String> command) {
+    return command.stream()
+        .filter(word -> !word.matches("(?s)[A-Za-z_]\\w*=.*") || new File(word).isFile())
+        .findFirst()
+        .filter(program -> !program.contains("=") && !program.equals("-"))
+        .isPresent();
   }
 
   private static List<String> fromBytes(List<String> command) {
@@ -74,8 +86,7 @@ public final class TypedArguments {
     List<byte[]> words = typed.subList(typed.size() - command.size(), typed.size());
     return inShell(
         "IFS=; eval \"set --$(printf \"$*\")\"; "
-            + "case $1 in *=* | -) ;; *) exec /usr/bin/env -- \"$@\" ;; esac; "
-            + EXEC,
+            + (envCanRun(command) ? "exec /usr/bin/env -- \"$@\"" : EXEC),
         words.stream().map(TypedArguments::quote));
   }
 
