@@ -243,6 +243,19 @@ final class PostgresStore implements JournalStore, StoreCheckup {
   }
 
   @Override
+  public Map<JournalName, byte[]> readTombstones(Space space, List<JournalName> names) {
+    Map<JournalName, byte[]> found = new HashMap<>();
+    query(
+            "SELECT name, bytes FROM tombstone" + IN_SPACE,
+            row -> Map.entry(space.journal(row.getString(1)), row.getBytes(2)),
+            space.kind(),
+            space.run().orElse(""))
+        .forEach(row -> found.put(row.getKey(), row.getValue()));
+    found.keySet().retainAll(new HashSet<>(names));
+    return found;
+  }
+
+  @Override
   public void deleteTombstone(JournalName name) {
     change("DELETE FROM tombstone" + NAMED, key(name));
   }

@@ -1,6 +1,7 @@
 package io.agentsync.admin;
 
 import io.agentsync.internal.follow.AgentReader;
+import io.agentsync.internal.follow.SyncPointReader;
 import io.agentsync.internal.inspect.OperatorRepairs;
 import io.agentsync.internal.inspect.StoreCheck;
 import io.agentsync.internal.inspect.StoreCleanup;
@@ -96,7 +97,7 @@ public final class StoreAdmin {
 
   /** Returns the ids of all sync points, sorted, without reading them. */
   public List<String> syncPointIds() {
-    return store.list(space).stream().map(JournalName::id).toList();
+    return new SyncPointReader(store).list(space).stream().map(JournalName::id).toList();
   }
 
   /** Returns the status of all sync points, by run and id, and the errors while reading. */

@@ -7,7 +7,9 @@ import io.agentsync.model.StoreBusyException;
 import io.agentsync.model.StoreException;
 import io.agentsync.model.StoreUnreachableException;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.SortedMap;
@@ -144,6 +146,17 @@ public interface JournalStore extends AutoCloseable {
 
   /** Returns the names in a space that have a tombstone, sorted. */
   List<JournalName> tombstones(Space space);
+
+  /**
+   * Returns the tombstones of some names in a space, leaving out the names that have none. Every
+   * listing of sync points calls this, perhaps with thousands of names, so an engine with a server
+   * should read them in few requests.
+   */
+  default Map<JournalName, byte[]> readTombstones(Space space, List<JournalName> names) {
+    Map<JournalName, byte[]> found = new HashMap<>();
+    names.forEach(name -> tombstone(name).ifPresent(bytes -> found.put(name, bytes)));
+    return found;
+  }
 
   /** Deletes a tombstone, if there is one. The caller holds the {@link #lock} for removals. */
   void deleteTombstone(JournalName name);

@@ -57,6 +57,22 @@ public interface TombstoneContract extends StoreOpener {
     }
   }
 
+  /** Reading several tombstones returns only the ones that were asked for and exist. */
+  @Test
+  default void readTombstones_returnsThoseOfTheGivenNames() {
+    JournalName wanted = Records.point("b/c");
+    try (JournalStore store = open()) {
+      for (JournalName name : List.of(POINT, wanted)) {
+        try (Journal journal = store.create(name)) {
+          store.remove(journal, Records.bytes("of " + name.id()));
+        }
+      }
+      assertThat(store.readTombstones(Records.SPACE, List.of(wanted, Records.point("none"))))
+          .containsOnlyKeys(wanted)
+          .containsEntry(wanted, Records.bytes("of b/c"));
+    }
+  }
+
   /** Deleting a tombstone again does nothing. */
   @Test
   default void tombstone_canBeDeletedTwice() {

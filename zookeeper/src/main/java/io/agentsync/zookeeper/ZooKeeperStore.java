@@ -13,6 +13,7 @@ import io.agentsync.model.Moment;
 import io.agentsync.zookeeper.ZnodeRequest.Znode;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -159,6 +160,19 @@ final class ZooKeeperStore implements JournalStore, StoreCheckup {
   @Override
   public List<JournalName> tombstones(Space space) {
     return names(space, paths.tombstones(space));
+  }
+
+  @Override
+  public Map<JournalName, byte[]> readTombstones(Space space, List<JournalName> names) {
+    Map<String, Znode> read = znodes.readAll(names.stream().map(paths::tombstone).toList());
+    Map<JournalName, byte[]> found = new HashMap<>();
+    for (JournalName name : names) {
+      Znode tombstone = read.get(paths.tombstone(name));
+      if (tombstone != null) {
+        found.put(name, tombstone.data());
+      }
+    }
+    return found;
   }
 
   @Override

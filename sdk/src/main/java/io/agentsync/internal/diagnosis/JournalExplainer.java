@@ -39,6 +39,10 @@ import org.jspecify.annotations.Nullable;
  */
 public final class JournalExplainer {
 
+  /** What a cleanup leaves of a sync point that had no journal after a rotation. */
+  private static final List<JournalTranscript.Line> ONLY_A_HEAD =
+      List.of(new JournalTranscript.Written(SyncRecord.Head.FIRST));
+
   private final SyncPoint point = new SyncPoint();
   private final RecordExplainer records = new RecordExplainer(point);
   private final Map<Long, Moment> firstArrivals = new HashMap<>();
@@ -49,6 +53,9 @@ public final class JournalExplainer {
 
   /** Returns one line for each record, one for each end, and one if a generation is open. */
   public static List<StoryLine> explain(JournalTranscript journal, Moment now) {
+    if (!journal.counts() && journal.lines().equals(ONLY_A_HEAD)) {
+      return List.of(remark("removed", "removed the sync point"));
+    }
     if (!journal.counts()) {
       return List.of(
           remark(

@@ -48,9 +48,6 @@ public final class Statistics {
 
   /** Adds all generations of a journal. */
   public void accept(SyncPoint journal) {
-    if (journal.newest().isEmpty() && journal.newestSpec().isPresent()) {
-      byState.merge(SyncState.READY, 1L, Long::sum);
-    }
     for (Generation generation : journal.generations()) {
       if (seen.add(generation.nonce())) {
         byState.merge(generation.state(), 1L, Long::sum);
@@ -61,6 +58,11 @@ public final class Statistics {
                 () -> generation.first().ifPresent(first -> openSince.add(first.at().wall())));
       }
     }
+  }
+
+  /** Adds a sync point of which only the spec is left, because its history has been pruned. */
+  public void acceptUnopened() {
+    byState.merge(SyncState.READY, 1L, Long::sum);
   }
 
   /** Returns the numbers for all journals added so far. */

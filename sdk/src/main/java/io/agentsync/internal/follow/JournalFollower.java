@@ -216,6 +216,31 @@ public final class JournalFollower<R, S extends JournalState<R>> {
   }
 
   /**
+   * Replaces the tombstone of a name whose next journal has not been written. Only a removal leaves
+   * a tombstone, so this begins a stale journal, in which no record counts (J-7), and removes it.
+   *
+   * @return false if another process has begun the next journal, or replaced the tombstone
+   * @throws io.agentsync.model.StoreBusyException if another process removes journals for longer
+   */
+  public boolean replaceTombstone(R old, R next, Duration longest) {
+    close();
+    try (StoreLock lock = store.lock(REMOVAL, longest)) {
+      if (!kind.expectedHead(store, name).equals(old)) {
+        return false;
+      }
+      try (Journal journal = store.create(name)) {
+        FoldedJournal<R, S> begun = new FoldedJournal<>(kind, journal);
+        begun.appendAndRead(List.of(kind.firstHead()));
+        boolean stale = kind.stale(begun.state(), old);
+        if (stale) {
+          store.remove(journal, kind.encode(next));
+        }
+        return stale;
+      }
+    }
+  }
+
+  /**
    * Appends the record that closes the journal, until one does: another record may come first.
    *
    * @param record returns that record for a new operation id; empty if the journal has to stay

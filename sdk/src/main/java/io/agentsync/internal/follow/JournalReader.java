@@ -6,6 +6,7 @@ import io.agentsync.journal.JournalName;
 import io.agentsync.journal.JournalStore;
 import io.agentsync.model.Problem;
 import io.agentsync.model.StoreException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -42,15 +43,20 @@ public class JournalReader<R, S extends JournalState<R>> {
    * @return empty if there is none, or if it is being removed for good
    */
   public Optional<Reading<S>> read(JournalName name) {
-    return read(name, () -> kind.expectedHead(store, name), closed -> {});
+    return read(name, closed -> {});
+  }
+
+  /** Reads as {@link #read} does, and passes on a journal that is closed but not yet archived. */
+  Optional<Reading<S>> read(JournalName name, Consumer<Reading<S>> closed) {
+    return read(name, () -> kind.expectedHead(store, name), closed);
   }
 
   /**
    * Reads as {@link #read} does, without looking for a tombstone. The caller looks afterwards
    * whether there is one, and then reads the journal again.
    */
-  Optional<Reading<S>> readWithoutTombstone(JournalName name) {
-    return read(name, kind::firstHead, closed -> {});
+  Optional<Reading<S>> readWithoutTombstone(JournalName name, Consumer<Reading<S>> closed) {
+    return read(name, kind::firstHead, closed);
   }
 
   /**
@@ -60,8 +66,10 @@ public class JournalReader<R, S extends JournalState<R>> {
    * @return empty if there is no current one, or if it is being removed for good
    */
   public Optional<Reading<S>> readAll(JournalName name, Consumer<Reading<S>> past) {
-    Optional<Reading<S>> present = read(name, () -> kind.expectedHead(store, name), past);
+    List<Reading<S>> closed = new ArrayList<>();
+    Optional<Reading<S>> present = read(name, closed::add);
     store.history(name, journal -> past.accept(removed(journal)));
+    closed.forEach(past);
     return present;
   }
 
@@ -120,15 +128,19 @@ public class JournalReader<R, S extends JournalState<R>> {
    * @throws StoreException if one cannot be read
    */
   public void history(JournalName name, int newest, Consumer<S> reader) {
-    store.history(
+    archived(
         name,
         newest,
-        journal -> {
-          FoldedJournal<R, S> folded = folded(journal);
-          if (folded.closed()) {
-            reader.accept(folded.state());
+        reading -> {
+          if (reading.state().closed()) {
+            reader.accept(reading.state());
           }
         });
+  }
+
+  /** Reads as {@link #history} does, but includes the journals that were not closed. */
+  void archived(JournalName name, int newest, Consumer<Reading<S>> reader) {
+    store.history(name, newest, journal -> reader.accept(reading(folded(journal))));
   }
 
   /** The records of an archived journal that was not closed are ignored. */

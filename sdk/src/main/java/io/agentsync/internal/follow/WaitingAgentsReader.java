@@ -1,6 +1,8 @@
 package io.agentsync.internal.follow;
 
 import io.agentsync.internal.deadlock.WaitingAgents;
+import io.agentsync.internal.syncpoint.SyncPoint;
+import io.agentsync.internal.syncpoint.SyncRecord;
 import io.agentsync.journal.JournalName;
 import io.agentsync.journal.JournalStore;
 import io.agentsync.journal.Space;
@@ -16,11 +18,12 @@ public final class WaitingAgentsReader {
   private static final Logger LOG = LoggerFactory.getLogger(WaitingAgentsReader.class);
 
   private final JournalStore store;
-  private final SyncPointReader reader;
+  private final JournalReader<SyncRecord, SyncPoint> reader;
 
   public WaitingAgentsReader(JournalStore store) {
     this.store = store;
-    this.reader = new SyncPointReader(store);
+    // Open generations are never in rotated journals.
+    this.reader = new JournalReader<>(SyncPointJournals.KIND, store);
   }
 
   /**

@@ -39,6 +39,8 @@ final class FailureCollector {
   private final Map<Space, List<Subject>> subjects = new HashMap<>();
   private final Map<Space, Diagnoser> diagnosers = new HashMap<>();
   private @Nullable AgentFacts agents;
+  private @Nullable JournalName lastName;
+  private SyncPoint last = new SyncPoint();
 
   /** The failures by nonce: a journal that is archived meanwhile is read twice. */
   private final Map<String, FailedGeneration> failures = new LinkedHashMap<>();
@@ -50,11 +52,17 @@ final class FailureCollector {
     this.runs = new Surroundings(store, time);
   }
 
-  /** Adds the failed generations of a journal. */
-  void accept(JournalName name, SyncPoint journal) {
+  /** Adds the failed generations of a journal. The journals of a sync point come oldest first. */
+  void accept(JournalName name, SyncPoint next) {
+    if (next.newest().isEmpty()) {
+      return;
+    }
+    SyncPoint journal = name.equals(lastName) ? next.joinedTo(last) : next;
+    lastName = name;
+    last = journal;
     List<Generation> generations = journal.generations();
     Diagnoser diagnoser = null;
-    for (int i = 0; i < generations.size(); i++) {
+    for (int i = generations.size() - next.generations().size(); i < generations.size(); i++) {
       Generation ended = generations.get(i);
       if (ended.state() != SyncState.ERROR) {
         continue;

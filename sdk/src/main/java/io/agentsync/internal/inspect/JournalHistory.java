@@ -62,18 +62,23 @@ final class JournalHistory {
           .toList();
     }
 
-    /** Returns the state by the newest journal that has a generation. */
+    /** Returns the state by the newest journal that has a generation, and those it continues. */
     Optional<Reading<SyncPoint>> newest() {
+      SyncPoint point = new SyncPoint();
       for (int i = journals.size() - 1; i >= 0; i--) {
-        JournalTranscript journal = journals.get(i);
-        SyncPoint point = journal.counts() ? fold(journal.lines()) : new SyncPoint();
-        if (point.newest().isPresent()) {
-          List<Problem> problems = new ArrayList<>(damaged());
-          problems.addAll(unreadable);
-          return Optional.of(new Reading<>(point, problems, 0));
+        if (journals.get(i).counts()) {
+          SyncPoint earlier = fold(journals.get(i).lines());
+          point = point.newest().isEmpty() ? earlier : point.joinedTo(earlier);
+        }
+        if (point.newest().isPresent() && !point.followsRotation()) {
+          break;
         }
       }
-      return Optional.empty();
+      List<Problem> problems = new ArrayList<>(damaged());
+      problems.addAll(unreadable);
+      return point.newest().isEmpty()
+          ? Optional.empty()
+          : Optional.of(new Reading<>(point, problems, 0));
     }
 
     /** Explains all that happened; empty if nothing is known. */

@@ -1,6 +1,7 @@
 package io.agentsync.internal.inspect;
 
 import io.agentsync.internal.follow.Subject;
+import io.agentsync.internal.follow.SyncPointReader;
 import io.agentsync.journal.JournalName;
 import io.agentsync.journal.JournalStore;
 import io.agentsync.journal.Space;
@@ -51,7 +52,8 @@ final class KnownSyncPoints {
       Moment now,
       Consumer<Problem> strays,
       Function<List<JournalName>, List<Subject>> read) {
-    List<JournalName> names = store.list(space, strays);
+    List<JournalName> names =
+        new SyncPointReader(store).withRotated(space, store.list(space, strays));
     SavedSyncPoints file = names.size() < MANY ? null : saved;
     SoftReference<List<Known>> last = memory.putIfAbsent(space, new SoftReference<>(null));
     // Most callers never ask again.

@@ -18,6 +18,7 @@ import io.agentsync.model.RepairReport;
 import io.agentsync.model.SyncRepair;
 import io.agentsync.model.SyncStatus;
 import io.agentsync.model.TimeSource;
+import java.util.List;
 import java.util.Optional;
 
 /** Repairs sync points in the name of an operator, or previews a repair (SP-16). */
@@ -56,6 +57,8 @@ public record OperatorRepairs(
       JournalStore store, RepairOperation repair, JournalName name, Moment now) {
     SyncPoint point =
         new SyncPointReader(store).read(name).map(Reading::state).orElseGet(SyncPoint::new);
+    // The reader has already added what is left of earlier journals.
+    point.recall(List.of(), SyncRecord.Head.FIRST);
     Optional<SyncStatus> found = SyncStatuses.status(repair.syncId(), point, now);
     point.open().flatMap(open -> endBefore(store, open, repair, now)).ifPresent(point::accept);
     Step<RepairReport> step = repair.next(point, now, PREVIEW);

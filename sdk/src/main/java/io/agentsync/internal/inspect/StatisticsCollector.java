@@ -88,6 +88,7 @@ public final class StatisticsCollector {
   }
 
   private void count(JournalName name, BiConsumer<JournalName, SyncPoint> each) {
+    long archivedBefore = archivedJournals;
     try {
       reader
           .readAll(
@@ -101,6 +102,11 @@ public final class StatisticsCollector {
           .ifPresent(
               current -> {
                 count(current);
+                if (current.state().newest().isEmpty()
+                    && current.state().known()
+                    && archivedJournals == archivedBefore) {
+                  statistics.acceptUnopened();
+                }
                 each.accept(name, current.state());
               });
     } catch (StoreException e) {

@@ -111,7 +111,11 @@ public final class StoreCleanup {
       }
     }
     return new CleanupReport(
-        options.dryRun(), log.removed, log.skipped, log.problems, List.copyOf(warnings));
+        options.dryRun(),
+        log.removed,
+        log.skipped,
+        log.problems.stream().distinct().toList(),
+        List.copyOf(warnings));
   }
 
   /** Deletes old history. Runs in use keep theirs for the usual time, whatever the options say. */
@@ -144,7 +148,7 @@ public final class StoreCleanup {
   private void clean() {
     SyncPointReader reader = new SyncPointReader(store);
     for (Space space : spaces) {
-      for (JournalName name : store.list(space)) {
+      for (JournalName name : reader.list(space)) {
         try {
           reader.read(name).ifPresent(reading -> clean(name, reading));
         } catch (StoreException e) {

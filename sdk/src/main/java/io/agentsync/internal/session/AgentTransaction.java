@@ -46,7 +46,7 @@ final class AgentTransaction {
     this.agent = name.id();
     this.time = time;
     this.ids = ids;
-    this.longest = longest;
+    this.longest = JournalRotation.limit(longest);
     this.journal = new JournalFollower<>(AgentJournals.KIND, store, name);
   }
 
@@ -96,12 +96,14 @@ final class AgentTransaction {
     }
   }
 
+  /** The next journal could not say that the agent has deregistered, so it has to be registered. */
   private void rotateIfDue() {
-    if (journal.bytes() < longest) {
+    Predicate<AgentState> registered = state -> state.registration().isPresent();
+    if (journal.bytes() < longest || !registered.test(journal.state())) {
       return;
     }
     try {
-      journal.archive(Duration.ZERO, () -> close(true, any -> true));
+      journal.archive(Duration.ZERO, () -> close(true, registered));
     } catch (StoreBusyException e) {
       LOG.debug("the journal is rotated later", e);
     }

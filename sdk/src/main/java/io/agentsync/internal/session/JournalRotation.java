@@ -5,19 +5,23 @@ import io.agentsync.internal.syncpoint.Generation;
 import io.agentsync.internal.syncpoint.SyncPoint;
 import io.agentsync.internal.syncpoint.SyncRecord;
 import io.agentsync.internal.syncpoint.SyncRecord.Arrive;
+import io.agentsync.internal.syncpoint.SyncRecord.Head;
 import io.agentsync.model.NotDurableException;
 import io.agentsync.model.StoreBusyException;
 import io.agentsync.model.StoreException;
 import io.agentsync.model.TimeSource;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Decides when the journal of a sync point is archived: when it has grown long, when it can no
  * longer be made durable, or when the sync point is removed. A journal with an open generation
- * stays.
+ * stays. A long journal is rotated only when the next generation opens, so that the newest
+ * generation remains in the current journal, where the pruning of history cannot reach it.
  *
  * <p>It appends the last record. {@link JournalFollower#archive} then has the engine move the
  * journal into its history ({@code JournalArchive} in a directory); if this process dies in
@@ -39,6 +43,7 @@ final class JournalRotation {
   private final TimeSource time;
   private final OperationIds ids;
   private final long longest;
+  private final long full;
   private long rotateAtBytes;
 
   JournalRotation(
@@ -49,8 +54,14 @@ final class JournalRotation {
     this.journal = journal;
     this.time = time;
     this.ids = ids;
-    this.longest = longest;
-    this.rotateAtBytes = longest;
+    this.longest = limit(longest);
+    this.full = FULL_FACTOR * longest;
+    this.rotateAtBytes = this.longest;
+  }
+
+  /** Returns the length at which journals are rotated. Tests shorten it with a system property. */
+  static long limit(long normal) {
+    return Math.min(normal, Long.getLong("agentsync.test.journalLimit", normal));
   }
 
   boolean isDue() {
@@ -58,13 +69,10 @@ final class JournalRotation {
   }
 
   /**
-   * Begins a new journal if this one is long. That waits for another time if another process
-   * removes journals, or opens the next generation first.
+   * Archives the journal before the next generation opens. Postpones that if another process is
+   * removing journals, or opens the generation first.
    */
-  void rotateIfDue() {
-    if (!isDue() || journal.state().open().isPresent()) {
-      return;
-    }
+  void rotate() {
     try {
       archive(true, generation -> true, Duration.ZERO);
     } catch (StoreBusyException e) {
@@ -88,7 +96,7 @@ final class JournalRotation {
    *     the next one
    */
   void requireRoomFor(Arrive arrival) {
-    if (journal.bytes() < FULL_FACTOR * longest) {
+    if (journal.bytes() < full) {
       return;
     }
     Generation open = journal.state().open().orElse(null);
@@ -120,12 +128,41 @@ final class JournalRotation {
   }
 
   /**
+   * Removes the sync point if its newest generation has ended and is wanted.
+   *
+   * @param rotated finds the newest generation if it is in a rotated journal
+   * @return whether this call did
+   */
+  boolean remove(
+      Predicate<Generation> wanted, Supplier<Optional<Generation>> rotated, Duration patience) {
+    SyncPoint point = journal.state();
+    if (journal.inUse() || point.newest().isPresent() || !point.followsRotation()) {
+      return archive(false, wanted, patience);
+    }
+    Head head = point.head().orElseThrow();
+    Head withoutSpec =
+        new Head(
+            head.epoch(),
+            head.after(),
+            head.completed(),
+            Optional.empty(),
+            false,
+            Optional.of(time.now()));
+    return rotated
+            .get()
+            .filter(newest -> newest.number() == head.after())
+            .filter(wanted)
+            .isPresent()
+        && journal.replaceTombstone(head, withoutSpec, patience);
+  }
+
+  /**
    * Closes and archives the journal if its newest generation has ended and is wanted.
    *
    * @param rotated whether the sync point goes on in a new journal
    * @return whether this call did
    */
-  boolean archive(boolean rotated, Predicate<Generation> wanted, Duration patience) {
+  private boolean archive(boolean rotated, Predicate<Generation> wanted, Duration patience) {
     Generation newest = journal.state().newest().orElse(null);
     return newest != null
         && !newest.open()

@@ -152,6 +152,25 @@ final class OperationRunner {
     return active.stream().anyMatch(operation -> operation.operation().sparesOverdue());
   }
 
+  /** Returns whether the next step of an active operation opens a generation. Takes no step. */
+  boolean anyOpensGeneration(Moment now) {
+    SyncPoint point = journal.state();
+    return point.open().isEmpty()
+        && active.stream().anyMatch(operation -> opensGeneration(operation, point, now));
+  }
+
+  private <T> boolean opensGeneration(PendingOperation<T> operation, SyncPoint point, Moment now) {
+    try {
+      return next(operation, point, now) instanceof Step.Append<T> append
+          && (append.record() instanceof Arrive || append.record() instanceof Declare);
+    } catch (StoreUnreachableException e) {
+      throw e;
+    } catch (AgentSyncException refused) {
+      // The step itself reports it.
+      return false;
+    }
+  }
+
   /**
    * Lets active operations take the step to their arrival, up to the first one that would do
    * anything else.

@@ -2,6 +2,7 @@ package io.agentsync.internal.session;
 
 import io.agentsync.internal.follow.JournalFollower;
 import io.agentsync.internal.follow.SyncPointJournals;
+import io.agentsync.internal.follow.SyncPointReader;
 import io.agentsync.internal.session.OperationRunner.RecordBatch;
 import io.agentsync.internal.session.SyncPointWorkers.Release;
 import io.agentsync.internal.syncpoint.Generation;
@@ -18,6 +19,7 @@ import io.agentsync.model.StoreUnreachableException;
 import io.agentsync.model.TimeSource;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.ReentrantLock;
@@ -170,12 +172,18 @@ final class SyncPointWorker {
       holdJournal();
       journal.waitAtMost(PATIENT);
       journal.readOn();
-      boolean removed = rotation.archive(false, wanted, patience);
       requested = true;
-      return removed;
+      moveToNextJournal();
+      return rotation.remove(wanted, this::readNewest, patience);
     } finally {
       unlockAndCatchUp();
     }
+  }
+
+  private Optional<Generation> readNewest() {
+    return new SyncPointReader(session.impatientStore)
+        .read(point)
+        .flatMap(reading -> reading.state().newest());
   }
 
   /** Releases the lock, and does what other threads have left to this one meanwhile. */
@@ -269,7 +277,9 @@ final class SyncPointWorker {
         endGenerationIfDue();
         settleOutcomes();
         if (operations.anyActive()) {
-          rotation.rotateIfDue();
+          if (rotation.isDue() && operations.anyOpensGeneration(time.now())) {
+            rotation.rotate();
+          }
           moveToNextJournal();
         }
         batch = operations.step(time.now());

@@ -54,14 +54,24 @@ public record RepairOperation(
       // If a generation is open now, it is in the next journal.
       return new Step.Wait<>(this);
     }
+    if (point.lacksNewest()) {
+      return new Step.Recall<>(this);
+    }
+    Optional<EndedGeneration> archived = point.newestArchived();
+    Optional<Generation> newest = point.newest().or(() -> archived.flatMap(point::whole));
+    if (newest.isEmpty() && archived.isPresent()) {
+      return new Step.ReadAgain<>(archived.get(), this);
+    }
     SyncStatus before =
-        SyncStatuses.status(syncId, point, now)
+        newest
+            .map(generation -> SyncStatuses.status(syncId, generation, now))
+            .or(() -> SyncStatuses.status(syncId, point, now))
             .orElseThrow(() -> new UnknownSyncPointException(syncId, store));
     requireNewest(before.generation());
     Optional<Generation> open = point.open();
     Optional<SyncRecord> record = open.flatMap(it -> record(it, now, freshOp));
     return record.isEmpty()
-        ? report(false, false, point.newest(), before, before)
+        ? report(false, false, newest, before, before)
         : append(new Written(record.get(), freshOp, open.orElseThrow().number(), before));
   }
 

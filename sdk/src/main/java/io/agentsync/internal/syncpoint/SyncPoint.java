@@ -49,6 +49,9 @@ public final class SyncPoint implements JournalState<SyncRecord> {
   private @Nullable Spec bound;
   private @Nullable Removed removed;
 
+  /** The number of rotations between the journals that this state was joined from. */
+  private int rotations;
+
   @Override
   public void accept(SyncRecord record) {
     if (removed == null) {
@@ -61,6 +64,43 @@ public final class SyncPoint implements JournalState<SyncRecord> {
     SyncPoint point = new SyncPoint();
     point.accept(head);
     return point;
+  }
+
+  /** Returns whether this journal was begun by a rotation, rather than anew or after a cleanup. */
+  public boolean followsRotation() {
+    return head != null && head.epoch() > 1 && head.spec().isPresent();
+  }
+
+  /** Returns whether this journal was begun by the rotation of an earlier one. */
+  public boolean continues(SyncPoint earlier) {
+    return followsRotation()
+        && earlier.removed != null
+        && earlier.removed.rotated()
+        && earlier.removed.generation() == after()
+        && earlier.lastEpoch() == epoch() - 1;
+  }
+
+  /**
+   * Returns the state that readers would see if the earlier journal had not been rotated: the
+   * generations of both. Returns this state if it does not {@link #continues continue} the earlier
+   * one. Neither state may have been {@link #outline outlined}.
+   */
+  public SyncPoint joinedTo(SyncPoint earlier) {
+    if (!continues(earlier)) {
+      return this;
+    }
+    SyncPoint joined = new SyncPoint();
+    joined.head = earlier.head;
+    joined.rotations = earlier.rotations + 1 + rotations;
+    joined.generations.addAll(earlier.generations);
+    joined.generations.addAll(generations);
+    joined.bound = bound;
+    joined.removed = removed;
+    return joined;
+  }
+
+  private long lastEpoch() {
+    return epoch() + rotations;
   }
 
   /**
@@ -182,6 +222,22 @@ public final class SyncPoint implements JournalState<SyncRecord> {
   /** Returns the newest generation, open or ended. */
   public Optional<Generation> newest() {
     return Optional.ofNullable(newestOrNull());
+  }
+
+  /**
+   * Returns whether an operation has to recall earlier journals before it asks for {@link
+   * #newestArchived}.
+   */
+  boolean lacksNewest() {
+    return generations.isEmpty() && followsRotation() && lacks(it -> it.after() >= after());
+  }
+
+  /**
+   * Returns the newest generation if it is in the previous journal, because none has been opened
+   * since the rotation.
+   */
+  Optional<EndedGeneration> newestArchived() {
+    return generations.isEmpty() && followsRotation() ? ended(after()) : Optional.empty();
   }
 
   /** Returns the generation of that number, if it is one of {@link #generations}. */

@@ -28,6 +28,9 @@ public record WatchOperation(String syncId, String location, long number, boolea
 
   @Override
   public Step<Optional<SyncResult>> next(SyncPoint point, Moment now, String freshOp) {
+    if (number == 0 && point.lacksNewest()) {
+      return new Step.Recall<>(this);
+    }
     long pinned = number > 0 ? number : newest(point);
     requireKnown(pinned, point);
     Optional<EndedGeneration> ended = point.ended(pinned);
@@ -70,9 +73,13 @@ public record WatchOperation(String syncId, String location, long number, boolea
     }
   }
 
-  /** Returns the newest generation, or the next one if the journal was only rotated. */
+  /** Returns the newest generation, or the next one if the newest is no longer known. */
   private static long newest(SyncPoint point) {
-    return point.newest().map(Generation::number).orElseGet(point::nextNumber);
+    return point
+        .newest()
+        .map(Generation::number)
+        .or(() -> point.newestArchived().map(EndedGeneration::number))
+        .orElseGet(point::nextNumber);
   }
 
   @Override

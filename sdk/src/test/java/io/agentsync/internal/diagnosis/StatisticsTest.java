@@ -85,10 +85,10 @@ class StatisticsTest {
   }
 
   @Test
-  void aJournalWithoutGenerationsAfterARotationIsReady() {
+  void aRotationAddsNoGeneration() {
     Head moved = new Head(2, 7, 0, Optional.of(spec), true, Optional.of(at(0)));
 
-    assertThat(count(SyncPoint.startingAt(moved)).in(SyncState.READY)).isEqualTo(1);
+    assertThat(count(SyncPoint.startingAt(moved)).in(SyncState.READY)).isZero();
   }
 
   @Test

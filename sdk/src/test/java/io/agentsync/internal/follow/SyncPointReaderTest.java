@@ -1,8 +1,8 @@
 package io.agentsync.internal.follow;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.agentsync.internal.codec.SyncRecordCodec;
 import io.agentsync.internal.session.ManualClock;
 import io.agentsync.internal.session.ScriptedStore;
 import io.agentsync.internal.session.StoreContent;
@@ -10,13 +10,17 @@ import io.agentsync.internal.session.TestProcess;
 import io.agentsync.internal.syncpoint.Generation;
 import io.agentsync.internal.syncpoint.SyncPoint;
 import io.agentsync.internal.syncpoint.SyncRecord.Head;
-import io.agentsync.internal.syncpoint.SyncRecord.Removed;
+import io.agentsync.journal.Space;
+import io.agentsync.model.StoreException;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /** Many sync points that are read at once mean what each of them means (J-7). */
 class SyncPointReaderTest {
+
+  private static final Space SPACE = TestProcess.POINT.space();
 
   private final ManualClock time = new ManualClock("here");
   private final ScriptedStore store = new ScriptedStore();
@@ -53,8 +57,112 @@ class SyncPointReaderTest {
     othersMeet();
     store.after("tombstones", this::moveForRotation);
 
-    assertThat(epoch(readMany())).isEqualTo(2);
+    assertThat(numbers(readMany())).containsExactly(1L);
     assertThat(store.playedOut()).isTrue();
+  }
+
+  @Test
+  void j08_aSyncPointThatIsRotatedWhileItIsListedIsFound() {
+    othersMeet();
+    store.before("list", this::moveForRotation);
+
+    assertThat(reader().list(SPACE)).containsExactly(TestProcess.POINT);
+    assertThat(store.playedOut()).isTrue();
+  }
+
+  @Test
+  void aListingReadsTheTombstonesInOneCall() {
+    othersMeet();
+    assertThat(other.remove()).isTrue();
+
+    assertThat(reader().list(SPACE)).isEmpty();
+    assertThat(store.calls("readTombstones")).isOne();
+    assertThat(store.calls("tombstone")).isZero();
+  }
+
+  @Test
+  void j08_aRotatedSyncPointWhoseHistoryWasPrunedIsNotListed() {
+    othersMeet();
+    moveForRotation();
+    store.plain().prune(Duration.ZERO, any -> true, false);
+
+    assertThat(reader().list(SPACE)).isEmpty();
+  }
+
+  @Test
+  void j08_generationsAreFoundWhileMoreJournalsAreRotated() {
+    rotateAfterEach(2);
+    store.before("history", () -> rotateAfterEach(3));
+
+    assertThat(numbers(read())).containsExactly(1L, 2L);
+  }
+
+  @Test
+  void j08_generationsFromBeforeACleanupAreNotRead() {
+    rotateAfterEach(1);
+    other.call("z").result();
+    assertThat(other.remove()).isTrue();
+    rotateAfterEach(2);
+
+    assertThat(numbers(read())).containsExactly(3L, 4L);
+  }
+
+  @Test
+  void j08_aJournalWithEnoughGenerationsIsReadWithoutItsHistory() {
+    rotateAfterEach(1);
+    for (int i = 0; i < 201; i++) {
+      other.call("z").result();
+    }
+
+    assertThat(numbers(read())).startsWith(2L).endsWith(202L);
+    assertThat(store.calls("history")).isZero();
+  }
+
+  @Test
+  void j08_anUnreadableHistoryIsAnErrorIfItHasTheNewestGeneration() {
+    rotateAfterEach(1);
+    store.before("history", SyncPointReaderTest::fail);
+
+    assertThatThrownBy(this::read).isInstanceOf(StoreException.class);
+  }
+
+  @Test
+  void j08_anUnreadableHistoryDoesNotHideTheCurrentJournal() {
+    rotateAfterEach(1);
+    other.call("z").result();
+    store.before("history", SyncPointReaderTest::fail);
+
+    assertThat(numbers(read())).containsExactly(2L);
+  }
+
+  @Test
+  void j08_aWaitingProcessSeesTheAgentsOfRotatedJournals() {
+    other.call("early").result();
+    moveForRotation();
+    rotateAfterEach(1);
+
+    assertThat(new Surroundings(store.plain(), time).in(SPACE))
+        .singleElement()
+        .satisfies(point -> assertThat(point.seen()).containsOnlyKeys("early", "z"));
+  }
+
+  private static void fail() {
+    throw new StoreException("memory", "fails on purpose", null);
+  }
+
+  private void rotateAfterEach(int generations) {
+    for (int i = 0; i < generations; i++) {
+      other.call("z").result();
+      moveForRotation();
+    }
+  }
+
+  private SyncPointReader reader() {
+    return new SyncPointReader(store.scripted());
+  }
+
+  private Optional<SyncPoint> read() {
+    return reader().read(TestProcess.POINT).map(JournalReader.Reading::state);
   }
 
   private Optional<SyncPoint> readMany() {
@@ -79,19 +187,8 @@ class SyncPointReaderTest {
     content.write(Head.FIRST, StoreContent.arrival("stale", 1, "b", time.now(), "a", "b"));
   }
 
-  /** As far as a rotation has come before it begins the next journal. */
   private void moveForRotation() {
-    Generation newest = content.fold().newest().orElseThrow();
-    content.write(new Removed("closed", newest.number(), newest.nonce(), true, time.now()));
-    store
-        .plain()
-        .remove(
-            store.plain().open(TestProcess.POINT).orElseThrow(),
-            SyncRecordCodec.encode(content.fold().successor()));
-  }
-
-  private static long epoch(Optional<SyncPoint> point) {
-    return point.flatMap(SyncPoint::head).map(Head::epoch).orElse(0L);
+    content.rotate(time.now());
   }
 
   private static List<Long> numbers(Optional<SyncPoint> point) {

@@ -170,8 +170,7 @@ class OperatorRepairsTest {
   }
 
   private void rotate() {
-    TestProcess small = new TestProcess("small", store, time, Durability.PROCESS, 1);
-    small.run(operation(FORCE)).result();
+    new StoreContent(store).rotate(time.now());
   }
 
   private RepairReport preview(SyncRepair how) {

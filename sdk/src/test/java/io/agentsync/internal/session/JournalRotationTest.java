@@ -1,11 +1,16 @@
 package io.agentsync.internal.session;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.agentsync.internal.follow.AgentJournals;
+import io.agentsync.internal.follow.SyncPointReader;
+import io.agentsync.internal.registry.UpdateAgent;
 import io.agentsync.internal.syncpoint.Generation;
 import io.agentsync.internal.syncpoint.SyncRecord.Arrive;
 import io.agentsync.internal.syncpoint.SyncRecord.Head;
 import io.agentsync.internal.syncpoint.SyncRecord.Removed;
+import io.agentsync.internal.syncpoint.WatchOperation;
 import io.agentsync.journal.JournalStore.StoreLock;
 import io.agentsync.journal.Space;
 import io.agentsync.model.Durability;
@@ -42,15 +47,92 @@ class JournalRotationTest {
   }
 
   @Test
-  void j08_waitingAgentsGetTheOutcomeOfARotatedJournal() {
+  void j08_theEndOfAGenerationRotatesNothing() {
     RecordingSink<SyncResult> b = mine.call("b", "a");
 
-    // It ends the generation, and finds the journal long at once.
     assertThat(mine.call("a", "b").result().generation()).isEqualTo(1);
     assertThat(b.result().generation()).isEqualTo(1);
-    assertThat(content.records()).isEmpty();
+    assertThat(content.fold().generations()).extracting(Generation::number).containsExactly(1L);
+  }
+
+  @Test
+  void j08_callsThatOpenNoGenerationRotateNothing() {
+    other.declare("a", "b");
+    assertThat(other.force().result()).isTrue();
+
+    assertThat(mine.call("a", "b").result().late()).isTrue();
+    assertThat(mine.call("c", "a").result().outcome()).isEqualTo(SyncOutcome.MISMATCH);
+    assertThat(mine.force().result()).isFalse();
+    assertThat(mine.run(WatchOperation.of("p", "store", 0)).result()).isPresent();
+    assertThat(store.calls("lock")).isZero();
+  }
+
+  @Test
+  void j08_aDeclarationRotatesTheJournal() {
+    other.call("z").result();
+    mine.declare("a", "b");
+
+    assertThat(content.fold().generations()).extracting(Generation::number).containsExactly(2L);
+  }
+
+  @Test
+  void j08_waitingAgentsGetTheOutcomeOfARotatedJournal() {
+    RecordingSink<SyncResult> b = other.call("b", "a");
+    assertThat(mine.call("a", "b").result().generation()).isEqualTo(1);
     assertThat(mine.call("a", "b").waits()).isTrue();
+    assertThat(content.fold().head().map(Head::epoch)).hasValue(2L);
+
+    other.look();
+    assertThat(b.result().generation()).isEqualTo(1);
+  }
+
+  @Test
+  void j07_aSyncPointWithoutAJournalAfterARotationIsRemovedWithItsSpec() {
+    forcedAndRotated();
+
+    assertThat(mine.remove()).isTrue();
+    assertThat(new SyncPointReader(store.plain()).read(TestProcess.POINT)).isEmpty();
+    assertThat(newcomer().call("c").result().generation()).isEqualTo(2);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"lock", "create", "append"})
+  void j07_aGenerationThatOpensDuringSuchARemovalStays(String call) {
+    forcedAndRotated();
+    store.before(call, () -> assertThat(other.call("b", "a").waits()).isTrue());
+
+    assertThat(mine.remove()).isFalse();
+    assertThat(content.fold().open().orElseThrow().arrived()).containsExactly("b");
+  }
+
+  @Test
+  void j07_anAgentThatFindsSuchARemovalInterruptedArrivesInTheNextGeneration() {
+    forcedAndRotated();
+    store.failBefore("remove");
+    assertThatThrownBy(mine::remove).isInstanceOf(StoreException.class);
+
+    assertThat(other.call("b", "a").waits()).isTrue();
     assertThat(content.fold().open().orElseThrow().number()).isEqualTo(2);
+  }
+
+  private void forcedAndRotated() {
+    other.declare("a", "b");
+    other.call("b", "a");
+    assertThat(other.force().result()).isTrue();
+    content.rotate(time.now());
+  }
+
+  @Test
+  void j08_theJournalOfADeregisteredAgentIsNotRotated() {
+    try (TestRegistry registry = new TestRegistry(store.plain(), time)) {
+      registry.register("a");
+      registry.agents.deregister("a");
+      new AgentTransaction(store.plain(), AgentJournals.of("a"), time, new OperationIds("x"), SHORT)
+          .run(UpdateAgent.beat());
+    }
+
+    assertThat(new AgentLives(store.plain(), time).of("a", time.now()).state())
+        .isEqualTo(AgentLives.AgentLife.State.DEREGISTERED);
   }
 
   @Test
@@ -181,7 +263,7 @@ class JournalRotationTest {
     store.before("lock", () -> assertThat(other.call("b", "a").waits()).isTrue());
     generationsUntilItTries(process);
 
-    assertThat(process.call("a", "b").result().success()).isTrue();
+    assertThat(process.call("a").result().success()).isTrue();
     assertThat(store.calls("lock")).isOne();
   }
 

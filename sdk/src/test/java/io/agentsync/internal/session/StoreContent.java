@@ -30,6 +30,14 @@ public record StoreContent(JournalStore store) {
     }
   }
 
+  /** Closes and archives the current journal, as a rotation does before it begins the next one. */
+  public void rotate(Moment at) {
+    write(fold().closing(true, any -> true, "rotation", at).orElseThrow());
+    try (Journal journal = store.open(TestProcess.POINT).orElseThrow()) {
+      store.remove(journal, SyncRecordCodec.encode(fold().successor()));
+    }
+  }
+
   /** Returns the arrival of an agent with its spec; its process is gone. */
   public static Arrive arrival(
       String op, long generation, String agent, Moment at, String... required) {

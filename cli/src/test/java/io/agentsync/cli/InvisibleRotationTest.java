@@ -1,0 +1,81 @@
+package io.agentsync.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeFalse;
+
+import io.agentsync.cli.RotatedStore.Rotation;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.UUID;
+import java.util.function.Supplier;
+import org.assertj.core.api.SoftAssertions;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * With a tiny journal limit, every subcommand and read API reports the same sync points, outcomes
+ * and causes as with the normal limit (J-8), wherever a rotation has stopped.
+ */
+class InvisibleRotationTest {
+
+  @Test
+  void j08_inMemory() throws Exception {
+    rotationIsInvisible(() -> "memory://" + UUID.randomUUID());
+  }
+
+  @Test
+  @Tag("slow")
+  void j08_inADirectory(@TempDir Path directory) throws Exception {
+    rotationIsInvisible(() -> directory.resolve(UUID.randomUUID().toString()).toString());
+  }
+
+  @Test
+  @Tag("slow")
+  void j08_inZooKeeper() throws Exception {
+    rotationIsInvisible(() -> LocalEnsemble.freshLocation().replace("=2s", "=4s"));
+  }
+
+  @Test
+  @Tag("slow")
+  void j08_inPostgresql() throws Exception {
+    Process server =
+        new ProcessBuilder("../scripts/postgresql", "" + ZooKeeperToolTest.unused())
+            .redirectErrorStream(true)
+            .start();
+    try {
+      String said = server.inputReader().readLine();
+      assumeFalse(said.contains("no initdb"), said);
+      String database = said.substring(said.indexOf("postgresql://"));
+
+      rotationIsInvisible(
+          () -> database + "?schema=s" + UUID.randomUUID().toString().replace("-", ""));
+    } finally {
+      server.destroy();
+      server.waitFor();
+    }
+  }
+
+  private static void rotationIsInvisible(Supplier<String> newLocation) throws Exception {
+    Map<String, String> expected = RotatedStore.observe(newLocation.get(), Rotation.NONE);
+    assertThat(String.join("\n", expected.values()))
+        .contains("FAILS_REPEATEDLY", "TIMED_OUT", "ABORTED", "FORCED", "CRITICAL");
+    // The server of coding agents reads through the API, and setup reads no store.
+    Set<String> compared = new TreeSet<>(Set.of("mcp", "setup"));
+    expected.keySet().forEach(call -> compared.add(call.split(" ", -1)[1]));
+    assertThat(compared).as("the subcommands in RotatedStore").containsAll(Modes.all().keySet());
+
+    SoftAssertions softly = new SoftAssertions();
+    for (Rotation rotation : Rotation.values()) {
+      if (rotation != Rotation.NONE) {
+        Map<String, String> seen = RotatedStore.observe(newLocation.get(), rotation);
+        expected.forEach(
+            (call, output) ->
+                softly.assertThat(seen.get(call)).as("%s: %s", rotation, call).isEqualTo(output));
+      }
+    }
+    softly.assertAll();
+  }
+}
