@@ -142,7 +142,7 @@ public final class Surroundings {
       Set<JournalName> names = new LinkedHashSet<>();
       listed.put(space, names);
       try {
-        names.addAll(store.list(space));
+        names.addAll(reader.list(space, MOST_SYNC_POINTS));
       } catch (StoreException unreadable) {
         // It explains nothing then. Commands that list it say why.
       }
