@@ -1,5 +1,6 @@
 package io.agentsync;
 
+import java.io.File;
 import java.io.IOException;
 import java.lang.module.ModuleDescriptor.Exports;
 import java.lang.module.ModuleFinder;
@@ -15,40 +16,104 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The public types of the exported packages and their members, one fact a line. */
+/**
+ * The public types of a module and their members, one fact a line.
+ *
+ * <p>The tests of other modules run this source file as a program, so it may use only the JDK.
+ */
 final class PublicApi {
 
   /** Stands before a method that subclasses have to have. */
-  static final String REQUIRES = " requires ";
+  private static final String REQUIRES = " requires ";
+
+  private static final String FILE = "released-api.txt";
 
   private final Set<String> facts = new TreeSet<>();
 
   private PublicApi() {}
 
-  /** Reads the API of the SDK from a directory with its classes and module descriptor. */
-  static Set<String> of(Path classes) throws IOException, ClassNotFoundException {
+  /** Prints the {@link #breakingChanges} of the classes in a directory. */
+  public static void main(String[] arguments) throws IOException, ClassNotFoundException {
+    breakingChanges(Path.of(arguments[0])).forEach(System.out::println);
+  }
+
+  /**
+   * Compares classes with the released API in the test resources of the present module. Also writes
+   * today's API to {@code target}, from where a release copies it.
+   *
+   * @param classes a directory on the class path
+   */
+  static List<String> breakingChanges(Path classes) throws IOException, ClassNotFoundException {
+    Set<String> today = of(classes);
+    Files.write(Path.of("target", FILE), today);
+    return breakingChanges(
+        new TreeSet<>(Files.readAllLines(Path.of("src/test/resources", FILE))), today);
+  }
+
+  /** Returns the differences that can break a program written against the released API. */
+  static List<String> breakingChanges(Set<String> released, Set<String> today) {
+    return Stream.concat(
+            released.stream()
+                .filter(fact -> !fact.contains(REQUIRES) && !today.contains(fact))
+                .map(fact -> "No longer true: " + fact),
+            today.stream()
+                .filter(fact -> fact.contains(REQUIRES) && !released.contains(fact))
+                .filter(fact -> released.contains(fact.split(REQUIRES, -1)[0]))
+                .map(fact -> "New for subclasses: " + fact))
+        .toList();
+  }
+
+  /** Returns the facts of one type. */
+  static Set<String> of(Class<?> type) {
     PublicApi api = new PublicApi();
-    for (Exports exported :
-        ModuleFinder.of(classes).find("io.agentsync").orElseThrow().descriptor().exports()) {
-      if (!exported.isQualified()) {
-        api.addPackage(classes, exported.source());
+    api.add(type);
+    return api.facts;
+  }
+
+  /** Without a module descriptor, all packages count as exported. */
+  private static Set<String> of(Path classes) throws IOException, ClassNotFoundException {
+    PublicApi api = new PublicApi();
+    Predicate<String> exported =
+        Files.exists(classes.resolve("module-info.class"))
+            ? exports(classes)::contains
+            : any -> true;
+    try (Stream<Path> files = Files.walk(classes)) {
+      for (String file :
+          files
+              .map(path -> classes.relativize(path).toString())
+              .filter(path -> path.endsWith(".class") && !path.endsWith("-info.class"))
+              .toList()) {
+        String name = file.substring(0, file.lastIndexOf('.')).replace(File.separatorChar, '.');
+        if (exported.test(name.substring(0, name.lastIndexOf('.')))) {
+          load(name).ifPresent(api::add);
+        }
       }
     }
     return api.facts;
   }
 
-  private void addPackage(Path classes, String name) throws IOException, ClassNotFoundException {
-    try (Stream<Path> files = Files.list(classes.resolve(name.replace('.', '/')))) {
-      for (String file : files.map(path -> path.getFileName().toString()).toList()) {
-        if (file.endsWith(".class") && !file.equals("package-info.class")) {
-          add(Class.forName(name + "." + file.replace(".class", "")));
-        }
-      }
+  private static Set<String> exports(Path classes) {
+    return ModuleFinder.of(classes).findAll().stream()
+        .flatMap(module -> module.descriptor().exports().stream())
+        .filter(exported -> !exported.isQualified())
+        .map(Exports::source)
+        .collect(Collectors.toSet());
+  }
+
+  private static Optional<Class<?>> load(String name) throws ClassNotFoundException {
+    try {
+      return Optional.of(Class.forName(name, false, PublicApi.class.getClassLoader()));
+    } catch (NoClassDefFoundError needsAnOptionalDependency) {
+      // If the class was released, its facts are reported as missing.
+      return Optional.empty();
     }
   }
 
@@ -58,10 +123,13 @@ final class PublicApi {
     }
     String name = type.getName();
     facts.add(name);
-    supertypes(type).forEach(above -> facts.add(name + " is a " + above.getName()));
+    supertypes(type).stream()
+        .filter(PublicApi::isPublic)
+        .forEach(above -> facts.add(name + " is a " + above.getName()));
+    addCases(type);
     if (isExtensible(type)) {
       facts.add(name + " can be extended");
-      Arrays.stream(type.getMethods())
+      methods(type)
           .filter(each -> Modifier.isAbstract(each.getModifiers()))
           .forEach(each -> facts.add(name + REQUIRES + text(each)));
     }
@@ -75,19 +143,45 @@ final class PublicApi {
         facts.add(name + ": " + modifiers(each) + "new" + signature(each));
       }
     }
-    // Also those that it inherits: a method may move to a supertype.
-    Stream.concat(Stream.of(type.getMethods()), Stream.of(type.getDeclaredMethods()))
+    methods(type)
         .filter(each -> isVisible(each.getModifiers()) && !each.isSynthetic())
         .filter(each -> each.getDeclaringClass().getName().startsWith("io.agentsync."))
         .filter(each -> !isOfObject(each))
         .forEach(each -> facts.add(name + ": " + text(each)));
   }
 
+  /** One more case breaks exhaustive switches and record patterns, so all cases form one fact. */
+  private void addCases(Class<?> type) {
+    if (type.isEnum()) {
+      addAll(
+          type,
+          "constants",
+          Stream.of(type.getEnumConstants()).map(each -> ((Enum<?>) each).name()));
+    } else if (type.isRecord()) {
+      addAll(
+          type,
+          "components",
+          Stream.of(type.getRecordComponents())
+              .map(each -> name(each.getGenericType()) + " " + each.getName()));
+    } else if (type.isSealed()) {
+      addAll(
+          type, "subtypes", Stream.of(type.getPermittedSubclasses()).map(Class::getName).sorted());
+    }
+  }
+
+  private void addAll(Class<?> type, String what, Stream<String> cases) {
+    facts.add("%s has exactly the %s %s".formatted(type.getName(), what, cases.toList()));
+  }
+
+  /** Includes inherited public methods: a method may move to a supertype. */
+  private static Stream<Method> methods(Class<?> type) {
+    return Stream.concat(Stream.of(type.getMethods()), Stream.of(type.getDeclaredMethods()));
+  }
+
   private static boolean isPublic(Class<?> type) {
-    Class<?> outer = type.getDeclaringClass();
     return Modifier.isPublic(type.getModifiers())
         && !type.isAnonymousClass()
-        && (outer == null || isPublic(outer));
+        && (type.getDeclaringClass() == null || isPublic(type.getDeclaringClass()));
   }
 
   private static boolean isVisible(int modifiers) {

@@ -2,45 +2,80 @@ package io.agentsync;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import org.junit.jupiter.api.BeforeAll;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
 /** Programs that were written against a release compile and run with today's library. */
-class ReleasedApiTest {
+public class ReleasedApiTest {
 
-  private static Set<String> released;
-  private static Set<String> today;
-
-  /** Also writes today's API, which a release puts in place of the released one. */
-  @BeforeAll
-  static void read() throws IOException, ClassNotFoundException {
-    released = new HashSet<>(Files.readAllLines(Path.of("src/test/resources/released-api.txt")));
-    today = PublicApi.of(Path.of("target/classes"));
-    Files.write(Path.of("target/released-api.txt"), today);
+  @Test
+  void nothingThatProgramsUseOrExtendHasChanged() throws Exception {
+    assertThat(PublicApi.breakingChanges(Path.of("target/classes"))).isEmpty();
   }
 
   @Test
-  void nothingThatProgramsUseHasGoneOrChanged() {
-    List<String> gone =
-        released.stream()
-            .filter(fact -> !fact.contains(PublicApi.REQUIRES) && !today.contains(fact))
-            .toList();
-    assertThat(gone).isEmpty();
+  void aNewEnumConstantIsABreakingChange() {
+    assertThat(changes(Old.Color.class, New.Color.class))
+        .singleElement()
+        .asString()
+        .endsWith("has exactly the constants [RED]");
   }
 
   @Test
-  void whatProgramsExtendRequiresNoNewMethod() {
-    List<String> added =
-        today.stream()
-            .filter(fact -> fact.contains(PublicApi.REQUIRES) && !released.contains(fact))
-            .filter(fact -> released.contains(fact.split(PublicApi.REQUIRES, -1)[0]))
-            .toList();
-    assertThat(added).isEmpty();
+  void aNewRecordComponentIsABreakingChange_evenIfTheOldConstructorStays() {
+    assertThat(changes(Old.Point.class, New.Point.class))
+        .singleElement()
+        .asString()
+        .endsWith("has exactly the components [int x]");
+  }
+
+  @Test
+  void aNewAbstractMethodIsABreakingChange_butANewMethodWithABodyIsNot() {
+    assertThat(changes(Old.Task.class, New.Task.class))
+        .singleElement()
+        .asString()
+        .endsWith("requires protected void stop()");
+  }
+
+  private static List<String> changes(Class<?> released, Class<?> today) {
+    Set<String> renamed =
+        PublicApi.of(today).stream()
+            .map(fact -> fact.replace("$New$", "$Old$"))
+            .collect(Collectors.toSet());
+    return PublicApi.breakingChanges(PublicApi.of(released), renamed);
+  }
+
+  /** Types as they were released. */
+  public interface Old {
+    enum Color {
+      RED
+    }
+
+    record Point(int x) {}
+
+    abstract class Task {}
+  }
+
+  /** The same types after a change. */
+  public interface New {
+    enum Color {
+      RED,
+      GREEN
+    }
+
+    record Point(int x, int y) {
+      public Point(int x) {
+        this(x, 0);
+      }
+    }
+
+    abstract class Task {
+      protected abstract void stop();
+
+      public void start() {}
+    }
   }
 }

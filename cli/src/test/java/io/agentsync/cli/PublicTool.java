@@ -9,6 +9,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 import picocli.CommandLine;
+import picocli.CommandLine.Model.OptionSpec;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -18,6 +19,9 @@ import tools.jackson.databind.json.JsonMapper;
  */
 final class PublicTool {
 
+  /** Stands before an option or an argument that every call has to give. */
+  static final String REQUIRES = " requires ";
+
   private final Set<String> facts = new TreeSet<>();
   private final Map<String, Set<String>> types = new TreeMap<>();
 
@@ -26,7 +30,10 @@ final class PublicTool {
   static Set<String> today() throws IOException {
     PublicTool tool = new PublicTool();
     tool.addOptions("sync-diag", Modes.tool());
-    Modes.all().forEach((name, mode) -> tool.addOptions("sync-diag " + name, mode));
+    // Includes aliases, and the hidden subcommands that installed hooks and completions call.
+    Modes.tool()
+        .getSubcommands()
+        .forEach((name, mode) -> tool.addOptions("sync-diag " + name, mode));
     try (Stream<Path> schemas = Files.list(AnswerSchema.DIRECTORY)) {
       for (Path file : schemas.filter(path -> !path.endsWith("common.schema.json")).toList()) {
         String answer = file.getFileName().toString().replace(".schema.json", "");
@@ -38,6 +45,8 @@ final class PublicTool {
     for (JsonNode each : read(Path.of("src/main/resources/io/agentsync/cli/mcp/tools.json"))) {
       String name = "mcp " + each.get("name").asString();
       tool.facts.add(name);
+      each.at("/inputSchema/required")
+          .forEach(argument -> tool.facts.add(name + REQUIRES + argument.asString()));
       each.at("/inputSchema/properties")
           .properties()
           .forEach(
@@ -54,10 +63,20 @@ final class PublicTool {
 
   private void addOptions(String mode, CommandLine command) {
     facts.add(mode);
-    command
-        .getCommandSpec()
-        .options()
-        .forEach(option -> Stream.of(option.names()).forEach(name -> facts.add(mode + " " + name)));
+    for (OptionSpec option : command.getCommandSpec().options()) {
+      for (String name : option.names()) {
+        facts.add(mode + " " + name);
+        if (option.arity().min() == 0) {
+          facts.add(mode + " " + name + " needs no value");
+        }
+        if (option.arity().max() > 0) {
+          facts.add(mode + " " + name + " takes a value");
+        }
+      }
+      if (option.required()) {
+        facts.add(mode + REQUIRES + option.longestName());
+      }
+    }
   }
 
   /** Adds the fields below a place such as {@code json list.syncPoints[].reason}. */

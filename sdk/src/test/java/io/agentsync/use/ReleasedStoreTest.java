@@ -3,6 +3,7 @@ package io.agentsync.use;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.agentsync.AgentSynchronizer;
+import io.agentsync.model.CauseKind;
 import io.agentsync.model.Check;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -10,6 +11,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -19,23 +21,41 @@ class ReleasedStoreTest {
 
   private static final Path RECORDED = Path.of("src/test/resources/stores");
 
+  /** Written with a journal limit of one byte: each journal was rotated right after an end. */
+  private static final String ROTATED = "3a9868d7-rotated";
+
   @TempDir private Path directory;
 
   @ParameterizedTest
-  @ValueSource(strings = {"7335d32", "65662ba"})
+  @ValueSource(strings = {"7335d32", "65662ba", "3a9868d7"})
   void everythingIsStillKnown(String release) throws Exception {
     assertThat(SampleStore.describe(copy(release)))
         .isEqualTo(Files.readAllLines(RECORDED.resolve(release).resolve("facts.txt")));
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"7335d32", "65662ba"})
+  @ValueSource(strings = {"7335d32", "65662ba", "3a9868d7", ROTATED})
   void theNextGenerationHasTheNextNumber(String release) throws Exception {
     try (AgentSynchronizer sync = AgentSynchronizer.open(copy(release))) {
       for (String syncId : List.of("Build/Linux:x64@2", "removed")) {
         assertThat(sync.meet(syncId, "a", Set.of("a")).generation()).as(syncId).isEqualTo(3);
       }
       assertThat(sync.checkUp()).extracting(Check::grade).doesNotContain(Check.Grade.PROBLEM);
+    }
+  }
+
+  @Test
+  void j08_generationsThatEndedRightBeforeARotationAreVisible() throws Exception {
+    assertThat(SampleStore.describe(copy(ROTATED)))
+        .containsAll(Files.readAllLines(RECORDED.resolve("65662ba/facts.txt")));
+  }
+
+  @Test
+  void aStoredCauseIsStillKnown() throws Exception {
+    try (AgentSynchronizer sync = AgentSynchronizer.open(copy("3a9868d7"))) {
+      assertThat(sync.story("misspelled").failures())
+          .extracting(failure -> failure.cause().kind())
+          .containsExactly(CauseKind.NEVER_STARTED);
     }
   }
 

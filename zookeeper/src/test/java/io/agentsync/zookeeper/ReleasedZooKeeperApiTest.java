@@ -1,0 +1,29 @@
+package io.agentsync.zookeeper;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+
+/** Programs that were written against a release of the ZooKeeper engine still compile and run. */
+class ReleasedZooKeeperApiTest {
+
+  @Test
+  void nothingThatProgramsUseOrExtendHasChanged() throws Exception {
+    Process comparison =
+        new ProcessBuilder(
+                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-XX:TieredStopAtLevel=1",
+                "-cp",
+                System.getProperty("java.class.path"),
+                "../sdk/src/test/java/io/agentsync/PublicApi.java",
+                "target/classes")
+            .start();
+    String changes = new String(comparison.getInputStream().readAllBytes(), UTF_8);
+    String errors = new String(comparison.getErrorStream().readAllBytes(), UTF_8);
+
+    assertThat(comparison.waitFor()).as(errors).isZero();
+    assertThat(changes).isEmpty();
+  }
+}
