@@ -1,6 +1,7 @@
 package io.agentsync;
 
 import io.agentsync.AgentExecution.RememberedResults;
+import io.agentsync.internal.session.SyncFuture;
 import io.agentsync.model.AgentConflictException;
 import io.agentsync.model.AgentSyncException;
 import io.agentsync.model.Arguments;
@@ -45,6 +46,10 @@ public abstract class SynchronizedAgent {
   private final AgentSynchronizer synchronizer;
   private final RememberedResults results = new RememberedResults();
   private final AtomicBoolean executing = new AtomicBoolean();
+
+  /** An override applies to {@link #meet} too, which then has to wait for the future it returns. */
+  private final boolean overridesSyncWithAgents = overridesSyncWithAgents(getClass());
+
   private volatile Consumer<AgentConflictException> refusals =
       refusal -> {
         throw refusal;
@@ -148,7 +153,20 @@ public abstract class SynchronizedAgent {
    */
   public SyncResult meet(String syncId, Set<String> agents, SyncOptions options)
       throws InterruptedException {
-    return synchronizer.meet(syncId, name, agents, options, call -> results.remember(syncId, call));
+    SyncOptions blocking = Arguments.require("options", options).whileBlocking();
+    return overridesSyncWithAgents
+        ? SyncFuture.resultOf(syncWithAgents(syncId, agents, blocking), name, syncId)
+        : synchronizer.meet(syncId, name, agents, blocking, call -> results.remember(syncId, call));
+  }
+
+  private static boolean overridesSyncWithAgents(Class<?> type) {
+    try {
+      return type.getMethod("syncWithAgents", String.class, Set.class, SyncOptions.class)
+              .getDeclaringClass()
+          != SynchronizedAgent.class;
+    } catch (NoSuchMethodException e) {
+      throw new IllegalStateException(e);
+    }
   }
 
   /** Returns the last result that this agent received at a sync point; empty if there is none. */

@@ -118,7 +118,7 @@ class ContractToolTest {
                                 .isIn(
                                     name.equals("cleanup")
                                         ? Set.of("Age")
-                                        : Set.of("DurationConverter", "InSeconds"))));
+                                        : Set.of("DurationConverter"))));
   }
 
   private static Map<String, Set<String>> fromTable(String column) {

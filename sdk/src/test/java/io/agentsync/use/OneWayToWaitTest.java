@@ -10,9 +10,11 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.FutureTask;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Named;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -55,12 +57,28 @@ class OneWayToWaitTest {
     }
   }
 
+  @Test
+  void anOverrideOfSyncWithAgentsAppliesToMeet() throws Exception {
+    try (AgentSynchronizer sync = AgentSynchronizer.open(directory)) {
+      Idle prefixing =
+          new Idle(sync) {
+            @Override
+            public CompletableFuture<SyncResult> syncWithAgents(
+                String syncId, Set<String> agents, SyncOptions options) {
+              return super.syncWithAgents("job:" + syncId, agents, options);
+            }
+          };
+
+      assertThat(prefixing.meet("p", Set.of("a")).syncId()).isEqualTo("job:p");
+    }
+  }
+
   private static boolean isListening(Thread thread) {
     return Arrays.stream(thread.getStackTrace())
         .anyMatch(frame -> frame.getClassName().endsWith("Notifier"));
   }
 
-  private static final class Idle extends SynchronizedAgent {
+  private static class Idle extends SynchronizedAgent {
     Idle(AgentSynchronizer sync) {
       super("a", sync);
     }

@@ -18,14 +18,6 @@ final class DurationConverter implements ITypeConverter<Duration> {
                         .formatted(text)));
   }
 
-  /** Parses durations where a bare number means seconds. */
-  static final class InSeconds implements ITypeConverter<Duration> {
-    @Override
-    public Duration convert(String text) {
-      return new DurationConverter().convert(text);
-    }
-  }
-
   /** Parses an age for {@code cleanup}, where reading 7 days as 7 seconds would delete data. */
   static final class Age implements ITypeConverter<Duration> {
     @Override

@@ -4,13 +4,10 @@ import io.agentsync.AgentSynchronizer;
 import io.agentsync.cli.live.SignalHandlers;
 import io.agentsync.cli.mcp.McpServer;
 import java.io.IOException;
-import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.TypeConversionException;
 
 /** Serves a coding agent that has started this process. */
 @Command(
@@ -37,17 +34,8 @@ final class McpCommand extends Mode<ExitCode> {
               synchronizer,
               call.time(),
               call::inCommands,
-              McpCommand::duration,
               OverviewCommand.version(),
               message -> call.write(message + "\n")));
-    }
-  }
-
-  private static Optional<Duration> duration(String text) {
-    try {
-      return Optional.of(new DurationConverter().convert(text));
-    } catch (TypeConversionException e) {
-      return Optional.empty();
     }
   }
 

@@ -57,7 +57,7 @@ final class MonitorCommand extends Mode<ExitCode> {
   @Option(
       names = "--monitor-duration",
       paramLabel = "SECONDS",
-      converter = DurationConverter.InSeconds.class,
+      converter = DurationConverter.class,
       description = "Running time before exit (default: unlimited).")
   Optional<Duration> duration = Optional.empty();
 

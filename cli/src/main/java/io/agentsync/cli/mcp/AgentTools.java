@@ -30,7 +30,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
-import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
@@ -51,19 +50,17 @@ final class AgentTools implements AutoCloseable {
    * Creates the tools.
    *
    * @param commands adds the store to the commands in a text
-   * @param durations parses a duration; empty if the text is not one
    * @param progressInterval time between two messages of a waiting call
    */
   AgentTools(
       AgentSynchronizer synchronizer,
       TimeSource time,
       UnaryOperator<String> commands,
-      Function<String, Optional<Duration>> durations,
       Duration progressInterval) {
     this.synchronizer = synchronizer;
     this.time = time;
     this.agents = new ClientAgents(synchronizer.registry());
-    this.meet = new MeetTool(synchronizer, agents, time, durations, progressInterval);
+    this.meet = new MeetTool(synchronizer, agents, time, progressInterval);
     this.propose = new ProposeTool(synchronizer, agents, commands);
   }
 

@@ -25,7 +25,6 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -62,7 +61,6 @@ public final class McpServer {
    * Creates a server.
    *
    * @param commands adds the store to the commands in a text
-   * @param durations parses a duration as the command line does; empty if the text is not one
    * @param version the version of this tool
    * @param output receives one message at a time, without a line end
    */
@@ -70,13 +68,9 @@ public final class McpServer {
       AgentSynchronizer synchronizer,
       TimeSource time,
       UnaryOperator<String> commands,
-      Function<String, Optional<Duration>> durations,
       String version,
       Consumer<String> output) {
-    this(
-        new AgentTools(synchronizer, time, commands, durations, PROGRESS_INTERVAL),
-        version,
-        output);
+    this(new AgentTools(synchronizer, time, commands, PROGRESS_INTERVAL), version, output);
   }
 
   McpServer(AgentTools tools, String version, Consumer<String> output) {

@@ -28,7 +28,6 @@ import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
-import java.util.function.Function;
 
 /**
  * Lets an agent arrive, and waits for the others for a while, or until there is a cause that the
@@ -53,7 +52,6 @@ final class MeetTool {
   private final AgentSynchronizer synchronizer;
   private final ClientAgents agents;
   private final TimeSource time;
-  private final Function<String, Optional<Duration>> durations;
   private final Duration progressInterval;
 
   /** The causes with which calls have been answered early. */
@@ -70,19 +68,16 @@ final class MeetTool {
   /**
    * Creates the tool.
    *
-   * @param durations parses a duration; empty if the text is not one
    * @param progressInterval time between two messages about the progress
    */
   MeetTool(
       AgentSynchronizer synchronizer,
       ClientAgents agents,
       TimeSource time,
-      Function<String, Optional<Duration>> durations,
       Duration progressInterval) {
     this.synchronizer = synchronizer;
     this.agents = agents;
     this.time = time;
-    this.durations = durations;
     this.progressInterval = progressInterval;
   }
 
@@ -93,7 +88,7 @@ final class MeetTool {
     SyncOptions.Builder options = SyncOptions.builder();
     arguments.number("after").ifPresent(options::after);
     arguments.payload().ifPresent(options::payload);
-    Optional<Duration> timeout = arguments.duration("timeout", durations);
+    Optional<Duration> timeout = arguments.duration("timeout");
     timeout.ifPresent(options::timeout);
     Optional<Duration> asked = arguments.seconds("wait_seconds");
     Duration patience = asked.orElse(PATIENCE);

@@ -1,5 +1,6 @@
 package io.agentsync.cli.mcp;
 
+import io.agentsync.model.Durations;
 import io.agentsync.model.InvalidRequestException;
 import io.agentsync.model.Names;
 import java.math.BigDecimal;
@@ -12,7 +13,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -101,7 +101,7 @@ final class ToolArguments {
   }
 
   /** Returns a number of seconds, or a text that {@code parser} reads as a duration. */
-  Optional<Duration> duration(String field, Function<String, Optional<Duration>> parser) {
+  Optional<Duration> duration(String field) {
     if (value(field).orElse("") instanceof Number number && number.doubleValue() > 0) {
       return seconds(field);
     }
@@ -110,8 +110,7 @@ final class ToolArguments {
         .filter(text -> !text.isEmpty())
         .map(
             text ->
-                parser
-                    .apply(text)
+                Durations.parse(text)
                     .filter(duration -> !duration.isZero())
                     .orElseThrow(
                         () ->

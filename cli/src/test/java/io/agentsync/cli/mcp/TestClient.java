@@ -45,7 +45,6 @@ final class TestClient implements AutoCloseable {
             synchronizer,
             () -> new Moment(Instant.now(), Optional.empty(), System.nanoTime()),
             text -> text,
-            text -> Optional.of(text).filter(it -> it.startsWith("PT")).map(Duration::parse),
             progressInterval);
     McpServer server =
         new McpServer(tools, "1", line -> messages.add(JsonMapper.shared().readTree(line)));

@@ -128,11 +128,18 @@ public final class SyncFuture extends AwaitedFuture<SyncResult>
    */
   SyncResult await() throws InterruptedException {
     worker.runQueuedUnlessOthersFollow();
+    return resultOf(this, agent, worker.point.id());
+  }
+
+  /** Waits for the future of an arrival, and throws its failure as a blocking call does. */
+  public static SyncResult resultOf(
+      CompletableFuture<SyncResult> arrival, String agent, String syncId)
+      throws InterruptedException {
     try {
-      return get();
+      return arrival.get();
     } catch (CancellationException e) {
       throw new AgentSyncException(
-          "The agent %s has ended while it waited at %s.".formatted(agent, worker.point.id()), e);
+          "The agent %s has ended while it waited at %s.".formatted(agent, syncId), e);
     } catch (ExecutionException e) {
       if (e.getCause() instanceof AgentSyncException failure) {
         throw failure;
