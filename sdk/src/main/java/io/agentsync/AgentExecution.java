@@ -170,9 +170,8 @@ final class AgentExecution {
         new ConcurrentHashMap<>();
 
     /** Remembers the result of a call as soon as it has one. */
-    CompletableFuture<SyncResult> remember(String syncId, CompletableFuture<SyncResult> call) {
+    void remember(String syncId, CompletableFuture<SyncResult> call) {
       calls.merge(syncId, List.of(call), (known, added) -> join(call, known));
-      return call;
     }
 
     /** Returns the result of the newest call that has one. */

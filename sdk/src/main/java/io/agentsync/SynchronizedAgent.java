@@ -135,8 +135,10 @@ public abstract class SynchronizedAgent {
    */
   public CompletableFuture<SyncResult> syncWithAgents(
       String syncId, Set<String> agents, SyncOptions options) {
-    return results.remember(
-        syncId, synchronizer.joinOrCreateSyncPoint(syncId, name, agents, options));
+    CompletableFuture<SyncResult> call =
+        synchronizer.joinOrCreateSyncPoint(syncId, name, agents, options);
+    results.remember(syncId, call);
+    return call;
   }
 
   /** As {@link #meet(String, Set, SyncOptions)}, with the default options. */
