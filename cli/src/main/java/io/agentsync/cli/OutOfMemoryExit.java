@@ -97,7 +97,7 @@ final class OutOfMemoryExit {
       // The usable heap is a little smaller than the number that the user knows.
       limit = option.startsWith("-Xmx") ? option : limit;
     }
-    long larger = Math.max(256, Long.highestOneBit(usable) * 8);
+    long larger = Math.max(1024, Long.highestOneBit(usable) * 8);
     return "the Java heap limit ("
         + limit
         + ") is too low. Raise it, for example with SYNC_DIAG_JAVA_OPTS=-Xmx"
@@ -109,6 +109,6 @@ final class OutOfMemoryExit {
   private String aboutGeneration() {
     return Collections.disjoint(CommandTree.namedIn(arguments), List.of("sync", "arrive"))
         ? ""
-        : " The generation may have completed: check with `sync-diag wait ID` before arriving again.";
+        : " Before you retry, run `explain` on this sync point with that limit: it shows whether this arrival was recorded.";
   }
 }

@@ -201,6 +201,15 @@ class ExecTest {
   }
 
   @Test
+  void assignmentsApplyToAProgramWithAnEqualsSignToo() throws Exception {
+    Path job = Files.createDirectory(directory.resolve("dt=1")).resolve("job");
+    Checkout.makeExecutable(Files.writeString(job, "#!/bin/sh\nexit $CODE\n"));
+
+    assertThat(Tool.on(directory).run("exec", "a", "--", "CODE=7", job.toString()).code())
+        .isEqualTo(7);
+  }
+
+  @Test
   void theAgentMayFollowTheTwoDashes() {
     assertThat(Tool.on(directory).run("exec", "--", "builder", "sh", "-c", "exit 7").code())
         .isEqualTo(7);

@@ -12,6 +12,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class OutputTest {
@@ -33,12 +34,12 @@ class OutputTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"list", "list --json", "--help", "diagnose p"})
-  void aClosedPipeEndsTheToolQuietly(String call) {
+  @CsvSource({"list, 0", "list --json, 0", "--help, 0", "diagnose p, 1"})
+  void aClosedPipeEndsTheToolQuietly(String call, int code) {
     try (TestStore points = new TestStore(directory)) {
       points.timedOut("p");
       Ran ran = Tool.on(directory).runInto(new Refusing("Broken pipe"), call.split(" "));
-      assertThat(ran).isEqualTo(new Ran(0, "", ""));
+      assertThat(ran).isEqualTo(new Ran(code, "", ""));
     }
   }
 

@@ -150,6 +150,18 @@ class ScarceTest {
     assertThat(list.out()).isEqualTo("Store: " + store + "\n0\n");
   }
 
+  @Test
+  void aClosedPipeDoesNotHideAFailure() throws Exception {
+    String call =
+        "\"$@\" --store '%s' %%s | true; echo ${PIPESTATUS[0]}"
+            .formatted(directory.resolve("store"));
+
+    assertThat(java(call.formatted("sync p --agent a --with b --timeout 100ms"), MAIN).out())
+        .contains("timed out")
+        .endsWith("1\n");
+    assertThat(java(call.formatted("stats --check"), MAIN).out()).endsWith("1\n");
+  }
+
   private static final String MAIN = "io.agentsync.cli.Main";
 
   private record Said(int code, String out) {}

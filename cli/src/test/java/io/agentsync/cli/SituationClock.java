@@ -5,6 +5,7 @@ import io.agentsync.model.Moment;
 import io.agentsync.model.TimeSource;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -52,6 +53,12 @@ final class SituationClock implements TimeSource {
 
   static boolean rests(Thread thread) {
     Thread.State state = thread.getState();
-    return state != Thread.State.RUNNABLE && state != Thread.State.BLOCKED;
+    // A thread that listens for notifications counts as runnable.
+    return (state != Thread.State.RUNNABLE && state != Thread.State.BLOCKED)
+        || Arrays.stream(thread.getStackTrace())
+            .anyMatch(
+                frame ->
+                    frame.getClassName().endsWith("Notifier")
+                        && frame.getMethodName().equals("await"));
   }
 }

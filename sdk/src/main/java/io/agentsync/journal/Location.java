@@ -69,9 +69,14 @@ public record Location(String scheme, String address) {
     static final Pattern ORDINARY_NAME =
         Pattern.compile("[\\w.\\P{ASCII}][\\w.\\P{ASCII}+,&'() -]*(?<! )");
 
-    /** Made of ordinary characters, but an IP address or a command with options. */
+    /** Made of ordinary characters, but a host, a command with options, or a missing value. */
     static final Pattern NO_PATH =
-        Pattern.compile("^\\d{1,3}(\\.\\d{1,3}){3}([/,]|$)| --?\\p{Alpha}");
+        Pattern.compile(
+            "^\\d{1,3}(\\.\\d{1,3}){3}([/,]|$)| --?\\p{Alpha}"
+                + "|^(localhost|\\w[\\w.-]*\\.(com|org|net|internal))/|^(null|undefined|None)$");
+
+    /** What a CI system or systemd should have replaced. */
+    static final Pattern PLACEHOLDER = Pattern.compile("\\{\\{.*}}|/%\\p{Alpha}(/|$)");
 
     /**
      * What can introduce a password. A colon is harmless after "file", or before a port or path.
@@ -182,6 +187,9 @@ public record Location(String scheme, String address) {
           "The location of the store is not a path or a URI, and seems to contain a password. "
               + FORMS
               + " Put the password in ~/.pgpass or PGPASSWORD.");
+    }
+    if (absolute && Forms.PLACEHOLDER.matcher(path).find() && !exists(directory)) {
+      throw refused(path, "contains a placeholder that was not replaced", Optional.empty());
     }
     if (absolute || hasOrdinaryNames(path.replaceFirst("^/+", ""))) {
       return location;

@@ -219,7 +219,11 @@ public final class SyncOptions {
      *     2.21 or later
      */
     public Builder payload(Object value) {
-      this.payload = Optional.of(Arguments.require("payload", value));
+      // After status(FAILED), the value may be the message of an exception that has none.
+      this.payload =
+          status == ArrivalStatus.FAILED
+              ? Optional.ofNullable(value)
+              : Optional.of(Arguments.require("payload", value));
       return this;
     }
 

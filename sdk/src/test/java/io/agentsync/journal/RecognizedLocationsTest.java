@@ -24,6 +24,9 @@ class RecognizedLocationsTest {
 
   static final List<String> NO_PATHS =
       List.of(
+          "db.example.com/agents",
+          "localhost/agents",
+          "undefined",
           "127.0.0.1:5432/db",
           "127.0.0.1/db",
           "[::1]:5432/db",
@@ -64,6 +67,13 @@ class RecognizedLocationsTest {
           "password=hunter2\uFFFD");
 
   @TempDir Path directory;
+
+  @ParameterizedTest
+  @ValueSource(strings = {"${{ runner.temp }}/a", "%i/agents"})
+  void aPlaceholderInAnAbsolutePathIsRefused(String rest) {
+    assertThatThrownBy(() -> AgentSynchronizer.open(directory + "/" + rest))
+        .hasMessageContaining("placeholder");
+  }
 
   private static List<ThrowingCallable> waysToOpen(String text) {
     return List.of(

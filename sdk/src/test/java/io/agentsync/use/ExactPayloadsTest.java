@@ -12,6 +12,7 @@ import io.agentsync.model.SyncResult;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.time.Duration;
+import java.time.OffsetDateTime;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -93,6 +94,21 @@ class ExactPayloadsTest {
     BigInteger huge = BigInteger.TEN.pow(400);
 
     assertThat(send(huge).payloads()).containsEntry("writer", huge);
+  }
+
+  @Test
+  void aTimeKeepsItsOffset() {
+    OffsetDateTime time = OffsetDateTime.parse("2020-01-01T00:30+01:00");
+
+    assertThat(send(time).payload("writer", OffsetDateTime.class).map(Object::toString))
+        .hasValue(time.toString());
+  }
+
+  @Test
+  void aNumberIsNotReadAsATypeThatCannotHoldIt() {
+    assertThatThrownBy(() -> send(200).payload("writer", Byte.class)).hasMessageContaining("Byte");
+    assertThatThrownBy(() -> send(1e300).payload("writer", Float.class))
+        .hasMessageContaining("Float");
   }
 
   @Test

@@ -12,6 +12,7 @@ import io.agentsync.model.SyncResult;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
@@ -76,6 +77,25 @@ class ReportingTest {
     SyncOptions failed =
         SyncOptions.builder().status(ArrivalStatus.FAILED).payload("x".repeat(300_000)).build();
     sync.arrive("p", "worker", Set.of(), failed);
+
+    assertThat(lead.get().outcome()).isEqualTo(SyncOutcome.ABORTED);
+  }
+
+  static Stream<Named<Object>> unsendablePayloads() {
+    return Stream.of(
+        Named.of("too large", Map.of("error", "x".repeat(300_000))),
+        Named.of("not JSON", Map.of("loss", Double.NaN)));
+  }
+
+  @ParameterizedTest
+  @NullSource
+  @MethodSource("unsendablePayloads")
+  void aFailureIsRecordedEvenIfItsPayloadCannotBeSent(Object payload) throws Exception {
+    sync.arrive(
+        "p",
+        "worker",
+        Set.of(),
+        SyncOptions.builder().status(ArrivalStatus.FAILED).payload(payload).build());
 
     assertThat(lead.get().outcome()).isEqualTo(SyncOutcome.ABORTED);
   }

@@ -3,6 +3,7 @@ package io.agentsync.zookeeper;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.agentsync.AgentSynchronizer;
+import io.agentsync.model.SyncOptions;
 import io.agentsync.model.SyncResult;
 import java.io.IOException;
 import java.time.Duration;
@@ -28,6 +29,9 @@ class CostTest {
    * for the announcement of the outcome, for notifications, and for pings on a slow machine.
    */
   private static final int MAX_REQUESTS = 8;
+
+  /** The number of liveness probes (SP-13) depends on time, not on the number of generations. */
+  private static final SyncOptions NO_PROBES = SyncOptions.builder().waitForLost().build();
 
   private record Cost(double requests, double events) {}
 
@@ -122,7 +126,11 @@ class CostTest {
   private static void completeGeneration(List<Client> clients, Set<String> all) {
     List<CompletableFuture<SyncResult>> waiting =
         clients.stream()
-            .map(client -> client.synchronizer().joinOrCreateSyncPoint("p", client.agent(), all))
+            .map(
+                client ->
+                    client
+                        .synchronizer()
+                        .joinOrCreateSyncPoint("p", client.agent(), all, NO_PROBES))
             .toList();
     waiting.forEach(future -> assertThat(future.join().success()).isTrue());
   }

@@ -86,6 +86,9 @@ final class ArrivalOptions {
 
   /** Reads the payload. A file name without {@code @}, or text without quotes, gets a hint. */
   private Object readPayload(Invocation call, String given) {
+    if (status.equals(Optional.of(ArrivalStatus.FAILED))) {
+      return new PayloadSource(call, given).readForFailure();
+    }
     try {
       return new PayloadSource(call, given).read();
     } catch (CommandException e) {

@@ -169,7 +169,13 @@ final class ChangesCheck {
       mail.add(
           "What to do: sync-diag --store %s %s".formatted(ShellWord.of(call.location()), step));
     }
-    call.printLines(mail);
+    call.requireReader();
+    try {
+      call.printLines(mail);
+    } catch (OutputException e) {
+      // The problems have not been reported, so they must not be remembered as if they had.
+      throw new CommandException(ExitCode.STORE, "cannot write the output: " + e.reason());
+    }
   }
 
   /** Returns the commands that together print the remedies of all new problems. */

@@ -56,6 +56,8 @@ final class Invocation {
   /** The working directory of the shells that run the commands in answers. */
   private Path shell;
 
+  private boolean readerRequired;
+
   Invocation(Console console, GlobalOptions options) {
     this.console = console;
     this.options = options;
@@ -288,7 +290,7 @@ final class Invocation {
   }
 
   void print(Report report) {
-    answers.print(report);
+    toReader(() -> answers.print(report));
   }
 
   /** Prints an answer. With {@code -q}, people get it only if it is {@code important}. */
@@ -354,17 +356,33 @@ final class Invocation {
   /** Prints a line for people to stdout. */
   void printLine(String line) {
     String shown = console.unicode() ? TextEscaper.text(line) : TextEscaper.ascii(line);
-    console.write(shown + "\n", console.charset());
+    toReader(() -> console.write(shown + "\n", console.charset()));
   }
 
   /** Prints an answer that is only for people. */
   void printLines(List<String> lines) {
-    answers.write(lines.stream().map(style()::shown).toList());
+    toReader(() -> answers.write(lines.stream().map(style()::shown).toList()));
   }
 
   /** Writes text as it is, for other programs. */
   void write(String text) {
-    answers.write(text);
+    toReader(() -> answers.write(text));
+  }
+
+  /** Makes a closed pipe end the subcommand, because it has no purpose without its reader. */
+  void requireReader() {
+    readerRequired = true;
+  }
+
+  /** Otherwise a closed pipe is ignored, so that it cannot turn a failure into exit code 0. */
+  private void toReader(Runnable write) {
+    try {
+      write.run();
+    } catch (OutputException e) {
+      if (readerRequired || !e.readerGone() || options.format() == Format.NAGIOS) {
+        throw e;
+      }
+    }
   }
 
   /** Prints a remark for people, such as why an answer is empty. */

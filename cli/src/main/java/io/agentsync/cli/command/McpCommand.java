@@ -27,6 +27,7 @@ final class McpCommand extends Mode<ExitCode> {
 
   @Override
   public ExitCode call() throws Exception {
+    call.requireReader();
     try (AgentSynchronizer synchronizer = call.openForClient()) {
       call.printProgress("Reading messages of an MCP client from stdin. Ctrl-D ends it.");
       return serve(

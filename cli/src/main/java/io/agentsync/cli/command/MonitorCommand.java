@@ -76,6 +76,7 @@ final class MonitorCommand extends Mode<ExitCode> {
 
   @Override
   public ExitCode call() throws IOException {
+    call.requireReader();
     if (interval.filter(often -> often.compareTo(SHORTEST) < 0).isPresent()) {
       throw CommandException.usage("--interval needs 100ms or more");
     }

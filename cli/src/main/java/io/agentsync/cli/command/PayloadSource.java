@@ -25,6 +25,9 @@ final class PayloadSource {
   /** The value as it was given, which names the source in errors. */
   private final String given;
 
+  /** The text that has been read, whether or not it is JSON. */
+  private String raw = "";
+
   PayloadSource(Invocation call, String given) {
     this.call = call;
     this.given = given;
@@ -44,6 +47,22 @@ final class PayloadSource {
     return payload;
   }
 
+  /**
+   * Returns the payload of a failure, which has to be reported in any case. What is not usable JSON
+   * is sent as text.
+   */
+  Object readForFailure() {
+    try {
+      return read();
+    } catch (CommandException e) {
+      boolean hasText = !raw.isBlank();
+      call.printError(
+          "%s. Reporting the failure with %s instead."
+              .formatted(e.getMessage(), hasText ? "the payload as text" : "this message"));
+      return hasText ? raw : String.valueOf(e.getMessage());
+    }
+  }
+
   private Object parse() {
     if (given.equals("-") || given.equals("@-")) {
       if (call.inputIsTerminal()) {
@@ -54,6 +73,7 @@ final class PayloadSource {
     if (given.startsWith("@")) {
       return readFile(given.substring(1));
     }
+    raw = given;
     try {
       return JsonText.read(given);
     } catch (IllegalArgumentException e) {
@@ -83,6 +103,7 @@ final class PayloadSource {
     } catch (IOException e) {
       throw refusal(String.valueOf(e.getMessage()));
     }
+    raw = new String(bytes, charset(bytes));
     if (bytes.length > LONGEST) {
       throw refusal(
           "this is longer than 1 MiB, and a payload is limited to just under 256 KiB; pass a path or a URL instead");

@@ -57,6 +57,12 @@ public final class TypedArguments {
       // passes on every variable.
       return after(List.of("/usr/bin/env", "--"), command.stream());
     }
+    List<String> assignments = assignments(command);
+    if (!assignments.isEmpty() && assignments.size() < command.size()) {
+      return after(
+          after(List.of("/usr/bin/env", "--"), assignments.stream()),
+          inShell(EXEC, command.stream().skip(assignments.size())).stream());
+    }
     String program = command.get(0);
     File file = new File(program);
     return program.contains("/") && file.isFile() && file.canExecute()
@@ -64,16 +70,22 @@ public final class TypedArguments {
         : inShell(EXEC, command.stream());
   }
 
-  /**
-   * Returns whether a command is a program that env recognizes as one, after any assignments such
-   * as {@code CC=gcc}. env takes every word with "=" for an assignment, and "-" for an option.
-   */
+  /** Returns whether env finds the program. It takes any word with "=", and "-", for its own. */
   private static boolean envCanRun(List<String> command) {
     return command.stream()
-        .filter(word -> !word.matches("(?s)[A-Za-z_]\\w*=.*") || new File(word).isFile())
+        .skip(assignments(command).size())
         .findFirst()
         .filter(program -> !program.contains("=") && !program.equals("-"))
         .isPresent();
+  }
+
+  /** Returns the leading words like {@code CC=gcc}, but not a path like {@code dt=1/job}. */
+  private static List<String> assignments(List<String> command) {
+    return command.stream()
+        .takeWhile(
+            word ->
+                word.matches("(?s)[A-Za-z_]\\w*=.*") && !new File(word.split("/", -1)[0]).exists())
+        .toList();
   }
 
   private static List<String> fromBytes(List<String> command) {

@@ -171,7 +171,9 @@ final class MeetTool {
         if (!newest.arrived().contains(task.agent())) {
           return withdrawn(task);
         }
-        return task.hasWaited(now()) || hasNews(newest, task.agent())
+        // The next request ends an overdue generation, and a completed task could not say so.
+        boolean overdue = newest.deadline().filter(now()::isAfter).isPresent();
+        return !overdue && (task.hasWaited(now()) || hasNews(newest, task.agent()))
             ? completed(task, answer(newest, result))
             : working(newest);
       }

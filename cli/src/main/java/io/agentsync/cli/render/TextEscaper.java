@@ -1,6 +1,9 @@
 package io.agentsync.cli.render;
 
 import io.agentsync.model.text.SafeText;
+import io.agentsync.model.text.ShellWord;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * Escapes text from a store before it is printed. Ids, reasons and paths come from files that any
@@ -17,7 +20,17 @@ public final class TextEscaper {
 
   /** Escapes everything beyond ASCII, too. */
   public static String ascii(String text) {
-    return isPlain(text, false) ? text : SafeText.ascii(text);
+    return isPlain(text, false) ? text : SafeText.ascii(withStoreInAscii(text));
+  }
+
+  /** Rewrites the store in suggested commands, which would not work with escapes in its path. */
+  private static String withStoreInAscii(String text) {
+    return Pattern.compile("--store '((?:[^']|'\\\\'')*+)'")
+        .matcher(text)
+        .replaceAll(
+            store ->
+                Matcher.quoteReplacement(
+                    "--store " + ShellWord.inAscii(store.group(1).replace("'\\''", "'"))));
   }
 
   /**

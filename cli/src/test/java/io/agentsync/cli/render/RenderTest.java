@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.agentsync.model.SyncState;
 import io.agentsync.model.SyncStatus;
+import io.agentsync.model.text.ShellWord;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -180,5 +182,16 @@ class RenderTest {
         Duration.ZERO,
         Optional.empty(),
         Optional.empty());
+  }
+
+  @Test
+  void theStoreOfACommandSurvivesAnAsciiTerminal() throws Exception {
+    String store = "/j\u00fc's 5%/\u20ac\ud83d\ude00";
+    String shown = TextEscaper.ascii("printf %s --store " + ShellWord.of(store));
+
+    Process shell = new ProcessBuilder("sh", "-c", shown).start();
+    assertThat(shell.getInputStream().readAllBytes())
+        .asString(StandardCharsets.UTF_8)
+        .isEqualTo("--store" + store);
   }
 }

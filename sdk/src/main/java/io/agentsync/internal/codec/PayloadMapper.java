@@ -39,6 +39,7 @@ import tools.jackson.core.JacksonException;
 import tools.jackson.core.JsonGenerator;
 import tools.jackson.databind.BeanDescription;
 import tools.jackson.databind.SerializationConfig;
+import tools.jackson.databind.cfg.DateTimeFeature;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.module.SimpleModule;
 import tools.jackson.databind.ser.BeanPropertyWriter;
@@ -56,6 +57,7 @@ final class PayloadMapper {
         JsonMapper.builder(Json.Library.FACTORY)
             .addModule(new SimpleModule().setSerializerModifier(new RefusalOfHiddenFields()))
             .addModule(PayloadNumbers.module())
+            .disable(DateTimeFeature.ADJUST_DATES_TO_CONTEXT_TIME_ZONE)
             .build();
   }
 

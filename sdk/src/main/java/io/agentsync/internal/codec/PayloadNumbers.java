@@ -34,6 +34,8 @@ final class PayloadNumbers {
           Integer.class,
           Long.class,
           BigInteger.class);
+  private static final Set<Class<?>> BYTES = Set.of(byte.class, Byte.class);
+  private static final Set<Class<?>> FLOATS = Set.of(float.class, Float.class);
 
   private PayloadNumbers() {}
 
@@ -78,44 +80,54 @@ final class PayloadNumbers {
     }
 
     private static ValueDeserializer<?> checked(Class<?> type, ValueDeserializer<?> usual) {
-      return INTEGERS.contains(type) ? new WholeNumbers(type, usual) : usual;
+      return INTEGERS.contains(type) || FLOATS.contains(type)
+          ? new FittingNumbers(type, usual)
+          : usual;
     }
   }
 
-  /** Reads an integer or an array of them, and fails at a number with a fraction. */
-  private static final class WholeNumbers extends DelegatingDeserializer {
+  /** Reads a number or an array of them, and fails at one that its type cannot hold. */
+  private static final class FittingNumbers extends DelegatingDeserializer {
     private final Class<?> type;
 
-    WholeNumbers(Class<?> type, ValueDeserializer<?> usual) {
+    FittingNumbers(Class<?> type, ValueDeserializer<?> usual) {
       super(usual);
       this.type = type;
     }
 
     @Override
     protected ValueDeserializer<?> newDelegatingInstance(ValueDeserializer<?> usual) {
-      return new WholeNumbers(type, usual);
+      return new FittingNumbers(type, usual);
     }
 
     @Override
     public Object deserialize(JsonParser parser, DeserializationContext context) {
-      requireWhole(parser);
+      requireFit(parser);
       return super.deserialize(
           new JsonParserDelegate(parser) {
             @Override
             public JsonToken nextToken() {
               JsonToken token = super.nextToken();
-              requireWhole(parser);
+              requireFit(parser);
               return token;
             }
           },
           context);
     }
 
-    private void requireWhole(JsonParser parser) {
-      if (parser.hasToken(JsonToken.VALUE_NUMBER_FLOAT)
-          && parser.getDecimalValue().stripTrailingZeros().scale() > 0) {
-        throw new InputCoercionException(parser, "not a whole number", parser.currentToken(), type);
+    private void requireFit(JsonParser parser) {
+      JsonToken token = parser.currentToken();
+      if (token != null && token.isNumeric() && !fits(parser.getDecimalValue())) {
+        throw new InputCoercionException(parser, "out of range", token, type);
       }
+    }
+
+    /** The mapper checks the other ranges itself, but lets a byte wrap around. */
+    private boolean fits(BigDecimal number) {
+      return FLOATS.contains(type)
+          ? Float.isFinite(number.floatValue())
+          : number.stripTrailingZeros().scale() <= 0
+              && (!BYTES.contains(type) || number.byteValue() == number.intValue());
     }
   }
 }

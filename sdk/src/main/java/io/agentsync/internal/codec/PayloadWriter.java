@@ -1,6 +1,7 @@
 package io.agentsync.internal.codec;
 
 import io.agentsync.model.InvalidRequestException;
+import io.agentsync.model.text.FreeText;
 import java.math.BigInteger;
 import java.util.Collection;
 import java.util.Map;
@@ -17,6 +18,9 @@ final class PayloadWriter {
 
   /** The length of the record that {@link #throughJson} puts around a payload. */
   private static final int ENVELOPE = "{\"payload\":}".length();
+
+  /** Leaves room in the record for the names of the agents. */
+  private static final int LONGEST_OF_FAILURE = 224 * 1024;
 
   private PayloadWriter() {}
 
@@ -45,6 +49,22 @@ final class PayloadWriter {
     requireFinite(agent, "", payload);
     requireFinite(agent, "", read);
     return Optional.ofNullable(read);
+  }
+
+  static Optional<Object> ofFailure(String agent, Object payload) {
+    String reason;
+    try {
+      if (payload instanceof String text) {
+        reason = text;
+      } else if (size(agent, payload) > LONGEST_OF_FAILURE) {
+        reason = "The payload of agent %s was left out, because it is too large.".formatted(agent);
+      } else {
+        return throughJson(agent, payload);
+      }
+    } catch (InvalidRequestException e) {
+      reason = String.valueOf(e.getMessage());
+    }
+    return Optional.of(FreeText.reason(reason));
   }
 
   /** Returns the size of a payload as JSON, in bytes. */

@@ -93,6 +93,14 @@ public final class SyncRecordCodec {
     return PayloadWriter.throughJson(agent, value);
   }
 
+  /**
+   * As {@link #payload}, but never refuses, since the failure has to be recorded in any case. Text
+   * is truncated, and any other value that cannot be sent is replaced by the reason for that.
+   */
+  public static Optional<Object> payloadOfFailure(String agent, Object payload) {
+    return PayloadWriter.ofFailure(agent, payload);
+  }
+
   /** Reads a record. Too long to be inlined, so it is compiled only once. */
   static SyncRecord read(FieldReader in) throws DamagedRecordException, UnknownFormatException {
     String kind = in.text("kind");

@@ -100,8 +100,11 @@ record CauseText(
           "no agent has used the name %s, but %s has".formatted(agent, fact(Fact.NAME));
       case MISSPELT_SYNC_POINT -> "both require the agents " + fact(Fact.TEAM);
       case DIFFERENT_SETS ->
-          "%s came with {%s}, the others with {%s}"
-              .formatted(agent, fact(Fact.NAMES), fact(Fact.TEAM));
+          sameTeam()
+              ? "%s and the others name the same team {%s}, but different quorums"
+                  .formatted(agent, fact(Fact.TEAM))
+              : "%s came with {%s}, the others with {%s}"
+                  .formatted(agent, fact(Fact.NAMES), fact(Fact.TEAM));
       case FAILS_REPEATEDLY ->
           "%s was missing in %s failed generations in a row; %s%s"
               .formatted(agent, fact(Fact.COUNT), lastSign(), action);

@@ -179,7 +179,8 @@ final class DirectoryCheckup {
     UserPrincipal storeOwner = FileOwnership.ownerOf(root);
     String owner = storeOwner.getName();
     String me = user.getName();
-    if (!storeOwner.equals(user) && !FileOwnership.BY_ROOT) {
+    boolean sharedByGroup = Files.isWritable(root.resolve("settings/store.properties"));
+    if (!storeOwner.equals(user) && !FileOwnership.BY_ROOT && !sharedByGroup) {
       return Check.problem(
           name,
           "belongs to %s, and you are %s: neither can use what the other creates here"

@@ -7,10 +7,13 @@ import io.agentsync.journal.PrunedHistory;
 import io.agentsync.journal.Retention;
 import io.agentsync.journal.Space;
 import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.nio.file.attribute.FileTime;
 import java.time.Duration;
@@ -184,7 +187,20 @@ final class JournalArchive {
     } catch (NoSuchFileException e) {
       // Another process has deleted or moved it.
     } catch (IOException e) {
-      throw FileErrors.of(file, "cannot be dated", e);
+      if (!touch(file)) {
+        throw FileErrors.of(file, "cannot be dated", e);
+      }
+    }
+  }
+
+  /** Only its owner may set the date of a file, but any writer can move it to the present. */
+  private static boolean touch(Path file) {
+    try (FileChannel channel =
+        FileChannel.open(file, StandardOpenOption.READ, StandardOpenOption.WRITE)) {
+      ByteBuffer first = ByteBuffer.allocate(1);
+      return channel.read(first, 0) == 1 && channel.write(first.flip(), 0) == 1;
+    } catch (IOException e) {
+      return false;
     }
   }
 

@@ -33,7 +33,10 @@ final class LostAgentMonitor {
   /** Keeps a turn short where very many agents are missing. */
   private static final int MOST_AT_ONCE = 50;
 
-  /** With more missing agents than that, how long reading them may delay an arrival. */
+  /** Every waiting process probes up to this many missing agents, however long that takes. */
+  private static final int FEW = 4;
+
+  /** How long probing further agents may delay an arrival. */
   private static final Duration LONGEST_DELAY = Duration.ofMillis(200);
 
   private final AgentLives lives;
@@ -84,7 +87,9 @@ final class LostAgentMonitor {
     // If every process read all of a large team, the reads would grow with the square of its size.
     boolean firstToWait =
         open == null || open.claims().stream().allMatch(claim -> claim.session().isEmpty());
-    noteAlive(awaited, firstToWait ? LONGEST_DELAY : Duration.ZERO, arrival.at());
+    if (firstToWait || awaited.size() <= FEW) {
+      noteAlive(awaited, arrival.at());
+    }
   }
 
   private boolean isNoted(Arrive arrival) {
@@ -93,13 +98,13 @@ final class LostAgentMonitor {
         && !isLongAgo(beginning.at(), arrival.at());
   }
 
-  private void noteAlive(Set<String> agents, Duration longestDelay, Moment now) {
-    long end = System.nanoTime() + longestDelay.toNanos();
+  private void noteAlive(Set<String> agents, Moment now) {
+    long end = System.nanoTime() + LONGEST_DELAY.toNanos();
     SignsOfLifeReader sessions = lives.sessions();
     int read = 0;
     try {
       for (String agent : agents) {
-        if (read++ >= MOST_AT_ONCE && System.nanoTime() - end >= 0) {
+        if (read++ >= FEW && System.nanoTime() - end >= 0) {
           return;
         }
         lives.noteAlive(agent, sessions, now);

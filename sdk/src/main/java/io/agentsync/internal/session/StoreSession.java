@@ -26,7 +26,6 @@ import io.agentsync.model.SyncOptions;
 import io.agentsync.model.SyncResult;
 import io.agentsync.model.SyncStatus;
 import io.agentsync.model.TimeSource;
-import io.agentsync.model.text.FreeText;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -215,16 +214,15 @@ public final class StoreSession {
         options.atLeast(),
         options.status(),
         options.payload().isPresent()
-            ? SyncRecordCodec.payload(agent, fitted(options.payload().get(), options.status()))
+            ? payload(agent, options.payload().get(), options.status())
             : Optional.empty(),
         options.blocking());
   }
 
-  /** The text that comes with a failure is its reason, and must not keep it from being reported. */
-  private static Object fitted(Object payload, ArrivalStatus status) {
-    return status == ArrivalStatus.FAILED && payload instanceof String reason
-        ? FreeText.reason(reason)
-        : payload;
+  private static Optional<Object> payload(String agent, Object given, ArrivalStatus status) {
+    return status == ArrivalStatus.FAILED
+        ? SyncRecordCodec.payloadOfFailure(agent, given)
+        : SyncRecordCodec.payload(agent, given);
   }
 
   /**

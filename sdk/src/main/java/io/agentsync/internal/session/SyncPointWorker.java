@@ -329,7 +329,12 @@ final class SyncPointWorker {
 
   /** Appends records and reads the journal up to them. */
   private void append(RecordBatch batch) {
-    monitor.beforeAppending(batch.records(), journal.state());
+    for (PendingOperation<?> writer : batch.writers()) {
+      if (writer.lossGrace() != null) {
+        monitor.beforeAppending(batch.records(), journal.state());
+        break;
+      }
+    }
     try {
       journal.appendAndRead(batch.records());
       now = time.now();

@@ -27,6 +27,27 @@ public final class ShellWord {
             .collect(Collectors.joining("", "\"$(printf '", "')\""));
   }
 
+  /** Quotes a word using ASCII only. Other characters become escapes of their UTF-8 bytes. */
+  public static String inAscii(String word) {
+    if (word.chars().allMatch(c -> c <= 0x7f)) {
+      return of(word);
+    }
+    StringBuilder escaped = new StringBuilder("\"$(printf '");
+    word.codePoints().forEach(c -> escaped.append(c <= 0x7f ? octal(c) : utf8InOctal(c)));
+    return escaped.append("')\"").toString();
+  }
+
+  private static String utf8InOctal(int c) {
+    int following = c < 0x800 ? 1 : c < 0x10000 ? 2 : 3;
+    StringBuilder bytes =
+        new StringBuilder(
+            "\\%03o".formatted(((0xff80 >> following) & 0xff) | (c >> (6 * following))));
+    for (int i = following - 1; i >= 0; i--) {
+      bytes.append("\\%03o".formatted(0x80 | ((c >> (6 * i)) & 0x3f)));
+    }
+    return bytes.toString();
+  }
+
   private static String octal(int c) {
     boolean itself = Character.isLetterOrDigit(c) || c > 0x7f || c == '/';
     return itself ? Character.toString((char) c) : "\\%03o".formatted(c);
