@@ -44,6 +44,7 @@ class ArchitectureTest {
                       "java.time.temporal",
                       "java.util",
                       "java.util.function",
+                      "java.util.regex",
                       "java.util.stream",
                       "org.jline.utils",
                       "org.jspecify.annotations",

@@ -171,11 +171,10 @@ final class MeetTool {
         if (!newest.arrived().contains(task.agent())) {
           return withdrawn(task);
         }
-        // The next request ends an overdue generation, and a completed task could not say so.
-        boolean overdue = newest.deadline().filter(now()::isAfter).isPresent();
-        return !overdue && (task.hasWaited(now()) || hasNews(newest, task.agent()))
-            ? completed(task, answer(newest, result))
-            : working(newest);
+        boolean early = task.hasWaited(now()) || hasNews(newest, task.agent());
+        // A completed task is final, so it waits for an outcome that is about to be known.
+        boolean ending = newest.deadline().filter(now().plus(PRECISION)::isAfter).isPresent();
+        return early && !ending ? completed(task, answer(newest, result)) : working(newest);
       }
       // It has ended since the wait.
       result = await(task.syncId(), task.generation(), TIME_TO_READ);
