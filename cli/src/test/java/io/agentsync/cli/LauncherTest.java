@@ -126,6 +126,13 @@ class LauncherTest {
   }
 
   @Test
+  void theInstallScriptOnThePathDoesNotHideTheSystemsInstall() throws Exception {
+    run("PATH=\"${tool%/*}:$PATH\"; install -d \"$store\"");
+
+    assertThat(directory.resolve("store")).isEmptyDirectory();
+  }
+
+  @Test
   void aPrefixThatCannotBeWrittenIsRefusedBeforeTheBuild() throws Exception {
     maven(BUILDS);
     Path file = directory.resolve("made.jar");
