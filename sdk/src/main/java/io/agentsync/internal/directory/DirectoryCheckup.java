@@ -201,7 +201,7 @@ final class DirectoryCheckup {
           "all users may write to %s, and so could replace the store".formatted(parent),
           "chmod +t " + ShellWord.of(parent.toString()));
     }
-    if (!storeOwner.equals(user)) {
+    if (!storeOwner.equals(user) && FileOwnership.BY_ROOT) {
       return Check.warning(
           name,
           "belongs to %s, and you are %s: what you create here is given to %s"
