@@ -11,6 +11,7 @@ import io.agentsync.model.SyncFailedException;
 import io.agentsync.model.SyncOptions;
 import io.agentsync.model.SyncResult;
 import io.agentsync.model.text.FreeText;
+import io.agentsync.model.text.Payloads;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
@@ -248,11 +249,8 @@ public final class Agent implements AutoCloseable {
      */
     public <T> Map<String, T> exchange(T value, Class<T> type) throws InterruptedException {
       Arguments.require("type", type);
-      // JSON has no NaN or infinity. The typed read below converts their names back.
-      boolean nonFinite =
-          (value instanceof Double || value instanceof Float)
-              && !Double.isFinite(((Number) value).doubleValue());
-      SyncResult result = bring(nonFinite ? value.toString() : value).meet();
+      // An untyped NaN would be refused, but the typed read below converts its name back.
+      SyncResult result = bring(Payloads.isNonFinite(value) ? value.toString() : value).meet();
       Map<String, T> values = new TreeMap<>();
       for (String from : result.payloads().keySet()) {
         result.payload(from, type).ifPresent(payload -> values.put(from, payload));

@@ -1,7 +1,6 @@
 package io.agentsync.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import io.agentsync.cli.RotatedStore.Rotation;
 import java.nio.file.Path;
@@ -41,21 +40,11 @@ class InvisibleRotationTest {
   @Test
   @Tag("slow")
   void j08_inPostgresql() throws Exception {
-    Process server =
-        new ProcessBuilder("../scripts/postgresql", "" + ZooKeeperToolTest.unused())
-            .redirectErrorStream(true)
-            .start();
-    try {
-      String said = server.inputReader().readLine();
-      assumeFalse(said.contains("no initdb"), said);
-      String database = said.substring(said.indexOf("postgresql://"));
-
-      rotationIsInvisible(
-          () -> database + "?schema=s" + UUID.randomUUID().toString().replace("-", ""));
-    } finally {
-      server.destroy();
-      server.waitFor();
-    }
+    LocalPostgres.run(
+        database -> {
+          rotationIsInvisible(
+              () -> database + "?schema=s" + UUID.randomUUID().toString().replace("-", ""));
+        });
   }
 
   private static void rotationIsInvisible(Supplier<String> newLocation) throws Exception {

@@ -2,7 +2,6 @@ package io.agentsync.cli;
 
 import static io.agentsync.cli.ZooKeeperToolTest.run;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import io.agentsync.cli.Tool.Ran;
 import java.io.IOException;
@@ -18,24 +17,15 @@ class PostgresToolTest {
   @Test
   @Tag("slow")
   void everyModeWorksAsOnADirectory() throws Exception {
-    Process server =
-        new ProcessBuilder("../scripts/postgresql", "" + ZooKeeperToolTest.unused())
-            .redirectErrorStream(true)
-            .start();
-    try {
-      String said = server.inputReader().readLine();
-      assumeFalse(said.contains("no initdb"), said);
-      assertThat(said).contains("server answers");
-      String location = said.substring(said.indexOf("postgresql://"));
-
-      for (Map.Entry<String, Integer> each : ZooKeeperToolTest.A_DAY) {
-        Ran ran = run(location, each.getKey());
-        assertThat(ran.code()).as(each.getKey() + ran.out() + ran.err()).isEqualTo(each.getValue());
-      }
-    } finally {
-      server.destroy();
-      server.waitFor();
-    }
+    LocalPostgres.run(
+        location -> {
+          for (Map.Entry<String, Integer> each : ZooKeeperToolTest.A_DAY) {
+            Ran ran = run(location, each.getKey());
+            assertThat(ran.code())
+                .as(each.getKey() + ran.out() + ran.err())
+                .isEqualTo(each.getValue());
+          }
+        });
   }
 
   @Test

@@ -135,7 +135,7 @@ final class SituationRepair {
     }
   }
 
-  /** Compares the advice of {@code diagnose} with that of the other places where people read it. */
+  /** Checks that people get the same advice from {@code diagnose} as everywhere else. */
   private void requireSameAdviceEverywhere(JsonNode cause) throws Exception {
     List<String> commands =
         ways(cause).stream()

@@ -70,7 +70,7 @@ public final class TypedArguments {
         : inShell(EXEC, command.stream());
   }
 
-  /** Returns whether env finds the program. It takes any word with "=", and "-", for its own. */
+  /** env reads any word with "=" as an assignment and "-" as an option, so it cannot run those. */
   private static boolean envCanRun(List<String> command) {
     return command.stream()
         .skip(assignments(command).size())

@@ -42,7 +42,7 @@ final class PayloadNumbers {
   static SimpleModule module() {
     return new SimpleModule("payload-numbers")
         .addSerializer(ExactNumber.class, new AsWritten())
-        .setDeserializerModifier(new NoTruncation());
+        .setDeserializerModifier(new RangeChecks());
   }
 
   /** Hands over the text of a number, from which a {@link BigDecimal} gets its scale. */
@@ -59,8 +59,8 @@ final class PayloadNumbers {
     }
   }
 
-  /** Refuses 19.9 as an integer. The mapper's own setting for that would refuse 19.0, too. */
-  private static final class NoTruncation extends ValueDeserializerModifier {
+  /** Refuses 19.9 as an integer, or 200 as a byte. The mapper's own setting refuses 19.0, too. */
+  private static final class RangeChecks extends ValueDeserializerModifier {
     private static final long serialVersionUID = 1L;
 
     @Override

@@ -2,6 +2,7 @@ package io.agentsync.internal.codec;
 
 import io.agentsync.model.InvalidRequestException;
 import io.agentsync.model.text.FreeText;
+import io.agentsync.model.text.Payloads;
 import java.math.BigInteger;
 import java.util.Collection;
 import java.util.Map;
@@ -108,7 +109,7 @@ final class PayloadWriter {
               .formatted(
                   PayloadErrors.subject(path),
                   number,
-                  ValueWriter.isNonFinite(number)
+                  Payloads.isNonFinite(number)
                       ? "JSON cannot represent"
                       : "is too large a number for a double"));
     }

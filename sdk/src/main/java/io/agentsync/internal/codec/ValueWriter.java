@@ -3,6 +3,7 @@ package io.agentsync.internal.codec;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import io.agentsync.model.text.ExactNumber;
+import io.agentsync.model.text.Payloads;
 import java.lang.reflect.Array;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.RecordComponent;
@@ -69,7 +70,7 @@ class ValueWriter {
       writeText(text);
     } else if (value == null || value instanceof Long || value instanceof Boolean) {
       append(String.valueOf(value).getBytes(ISO_8859_1));
-    } else if (isNonFinite(value)) {
+    } else if (Payloads.isNonFinite(value)) {
       writeText(value.toString());
     } else if (value instanceof ExactNumber
         || value instanceof BigDecimal
@@ -172,12 +173,6 @@ class ValueWriter {
           "%s.%s() threw %s"
               .formatted(record.getClass().getName(), component.getName(), e.getCause()));
     }
-  }
-
-  /** JSON has no such numbers. They are written as strings, which a typed read converts back. */
-  static boolean isNonFinite(@Nullable Object value) {
-    return (value instanceof Double || value instanceof Float)
-        && !Double.isFinite(((Number) value).doubleValue());
   }
 
   final void begin(byte[] bracket) {

@@ -136,7 +136,7 @@ final class FileOwnership {
     view(created).setGroup(wanted.group());
   }
 
-  /** Copies the group of a directory, and those of its permissions that are in a mask. */
+  /** Copies a directory's group, and its permissions as far as a mask allows. */
   private static void share(Path created, Path directory, int mask) throws IOException {
     PosixFileAttributes found = view(created).readAttributes();
     if (found.isOther()) {

@@ -46,7 +46,7 @@ final class RotatedJournals {
   }
 
   /**
-   * Puts the recent generations of the rotated journals before those of the current journal.
+   * Extends the current journal backwards with the recent generations of the rotated journals.
    *
    * @throws StoreException if the journal with the newest generation cannot be read
    */

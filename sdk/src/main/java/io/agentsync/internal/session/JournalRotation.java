@@ -134,10 +134,10 @@ final class JournalRotation {
    * @return whether this call did
    */
   boolean remove(
-      Predicate<Generation> wanted, Supplier<Optional<Generation>> rotated, Duration patience) {
+      Predicate<Generation> wanted, Supplier<Optional<Generation>> rotated, Duration maxWait) {
     SyncPoint point = journal.state();
     if (journal.inUse() || point.newest().isPresent() || !point.followsRotation()) {
-      return archive(false, wanted, patience);
+      return archive(false, wanted, maxWait);
     }
     Head head = point.head().orElseThrow();
     Head withoutSpec =
@@ -153,7 +153,7 @@ final class JournalRotation {
             .filter(newest -> newest.number() == head.after())
             .filter(wanted)
             .isPresent()
-        && journal.replaceTombstone(head, withoutSpec, patience);
+        && journal.replaceTombstone(head, withoutSpec, maxWait);
   }
 
   /**
@@ -162,11 +162,11 @@ final class JournalRotation {
    * @param rotated whether the sync point goes on in a new journal
    * @return whether this call did
    */
-  private boolean archive(boolean rotated, Predicate<Generation> wanted, Duration patience) {
+  private boolean archive(boolean rotated, Predicate<Generation> wanted, Duration maxWait) {
     Generation newest = journal.state().newest().orElse(null);
     return newest != null
         && !newest.open()
-        && journal.archive(patience, () -> close(rotated, wanted));
+        && journal.archive(maxWait, () -> close(rotated, wanted));
   }
 
   /** Returns whether this call has closed the journal. */

@@ -75,4 +75,13 @@ public final class Payloads extends AbstractMap<String, Object> {
   public Set<Map.Entry<String, Object>> entrySet() {
     return plain.entrySet();
   }
+
+  /**
+   * Returns whether a value is NaN or infinity. JSON has no such numbers, so they are written as
+   * strings, which a typed read converts back.
+   */
+  public static boolean isNonFinite(@Nullable Object value) {
+    return (value instanceof Double || value instanceof Float)
+        && !Double.isFinite(((Number) value).doubleValue());
+  }
 }

@@ -1,0 +1,30 @@
+package io.agentsync.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeFalse;
+
+/** Runs a test against a server from {@code scripts/postgresql}, or skips it if there is none. */
+final class LocalPostgres {
+
+  interface Use {
+    void at(String location) throws Exception;
+  }
+
+  private LocalPostgres() {}
+
+  static void run(Use test) throws Exception {
+    Process server =
+        new ProcessBuilder("../scripts/postgresql", "" + ZooKeeperToolTest.unused())
+            .redirectErrorStream(true)
+            .start();
+    try {
+      String said = server.inputReader().readLine();
+      assumeFalse(said.contains("no initdb"), said);
+      assertThat(said).contains("server answers");
+      test.at(said.substring(said.indexOf("postgresql://")));
+    } finally {
+      server.destroy();
+      server.waitFor();
+    }
+  }
+}
