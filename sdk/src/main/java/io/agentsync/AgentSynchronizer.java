@@ -93,7 +93,7 @@ public final class AgentSynchronizer implements AutoCloseable {
     this.remedies = remedies;
     this.operator = settings.operator();
     if (listener.isPresent()) {
-      listener.get().lookForCauses(admin(), time);
+      listener.get().watchCauses(admin(), time);
     }
   }
 
@@ -337,9 +337,9 @@ public final class AgentSynchronizer implements AutoCloseable {
    * @return the outcome; empty if there was none in time, or the synchronizer was closed
    * @throws UnknownSyncPointException if there is no such sync point
    */
-  public Optional<SyncResult> awaitSyncPoint(String syncId, Duration patience)
+  public Optional<SyncResult> awaitSyncPoint(String syncId, Duration maxWait)
       throws InterruptedException {
-    Optional<Duration> most = Optional.of(Timeouts.require(patience));
+    Optional<Duration> most = Optional.of(Timeouts.require(maxWait));
     admin().status(syncId);
     return await(point(syncId), 0, most);
   }
@@ -349,10 +349,10 @@ public final class AgentSynchronizer implements AutoCloseable {
    *
    * @return the outcome; empty if there was none in time, or the synchronizer was closed
    */
-  public Optional<SyncResult> awaitSyncPoint(String syncId, long generation, Duration patience)
+  public Optional<SyncResult> awaitSyncPoint(String syncId, long generation, Duration maxWait)
       throws InterruptedException {
     JournalName point = point(syncId);
-    Timeouts.require(patience);
+    Timeouts.require(maxWait);
     if (generation < 1) {
       throw new InvalidRequestException(
           "Generation %d: generations count from 1.".formatted(generation));
@@ -360,7 +360,7 @@ public final class AgentSynchronizer implements AutoCloseable {
     if (!store.exists()) {
       throw new UnknownSyncPointException(point.id(), location);
     }
-    return await(point, generation, Optional.of(patience));
+    return await(point, generation, Optional.of(maxWait));
   }
 
   /**
@@ -369,11 +369,11 @@ public final class AgentSynchronizer implements AutoCloseable {
    * @param generation its number; 0 for the newest one
    * @return the outcome; empty if there was none in time, or the session was closed
    */
-  private Optional<SyncResult> await(
-      JournalName point, long generation, Optional<Duration> patience) throws InterruptedException {
+  private Optional<SyncResult> await(JournalName point, long generation, Optional<Duration> maxWait)
+      throws InterruptedException {
     Moment start = time.now();
     WatchOperation watch = WatchOperation.of(point.id(), point.space().in(location), generation);
-    Optional<SyncResult> seen = session().watch(handle, point, watch, patience);
+    Optional<SyncResult> seen = session().watch(handle, point, watch, maxWait);
     if (seen.isEmpty() && Thread.interrupted()) {
       throw new InterruptedException("interrupted while waiting at " + point.id());
     }

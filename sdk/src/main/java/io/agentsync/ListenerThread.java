@@ -22,7 +22,7 @@ final class ListenerThread implements AutoCloseable, BiConsumer<String, SyncResu
   private static final Logger LOG = LoggerFactory.getLogger(ListenerThread.class);
   private static final String NAME = "agent-sync-listener";
   private static final long PERIOD_SECONDS = 5;
-  private static final long PATIENCE_SECONDS = 2;
+  private static final long CLOSE_TIMEOUT_SECONDS = 2;
 
   private final List<SyncListener> listeners;
   private final NewCauses causes = new NewCauses();
@@ -47,12 +47,13 @@ final class ListenerThread implements AutoCloseable, BiConsumer<String, SyncResu
     thread.execute(() -> tell(listener -> listener.onResult(agent, result)));
   }
 
-  void lookForCauses(StoreAdmin admin, TimeSource time) {
+  void watchCauses(StoreAdmin admin, TimeSource time) {
     ScheduledFuture<?> unused =
-        thread.scheduleWithFixedDelay(() -> look(admin, time), 0, PERIOD_SECONDS, TimeUnit.SECONDS);
+        thread.scheduleWithFixedDelay(
+            () -> pollCauses(admin, time), 0, PERIOD_SECONDS, TimeUnit.SECONDS);
   }
 
-  private void look(StoreAdmin admin, TimeSource time) {
+  private void pollCauses(StoreAdmin admin, TimeSource time) {
     try {
       for (Cause cause : causes.among(admin.survey().causes(), time.now().wall())) {
         tell(listener -> listener.onCause(cause));
@@ -86,7 +87,7 @@ final class ListenerThread implements AutoCloseable, BiConsumer<String, SyncResu
       return;
     }
     try {
-      if (!thread.awaitTermination(PATIENCE_SECONDS, TimeUnit.SECONDS)) {
+      if (!thread.awaitTermination(CLOSE_TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
         LOG.warn("a listener is still busy");
       }
     } catch (InterruptedException e) {

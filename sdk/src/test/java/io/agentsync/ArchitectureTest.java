@@ -152,7 +152,7 @@ class ArchitectureTest {
           .dependOnClassesThat(ours(not(resideInAnyPackage(SPI, MODEL))));
 
   @ArchTest
-  static final ArchRule takingPartDoesNotDependOnLookingOn =
+  static final ArchRule participatingDoesNotDependOnObserving =
       noClasses().that().resideInAPackage(SESSION).should().dependOnClassesThat(in(INSPECT));
 
   @ArchTest

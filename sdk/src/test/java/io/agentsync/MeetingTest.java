@@ -265,7 +265,7 @@ class MeetingTest {
   }
 
   @Test
-  void w01_aProcessThatIsNotNotifiedLooksWithinASecond() throws Exception {
+  void w01_aProcessThatIsNotNotifiedPollsWithinASecond() throws Exception {
     CompletableFuture<SyncResult> a = sync.joinOrCreateSyncPoint("p", "a", AB);
     append(
         "p",

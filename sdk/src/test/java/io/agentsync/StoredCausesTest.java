@@ -121,7 +121,7 @@ class StoredCausesTest {
 
   @Test
   @Timeout(20)
-  void sp21_inALargeStore_aDeadlockAtAnOldSyncPointIsToldAtTheNextLook() throws IOException {
+  void sp21_inALargeStore_aDeadlockAtAnOldSyncPointIsReportedAtTheNextCheck() throws IOException {
     sync.arrive("old", "x", Set.of("x"), SyncOptions.none());
     for (int i = 0; i < 5_000; i++) {
       Files.copy(

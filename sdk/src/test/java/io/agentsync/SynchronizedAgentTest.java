@@ -43,7 +43,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class SynchronizedAgentTest {
 
   private static final Set<String> AB = Set.of("a", "b");
-  private static final Duration PATIENCE = Duration.ofSeconds(5);
+  private static final Duration MAX_WAIT = Duration.ofSeconds(5);
 
   @TempDir private Path directory;
   private AgentSynchronizer sync;
@@ -309,7 +309,7 @@ class SynchronizedAgentTest {
   @Test
   void sp04_inARunAnAgentThatIsExecutedAgainPassesWhatItHad() throws Exception {
     try (AgentSynchronizer run =
-        AgentSynchronizer.builder().store(directory).run("r").timeout(PATIENCE).build()) {
+        AgentSynchronizer.builder().store(directory).run("r").timeout(MAX_WAIT).build()) {
       SynchronizedAgent a = new Steps("a", run, 1);
       Future<Map<String, Object>> b = threads.submit(new Steps("b", run, 3)::execute);
 

@@ -30,8 +30,8 @@ final class Contender implements AutoCloseable {
 
   private static final String DATABASE = "postgresql://agents@127.0.0.1:%s/agents";
   private static final String ENSEMBLE = "zookeeper://127.0.0.1:%s/benchmark-%s";
-  private static final Duration PATIENCE = Duration.ofMinutes(5);
-  private static final long LOOK_NANOS = 10_000_000;
+  private static final Duration MAX_WAIT = Duration.ofMinutes(5);
+  private static final long POLL_NANOS = 10_000_000;
   private static final double NANOS_PER_SECOND = 1e9;
   private static final double NANOS_PER_MICRO = 1e3;
   private static final double MILLIS_PER_SECOND = 1e3;
@@ -119,10 +119,10 @@ final class Contender implements AutoCloseable {
   private static void awaitRest() {
     OperatingSystemMXBean machine =
         ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class);
-    int looks = 0;
+    int polls = 0;
     do {
-      LockSupport.parkNanos(40 * LOOK_NANOS);
-    } while (machine.getCpuLoad() > 0.9 && ++looks < 25);
+      LockSupport.parkNanos(40 * POLL_NANOS);
+    } while (machine.getCpuLoad() > 0.9 && ++polls < 25);
   }
 
   Server server() {
@@ -141,15 +141,15 @@ final class Contender implements AutoCloseable {
     Writer orders = first.outputWriter();
     orders.write(order + " " + span.toMillis() + "\n");
     orders.flush();
-    long end = System.nanoTime() + span.plus(PATIENCE).toNanos();
+    long end = System.nanoTime() + span.plus(MAX_WAIT).toNanos();
     while (first.getInputStream().available() == 0) {
       if (!workers.stream().allMatch(Process::isAlive)) {
         throw new IOException("a process has ended");
       }
       if (System.nanoTime() - end > 0) {
-        throw new IOException("no answer within " + PATIENCE.toMinutes() + " minutes");
+        throw new IOException("no answer within " + MAX_WAIT.toMinutes() + " minutes");
       }
-      LockSupport.parkNanos(LOOK_NANOS);
+      LockSupport.parkNanos(POLL_NANOS);
     }
     return Double.parseDouble(new Scanner(first.getInputStream(), UTF_8).next());
   }

@@ -19,7 +19,7 @@ final class Departures {
 
   private static final VarHandle TIME =
       MethodHandles.byteBufferViewVarHandle(long[].class, ByteOrder.nativeOrder());
-  private static final long LOOK_NANOS = 50_000;
+  private static final long POLL_NANOS = 50_000;
 
   private final ByteBuffer times;
 
@@ -43,7 +43,7 @@ final class Departures {
     for (int place = Long.BYTES; place < times.capacity(); place += Long.BYTES) {
       long departure = (long) TIME.getVolatile(times, place);
       while (departure - time <= 0) {
-        LockSupport.parkNanos(LOOK_NANOS);
+        LockSupport.parkNanos(POLL_NANOS);
         departure = (long) TIME.getVolatile(times, place);
       }
       last = Math.max(last, departure);

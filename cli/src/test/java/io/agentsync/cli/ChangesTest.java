@@ -255,14 +255,14 @@ class ChangesTest {
     int mails = 0;
     try (TestStore points = new TestStore(store)) {
       points.completed("fetch");
-      for (int look = 0; look < 60; look++) {
-        if (look == 1) {
+      for (int check = 0; check < 60; check++) {
+        if (check == 1) {
           points.timedOut("deploy");
         }
-        if (look == 48) {
+        if (check == 48) {
           points.completed("deploy");
         }
-        Instant now = evening.plus(Duration.ofMinutes(10L * look));
+        Instant now = evening.plus(Duration.ofMinutes(10L * check));
         mails += tool.at(now).run(CHECK).out().isEmpty() ? 0 : 1;
       }
     }

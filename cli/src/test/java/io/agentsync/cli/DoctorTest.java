@@ -109,7 +109,7 @@ class DoctorTest {
     "syncpoints/no name.jsonl, its name stands for no id",
     "runs/Night/syncpoints/p.jsonl, that of Night is named Night~1"
   })
-  void aJournalThatNoProcessLooksForIsReported(String file, String right) throws IOException {
+  void aJournalThatNoProcessReadsIsReported(String file, String right) throws IOException {
     Path journal = directory.resolve(file);
     Files.createDirectories(journal.getParent());
     Files.writeString(journal, ARRIVAL.formatted("a"));

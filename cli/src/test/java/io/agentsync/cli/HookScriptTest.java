@@ -102,9 +102,9 @@ class HookScriptTest {
   }
 
   private void awaitNeeds(String text) {
-    long patience = System.nanoTime() + Duration.ofSeconds(30).toNanos();
+    long maxWait = System.nanoTime() + Duration.ofSeconds(30).toNanos();
     while (!agent().get("needs").asString("").equals(text)) {
-      assertThat(System.nanoTime()).as("seen in time").isLessThan(patience);
+      assertThat(System.nanoTime()).as("seen in time").isLessThan(maxWait);
     }
   }
 

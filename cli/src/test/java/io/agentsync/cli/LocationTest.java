@@ -19,7 +19,7 @@ import org.junit.jupiter.params.provider.FieldSource;
 class LocationTest {
 
   /** The modes that never create a store, and their exit codes for an empty default store. */
-  private static final Map<String, Integer> LOOKING =
+  private static final Map<String, Integer> READ_ONLY =
       Map.ofEntries(
           Map.entry("", 0),
           Map.entry("list", 0),
@@ -45,7 +45,7 @@ class LocationTest {
       List.of(
           "sync p --agent a --with a", "arrive p --agent a --with b", "register a", "exec a true");
 
-  static final Set<String> LOOKING_CALLS = LOOKING.keySet();
+  static final Set<String> READ_ONLY_CALLS = READ_ONLY.keySet();
 
   @TempDir Path directory;
 
@@ -59,7 +59,7 @@ class LocationTest {
   }
 
   @ParameterizedTest
-  @FieldSource("LOOKING_CALLS")
+  @FieldSource("READ_ONLY_CALLS")
   void aMissingNamedStoreExitsWith4_andTheErrorSaysWhatToCheck(String call) {
     Ran byOption = run(Map.of(), call, "--store", nowhere().toString());
     assertThat(byOption.code()).isEqualTo(4);
@@ -72,10 +72,10 @@ class LocationTest {
   }
 
   @ParameterizedTest
-  @FieldSource("LOOKING_CALLS")
+  @FieldSource("READ_ONLY_CALLS")
   void aMissingDefaultStoreIsEmpty(String call) {
     Ran ran = run(Map.of("XDG_STATE_HOME", nowhere().toString()), call);
-    assertThat(ran.code()).isEqualTo(LOOKING.get(call));
+    assertThat(ran.code()).isEqualTo(READ_ONLY.get(call));
     assertThat(ran.out() + ran.err()).contains(nowhere() + "/agent-sync");
     assertThat(nowhere()).doesNotExist();
   }
@@ -117,7 +117,7 @@ class LocationTest {
   void everyModeIsTried() {
     // SetupTest tries the store that setup creates.
     Set<String> tried = new TreeSet<>(Set.of("setup"));
-    LOOKING.keySet().forEach(call -> tried.add(call.replaceFirst(" .*", "")));
+    READ_ONLY.keySet().forEach(call -> tried.add(call.replaceFirst(" .*", "")));
     CREATING.forEach(call -> tried.add(call.replaceFirst(" .*", "")));
     // Its tools do, in AgentToolsTest.
     tried.add("mcp");

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 class MonitorProcessesTest {
 
-  private static final long PATIENCE_SECONDS = 60;
+  private static final long MAX_WAIT_SECONDS = 60;
 
   @TempDir Path directory;
 
@@ -48,7 +48,7 @@ class MonitorProcessesTest {
     builder.environment().remove("JAVA_TOOL_OPTIONS");
     Process process = builder.start();
     try {
-      assertThat(process.waitFor(PATIENCE_SECONDS, TimeUnit.SECONDS)).as(line).isTrue();
+      assertThat(process.waitFor(MAX_WAIT_SECONDS, TimeUnit.SECONDS)).as(line).isTrue();
       return new Ran(process.exitValue(), Files.readString(out), Files.readString(err));
     } finally {
       process.destroyForcibly();

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 class MonitorTerminalTest {
 
-  private static final long PATIENCE_SECONDS = 60;
+  private static final long MAX_WAIT_SECONDS = 60;
 
   @TempDir Path directory;
 
@@ -59,7 +59,7 @@ class MonitorTerminalTest {
     builder.environment().remove("JAVA_TOOL_OPTIONS");
     Process process = builder.start();
     String said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-    assertThat(process.waitFor(PATIENCE_SECONDS, TimeUnit.SECONDS)).isTrue();
+    assertThat(process.waitFor(MAX_WAIT_SECONDS, TimeUnit.SECONDS)).isTrue();
     return said;
   }
 
@@ -91,7 +91,7 @@ class MonitorTerminalTest {
   }
 
   private void awaitShown(String text) throws IOException, InterruptedException {
-    long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(PATIENCE_SECONDS);
+    long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(MAX_WAIT_SECONDS);
     while (!shown().contains(text)) {
       assertThat(System.nanoTime()).as("%s in:\n%s", text, shown()).isLessThan(end);
       LockSupport.parkNanos(Duration.ofMillis(20).toNanos());
@@ -107,7 +107,7 @@ class MonitorTerminalTest {
   private void awaitGivenBack(int code) throws IOException, InterruptedException {
     awaitShown("code=" + code);
     assertThat(shown()).contains("what was there before").doesNotContain("▸", "q quit");
-    long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(PATIENCE_SECONDS);
+    long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(MAX_WAIT_SECONDS);
     Path after = directory.resolve("after");
     while (!Files.exists(after) || Files.size(after) == 0) {
       assertThat(System.nanoTime()).isLessThan(end);

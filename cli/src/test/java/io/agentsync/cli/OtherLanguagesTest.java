@@ -34,7 +34,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class OtherLanguagesTest {
 
   private static final Path PARTICIPANTS = Path.of("..", "shared-state", "participants");
-  private static final Duration PATIENCE = Duration.ofSeconds(30);
+  private static final Duration MAX_WAIT = Duration.ofSeconds(30);
   private static final Set<String> ALL = Set.of("java", "shell", "python");
 
   @TempDir Path store;
@@ -55,8 +55,8 @@ class OtherLanguagesTest {
 
         SyncResult result =
             synchronizer
-                .joinOrCreateSyncPoint("build", "java", ALL, PATIENCE)
-                .get(PATIENCE.toSeconds(), TimeUnit.SECONDS);
+                .joinOrCreateSyncPoint("build", "java", ALL, MAX_WAIT)
+                .get(MAX_WAIT.toSeconds(), TimeUnit.SECONDS);
 
         assertThat(result.outcome()).isEqualTo(SyncOutcome.COMPLETED);
         assertThat(result.generation()).isEqualTo(round);
@@ -85,7 +85,7 @@ class OtherLanguagesTest {
               .orElseThrow()
               .state();
       Moment arrived = build.open().orElseThrow().first().orElseThrow().at();
-      assertThat(before.until(arrived).orElseThrow()).isBetween(Duration.ZERO, PATIENCE);
+      assertThat(before.until(arrived).orElseThrow()).isBetween(Duration.ZERO, MAX_WAIT);
     }
   }
 
@@ -145,8 +145,8 @@ class OtherLanguagesTest {
 
       SyncResult result =
           synchronizer
-              .joinOrCreateSyncPoint(point, "java", Set.of("a+b"), PATIENCE)
-              .get(PATIENCE.toSeconds(), TimeUnit.SECONDS);
+              .joinOrCreateSyncPoint(point, "java", Set.of("a+b"), MAX_WAIT)
+              .get(MAX_WAIT.toSeconds(), TimeUnit.SECONDS);
 
       assertThat(result.arrived()).containsExactly("a+b", "java");
       assertEnded(arrival, 0, "COMPLETED");
@@ -178,7 +178,7 @@ class OtherLanguagesTest {
   }
 
   private static void awaitArrivals(AgentSynchronizer synchronizer, int count) {
-    long deadline = System.nanoTime() + PATIENCE.toNanos();
+    long deadline = System.nanoTime() + MAX_WAIT.toNanos();
     while (synchronizer.getSyncStatus("build").arrived().size() < count) {
       assertThat(System.nanoTime()).isLessThan(deadline);
       LockSupport.parkNanos(Duration.ofMillis(20).toNanos());
@@ -206,7 +206,7 @@ class OtherLanguagesTest {
         "build",
         agent,
         "java,python,shell",
-        String.valueOf(PATIENCE.toSeconds()));
+        String.valueOf(MAX_WAIT.toSeconds()));
   }
 
   /** Runs a script as cron does, without a locale. */

@@ -25,7 +25,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** The Java examples of the pages compile, and the first program of the README runs. */
 class PageExamplesTest {
 
-  private static final long PATIENCE_SECONDS = 60;
+  private static final long MAX_WAIT_SECONDS = 60;
 
   @TempDir Path directory;
   private final List<Process> started = new ArrayList<>();
@@ -67,7 +67,7 @@ class PageExamplesTest {
       }
       for (Process agent : agents) {
         String said = new String(agent.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        assertThat(agent.waitFor(PATIENCE_SECONDS, TimeUnit.SECONDS)).isTrue();
+        assertThat(agent.waitFor(MAX_WAIT_SECONDS, TimeUnit.SECONDS)).isTrue();
         assertThat(said).matches("agent[123] goes on\\R");
         assertThat(agent.exitValue()).isZero();
       }

@@ -225,7 +225,7 @@ class PagesTest {
   private void awaitThatItIsKnownWhereTheyWait() {
     long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(30);
     while (!Tool.on(directory).run("registry").out().contains("WAITING-AT")) {
-      assertThat(System.nanoTime()).as("patience").isLessThan(end);
+      assertThat(System.nanoTime()).as("time limit").isLessThan(end);
       LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(20));
     }
   }

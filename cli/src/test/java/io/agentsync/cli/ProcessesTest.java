@@ -24,7 +24,7 @@ import tools.jackson.databind.JsonNode;
 /** Agents in real processes that share one store. */
 class ProcessesTest {
 
-  private static final long PATIENCE_SECONDS = 60;
+  private static final long MAX_WAIT_SECONDS = 60;
 
   @TempDir Path directory;
   private final List<Process> started = new ArrayList<>();
@@ -37,7 +37,7 @@ class ProcessesTest {
   /** A process and the files with its output. */
   private record Running(Process process, Path out, Path err) {
     Ran ended() throws IOException, InterruptedException {
-      assertThat(process.waitFor(PATIENCE_SECONDS, TimeUnit.SECONDS)).isTrue();
+      assertThat(process.waitFor(MAX_WAIT_SECONDS, TimeUnit.SECONDS)).isTrue();
       return new Ran(process.exitValue(), Files.readString(out), Files.readString(err));
     }
   }
@@ -77,9 +77,9 @@ class ProcessesTest {
   }
 
   private static void awaitThat(BooleanSupplier condition) {
-    long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(PATIENCE_SECONDS);
+    long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(MAX_WAIT_SECONDS);
     while (!condition.getAsBoolean()) {
-      assertThat(System.nanoTime()).as("patience").isLessThan(end);
+      assertThat(System.nanoTime()).as("time limit").isLessThan(end);
       LockSupport.parkNanos(Duration.ofMillis(20).toNanos());
     }
   }
@@ -182,13 +182,13 @@ class ProcessesTest {
     assertThat(Tool.on(store()).run("arrive", "p", "--agent", "a", "--with", "b").code()).isZero();
     Path journal = store().resolve("syncpoints").resolve("p.jsonl");
     String before = Files.readString(journal);
-    Running looking = start(withSignals(), "wait", "p#1");
+    Running observer = start(withSignals(), "wait", "p#1");
     awaitThat(() -> Tool.on(store()).run("doctor", "-o", "plain").out().contains("\t1 alive"));
 
-    String pid = Long.toString(looking.process().pid());
+    String pid = Long.toString(observer.process().pid());
     assertThat(new ProcessBuilder("kill", "-s", signal, pid).start().waitFor()).isZero();
 
-    Ran ran = looking.ended();
+    Ran ran = observer.ended();
     assertThat(ran.code()).isEqualTo(code);
     assertThat(ran.out()).isEmpty();
     assertThat(Files.readString(journal)).isEqualTo(before);

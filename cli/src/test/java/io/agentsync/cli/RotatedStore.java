@@ -281,7 +281,7 @@ final class RotatedStore implements AutoCloseable {
     boolean closed =
         follower.appendClosingRecord(() -> "rotation", op -> closing.apply(follower.state()));
     if (closed && until != Rotation.CLOSED) {
-      follower.archive(JournalFollower.PATIENCE, () -> true);
+      follower.archive(JournalFollower.LOCK_TIMEOUT, () -> true);
     }
     follower.close();
     if (closed && until == Rotation.CREATED) {

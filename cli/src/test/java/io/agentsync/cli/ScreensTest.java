@@ -37,7 +37,7 @@ class ScreensTest {
 
   @ParameterizedTest
   @ValueSource(ints = {5, 60, 2_000})
-  void screensAreAsTheyWereLookedAt(int points) throws IOException {
+  void screensMatchTheReviewedFiles(int points) throws IOException {
     try (AgentSynchronizer store = ScreenStore.of(directory.resolve("store"), points)) {
       StoreSurvey survey = store.admin().survey();
       StoreDiagnosis diagnosis = store.admin().diagnoseAll();

@@ -34,7 +34,7 @@ final class SituationMaker implements AutoCloseable {
   private static final Path HOOK =
       Page.ROOT.resolve("cli/src/main/resources/io/agentsync/cli/setup/agent-sync-hook.sh");
 
-  private static final Duration PATIENCE = Duration.ofSeconds(60);
+  private static final Duration MAX_WAIT = Duration.ofSeconds(60);
 
   /** This close to a deadline, a session looks for the cause at once. */
   private static final Duration LEAD = Duration.ofMillis(100);
@@ -49,7 +49,7 @@ final class SituationMaker implements AutoCloseable {
   /** A call of {@code sync} or {@code wait}. */
   record Call(Thread thread, Future<Tool.Ran> result) {
     Tool.Ran await() throws Exception {
-      return result.get(PATIENCE.toSeconds(), TimeUnit.SECONDS);
+      return result.get(MAX_WAIT.toSeconds(), TimeUnit.SECONDS);
     }
   }
 
@@ -300,7 +300,7 @@ final class SituationMaker implements AutoCloseable {
   }
 
   private static void until(String what, Callable<Boolean> condition) throws Exception {
-    long end = System.nanoTime() + PATIENCE.toNanos();
+    long end = System.nanoTime() + MAX_WAIT.toNanos();
     while (!condition.call()) {
       if (System.nanoTime() - end > 0) {
         throw new IllegalStateException("waited in vain until " + what);
@@ -365,7 +365,7 @@ final class SituationMaker implements AutoCloseable {
     calls.forEach(call -> call.thread().interrupt());
     try {
       for (Call call : calls) {
-        call.thread().join(PATIENCE.toMillis());
+        call.thread().join(MAX_WAIT.toMillis());
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();

@@ -40,10 +40,10 @@ final class TestStore implements AutoCloseable {
   }
 
   void awaitArrival(String id, String agent) {
-    long patience = System.nanoTime() + Duration.ofSeconds(30).toNanos();
+    long maxWait = System.nanoTime() + Duration.ofSeconds(30).toNanos();
     while (synchronizer.admin().survey().syncPoints().stream()
         .noneMatch(point -> point.syncId().equals(id) && point.arrived().contains(agent))) {
-      if (System.nanoTime() > patience) {
+      if (System.nanoTime() > maxWait) {
         throw new AssertionError(agent + " has not arrived at " + id + " in 30 s");
       }
       LockSupport.parkNanos(Duration.ofMillis(5).toNanos());

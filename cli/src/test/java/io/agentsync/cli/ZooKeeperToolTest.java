@@ -58,7 +58,7 @@ class ZooKeeperToolTest {
           Map.entry("diagnose nobody", 3),
           Map.entry("deregister a", 0));
 
-  static final Set<String> LOOKING_CALLS = LocationTest.LOOKING_CALLS;
+  static final Set<String> READ_ONLY_CALLS = LocationTest.READ_ONLY_CALLS;
 
   @TempDir Path directory;
 
@@ -98,7 +98,7 @@ class ZooKeeperToolTest {
   }
 
   @ParameterizedTest
-  @FieldSource("LOOKING_CALLS")
+  @FieldSource("READ_ONLY_CALLS")
   void readingModesCreateNoNamespace_andExitWith4(String call) {
     String location = LocalEnsemble.freshLocation();
     Ran ran = run(location, call);

@@ -15,7 +15,7 @@ import java.util.function.BooleanSupplier;
 /** Examples that run in processes of their own, as users start them; closing kills what is left. */
 final class Programs implements AutoCloseable {
 
-  static final Duration PATIENCE = Duration.ofSeconds(60);
+  static final Duration MAX_WAIT = Duration.ofSeconds(60);
 
   private final Path directory;
   private final List<Process> started = new ArrayList<>();
@@ -34,7 +34,7 @@ final class Programs implements AutoCloseable {
 
     /** Waits until it has ended, and returns what it said. */
     String ended(int expectedCode) throws IOException, InterruptedException {
-      assertThat(process.waitFor(PATIENCE.toSeconds(), TimeUnit.SECONDS)).as(said()).isTrue();
+      assertThat(process.waitFor(MAX_WAIT.toSeconds(), TimeUnit.SECONDS)).as(said()).isTrue();
       assertThat(process.exitValue()).as(said()).isEqualTo(expectedCode);
       return said();
     }
@@ -65,7 +65,7 @@ final class Programs implements AutoCloseable {
 
   /** Looks until it is so, but not for ever. */
   static void awaitThat(String what, BooleanSupplier condition) {
-    long end = System.nanoTime() + PATIENCE.toNanos();
+    long end = System.nanoTime() + MAX_WAIT.toNanos();
     while (!condition.getAsBoolean()) {
       assertThat(System.nanoTime()).as(what).isLessThan(end);
       LockSupport.parkNanos(Duration.ofMillis(10).toNanos());

@@ -22,7 +22,7 @@ import org.slf4j.LoggerFactory;
  */
 final class Database {
 
-  /** The patience of callers that retry by themselves. They share it during an outage. */
+  /** The maximum wait of callers that retry by themselves. They share it during an outage. */
   static final Duration SHORT = Duration.ofMillis(900);
 
   private static final Logger LOG = LoggerFactory.getLogger(Database.class);
@@ -32,7 +32,7 @@ final class Database {
 
   /** Statements that may run again after a lost connection, and after their caller has given up. */
   interface Work<T> {
-    T run(Link link) throws SQLException;
+    T run(DatabaseConnection connection) throws SQLException;
   }
 
   private record Outage(long since, StoreUnreachableException reason) {}
@@ -41,7 +41,7 @@ final class Database {
   private final long key = newKey();
   private final ScheduledThreadPoolExecutor thread = Threads.scheduler("agent-sync-database");
   private volatile @Nullable Thread working;
-  private volatile @Nullable Link link;
+  private volatile @Nullable DatabaseConnection connection;
   private volatile @Nullable Outage outage;
   private volatile long failedAt;
   private boolean closed;
@@ -59,18 +59,18 @@ final class Database {
     return call(location.connectTimeout(), work);
   }
 
-  /** Runs work, again and again while the server cannot be reached and the patience lasts. */
-  <T> T call(Duration patience, Work<T> work) {
+  /** Runs work, again and again while the server cannot be reached and the maximum wait lasts. */
+  <T> T call(Duration maxWait, Work<T> work) {
     long start = System.nanoTime();
-    Outage known = patience.equals(SHORT) ? outage : null;
-    long left = patience.toNanos() - (known == null ? 0 : start - known.since());
+    Outage known = maxWait.equals(SHORT) ? outage : null;
+    long left = maxWait.toNanos() - (known == null ? 0 : start - known.since());
     if (known != null && left <= 0) {
       reconnect();
       throw known.reason();
     }
     StoreUnreachableException reason = null;
     CompletableFuture<T> answer = submit(work);
-    long forItself = patience.equals(SHORT) ? 0 : LONGEST_START;
+    long forItself = maxWait.equals(SHORT) ? 0 : LONGEST_START;
     // Counts steps: the time in which this process is suspended or busy is no fault of the server.
     while (left > 0) {
       try {
@@ -125,7 +125,7 @@ final class Database {
   /** Finds out in the background whether an outage is over. */
   void reconnect() {
     if (outage != null && System.nanoTime() - failedAt > STEP) {
-      Optional.ofNullable(link).ifPresent(open -> open.abortAfter(location.connectTimeout()));
+      Optional.ofNullable(connection).ifPresent(open -> open.abortAfter(location.connectTimeout()));
       sendIfIdle(open -> open.run("SELECT"));
     }
   }
@@ -160,18 +160,18 @@ final class Database {
     if (closed) {
       throw closed();
     }
-    Link open = link;
+    DatabaseConnection open = connection;
     working = Thread.currentThread();
     try {
       if (open == null) {
-        open = Link.open(location, key, location.connectTimeout());
-        link = open;
+        open = DatabaseConnection.open(location, key, location.connectTimeout());
+        connection = open;
       }
       T result = work.run(open);
       outage = null;
       return result;
     } catch (SQLException e) {
-      StoreException failure = Link.explain(location, e);
+      StoreException failure = DatabaseConnection.explain(location, e);
       if (failure instanceof StoreUnreachableException) {
         noteFailure();
         disconnect();
@@ -185,8 +185,8 @@ final class Database {
   }
 
   private void disconnect() {
-    Link open = link;
-    link = null;
+    DatabaseConnection open = connection;
+    connection = null;
     if (open != null) {
       open.close();
     }

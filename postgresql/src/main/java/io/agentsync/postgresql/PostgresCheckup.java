@@ -44,13 +44,13 @@ record PostgresCheckup(Database database, Schema schema) {
     Check server =
         check(
             "server",
-            link ->
+            connection ->
                 Check.ok(
                     "server",
                     "PostgreSQL %s answers, without a pooler"
                         .formatted(
                             text(
-                                link,
+                                connection,
                                 "SELECT split_part(current_setting('server_version'), ' ', 1)"))));
     if (server.grade() != Check.Grade.OK) {
       return List.of(server);
@@ -76,16 +76,17 @@ record PostgresCheckup(Database database, Schema schema) {
     }
   }
 
-  private static String text(Link link, String sql) throws SQLException {
-    return link.query(sql, row -> Objects.requireNonNullElse(row.getString(1), "")).get(0);
+  private static String text(DatabaseConnection connection, String sql) throws SQLException {
+    return connection.query(sql, row -> Objects.requireNonNullElse(row.getString(1), "")).get(0);
   }
 
-  private static Check tls(Link link) throws SQLException {
-    String version = text(link, "SELECT version FROM pg_stat_ssl WHERE pid = pg_backend_pid()");
+  private static Check tls(DatabaseConnection connection) throws SQLException {
+    String version =
+        text(connection, "SELECT version FROM pg_stat_ssl WHERE pid = pg_backend_pid()");
     if (!version.isEmpty()) {
       return Check.ok("tls", "the connection is encrypted by " + version);
     }
-    return link.is("SELECT inet_client_addr() = inet_server_addr()")
+    return connection.is("SELECT inet_client_addr() = inet_server_addr()")
         ? Check.ok("tls", "not used, on the machine of the server")
         : Check.warning(
             "tls",
@@ -93,9 +94,9 @@ record PostgresCheckup(Database database, Schema schema) {
             "turn ssl on in the server, and add sslmode=verify-full to the location");
   }
 
-  private Check tables(Link link) throws SQLException {
+  private Check tables(DatabaseConnection connection) throws SQLException {
     String name = database.location.schema();
-    if (!schema.exists(link)) {
+    if (!schema.exists(connection)) {
       return Check.ok("schema", name + " has no tables yet");
     }
     String found =
@@ -103,43 +104,43 @@ record PostgresCheckup(Database database, Schema schema) {
             .formatted(
                 name,
                 Schema.VERSION,
-                text(link, "SELECT pg_size_pretty(pg_total_relation_size('records'))"));
-    return link.is("SELECT current_setting('autovacuum')::boolean")
+                text(connection, "SELECT pg_size_pretty(pg_total_relation_size('records'))"));
+    return connection.is("SELECT current_setting('autovacuum')::boolean")
         ? Check.ok("schema", found)
         : Check.warning(
             "schema", found + "; what a cleanup deletes is not freed", "turn autovacuum on");
   }
 
-  private Check rights(Link link) throws SQLException {
+  private Check rights(DatabaseConnection connection) throws SQLException {
     String user = database.location.user();
-    if (link.is("SELECT current_setting('is_superuser')::boolean")) {
+    if (connection.is("SELECT current_setting('is_superuser')::boolean")) {
       return Check.warning(
           "rights", user + " is a superuser", "give the agents a role of their own");
     }
-    if (!schema.exists(link)) {
-      return link.is(MAY_CREATE, database.location.schema())
+    if (!schema.exists(connection)) {
+      return connection.is(MAY_CREATE, database.location.schema())
           ? Check.ok("rights", user + " may create the tables")
           : Check.problem("rights", user + " may not create the tables", RUN_SCRIPT);
     }
-    String missing = String.join(", ", link.query(MISSING_RIGHTS, row -> row.getString(1)));
+    String missing = String.join(", ", connection.query(MISSING_RIGHTS, row -> row.getString(1)));
     return missing.isEmpty()
         ? Check.ok("rights", user + " may use all tables")
         : Check.problem("rights", user + " lacks rights such as " + missing, RUN_SCRIPT);
   }
 
-  private static Check connections(Link link) throws SQLException {
-    int processes = Math.max(0, Integer.parseInt(text(link, FREE_CONNECTIONS)) / 2);
+  private static Check connections(DatabaseConnection connection) throws SQLException {
+    int processes = Math.max(0, Integer.parseInt(text(connection, FREE_CONNECTIONS)) / 2);
     String found = "enough for %s more processes, with two each".formatted(processes);
     return processes >= 5
         ? Check.ok("connections", found)
         : Check.warning("connections", found, "raise max_connections, or the limit of the role");
   }
 
-  private static Check durability(Link link) throws SQLException {
-    if (!link.is("SELECT current_setting('fsync')::boolean")) {
+  private static Check durability(DatabaseConnection connection) throws SQLException {
+    if (!connection.is("SELECT current_setting('fsync')::boolean")) {
       return Check.warning("durability", "a power cut may take back outcomes", "turn fsync on");
     }
-    return link.run(
+    return connection.run(
             "SELECT FROM pg_stat_replication WHERE current_setting('synchronous_standby_names') = ''")
         ? Check.warning(
             "durability",
@@ -148,10 +149,10 @@ record PostgresCheckup(Database database, Schema schema) {
         : Check.ok("durability", "records are on the disk before they are read");
   }
 
-  private static Check notifications(Link link) throws SQLException {
-    link.run("LISTEN agent_sync_doctor; NOTIFY agent_sync_doctor, 'hello'");
-    boolean arrived = !link.notifications(Database.SHORT.toNanos()).isEmpty();
-    link.run("UNLISTEN agent_sync_doctor");
+  private static Check notifications(DatabaseConnection connection) throws SQLException {
+    connection.run("LISTEN agent_sync_doctor; NOTIFY agent_sync_doctor, 'hello'");
+    boolean arrived = !connection.notifications(Database.SHORT.toNanos()).isEmpty();
+    connection.run("UNLISTEN agent_sync_doctor");
     return arrived
         ? Check.ok("notifications", "a notification arrived")
         : Check.warning(

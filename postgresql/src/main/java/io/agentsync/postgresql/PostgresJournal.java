@@ -82,7 +82,8 @@ final class PostgresJournal implements Journal {
   private boolean fetch() {
     Object[] values = {position, lastStart, position + READ_BYTES, Long.MAX_VALUE, id};
     long before = position;
-    boolean there = accept(store.call(link -> link.query(READ, PostgresJournal::rows, values)));
+    boolean there =
+        accept(store.call(connection -> connection.query(READ, PostgresJournal::rows, values)));
     if (position == before && !reachedEnd) {
       throw new JournalAlteredException(place());
     }
@@ -93,7 +94,7 @@ final class PostgresJournal implements Journal {
   public List<Entry> read() {
     long known = position;
     // A waiting process reads once a second, and this question costs the server less than a fetch.
-    boolean unchanged = idle && store.call(link -> link.run(UNCHANGED, id, known));
+    boolean unchanged = idle && store.call(connection -> connection.run(UNCHANGED, id, known));
     if (!unchanged && (current || !reachedEnd)) {
       fetch();
     }
@@ -112,16 +113,16 @@ final class PostgresJournal implements Journal {
     if (records.isEmpty()) {
       return isCurrent();
     }
-    store.lifeline().expect(name);
+    store.liveness().expect(name);
     long end = position + BYTES_AFTER_APPEND;
     Object[] values = {
       id, lastStart, lastToken, token(), false, lines(records), position, lastStart, end, end, id
     };
     accept(
         store.write(
-            link -> {
+            connection -> {
               try {
-                return link.query(APPEND_AND_READ, PostgresJournal::rows, values);
+                return connection.query(APPEND_AND_READ, PostgresJournal::rows, values);
               } finally {
                 // The next attempt looks for the token first.
                 values[4] = true;
@@ -140,7 +141,7 @@ final class PostgresJournal implements Journal {
   public void appendUnconfirmed(List<byte[]> records) {
     Object[] values = {id, lastStart, lastToken, token(), false, lines(records)};
     if (!records.isEmpty()) {
-      store.send(link -> link.run(APPEND, values));
+      store.send(connection -> connection.run(APPEND, values));
     }
   }
 
@@ -219,7 +220,8 @@ final class PostgresJournal implements Journal {
 
   @Override
   public boolean isCurrent() {
-    return store.call(link -> link.is("SELECT archived IS NULL FROM journal WHERE id = ?", id));
+    return store.call(
+        connection -> connection.is("SELECT archived IS NULL FROM journal WHERE id = ?", id));
   }
 
   @Override

@@ -17,7 +17,7 @@ final class PostgresLocks {
 
   private static final long PAUSE_NANOS = Duration.ofMillis(20).toNanos();
 
-  private record Held(Object owner, Link link) {}
+  private record Held(Object owner, DatabaseConnection connection) {}
 
   private final Database database;
   private final int store;
@@ -30,12 +30,12 @@ final class PostgresLocks {
     this.store = ("agent-sync " + database.location.schema()).hashCode();
   }
 
-  StoreLock take(PostgresStore caller, String purpose, Duration patience) {
+  StoreLock take(PostgresStore caller, String purpose, Duration maxWait) {
     long start = System.nanoTime();
     Object owner = new Object();
     try {
-      while (!caller.write(link -> tryLock(link, purpose, owner))) {
-        if (Duration.ofNanos(System.nanoTime() - start).compareTo(patience) >= 0) {
+      while (!caller.write(connection -> tryLock(connection, purpose, owner))) {
+        if (Duration.ofNanos(System.nanoTime() - start).compareTo(maxWait) >= 0) {
           throw new StoreBusyException(
               database.location.text(),
               "is locked for a %s by another process or thread. Try again.".formatted(purpose));
@@ -50,10 +50,11 @@ final class PostgresLocks {
     return () -> unlock(purpose, owner);
   }
 
-  private boolean tryLock(Link link, String purpose, Object owner) throws SQLException {
+  private boolean tryLock(DatabaseConnection connection, String purpose, Object owner)
+      throws SQLException {
     return !held.containsKey(purpose)
-        && link.is("SELECT pg_try_advisory_lock(?, ?)", store, purpose.hashCode())
-        && held.put(purpose, new Held(owner, link)) == null;
+        && connection.is("SELECT pg_try_advisory_lock(?, ?)", store, purpose.hashCode())
+        && held.put(purpose, new Held(owner, connection)) == null;
   }
 
   private void unlock(String purpose, Object owner) {
@@ -63,16 +64,16 @@ final class PostgresLocks {
           if (lock != null && lock.owner() == owner) {
             held.remove(purpose);
             try {
-              lock.link().run("SELECT pg_advisory_unlock(?, ?)", store, purpose.hashCode());
+              lock.connection().run("SELECT pg_advisory_unlock(?, ?)", store, purpose.hashCode());
             } catch (SQLException e) {
-              lock.link().close();
+              lock.connection().close();
             }
           }
         });
   }
 
   /** Returns whether a lock was taken on an earlier link, and so is no longer held. */
-  boolean anyLost(Link link) {
-    return held.values().stream().anyMatch(lock -> lock.link() != link);
+  boolean anyLost(DatabaseConnection connection) {
+    return held.values().stream().anyMatch(lock -> lock.connection() != connection);
   }
 }

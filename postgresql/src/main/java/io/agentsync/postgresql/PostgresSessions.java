@@ -23,10 +23,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * Keeps the sessions of this process, and judges those of others.
  *
- * <p>A session is ALIVE while the {@link Lifeline} of its process is connected. A lost connection
- * proves nothing, since a restart of the server ends them all. It is DEAD once its process is gone
- * from this machine, or has given no sign for its timeout ({@code expire} in the schema). A process
- * that comes back after that goes on in a new session.
+ * <p>A session is ALIVE while the {@link ReconnectingLivenessConnection} of its process is
+ * connected. A lost connection proves nothing, since a restart of the server ends them all. It is
+ * DEAD once its process is gone from this machine, or has given no sign for its timeout ({@code
+ * expire} in the schema). A process that comes back after that goes on in a new session.
  */
 final class PostgresSessions {
 
@@ -48,7 +48,7 @@ final class PostgresSessions {
 
   private record Found(String id, SessionDescription description, Life life) {}
 
-  final Lifeline lifeline;
+  final ReconnectingLivenessConnection liveness;
   private final Database database;
   private final Duration timeout;
   private final Set<Own> own = ConcurrentHashMap.newKeySet();
@@ -56,8 +56,8 @@ final class PostgresSessions {
   /** What an outage has held up. It is tried again with each sign of life. */
   private final Set<Database.Work<?>> unfinished = ConcurrentHashMap.newKeySet();
 
-  private volatile @Nullable Link signedOn;
-  private @Nullable Link renewedOn;
+  private volatile @Nullable DatabaseConnection signedOn;
+  private @Nullable DatabaseConnection renewedOn;
 
   /** Until then, no observer can declare a session of this process dead. */
   private volatile long safeUntil = System.nanoTime();
@@ -65,16 +65,16 @@ final class PostgresSessions {
   PostgresSessions(Database database) {
     this.database = database;
     this.timeout = database.location.sessionTimeout();
-    this.lifeline = new Lifeline(database, this::keepAlive);
+    this.liveness = new ReconnectingLivenessConnection(database, this::keepAlive);
   }
 
-  private long keepAlive(Link link) throws SQLException {
+  private long keepAlive(DatabaseConnection connection) throws SQLException {
     long start = System.nanoTime();
-    long notifications = link.query(SIGN, row -> row.getLong(1), lifeline.process).get(0);
-    if (link == signedOn && start - safeUntil < 0) {
+    long notifications = connection.query(SIGN, row -> row.getLong(1), liveness.process).get(0);
+    if (connection == signedOn && start - safeUntil < 0) {
       safeUntil = start + timeout.toNanos();
     } else {
-      signedOn = link;
+      signedOn = connection;
       safeUntil = start;
       database.send(this::renew);
     }
@@ -89,20 +89,20 @@ final class PostgresSessions {
   }
 
   /** Replaces the sessions that have expired, if any can have; returns whether it had to look. */
-  boolean renew(Link link) throws SQLException {
+  boolean renew(DatabaseConnection connection) throws SQLException {
     long start = System.nanoTime();
-    if (own.isEmpty() || (start - safeUntil < 0 && link == renewedOn)) {
+    if (own.isEmpty() || (start - safeUntil < 0 && connection == renewedOn)) {
       return false;
     }
     // First the sign, which waits for an observer that is about to judge.
-    link.run(SIGN, lifeline.process);
+    connection.run(SIGN, liveness.process);
     for (Own session : own) {
-      if (!link.is("SELECT NOT dead FROM session WHERE id = ?", session.id)) {
-        session.begin(link);
+      if (!connection.is("SELECT NOT dead FROM session WHERE id = ?", session.id)) {
+        session.begin(connection);
       }
     }
     safeUntil = start + timeout.toNanos();
-    renewedOn = link;
+    renewedOn = connection;
     return true;
   }
 
@@ -120,19 +120,20 @@ final class PostgresSessions {
   }
 
   /** Returns one session, or else all. Records the deaths that it can prove, which are for ever. */
-  List<SessionInfo> read(Link link, Optional<String> only) throws SQLException {
+  List<SessionInfo> read(DatabaseConnection connection, Optional<String> only) throws SQLException {
     List<SessionInfo> all = new ArrayList<>();
-    for (Found found : find(link, only)) {
-      boolean judged = found.life() == Life.UNKNOWN && judge(link, found);
-      for (Found now : judged ? find(link, Optional.of(found.id())) : List.of(found)) {
+    for (Found found : find(connection, only)) {
+      boolean judged = found.life() == Life.UNKNOWN && judge(connection, found);
+      for (Found now : judged ? find(connection, Optional.of(found.id())) : List.of(found)) {
         all.add(now.description().info(now.id(), now.life()));
       }
     }
     return all;
   }
 
-  private static List<Found> find(Link link, Optional<String> only) throws SQLException {
-    return link.query(
+  private static List<Found> find(DatabaseConnection connection, Optional<String> only)
+      throws SQLException {
+    return connection.query(
         READ + (only.isPresent() ? " WHERE id = ?" : " ORDER BY id"),
         row ->
             new Found(
@@ -142,21 +143,22 @@ final class PostgresSessions {
         only.stream().toArray());
   }
 
-  private boolean judge(Link link, Found found) throws SQLException {
-    if (!link.is("SELECT has_table_privilege('session', 'UPDATE')")) {
+  private boolean judge(DatabaseConnection connection, Found found) throws SQLException {
+    if (!connection.is("SELECT has_table_privilege('session', 'UPDATE')")) {
       return false;
     }
     if (found.description().get(PROCESS).filter(ProcessTable::isGone).isPresent()) {
-      return link.run("UPDATE session SET dead = true WHERE id = ? RETURNING id", found.id());
+      return connection.run("UPDATE session SET dead = true WHERE id = ? RETURNING id", found.id());
     }
-    return !database.hasJustFailed() && link.run("SELECT expire(?)", found.id());
+    return !database.hasJustFailed() && connection.run("SELECT expire(?)", found.id());
   }
 
   /** A session of this process. Only the thread of the database changes its id. */
   private final class Own implements Session {
     private final SessionDescription description;
     private final SortedMap<Integer, byte[]> notes = new ConcurrentSkipListMap<>();
-    private final Database.Work<?> writeAll = link -> write(link, id(), new TreeMap<>(notes));
+    private final Database.Work<?> writeAll =
+        connection -> write(connection, id(), new TreeMap<>(notes));
     private volatile String id = "";
 
     /** Stays the same while an insertion is repeated. */
@@ -166,15 +168,15 @@ final class PostgresSessions {
       this.description = description;
     }
 
-    String begin(Link link) throws SQLException {
-      next = next.equals(id) ? lifeline.newSession() : next;
-      link.run(
+    String begin(DatabaseConnection connection) throws SQLException {
+      next = next.equals(id) ? liveness.newSession() : next;
+      connection.run(
           "INSERT INTO session VALUES (?, ?, ? * interval '1 ms', ?) ON CONFLICT DO NOTHING",
           next,
-          lifeline.process,
+          liveness.process,
           timeout.toMillis(),
           description.bytes());
-      write(link, next, new TreeMap<>(notes));
+      write(connection, next, new TreeMap<>(notes));
       id = next;
       return id;
     }
@@ -192,18 +194,19 @@ final class PostgresSessions {
       if (own.contains(this)) {
         notes.putAll(copy);
         nowOrLater(
-            link -> {
-              renew(link);
-              return write(link, id, copy);
+            connection -> {
+              renew(connection);
+              return write(connection, id, copy);
             },
             writeAll);
       }
     }
 
-    private static boolean write(Link link, String session, SortedMap<Integer, byte[]> some)
+    private static boolean write(
+        DatabaseConnection connection, String session, SortedMap<Integer, byte[]> some)
         throws SQLException {
       return !some.isEmpty()
-          && link.run(
+          && connection.run(
               NOTE,
               some.keySet().toArray(Integer[]::new),
               some.values().toArray(byte[][]::new),
@@ -214,8 +217,9 @@ final class PostgresSessions {
     public void end(Moment at) {
       byte[] ended = description.endedAt(at).bytes();
       leave(
-          link ->
-              link.run("UPDATE session SET dead = true, description = ? WHERE id = ?", ended, id));
+          connection ->
+              connection.run(
+                  "UPDATE session SET dead = true, description = ? WHERE id = ?", ended, id));
     }
 
     @Override
@@ -223,8 +227,8 @@ final class PostgresSessions {
       leave(this::delete);
     }
 
-    boolean delete(Link link) throws SQLException {
-      return link.run("DELETE FROM session WHERE id = ?", next);
+    boolean delete(DatabaseConnection connection) throws SQLException {
+      return connection.run("DELETE FROM session WHERE id = ?", next);
     }
 
     private void leave(Database.Work<?> work) {

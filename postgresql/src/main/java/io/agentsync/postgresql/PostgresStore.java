@@ -38,7 +38,7 @@ final class PostgresStore implements JournalStore, StoreCheckup {
   private static final String CURRENT = " AND archived IS NULL";
   private static final String ARCHIVED = " AND archived IS NOT NULL";
 
-  private static final Link.Row<Long> NUMBER = row -> row.getLong(1);
+  private static final DatabaseConnection.Row<Long> NUMBER = row -> row.getLong(1);
 
   private static final String CREATE =
       """
@@ -86,11 +86,11 @@ final class PostgresStore implements JournalStore, StoreCheckup {
   }
 
   private final Shared shared;
-  private final Duration patience;
+  private final Duration maxWait;
 
-  private PostgresStore(Shared shared, Duration patience) {
+  private PostgresStore(Shared shared, Duration maxWait) {
     this.shared = shared;
-    this.patience = patience;
+    this.maxWait = maxWait;
   }
 
   static PostgresStore open(DatabaseLocation location) {
@@ -110,7 +110,7 @@ final class PostgresStore implements JournalStore, StoreCheckup {
   }
 
   <T> T call(Work<T> work) {
-    return shared.database.call(patience, work);
+    return shared.database.call(maxWait, work);
   }
 
   void send(Work<?> work) {
@@ -120,33 +120,36 @@ final class PostgresStore implements JournalStore, StoreCheckup {
   /** Creates the store and replaces expired sessions first. */
   <T> T write(Work<T> work) {
     return call(
-        link -> {
-          shared.schema.create(link);
-          shared.sessions.renew(link);
-          return work.run(link);
+        connection -> {
+          shared.schema.create(connection);
+          shared.sessions.renew(connection);
+          return work.run(connection);
         });
   }
 
   /** Finds nothing in a store that has not been created. */
   private <T> List<T> find(Work<List<T>> work) {
-    return call(link -> shared.schema.exists(link) ? work.run(link) : List.of());
+    return call(connection -> shared.schema.exists(connection) ? work.run(connection) : List.of());
   }
 
-  private <T> List<T> query(String sql, Link.Row<T> reader, Object... values) {
-    return find(link -> link.query(sql, reader, values));
+  private <T> List<T> query(String sql, DatabaseConnection.Row<T> reader, Object... values) {
+    return find(connection -> connection.query(sql, reader, values));
   }
 
   private void change(String sql, Object... values) {
     Work<List<Boolean>> guarded =
-        link -> shared.locks.anyLost(link) ? List.of(false) : link.query(sql, row -> true, values);
+        connection ->
+            shared.locks.anyLost(connection)
+                ? List.of(false)
+                : connection.query(sql, row -> true, values);
     if (find(guarded).contains(false)) {
       throw new StoreUnreachableException(
           location(), "has lost a connection, and a lock with it. Try again", null);
     }
   }
 
-  Lifeline lifeline() {
-    return shared.sessions.lifeline;
+  ReconnectingLivenessConnection liveness() {
+    return shared.sessions.liveness;
   }
 
   private static Object[] key(JournalName name) {
@@ -174,7 +177,7 @@ final class PostgresStore implements JournalStore, StoreCheckup {
 
   @Override
   public boolean locationExists() {
-    return call(link -> true);
+    return call(connection -> true);
   }
 
   @Override
@@ -186,7 +189,7 @@ final class PostgresStore implements JournalStore, StoreCheckup {
   public Journal create(JournalName name) {
     Object[] key = key(name);
     Object[] values = {Database.newKey(), key[0], key[1], key[2]};
-    long id = write(link -> link.query(CREATE, NUMBER, values)).get(0);
+    long id = write(connection -> connection.query(CREATE, NUMBER, values)).get(0);
     return new PostgresJournal(this, name, id);
   }
 
@@ -297,7 +300,7 @@ final class PostgresStore implements JournalStore, StoreCheckup {
     }
     String sql = "SELECT id, kind, run, name, archived FROM journal WHERE archived IS NOT NULL";
     List<OldJournal> all = query(sql + " ORDER BY number", this::old);
-    Link.Row<Retention> rule =
+    DatabaseConnection.Row<Retention> rule =
         row -> new Retention(age, time(row, "pruned"), OldJournal.dates(all), time(row, "now"));
     Retention retention = query("SELECT pruned, now() FROM store_format", rule).get(0);
     PrunedHistory pruned = OldJournal.prune(all, retention, where, dryRun);
@@ -337,14 +340,14 @@ final class PostgresStore implements JournalStore, StoreCheckup {
 
   @Override
   public List<SessionInfo> sessions() {
-    return find(link -> shared.sessions.read(link, Optional.empty()));
+    return find(connection -> shared.sessions.read(connection, Optional.empty()));
   }
 
   @Override
   public Life probe(String session) {
     List<SessionInfo> found =
-        Lifeline.isSession(session)
-            ? find(link -> shared.sessions.read(link, Optional.of(session)))
+        ReconnectingLivenessConnection.isSession(session)
+            ? find(connection -> shared.sessions.read(connection, Optional.of(session)))
             : List.of();
     return found.isEmpty() ? Life.UNKNOWN : found.get(0).life();
   }
@@ -354,7 +357,7 @@ final class PostgresStore implements JournalStore, StoreCheckup {
     String sql =
         "SELECT coalesce(bytes, '') FROM generate_series(0, (SELECT max(slot) FROM note WHERE session = ?)) place"
             + " LEFT JOIN note ON session = ? AND slot = place ORDER BY place";
-    return Lifeline.isSession(session)
+    return ReconnectingLivenessConnection.isSession(session)
         ? query(sql, row -> row.getBytes(1), session, session)
         : List.of();
   }
@@ -368,7 +371,7 @@ final class PostgresStore implements JournalStore, StoreCheckup {
 
   @Override
   public Notifier notifier(Session session) {
-    return lifeline().notifier();
+    return liveness().notifier();
   }
 
   @Override
@@ -395,6 +398,6 @@ final class PostgresStore implements JournalStore, StoreCheckup {
       OPEN.remove(shared.database.location);
     }
     shared.database.close();
-    lifeline().close();
+    liveness().close();
   }
 }

@@ -28,7 +28,7 @@ final class Schema {
 
   private final DatabaseLocation location;
   private final String name;
-  private @Nullable Link foundOn;
+  private @Nullable DatabaseConnection foundOn;
 
   Schema(DatabaseLocation location) {
     this.location = location;
@@ -36,19 +36,20 @@ final class Schema {
   }
 
   /** Asks the catalog, in which missing rights do not look like missing tables. */
-  boolean exists(Link link) throws SQLException {
-    if (foundOn == link) {
+  boolean exists(DatabaseConnection connection) throws SQLException {
+    if (foundOn == connection) {
       return true;
     }
-    if (!link.run(
+    if (!connection.run(
         "SELECT FROM pg_tables WHERE schemaname = ? AND tablename = 'store_format'",
         location.schema())) {
       return false;
     }
     // New tables are in the catalog a moment before they can be used.
-    link.run(LOCK);
+    connection.run(LOCK);
     int version =
-        link.query("SELECT max(version) FROM " + name + ".store_format", row -> row.getInt(1))
+        connection
+            .query("SELECT max(version) FROM " + name + ".store_format", row -> row.getInt(1))
             .get(0);
     if (version != VERSION) {
       throw new StoreException(
@@ -57,24 +58,24 @@ final class Schema {
               .formatted(version, VERSION),
           null);
     }
-    foundOn = link;
+    foundOn = connection;
     return true;
   }
 
   /** Creates the tables in one transaction, unless they exist or another process is faster. */
-  void create(Link link) throws SQLException {
-    if (exists(link)) {
+  void create(DatabaseConnection connection) throws SQLException {
+    if (exists(connection)) {
       return;
     }
     // Even with IF NOT EXISTS, creating a schema needs a right that its owner may lack.
-    boolean there = link.run("SELECT FROM pg_namespace WHERE nspname = ?", location.schema());
+    boolean there = connection.run("SELECT FROM pg_namespace WHERE nspname = ?", location.schema());
     try {
-      link.run(
+      connection.run(
           LOCK
               + (there ? "" : "CREATE SCHEMA " + name + ";")
               + tables().replaceFirst("store_format", name + ".$0"));
     } catch (SQLException e) {
-      if (!exists(link)) {
+      if (!exists(connection)) {
         throw e;
       }
     }

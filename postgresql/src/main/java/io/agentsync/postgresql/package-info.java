@@ -2,7 +2,8 @@
  * Keeps a store in a schema of a PostgreSQL database; {@code schema.sql} has its tables.
  *
  * <p>A process has two connections. {@code Database} runs all statements on one of them. {@code
- * Lifeline} holds the other, which proves that the process lives, and receives notifications.
+ * ReconnectingLivenessConnection} holds the other, which proves that the process lives, and
+ * receives notifications.
  */
 @NullMarked
 package io.agentsync.postgresql;

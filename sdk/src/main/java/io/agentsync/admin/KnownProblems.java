@@ -78,7 +78,7 @@ public final class KnownProblems {
     }
   }
 
-  private final Patience patience;
+  private final Patience delays;
   private final Map<String, Known> known;
   private final Set<String> present = new HashSet<>();
 
@@ -87,8 +87,8 @@ public final class KnownProblems {
    *
    * @param known what another memory has returned by {@link #all}
    */
-  public KnownProblems(Patience patience, Map<String, Known> known) {
-    this.patience = patience;
+  public KnownProblems(Patience delays, Map<String, Known> known) {
+    this.delays = delays;
     this.known = new HashMap<>(known);
   }
 
@@ -120,7 +120,7 @@ public final class KnownProblems {
         || !before.agents().containsAll(problem.agents())
         || problem
             .failedAt()
-            .filter(failed -> failed.isAfter(before.told().plus(patience.failure())))
+            .filter(failed -> failed.isAfter(before.told().plus(delays.failure())))
             .isPresent();
   }
 
@@ -156,15 +156,13 @@ public final class KnownProblems {
     Map<String, Known> ended = new TreeMap<>();
     known.forEach(
         (place, its) -> {
-          Duration pause = its.relapsed() ? patience.relapse() : patience.pause();
+          Duration pause = its.relapsed() ? delays.relapse() : delays.pause();
           if (!present.contains(place) && !its.ended() && !its.seen().plus(pause).isAfter(now)) {
             ended.put(place, its);
           }
         });
     ended.forEach((place, its) -> known.put(place, its.end()));
-    known
-        .values()
-        .removeIf(its -> its.ended() && !its.seen().plus(patience.relapse()).isAfter(now));
+    known.values().removeIf(its -> its.ended() && !its.seen().plus(delays.relapse()).isAfter(now));
     present.clear();
     return ended;
   }

@@ -48,7 +48,7 @@ import java.util.function.Supplier;
  */
 public final class StoreAdmin {
 
-  private static final Duration REMOVAL_PATIENCE = Duration.ofSeconds(5);
+  private static final Duration REMOVAL_TIMEOUT = Duration.ofSeconds(5);
 
   private final JournalStore store;
   private final Space space;
@@ -243,7 +243,7 @@ public final class StoreAdmin {
   public boolean remove(String syncId) {
     JournalName point = point(syncId);
     return inspector.hasEnded(point)
-        && handle.session().remove(point, generation -> true, REMOVAL_PATIENCE);
+        && handle.session().remove(point, generation -> true, REMOVAL_TIMEOUT);
   }
 
   /**

@@ -165,10 +165,10 @@ public interface JournalStore extends AutoCloseable {
    * Takes a lock that only one thread of all processes can hold. It is freed when its process ends.
    *
    * @param purpose names the lock: a lower-case word
-   * @param patience the maximum wait
+   * @param maxWait the maximum wait
    * @throws StoreBusyException if the lock was held by others all that time
    */
-  StoreLock lock(String purpose, Duration patience);
+  StoreLock lock(String purpose, Duration maxWait);
 
   /**
    * Opens a session. It lives as long as this process, or until it is closed.

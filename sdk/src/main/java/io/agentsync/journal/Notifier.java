@@ -32,7 +32,7 @@ public interface Notifier extends AutoCloseable {
    *
    * @return the journals that may have changed; may be empty
    */
-  Set<JournalName> await(Duration patience);
+  Set<JournalName> await(Duration maxWait);
 
   /** Ends the present {@link #await}, or else the next one. */
   void wake();

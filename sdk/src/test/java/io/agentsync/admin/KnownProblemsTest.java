@@ -35,14 +35,14 @@ class KnownProblemsTest {
   }
 
   /** Looks every ten minutes, and returns at which looks a problem began or ended. */
-  private List<String> told(int looks, IntPredicate isThere) {
+  private List<String> told(int checks, IntPredicate isThere) {
     List<String> told = new ArrayList<>();
-    for (int look = 0; look < looks; look++) {
-      if (isThere.test(look) && known.add(failed("p"), now)) {
-        told.add("new " + look);
+    for (int check = 0; check < checks; check++) {
+      if (isThere.test(check) && known.add(failed("p"), now)) {
+        told.add("new " + check);
       }
       if (!known.finish(now).isEmpty()) {
-        told.add("ended " + look);
+        told.add("ended " + check);
       }
       now = now.plus(Duration.ofMinutes(10));
     }
@@ -51,7 +51,7 @@ class KnownProblemsTest {
 
   @Test
   void aProblemIsNewOnce_andEndsOnce() {
-    assertThat(told(60, look -> look > 2 && look < 50)).containsExactly("new 3", "ended 50");
+    assertThat(told(60, check -> check > 2 && check < 50)).containsExactly("new 3", "ended 50");
   }
 
   @Test
@@ -63,7 +63,7 @@ class KnownProblemsTest {
 
   @Test
   void whatComesAndGoesIsToldTwice_andThenAfterAnHourWithoutIt() {
-    assertThat(told(60, look -> look < 40 && look % 2 == 0))
+    assertThat(told(60, check -> check < 40 && check % 2 == 0))
         .containsExactly("new 0", "ended 1", "new 2", "ended 44");
   }
 

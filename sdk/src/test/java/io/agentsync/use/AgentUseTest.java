@@ -92,9 +92,9 @@ class AgentUseTest {
 
             @Override
             protected Map<String, Object> run() throws IOException {
-              long patience = System.nanoTime() + Duration.ofSeconds(20).toNanos();
+              long maxWait = System.nanoTime() + Duration.ofSeconds(20).toNanos();
               while (!notes().contains("\"agent\":\"busy\"")) {
-                assertThat(System.nanoTime()).as("noted in time").isLessThan(patience);
+                assertThat(System.nanoTime()).as("noted in time").isLessThan(maxWait);
                 LockSupport.parkNanos(Duration.ofMillis(20).toNanos());
               }
               return Map.of();

@@ -216,9 +216,9 @@ class GivingUpTest {
   }
 
   private static void await(BooleanSupplier condition) {
-    long patience = System.nanoTime() + Duration.ofSeconds(20).toNanos();
+    long maxWait = System.nanoTime() + Duration.ofSeconds(20).toNanos();
     while (!condition.getAsBoolean()) {
-      assertThat(System.nanoTime()).as("in time").isLessThan(patience);
+      assertThat(System.nanoTime()).as("in time").isLessThan(maxWait);
       Thread.onSpinWait();
     }
   }

@@ -68,10 +68,10 @@ class SynchronizerUseTest {
   void theDefaultTimeoutIs30Seconds() {
     Duration said = Duration.ofMinutes(7);
     SyncOptions options = SyncOptions.builder().timeout(said).build();
-    try (AgentSynchronizer patient =
+    try (AgentSynchronizer withLongTimeout =
         AgentSynchronizer.builder().store(directory).timeout(said).build()) {
       assertThat(sync.createSyncPoint("default", AB).timeout()).hasSeconds(30);
-      assertThat(patient.createSyncPoint("builder", AB).timeout()).isEqualTo(said);
+      assertThat(withLongTimeout.createSyncPoint("builder", AB).timeout()).isEqualTo(said);
       assertThat(sync.createSyncPoint("options", AB, options).timeout()).isEqualTo(said);
     }
     CompletableFuture<SyncResult> unused = sync.joinOrCreateSyncPoint("duration", "a", AB, said);

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 
 class WaitToolTest {
 
-  private static final Duration PATIENCE = Duration.ofMinutes(1);
+  private static final Duration MAX_WAIT = Duration.ofMinutes(1);
 
   /** An agent of LangChain4j. */
   interface Assistant {
@@ -47,8 +47,8 @@ class WaitToolTest {
   void theModelsOfTwoAgentsWaitForEachOther() {
     try (AgentSynchronizer synchronizer = AgentSynchronizer.open("memory://together")) {
       CompletableFuture<String> writer =
-          CompletableFuture.supplyAsync(() -> answer(synchronizer, "writer", "critic", PATIENCE));
-      assertThat(answer(synchronizer, "critic", "writer", PATIENCE))
+          CompletableFuture.supplyAsync(() -> answer(synchronizer, "writer", "critic", MAX_WAIT));
+      assertThat(answer(synchronizer, "critic", "writer", MAX_WAIT))
           .isEqualTo("{\"critic\":\"done by critic\",\"writer\":\"done by writer\"}")
           .isEqualTo(writer.join());
     }

@@ -17,7 +17,7 @@ import java.util.stream.Collectors;
 /** An application in a process of its own, without Actuator and Micrometer, which are optional. */
 record ApplicationProcess(Process process, Path output) implements AutoCloseable {
 
-  private static final int PATIENCE_SECONDS = 120;
+  private static final int MAX_WAIT_SECONDS = 120;
   private static final Pattern OPTIONAL =
       Pattern.compile("actuator|spring-boot-health|micrometer-(core|metrics|jakarta)");
 
@@ -49,7 +49,7 @@ record ApplicationProcess(Process process, Path output) implements AutoCloseable
 
   /** Looks until the condition is true, while the application runs. */
   void await(Callable<Boolean> condition) throws Exception {
-    long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(PATIENCE_SECONDS);
+    long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(MAX_WAIT_SECONDS);
     while (!condition.call()) {
       assertThat(process.isAlive() && System.nanoTime() < end).as(said()).isTrue();
       LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(10));
@@ -58,7 +58,7 @@ record ApplicationProcess(Process process, Path output) implements AutoCloseable
 
   /** Waits until it has ended, and returns its output. */
   String ended(int exitCode) throws IOException, InterruptedException {
-    boolean ended = process.waitFor(PATIENCE_SECONDS, TimeUnit.SECONDS);
+    boolean ended = process.waitFor(MAX_WAIT_SECONDS, TimeUnit.SECONDS);
     assertThat(ended).as(said()).isTrue();
     assertThat(process.exitValue()).as(said()).isEqualTo(exitCode);
     return said();

@@ -126,7 +126,7 @@ public final class ClientMain {
   }
 
   private String lock(String purpose) {
-    held.add(store.lock(purpose, Eventually.PATIENCE));
+    held.add(store.lock(purpose, Eventually.MAX_WAIT));
     return "held";
   }
 }

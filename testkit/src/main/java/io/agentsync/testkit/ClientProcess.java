@@ -81,8 +81,8 @@ final class ClientProcess implements AutoCloseable {
   }
 
   /** Returns whether an answer arrives in time. {@link #answer} still returns it. */
-  boolean hasAnswered(Duration patience) {
-    long deadline = System.nanoTime() + patience.toNanos();
+  boolean hasAnswered(Duration maxWait) {
+    long deadline = System.nanoTime() + maxWait.toNanos();
     while (answers.isEmpty() && System.nanoTime() - deadline < 0) {
       LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(5));
     }
@@ -105,8 +105,8 @@ final class ClientProcess implements AutoCloseable {
   }
 
   /** Waits until the process has ended; returns whether it has. */
-  boolean exits(Duration patience) throws InterruptedException {
-    return process.waitFor(patience.toMillis(), TimeUnit.MILLISECONDS);
+  boolean exits(Duration maxWait) throws InterruptedException {
+    return process.waitFor(maxWait.toMillis(), TimeUnit.MILLISECONDS);
   }
 
   int exitCode() {
@@ -134,7 +134,7 @@ final class ClientProcess implements AutoCloseable {
 
   /** Kills the process and waits for its end. */
   void kill() throws InterruptedException {
-    process.destroyForcibly().waitFor(Eventually.PATIENCE.toSeconds(), TimeUnit.SECONDS);
+    process.destroyForcibly().waitFor(Eventually.MAX_WAIT.toSeconds(), TimeUnit.SECONDS);
   }
 
   @Override

@@ -8,13 +8,13 @@ import java.util.function.BooleanSupplier;
 /** Waits for a condition that should soon be true. */
 final class Eventually {
 
-  static final Duration PATIENCE = Duration.ofSeconds(20);
+  static final Duration MAX_WAIT = Duration.ofSeconds(20);
 
   private Eventually() {}
 
   /** Waits until the condition is true; returns false if it never was. */
   static boolean so(BooleanSupplier condition) {
-    long deadline = System.nanoTime() + PATIENCE.toNanos();
+    long deadline = System.nanoTime() + MAX_WAIT.toNanos();
     while (!condition.getAsBoolean()) {
       if (System.nanoTime() - deadline > 0) {
         return false;

@@ -44,7 +44,7 @@ public interface InterruptContract extends StoreOpener {
                 if (member == 0) {
                   Thread.currentThread().interrupt();
                   asked.set(true);
-                  store.lock("removal", Eventually.PATIENCE).close();
+                  store.lock("removal", Eventually.MAX_WAIT).close();
                   return Thread.interrupted();
                 }
                 Eventually.so(asked::get);
@@ -67,7 +67,7 @@ public interface InterruptContract extends StoreOpener {
         worker.interrupt();
         LockSupport.parkNanos(20_000);
       }
-      worker.join(Eventually.PATIENCE.toMillis());
+      worker.join(Eventually.MAX_WAIT.toMillis());
 
       assertThat(over).isTrue();
       assertThat(Records.all(store, POINT)).isEqualTo(Records.numbered("w", count));
@@ -82,7 +82,7 @@ public interface InterruptContract extends StoreOpener {
         journal.read();
         if (record.endsWith("0")) {
           journal.sync();
-          store.lock("removal", Eventually.PATIENCE).close();
+          store.lock("removal", Eventually.MAX_WAIT).close();
           store.sessions();
           assertThat(store.probe(session.id())).isEqualTo(JournalStore.Life.ALIVE);
           endOne(store, journal, session);

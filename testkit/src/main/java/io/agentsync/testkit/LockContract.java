@@ -18,15 +18,15 @@ public interface LockContract extends StoreOpener {
   /** A second process is refused the lock when its time is over. */
   @Test
   default void lock_hasOneHolder_andASecondIsRefusedInTime() {
-    Duration patience = Duration.ofMillis(200);
+    Duration maxWait = Duration.ofMillis(200);
     try (JournalStore store = open();
         JournalStore other = open();
         StoreLock held = store.lock("removal", Duration.ZERO)) {
       long start = System.nanoTime();
-      assertBusy(other, "removal", patience);
+      assertBusy(other, "removal", maxWait);
 
       assertThat(Duration.ofNanos(System.nanoTime() - start))
-          .isBetween(patience, patience.plusSeconds(5));
+          .isBetween(maxWait, maxWait.plusSeconds(5));
       assertThat(held).isNotNull();
     }
   }
@@ -118,8 +118,8 @@ public interface LockContract extends StoreOpener {
     };
   }
 
-  private static void assertBusy(JournalStore store, String purpose, Duration patience) {
-    assertThatThrownBy(() -> store.lock(purpose, patience).close())
+  private static void assertBusy(JournalStore store, String purpose, Duration maxWait) {
+    assertThatThrownBy(() -> store.lock(purpose, maxWait).close())
         .isInstanceOf(StoreBusyException.class);
   }
 }

@@ -73,7 +73,7 @@ public interface MultiProcessContract extends StoreOpener {
 
       victim.kill();
       assertThat(Eventually.so(() -> store.probe(session) == Life.DEAD)).isTrue();
-      store.lock("removal", Eventually.PATIENCE).close();
+      store.lock("removal", Eventually.MAX_WAIT).close();
       assertThat(Parallel.run(4, i -> () -> store.probe(session))).containsOnly(Life.DEAD);
       assertThat(clients.get(1).ask("probe " + session)).isEqualTo("DEAD");
       store.deleteSession(session);
@@ -181,7 +181,7 @@ public interface MultiProcessContract extends StoreOpener {
         Journal journal = store.create(POINT);
         removed.add(journal);
         Eventually.so(() -> found.addAll(Records.readOn(journal)) || clients.allAnswered());
-        try (StoreLock lock = store.lock("removal", Eventually.PATIENCE)) {
+        try (StoreLock lock = store.lock("removal", Eventually.MAX_WAIT)) {
           store.remove(journal, Records.bytes("gone"));
         }
       }

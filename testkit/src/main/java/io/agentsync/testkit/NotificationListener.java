@@ -40,7 +40,7 @@ final class NotificationListener implements AutoCloseable {
     over = true;
     notifier.wake();
     try {
-      thread.join(Eventually.PATIENCE.toMillis());
+      thread.join(Eventually.MAX_WAIT.toMillis());
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }

@@ -95,7 +95,7 @@ public interface NotifierContract extends StoreOpener {
             return state == Thread.State.TIMED_WAITING || state == Thread.State.RUNNABLE;
           });
       notifier.wake();
-      waiter.join(Eventually.PATIENCE.toMillis());
+      waiter.join(Eventually.MAX_WAIT.toMillis());
 
       assertThat(waiter.isAlive()).isFalse();
     }
@@ -116,7 +116,7 @@ public interface NotifierContract extends StoreOpener {
   @Test
   default void await_isNotShortenedByAnEarlierInterrupt() throws Exception {
     int waits = 4;
-    Duration patience = Duration.ofMillis(50);
+    Duration maxWait = Duration.ofMillis(50);
     try (JournalStore store = open();
         Session session = store.openSession(new ManualTime().now());
         Notifier notifier = store.notifier(session)) {
@@ -124,13 +124,13 @@ public interface NotifierContract extends StoreOpener {
           interrupted(
               () -> {
                 for (int i = 0; i < waits; i++) {
-                  assertThat(notifier.await(patience)).isEmpty();
+                  assertThat(notifier.await(maxWait)).isEmpty();
                   assertThat(Thread.currentThread().isInterrupted()).isTrue();
                 }
               });
 
       // Some clocks are coarser than others; one wait may have been ended by what was before.
-      assertThat(took).isGreaterThan(patience.multipliedBy(waits - 2));
+      assertThat(took).isGreaterThan(maxWait.multipliedBy(waits - 2));
     }
   }
 

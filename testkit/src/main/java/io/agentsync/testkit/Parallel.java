@@ -15,7 +15,7 @@ import java.util.function.IntFunction;
 /** Runs work on several threads that start at the same moment. */
 final class Parallel {
 
-  private static final long PATIENCE_SECONDS = 60;
+  private static final long MAX_WAIT_SECONDS = 60;
 
   private Parallel() {}
 
@@ -51,7 +51,7 @@ final class Parallel {
 
   private static <T> T get(Future<T> future) throws InterruptedException, TimeoutException {
     try {
-      return future.get(PATIENCE_SECONDS, TimeUnit.SECONDS);
+      return future.get(MAX_WAIT_SECONDS, TimeUnit.SECONDS);
     } catch (ExecutionException e) {
       throw new AssertionError("a parallel thread failed", e.getCause());
     }

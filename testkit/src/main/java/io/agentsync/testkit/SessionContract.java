@@ -118,8 +118,7 @@ public interface SessionContract extends StoreOpener {
     try (JournalStore store = open();
         Session kept = store.openSession(new ManualTime().now())) {
       Parallel.run(
-          4,
-          member -> () -> member < 2 ? openSome(store, 40).size() : lookAround(store, kept.id()));
+          4, member -> () -> member < 2 ? openSome(store, 40).size() : observe(store, kept.id()));
 
       assertThat(store.probe(kept.id())).isEqualTo(Life.ALIVE);
     }
@@ -250,7 +249,7 @@ public interface SessionContract extends StoreOpener {
     return sessions.stream().map(Session::id).toList();
   }
 
-  private static int lookAround(JournalStore store, String living) {
+  private static int observe(JournalStore store, String living) {
     for (int i = 0; i < 40; i++) {
       assertThat(store.sessions()).extracting(SessionInfo::life).doesNotContain(Life.DEAD);
       assertThat(store.probe(living)).isEqualTo(Life.ALIVE);

@@ -56,7 +56,7 @@ public interface SyncPointContract extends StoreOfTest {
       CompletableFuture<SyncResult> a =
           sync.joinOrCreateSyncPoint(
               "p", "a", AB, SyncOptions.builder().lossGrace(Duration.ofMillis(500)).build());
-      CompletableFuture<SyncResult> patient =
+      CompletableFuture<SyncResult> withLongTimeout =
           sync.joinOrCreateSyncPoint("q", "a", AB, SyncOptions.builder().waitForLost().build());
 
       assertThat(sync.registry().deregisterAgent("b")).isTrue();
@@ -66,7 +66,7 @@ public interface SyncPointContract extends StoreOfTest {
       assertThat(result.missing()).containsExactly("b");
       assertThat(result.reason().orElseThrow())
           .contains("b is lost: was deregistered, known since");
-      assertThat(patient.isDone()).isFalse();
+      assertThat(withLongTimeout.isDone()).isFalse();
     }
   }
 

@@ -21,7 +21,7 @@ import java.util.concurrent.locks.LockSupport;
  */
 final class TortureProcesses implements AutoCloseable {
 
-  private static final Duration PATIENCE = Duration.ofMinutes(1);
+  private static final Duration MAX_WAIT = Duration.ofMinutes(1);
 
   private final String location;
   private final Path logs;
@@ -47,7 +47,7 @@ final class TortureProcesses implements AutoCloseable {
     pause(2000);
     if (random.nextInt(4) > 0) {
       // Where processes start slowly, they must have time to do some work.
-      present.forEach(member -> member.process().hasAnswered(PATIENCE));
+      present.forEach(member -> member.process().hasAnswered(MAX_WAIT));
     }
     int number = random.nextInt(present.size());
     ClientProcess process = present.get(number).process();
@@ -72,7 +72,7 @@ final class TortureProcesses implements AutoCloseable {
     long begin = System.nanoTime();
     int all = TortureSyncPoint.ALL.stream().mapToInt(point -> point.agents().size()).sum();
     while (completedSince(begin).size() < all) {
-      if (System.nanoTime() - begin > PATIENCE.toNanos()) {
+      if (System.nanoTime() - begin > MAX_WAIT.toNanos()) {
         return false;
       }
       // Reading the logs too often would slow the processes down.
@@ -127,7 +127,7 @@ final class TortureProcesses implements AutoCloseable {
   private void end(Member member, long ending, int exitCode)
       throws IOException, InterruptedException {
     ClientProcess process = member.process();
-    if (!process.exits(PATIENCE)) {
+    if (!process.exits(MAX_WAIT)) {
       // On this signal it prints its threads.
       process.signal("QUIT");
       process.exits(Duration.ofSeconds(1));

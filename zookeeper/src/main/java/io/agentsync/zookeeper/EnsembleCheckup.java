@@ -76,8 +76,8 @@ record EnsembleCheckup(
   }
 
   private List<Check> checkServers() throws SSLContextException {
-    Duration patience = location.connectTimeout();
-    Duration timeout = patience.compareTo(MAX_PROBE_TIME) < 0 ? patience : MAX_PROBE_TIME;
+    Duration maxWait = location.connectTimeout();
+    Duration timeout = maxWait.compareTo(MAX_PROBE_TIME) < 0 ? maxWait : MAX_PROBE_TIME;
     ServerProbe probe = new ServerProbe(settings.config(), timeout);
     return new ServersCheck(location.hosts().stream().map(probe::probe).toList()).run();
   }

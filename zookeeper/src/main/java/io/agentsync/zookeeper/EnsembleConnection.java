@@ -29,7 +29,7 @@ import org.slf4j.LoggerFactory;
 final class EnsembleConnection implements AutoCloseable {
 
   private static final Logger LOG = LoggerFactory.getLogger(EnsembleConnection.class);
-  private static final long NANOS_BETWEEN_LOOKS = Duration.ofSeconds(1).toNanos();
+  private static final long NANOS_BETWEEN_CHECKS = Duration.ofSeconds(1).toNanos();
   private static final Duration FIRST_PAUSE = Duration.ofSeconds(1);
   private static final Duration LONGEST_PAUSE = Duration.ofSeconds(30);
 
@@ -116,7 +116,7 @@ final class EnsembleConnection implements AutoCloseable {
           return null;
         }
         Threads.uninterruptibly(
-            Math.min(nanos, NANOS_BETWEEN_LOOKS),
+            Math.min(nanos, NANOS_BETWEEN_CHECKS),
             (time, unit) -> client != null || closed || changed.await(time, unit));
         noteRefusal();
       }

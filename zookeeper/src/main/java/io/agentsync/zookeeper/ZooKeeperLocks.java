@@ -49,17 +49,17 @@ final class ZooKeeperLocks {
    *
    * @throws StoreBusyException if another process holds it for all of the time
    */
-  StoreLock take(String purpose, Duration patience) {
-    return take(purpose, patience, Znodes.newToken());
+  StoreLock take(String purpose, Duration maxWait) {
+    return take(purpose, maxWait, Znodes.newToken());
   }
 
   /** Takes a lock with a token that no other caller uses. */
-  StoreLock take(String purpose, Duration patience, String token) {
+  StoreLock take(String purpose, Duration maxWait, String token) {
     releaseLeftovers();
-    long deadline = System.nanoTime() + patience.toNanos();
+    long deadline = System.nanoTime() + maxWait.toNanos();
     String lock = paths.lock(purpose);
     List<String> queue = queue(lock);
-    if (!queue.isEmpty() && (patience.isZero() || patience.isNegative())) {
+    if (!queue.isEmpty() && (maxWait.isZero() || maxWait.isNegative())) {
       throw busy(lock, queue.get(0));
     }
     boolean taken = false;

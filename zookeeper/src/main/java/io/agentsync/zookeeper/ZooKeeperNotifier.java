@@ -65,11 +65,11 @@ final class ZooKeeperNotifier extends QueuedNotifier {
   }
 
   @Override
-  public Set<JournalName> await(Duration patience) {
+  public Set<JournalName> await(Duration maxWait) {
     if (!paths.sessionNotifications(session.id()).equals(watchedPath)) {
       watchZnode();
     }
-    return super.await(patience);
+    return super.await(maxWait);
   }
 
   @Override

@@ -189,9 +189,9 @@ final class ZooKeeperStore implements JournalStore, StoreCheckup {
   }
 
   @Override
-  public StoreLock lock(String purpose, Duration patience) {
+  public StoreLock lock(String purpose, Duration maxWait) {
     format.create();
-    return locks.take(purpose, patience);
+    return locks.take(purpose, maxWait);
   }
 
   @Override

@@ -24,7 +24,7 @@ class CheckupTest {
     return Engines.open(location, Durability.POWER);
   }
 
-  private static List<Check> look(String location) {
+  private static List<Check> check(String location) {
     try (JournalStore store = open(location)) {
       return ((StoreCheckup) store).checkUp();
     }
@@ -40,7 +40,7 @@ class CheckupTest {
     try (JournalStore store = open(location)) {
       store.openSession(new Moment(Instant.EPOCH, Optional.empty(), 0)).close();
     }
-    List<Check> found = look(location);
+    List<Check> found = check(location);
     assertThat(found).extracting(Check::grade).doesNotContain(Grade.PROBLEM);
     assertThat(found)
         .extracting(Check::name)
@@ -62,7 +62,7 @@ class CheckupTest {
   @Test
   void aCheckupCreatesNoNamespace() {
     String location = TestEnsemble.freshLocation();
-    assertThat(named(look(location), "namespace").found()).endsWith("does not exist");
+    assertThat(named(check(location), "namespace").found()).endsWith("does not exist");
     try (JournalStore store = open(location)) {
       assertThat(store.locationExists()).isFalse();
     }
@@ -70,7 +70,7 @@ class CheckupTest {
 
   @Test
   void aChangedSessionTimeoutIsAWarning() {
-    Check session = named(look(TestEnsemble.freshLocation().replace("=2s", "=60s")), "session");
+    Check session = named(check(TestEnsemble.freshLocation().replace("=2s", "=60s")), "session");
     assertThat(session.grade()).isEqualTo(Grade.WARNING);
     assertThat(session.found())
         .isEqualTo("a session ends after 4 s of silence, though 60 s was asked for");
@@ -80,7 +80,7 @@ class CheckupTest {
   void unreachableServersAreNamed() throws IOException {
     String one = "127.0.0.1:" + unused();
     String other = "localhost:" + unused();
-    List<Check> found = look("zookeeper://%s,%s/ns?connect-timeout=500ms".formatted(one, other));
+    List<Check> found = check("zookeeper://%s,%s/ns?connect-timeout=500ms".formatted(one, other));
     assertThat(found).extracting(Check::grade).containsOnly(Grade.PROBLEM);
     assertThat(found).extracting(Check::name).containsExactly("server", "server", "session");
     assertThat(found.get(0).found()).startsWith(one + " is not reached");
@@ -92,7 +92,7 @@ class CheckupTest {
   void aServerThatDoesNotAnswerIsNoZooKeeper() throws IOException {
     try (ServerSocket silent = listening()) {
       List<Check> found =
-          look(
+          check(
               "zookeeper://127.0.0.1:%d/ns?connect-timeout=300ms&session-timeout=2s"
                   .formatted(silent.getLocalPort()));
       assertThat(found.get(0).found())

@@ -9,13 +9,13 @@ import java.util.function.BooleanSupplier;
 final class Eventually {
 
   /** Long enough for several calls, each of which may wait ten seconds for a lost server. */
-  private static final Duration PATIENCE = Duration.ofMinutes(1);
+  private static final Duration MAX_WAIT = Duration.ofMinutes(1);
 
   private Eventually() {}
 
   /** Returns true as soon as the condition holds; false if that takes too long. */
   static boolean so(BooleanSupplier condition) {
-    long deadline = System.nanoTime() + PATIENCE.toNanos();
+    long deadline = System.nanoTime() + MAX_WAIT.toNanos();
     while (!holds(condition)) {
       if (System.nanoTime() - deadline > 0) {
         return false;

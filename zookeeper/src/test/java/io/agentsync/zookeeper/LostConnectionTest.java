@@ -172,9 +172,9 @@ class LostConnectionTest {
   @Test
   void r02_aShortOutageKeepsTheSession() {
     // The longest timeout of the server: a busy machine may need two seconds to connect.
-    String patient =
+    String withLongTimeout =
         TestEnsemble.through(proxy, direct).replace("session-timeout=2s", "session-timeout=4s");
-    try (JournalStore longer = Engines.open(patient, Durability.POWER)) {
+    try (JournalStore longer = Engines.open(withLongTimeout, Durability.POWER)) {
       Session session = longer.openSession(NOW);
       String id = session.id();
       Journal journal = longer.create(SYNC_POINT);

@@ -70,7 +70,7 @@ class TlsTest {
     assertThat(process.waitFor()).as(said).isZero();
   }
 
-  private String location(ServerProcess server, String trust, String patience) throws IOException {
+  private String location(ServerProcess server, String trust, String maxWait) throws IOException {
     Path config =
         Files.writeString(
             directory.resolve(trust + ".conf"),
@@ -81,7 +81,7 @@ class TlsTest {
             """
                 .formatted(path(trust), PASSWORD));
     return "zookeeper://127.0.0.1:%d/ns?connect-timeout=%s&session-timeout=4s&config=%s"
-        .formatted(server.port(), patience, config);
+        .formatted(server.port(), maxWait, config);
   }
 
   private static JournalStore open(String location) {

@@ -40,7 +40,7 @@ final class ChangesCheck {
    * What fails every night is told every night, what fails every minute once in a night. What comes
    * and goes is told twice, and then not before it was gone for an hour.
    */
-  private static final Patience PATIENCE =
+  private static final Patience DELAYS =
       new Patience(Duration.ofHours(12), Duration.ZERO, Duration.ofHours(1));
 
   /** The length of a mail of cron. */
@@ -74,8 +74,7 @@ final class ChangesCheck {
     }
     List<Object> key = List.of(call.location(), call.run(), limits.warning(), limits.error());
     try (ProblemMemory memory = ProblemMemory.open(call, key)) {
-      ChangesCheck check =
-          new ChangesCheck(call, limits, new KnownProblems(PATIENCE, memory.read()));
+      ChangesCheck check = new ChangesCheck(call, limits, new KnownProblems(DELAYS, memory.read()));
       ExitCode code;
       try (AgentSynchronizer synchronizer = call.open()) {
         code = check.compare(synchronizer.admin().diagnoseAll(), synchronizer.admin().agents());

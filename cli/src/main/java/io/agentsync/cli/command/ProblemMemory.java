@@ -23,7 +23,7 @@ final class ProblemMemory implements AutoCloseable {
   /** Changes with each change of {@link Known}. A file of another version is not read. */
   private static final int VERSION = 1;
 
-  private static final Duration PATIENCE = Duration.ofMinutes(1);
+  private static final Duration LOCK_TIMEOUT = Duration.ofMinutes(1);
 
   /** The content of the file. */
   record Saved(int version, Map<String, Known> problems) {}
@@ -84,7 +84,7 @@ final class ProblemMemory implements AutoCloseable {
   }
 
   private boolean isLocked() throws IOException {
-    long end = System.nanoTime() + PATIENCE.toNanos();
+    long end = System.nanoTime() + LOCK_TIMEOUT.toNanos();
     try {
       while (!tryLock()) {
         if (System.nanoTime() - end > 0) {

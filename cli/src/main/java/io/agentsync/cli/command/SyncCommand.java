@@ -56,7 +56,7 @@ final class SyncCommand extends Mode<ExitCode> {
     String agent = call.agent(arrival.agent);
     SyncOptions options = options();
     try (AgentSynchronizer synchronizer = call.openOrCreate();
-        WithdrawBeforeExit unused = new WithdrawBeforeExit()) {
+        ExitDelay unused = new ExitDelay()) {
       Supplier<SyncResult> meet = () -> meet(synchronizer, agent, options);
       SyncResult result =
           call.ask(synchronizer, id, () -> call.tellingCauses(synchronizer, id, meet));

@@ -52,22 +52,22 @@ final class WaitCommand extends Mode<ExitCode> {
   @Override
   public ExitCode call() {
     long began = System.nanoTime();
-    Duration patience = timeout.orElse(FOR_EVER);
-    Supplier<Duration> rest = () -> patience.minusNanos(System.nanoTime() - began);
+    Duration maxWait = timeout.orElse(FOR_EVER);
+    Supplier<Duration> rest = () -> maxWait.minusNanos(System.nanoTime() - began);
     try (AgentSynchronizer synchronizer = call.open();
-        WithdrawBeforeExit unused = new WithdrawBeforeExit()) {
+        ExitDelay unused = new ExitDelay()) {
       Optional<SyncResult> result =
           call.ask(
               synchronizer,
               id.syncId(),
               () -> awaitOutcome(synchronizer, awaitFirstArrival(synchronizer, rest), rest.get()));
-      Duration waited = patience.minus(rest.get());
+      Duration waited = maxWait.minus(rest.get());
       if (result.isPresent()) {
         return call.printOutcome(
             SyncReport.of(
                 synchronizer.location(), synchronizer.run(), Optional.empty(), result.get()));
       }
-      if (waited.compareTo(patience) < 0) {
+      if (waited.compareTo(maxWait) < 0) {
         throw interrupted(id);
       }
       SyncDiagnosis diagnosis = synchronizer.diagnoseSyncIssues(id.syncId());

@@ -15,7 +15,7 @@ import java.util.function.Consumer;
 /** Runs a command once for each new cause that needs attention. Not safe for several threads. */
 public final class CauseNotifier {
 
-  private static final Duration PATIENCE = Duration.ofSeconds(30);
+  private static final Duration COMMAND_TIMEOUT = Duration.ofSeconds(30);
 
   private final String command;
   private final String store;
@@ -61,7 +61,7 @@ public final class CauseNotifier {
     shell.redirectError(quiet ? Redirect.DISCARD : Redirect.INHERIT);
     try {
       Process process = shell.start();
-      if (!process.waitFor(PATIENCE.toSeconds(), TimeUnit.SECONDS)) {
+      if (!process.waitFor(COMMAND_TIMEOUT.toSeconds(), TimeUnit.SECONDS)) {
         process.destroyForcibly();
         failures.accept("the command of --notify took more than 30s, and was stopped");
       } else if (process.exitValue() != 0) {

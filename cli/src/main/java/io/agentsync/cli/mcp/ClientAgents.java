@@ -68,14 +68,14 @@ final class ClientAgents implements AutoCloseable {
    * @return how long it has waited
    * @throws AgentConflictException if another conversation or process that may live is this agent
    */
-  Duration register(String agent, ToolCall call, Duration patience) {
+  Duration register(String agent, ToolCall call, Duration maxWait) {
     for (Duration waited = Duration.ZERO; ; waited = waited.plusSeconds(1)) {
       try {
         register(agent, call);
         return waited;
       } catch (AgentConflictException e) {
-        boolean patient = waited.compareTo(patience) < 0 && waited.compareTo(HANDOVER) < 0;
-        if (!patient || otherConversation(agent, call).isEmpty() || !pause(1_000)) {
+        boolean timeLeft = waited.compareTo(maxWait) < 0 && waited.compareTo(HANDOVER) < 0;
+        if (!timeLeft || otherConversation(agent, call).isEmpty() || !pause(1_000)) {
           throw e;
         }
       }

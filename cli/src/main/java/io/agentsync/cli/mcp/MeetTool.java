@@ -36,7 +36,7 @@ import java.util.function.Consumer;
 final class MeetTool {
 
   /** Several clients end a call after 60 s. */
-  private static final Duration PATIENCE = Duration.ofSeconds(50);
+  private static final Duration MAX_WAIT = Duration.ofSeconds(50);
 
   /** For an outcome that is recorded already. */
   private static final Duration TIME_TO_READ = Duration.ofSeconds(5);
@@ -91,10 +91,10 @@ final class MeetTool {
     Optional<Duration> timeout = arguments.duration("timeout");
     timeout.ifPresent(options::timeout);
     Optional<Duration> asked = arguments.seconds("wait_seconds");
-    Duration patience = asked.orElse(PATIENCE);
+    Duration maxWait = asked.orElse(MAX_WAIT);
     Optional<String> conversation = call.request().conversation();
     try {
-      patience = patience.minus(agents.register(agent, call, patience));
+      maxWait = maxWait.minus(agents.register(agent, call, maxWait));
       SyncStatus point = arrive(syncId, agent, arguments.names("with"), options.build());
       unanswered.put(new Arrival(agent, syncId, point.generation()), conversation);
       String notes = arguments.notes() + timeout.map(it -> noteOnTimeout(point, it)).orElse("");
@@ -102,12 +102,12 @@ final class MeetTool {
       MeetTask task = new MeetTask(syncId, point.generation(), agent, now(), limit);
       if (call.request().knowsTasks()
           && point.open()
-          && patience.toSeconds() > 0
+          && maxWait.toSeconds() > 0
           && notes.isEmpty()
           && task.hasValidId()) {
         return new ToolAnswer("task", task.json(working(point)));
       }
-      MeetAnswer answer = answer(point, awaitNews(point, agent, patience, call.progress()));
+      MeetAnswer answer = answer(point, awaitNews(point, agent, maxWait, call.progress()));
       return complete(agent, notes, answer);
     } catch (WhichGenerationException e) {
       boolean awaited =
@@ -224,9 +224,9 @@ final class MeetTool {
     return new ToolAnswer(notes + answer.text(), Optional.of(answer.json(notes)), false);
   }
 
-  private Optional<SyncResult> await(String syncId, long generation, Duration patience) {
+  private Optional<SyncResult> await(String syncId, long generation, Duration maxWait) {
     try {
-      return synchronizer.awaitSyncPoint(syncId, generation, patience);
+      return synchronizer.awaitSyncPoint(syncId, generation, maxWait);
     } catch (InterruptedException e) {
       // The client closes this process. It can ask the next one.
       return Optional.empty();
@@ -235,7 +235,7 @@ final class MeetTool {
 
   /** Waits for the end of a generation, or for a cause that the agent should know. */
   private Optional<SyncResult> awaitNews(
-      SyncStatus point, String agent, Duration patience, ToolCall.Progress progress) {
+      SyncStatus point, String agent, Duration maxWait, ToolCall.Progress progress) {
     Queue<Thread> waiting = new ArrayDeque<>(List.of(Thread.currentThread()));
     Consumer<Cause> wake =
         cause -> {
@@ -248,7 +248,7 @@ final class MeetTool {
     try {
       return synchronizer
           .admin()
-          .tellingCauses(point.syncId(), wake, () -> await(point, patience, progress));
+          .tellingCauses(point.syncId(), wake, () -> await(point, maxWait, progress));
     } finally {
       synchronized (waiting) {
         waiting.clear();
@@ -259,12 +259,12 @@ final class MeetTool {
 
   /** Waits for the end of a generation; returns empty after an interrupt, too. */
   private Optional<SyncResult> await(
-      SyncStatus point, Duration patience, ToolCall.Progress progress) {
+      SyncStatus point, Duration maxWait, ToolCall.Progress progress) {
     long start = System.nanoTime();
     Duration waited = Duration.ZERO;
     try {
       while (true) {
-        Duration rest = patience.minus(waited);
+        Duration rest = maxWait.minus(waited);
         Duration next = rest.compareTo(progressInterval) < 0 ? rest : progressInterval;
         Optional<SyncResult> result =
             synchronizer.awaitSyncPoint(
@@ -272,7 +272,7 @@ final class MeetTool {
                 point.generation(),
                 next.compareTo(SHORTEST_WAIT) < 0 ? SHORTEST_WAIT : next);
         waited = Duration.ofNanos(System.nanoTime() - start);
-        if (result.isPresent() || waited.compareTo(patience) >= 0) {
+        if (result.isPresent() || waited.compareTo(maxWait) >= 0) {
           return result;
         }
         progress.report(waited, MeetAnswer.waiting(synchronizer.getSyncStatus(point.syncId())));

@@ -1,6 +1,6 @@
 package io.agentsync.cli.render;
 
-import io.agentsync.cli.render.TimelineEntry.Look;
+import io.agentsync.cli.render.TimelineEntry.Style;
 import io.agentsync.model.Cause;
 import io.agentsync.model.CauseKind;
 import io.agentsync.model.FailedGeneration;
@@ -26,7 +26,7 @@ record TimelineCauses(List<Cause> open, SyncStatistics statistics, List<Timeline
   private static final int MOST_PLACES = 3;
 
   /** A cause, and the generations that it concerns. */
-  private record Card(Look look, Cause cause, Duration cost, List<Html> places) {}
+  private record Card(Style style, Cause cause, Duration cost, List<Html> places) {}
 
   Html html() {
     return Html.of(
@@ -52,7 +52,7 @@ record TimelineCauses(List<Cause> open, SyncStatistics statistics, List<Timeline
   private Card ofOpenWaits(Cause cause) {
     List<TimelineEntry> waits = entriesOf(cause).toList();
     return new Card(
-        cause.urgent() ? Look.STUCK : Look.OPEN,
+        cause.urgent() ? Style.STUCK : Style.OPEN,
         cause,
         waits.stream()
             .map(wait -> wait.times().cost(wait.now()))
@@ -82,7 +82,7 @@ record TimelineCauses(List<Cause> open, SyncStatistics statistics, List<Timeline
 
   private Card ofAlike(List<FailedGeneration> failures) {
     return new Card(
-        Look.FAILED,
+        Style.FAILED,
         failures.get(0).cause(),
         failures.stream().map(FailedGeneration::cost).reduce(Duration.ZERO, Duration::plus),
         failures.stream().map(this::place).toList());
@@ -117,7 +117,7 @@ record TimelineCauses(List<Cause> open, SyncStatistics statistics, List<Timeline
         <article class='%s'><h3>%s</h3><p class='cost'><b>%s</b> %s</p>
         <dl><dt>Evidence</dt><dd>%s%s</dd>%s
         <dt>When</dt><dd>%s</dd><dt>Where</dt><dd class='places'>%s</dd></dl></article>""",
-        card.look(),
+        card.style(),
         cause.message(),
         TimeText.exact(card.cost()),
         cause.over() ? "waited in vain" : "waited so far",

@@ -1,6 +1,6 @@
 package io.agentsync.cli.render;
 
-import io.agentsync.cli.render.TimelineEntry.Look;
+import io.agentsync.cli.render.TimelineEntry.Style;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -24,15 +24,15 @@ final class TimelineChart {
   private final List<TimelineEntry> entries;
   private final TimeAxis axis;
 
-  private record Mark(TimelineEntry entry, Instant from, Look look, String text) {}
+  private record Mark(TimelineEntry entry, Instant from, Style style, String text) {}
 
   private record Row(String name, List<Mark> marks) {
     Row(String name) {
       this(name, new ArrayList<>());
     }
 
-    long count(Look look) {
-      return marks.stream().filter(mark -> mark.look() == look).count();
+    long count(Style style) {
+      return marks.stream().filter(mark -> mark.style() == style).count();
     }
   }
 
@@ -49,7 +49,7 @@ final class TimelineChart {
       points
           .computeIfAbsent(entry.times().syncId(), Row::new)
           .marks()
-          .add(new Mark(entry, entry.from(), entry.look(), entry.result()));
+          .add(new Mark(entry, entry.from(), entry.style(), entry.result()));
       marksOfAgents(entry)
           .forEach((agent, mark) -> agents.computeIfAbsent(agent, Row::new).marks().add(mark));
     }
@@ -75,15 +75,17 @@ final class TimelineChart {
                 marks.put(
                     agent,
                     new Mark(
-                        entry, at, entry.look(), agent + " waited for " + entry.waitedSince(at))));
+                        entry, at, entry.style(), agent + " waited for " + entry.waitedSince(at))));
     entry
         .times()
         .last()
         .ifPresent(
             agent ->
-                marks.put(agent, new Mark(entry, entry.to(), Look.LAST, agent + " arrived last")));
-    Look absence =
-        entry.look() == Look.FAILED || entry.look() == Look.STUCK ? Look.MISSING : Look.ABSENT;
+                marks.put(agent, new Mark(entry, entry.to(), Style.LAST, agent + " arrived last")));
+    Style absence =
+        entry.style() == Style.FAILED || entry.style() == Style.STUCK
+            ? Style.MISSING
+            : Style.ABSENT;
     for (String agent : entry.times().missing()) {
       marks.put(agent, new Mark(entry, entry.from(), absence, agent + " is missing"));
     }
@@ -92,26 +94,27 @@ final class TimelineChart {
 
   private Html rows(Collection<Row> rows, String noun, Function<Row, Html> html) {
     Comparator<Row> trouble =
-        Comparator.<Row>comparingLong(row -> row.count(Look.MISSING))
-            .thenComparingLong(row -> row.count(Look.STUCK))
-            .thenComparingLong(row -> row.count(Look.FAILED))
-            .thenComparingLong(row -> row.count(Look.OPEN));
-    List<Look> used =
+        Comparator.<Row>comparingLong(row -> row.count(Style.MISSING))
+            .thenComparingLong(row -> row.count(Style.STUCK))
+            .thenComparingLong(row -> row.count(Style.FAILED))
+            .thenComparingLong(row -> row.count(Style.OPEN));
+    List<Style> used =
         rows.stream()
             .flatMap(row -> row.marks().stream())
-            .map(Mark::look)
+            .map(Mark::style)
             .distinct()
             .sorted()
             .toList();
     return Html.of(
         "<p class='legend'>%s</p><div class='row clock'><span>UTC</span><div>%s</div></div>%s",
-        Html.each(used, look -> Html.of("<span><i class='%s'></i>%s</span>", look, meaning(look))),
+        Html.each(
+            used, style -> Html.of("<span><i class='%s'></i>%s</span>", style, meaning(style))),
         axis.labels(),
         Html.folded(rows.stream().sorted(trouble.reversed()).toList(), ROWS_SHOWN, noun, html));
   }
 
-  private static String meaning(Look look) {
-    return switch (look) {
+  private static String meaning(Style style) {
+    return switch (style) {
       case GOOD -> "waited, and went on";
       case LAST -> "arrived last";
       case OPEN -> "waiting";
@@ -124,7 +127,7 @@ final class TimelineChart {
 
   private Html syncPoint(Row row) {
     boolean few = entries.size() <= FEW;
-    long failed = row.count(Look.FAILED);
+    long failed = row.count(Style.FAILED);
     return Html.of(
         "<details%s><summary class='row'><span><b>%s</b> <small>%s</small></span>%s</summary>%s</details>",
         few ? " open" : "",
@@ -137,7 +140,7 @@ final class TimelineChart {
   }
 
   private Html agent(Row row) {
-    long missing = row.count(Look.MISSING);
+    long missing = row.count(Style.MISSING);
     return Html.of(
         "<div class='row'><span><b>%s</b> <small>%s</small></span>%s</div>",
         row.name(), missing == 0 ? "" : "missing " + TimelineCauses.times(missing), track(row));
@@ -147,7 +150,7 @@ final class TimelineChart {
   private Html track(Row row) {
     int[] owners = new int[TimeAxis.COLUMNS];
     Arrays.fill(owners, -1);
-    List<Mark> marks = row.marks().stream().sorted(Comparator.comparing(Mark::look)).toList();
+    List<Mark> marks = row.marks().stream().sorted(Comparator.comparing(Mark::style)).toList();
     for (int i = 0; i < marks.size(); i++) {
       int last = axis.column(marks.get(i).entry().to());
       Arrays.fill(owners, Math.min(last, axis.column(marks.get(i).from())), last + 1, i);
@@ -170,6 +173,6 @@ final class TimelineChart {
     // The keyboard reaches the same details through the rows, with far fewer stops.
     return Html.of(
         "<a class='%s' href='#g%d' tabindex='-1' style='left:%d%%;width:%d%%' title='%s: %s'></a>",
-        mark.look(), mark.entry().index(), from, to - from, mark.entry().name(), mark.text());
+        mark.style(), mark.entry().index(), from, to - from, mark.entry().name(), mark.text());
   }
 }

@@ -20,7 +20,7 @@ record TimelineEntry(int index, GenerationTimes times, List<Cause> causes, Insta
   private static final int FIRST_AND_LAST = 6;
 
   /** The styles of marks. Where several fall on one place, the later style is shown. */
-  enum Look {
+  enum Style {
     GOOD,
     LAST,
     OPEN,
@@ -30,11 +30,11 @@ record TimelineEntry(int index, GenerationTimes times, List<Cause> causes, Insta
     MISSING
   }
 
-  Look look() {
+  Style style() {
     return times
         .outcome()
-        .map(outcome -> outcome.success() ? Look.GOOD : Look.FAILED)
-        .orElse(causes.stream().anyMatch(Cause::urgent) ? Look.STUCK : Look.OPEN);
+        .map(outcome -> outcome.success() ? Style.GOOD : Style.FAILED)
+        .orElse(causes.stream().anyMatch(Cause::urgent) ? Style.STUCK : Style.OPEN);
   }
 
   Instant from() {
@@ -80,7 +80,7 @@ record TimelineEntry(int index, GenerationTimes times, List<Cause> causes, Insta
   Html html() {
     return Html.of(
         "<details class='generation %s'><summary><b>%s</b> %s <time>%s</time></summary><div id='g%d'>%s<p><b>Waits at %s</b></p><div class='waits'>%s</div>%s</div></details>",
-        look(),
+        style(),
         name("", times.number(), times.run()),
         result(),
         TimeAxis.label(from()),

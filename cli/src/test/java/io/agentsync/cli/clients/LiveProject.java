@@ -38,7 +38,7 @@ final class LiveProject implements BeforeEachCallback, AfterEachCallback {
   /** The system property with the directory of the clients. */
   static final String PROGRAMS = "agentsync.clients";
 
-  static final Duration PATIENCE = Duration.ofSeconds(90);
+  static final Duration MAX_WAIT = Duration.ofSeconds(90);
 
   private final Map<String, String> environment = new HashMap<>();
   private final List<Terminal> terminals = new ArrayList<>();
@@ -152,7 +152,7 @@ final class LiveProject implements BeforeEachCallback, AfterEachCallback {
       builder.environment().clear();
       builder.environment().putAll(environment);
       Process process = builder.start();
-      boolean ended = process.waitFor(PATIENCE.toSeconds(), TimeUnit.SECONDS);
+      boolean ended = process.waitFor(MAX_WAIT.toSeconds(), TimeUnit.SECONDS);
       String text = Files.readString(output);
       assertThat(ended && process.exitValue() == 0).as("%s succeeds:%n%s", command, text).isTrue();
       return text;
@@ -177,7 +177,7 @@ final class LiveProject implements BeforeEachCallback, AfterEachCallback {
   }
 
   void await(String fact, BooleanSupplier holds) {
-    await(fact, PATIENCE, holds);
+    await(fact, MAX_WAIT, holds);
   }
 
   /** Waits until a fact holds; else fails with all that a person could see. */

@@ -22,10 +22,10 @@ class ChangeDetectorTest {
   private static final Problem DAMAGE = new Problem("/srv/agents/p.jsonl", "it is a directory");
 
   /** Returns the changes of the last result. */
-  private static List<String> last(PollResult... looks) {
+  private static List<String> last(PollResult... polls) {
     MonitorState state = MonitorState.of("/srv/agents");
-    for (PollResult look : looks) {
-      state = state.take(look);
+    for (PollResult poll : polls) {
+      state = state.take(poll);
     }
     return state.changes().stream()
         .map(change -> change.kind() + " " + change.label() + ": " + change.words())

@@ -44,7 +44,7 @@ final class AbsentAgents {
   private static final Duration SAME_JOB = Duration.ofMinutes(10);
 
   /** The time that an agent may take to start, to call again, or to exit after a failed wait. */
-  private static final Duration REACTION = Facts.PATIENCE;
+  private static final Duration REACTION = Facts.STARTUP_GRACE;
 
   /** The causes that last until an agent is started, also when a wait for it has failed. */
   private static final Set<CauseKind> NOT_RUNNING =

@@ -58,7 +58,7 @@ public record Facts(
   private static final int NEAR_PERCENT = 80;
 
   /** How long an agent that no process has registered may take to start. */
-  public static final Duration PATIENCE = Duration.ofSeconds(30);
+  public static final Duration STARTUP_GRACE = Duration.ofSeconds(30);
 
   /** What the registry knows at one moment. */
   public interface Registry {
@@ -135,7 +135,7 @@ public record Facts(
 
   /** Returns whether an agent without a registration is suspicious: the others have one. */
   boolean shouldHaveStarted() {
-    return status.waited().compareTo(PATIENCE) >= 0
+    return status.waited().compareTo(STARTUP_GRACE) >= 0
         && status.arrived().stream().allMatch(agent -> registry.agent(agent).isPresent())
         && registryIsComplete();
   }

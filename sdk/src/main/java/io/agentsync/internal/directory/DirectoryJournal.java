@@ -283,7 +283,7 @@ final class DirectoryJournal implements Journal {
 
   @Override
   public Optional<String> damage() {
-    return StateFiles.look(path)
+    return StateFiles.regularFile(path)
         .filter(DirectoryJournal::isAbandoned)
         .map(
             found ->

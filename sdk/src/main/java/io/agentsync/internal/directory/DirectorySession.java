@@ -252,7 +252,7 @@ final class DirectorySession implements Session {
     }
 
     @Override
-    public Set<JournalName> await(Duration patience) {
+    public Set<JournalName> await(Duration maxWait) {
       long now = System.nanoTime();
       if (now - nextCheck >= 0) {
         nextCheck = now + INTERVAL_NANOS;
@@ -263,7 +263,7 @@ final class DirectorySession implements Session {
           failure.begins(e);
         }
       }
-      return notifier.await(patience);
+      return notifier.await(maxWait);
     }
 
     @Override

@@ -304,9 +304,9 @@ final class DirectoryStore implements JournalStore, StoreCheckup {
   }
 
   @Override
-  public StoreLock lock(String purpose, Duration patience) {
+  public StoreLock lock(String purpose, Duration maxWait) {
     createStore();
-    return locks.take(layout.lock(purpose), patience);
+    return locks.take(layout.lock(purpose), maxWait);
   }
 
   @Override

@@ -32,13 +32,13 @@ final class FileLocks {
   private static final long RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(5);
 
   /** Takes a lock; see {@link io.agentsync.journal.JournalStore#lock}. */
-  StoreLock take(Path file, Duration patience) {
+  StoreLock take(Path file, Duration maxWait) {
     StateFiles.createDirectories(Objects.requireNonNull(file.getParent()));
     LockFile lockFile = LOCK_FILES.computeIfAbsent(file, LockFile::new);
-    long deadline = System.nanoTime() + patience.toNanos();
+    long deadline = System.nanoTime() + maxWait.toNanos();
     while (!lockFile.tryTake()) {
       if (System.nanoTime() - deadline >= 0) {
-        throw busy(file, patience);
+        throw busy(file, maxWait);
       }
       Threads.pause(RETRY_NANOS);
     }
@@ -50,12 +50,12 @@ final class FileLocks {
     };
   }
 
-  private static StoreBusyException busy(Path file, Duration patience) {
+  private static StoreBusyException busy(Path file, Duration maxWait) {
     return new StoreBusyException(
         file.toString(),
         "is locked by another process or thread%s. Try again; if it stays locked, look for a suspended process."
             .formatted(
-                patience.isZero() ? "" : " for more than %d ms".formatted(patience.toMillis())));
+                maxWait.isZero() ? "" : " for more than %d ms".formatted(maxWait.toMillis())));
   }
 
   /** One lock file in this process. */

@@ -220,6 +220,6 @@ final class JournalArchive {
   }
 
   private static long size(Path file) {
-    return StateFiles.look(file).map(BasicFileAttributes::size).orElse(0L);
+    return StateFiles.regularFile(file).map(BasicFileAttributes::size).orElse(0L);
   }
 }

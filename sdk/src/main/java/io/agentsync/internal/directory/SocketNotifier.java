@@ -119,10 +119,10 @@ final class SocketNotifier implements Notifier {
   }
 
   @Override
-  public Set<JournalName> await(Duration patience) {
+  public Set<JournalName> await(Duration maxWait) {
     Set<JournalName> changed = new HashSet<>();
     try (InterruptGuard guard = new InterruptGuard()) {
-      await(patience, changed);
+      await(maxWait, changed);
     }
     return changed;
   }
@@ -149,9 +149,9 @@ final class SocketNotifier implements Notifier {
     }
   }
 
-  private void await(Duration patience, Set<JournalName> changed) {
+  private void await(Duration maxWait, Set<JournalName> changed) {
     try {
-      selector.select(Math.max(1, untilAccepting(patience).toMillis()));
+      selector.select(Math.max(1, untilAccepting(maxWait).toMillis()));
       for (SelectionKey key : selector.selectedKeys()) {
         if (key.isAcceptable()) {
           accept(changed);
@@ -163,26 +163,26 @@ final class SocketNotifier implements Notifier {
       selector.selectedKeys().clear();
     } catch (IOException e) {
       failure.begins(e);
-      pause(patience);
+      pause(maxWait);
     }
   }
 
   /** Returns the shorter of a time and the rest of the pause after a failed accept. */
-  private Duration untilAccepting(Duration patience) {
+  private Duration untilAccepting(Duration maxWait) {
     if (accepting.interestOps() != 0) {
-      return patience;
+      return maxWait;
     }
     Duration left = Duration.ofNanos(acceptsAgainAt - System.nanoTime());
     if (left.isNegative() || left.isZero()) {
       accepting.interestOps(SelectionKey.OP_ACCEPT);
-      return patience;
+      return maxWait;
     }
-    return left.compareTo(patience) < 0 ? left : patience;
+    return left.compareTo(maxWait) < 0 ? left : maxWait;
   }
 
-  private void pause(Duration patience) {
+  private void pause(Duration maxWait) {
     pausing = Thread.currentThread();
-    LockSupport.parkNanos(this, Math.min(patience.toNanos(), RETRY_AFTER.toNanos()));
+    LockSupport.parkNanos(this, Math.min(maxWait.toNanos(), RETRY_AFTER.toNanos()));
     pausing = null;
   }
 

@@ -66,7 +66,7 @@ final class StateFiles {
       FileOwnership.inherit(file);
       return true;
     } catch (FileAlreadyExistsException e) {
-      look(file);
+      regularFile(file);
       return false;
     }
   }
@@ -83,7 +83,7 @@ final class StateFiles {
 
   /** As {@link #key(Path)}, but refuses a file that is longer than a journal can be. */
   static Optional<Object> key(Path file, long maxBytes) {
-    Optional<BasicFileAttributes> found = look(file);
+    Optional<BasicFileAttributes> found = regularFile(file);
     if (found.isEmpty()) {
       return Optional.empty();
     }
@@ -114,7 +114,7 @@ final class StateFiles {
   }
 
   /** Returns the attributes of a regular file; empty if there is none. Does not open it. */
-  static Optional<BasicFileAttributes> look(Path file) {
+  static Optional<BasicFileAttributes> regularFile(Path file) {
     Optional<BasicFileAttributes> found = attributes(file);
     if (found.isPresent() && !found.get().isRegularFile()) {
       throw new StoreException(file.toString(), "is not a regular file; move it away", null);
@@ -152,7 +152,7 @@ final class StateFiles {
 
   /** Reads the beginning of a file; empty if there is none. */
   static Optional<byte[]> read(Path file, int maxBytes) {
-    if (look(file).isEmpty()) {
+    if (regularFile(file).isEmpty()) {
       return Optional.empty();
     }
     try (InputStream in = Files.newInputStream(file)) {

@@ -28,11 +28,11 @@ public abstract class QueuedNotifier implements Notifier {
   }
 
   @Override
-  public Set<JournalName> await(Duration patience) {
+  public Set<JournalName> await(Duration maxWait) {
     Set<JournalName> journals = new HashSet<>();
     boolean interrupted = Thread.interrupted();
     try {
-      Optional<JournalName> next = changes.poll(patience.toNanos(), TimeUnit.NANOSECONDS);
+      Optional<JournalName> next = changes.poll(maxWait.toNanos(), TimeUnit.NANOSECONDS);
       while (next != null) {
         next.ifPresent(journals::add);
         next = changes.poll();

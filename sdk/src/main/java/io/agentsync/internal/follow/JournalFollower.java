@@ -33,7 +33,7 @@ public final class JournalFollower<R, S extends JournalState<R>> {
   public static final int MOST_APPENDS = 100;
 
   /** How long to wait for another process that removes journals, unless said otherwise. */
-  public static final Duration PATIENCE = Duration.ofSeconds(5);
+  public static final Duration LOCK_TIMEOUT = Duration.ofSeconds(5);
 
   private final JournalKind<R, S> kind;
   private final JournalStore store;
@@ -43,7 +43,7 @@ public final class JournalFollower<R, S extends JournalState<R>> {
   private @Nullable FoldedJournal<R, S> current;
   private int openings;
   private boolean currentWhenRead = true;
-  private Duration patience = PATIENCE;
+  private Duration maxWait = LOCK_TIMEOUT;
 
   public JournalFollower(JournalKind<R, S> kind, JournalStore store, JournalName name) {
     this.kind = kind;
@@ -54,12 +54,12 @@ public final class JournalFollower<R, S extends JournalState<R>> {
 
   /** Sets how long to wait for another process that removes journals. */
   public void waitAtMost(Duration time) {
-    patience = time;
+    maxWait = time;
   }
 
   /** Returns how long to wait for another process that removes journals. */
-  public Duration patience() {
-    return patience;
+  public Duration maxWait() {
+    return maxWait;
   }
 
   /**
@@ -347,7 +347,7 @@ public final class JournalFollower<R, S extends JournalState<R>> {
   }
 
   private void finishRemoval(Journal journal, R next) {
-    try (StoreLock lock = store.lock(REMOVAL, patience)) {
+    try (StoreLock lock = store.lock(REMOVAL, maxWait)) {
       store.remove(journal, kind.encode(next));
     }
   }

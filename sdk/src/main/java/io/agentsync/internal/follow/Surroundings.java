@@ -40,7 +40,7 @@ public final class Surroundings {
 
   // Costs, in looks at a file.
   private static final int READ = 10;
-  private static final int BYTES_PER_LOOK = 500;
+  private static final int BYTES_PER_COST_UNIT = 500;
 
   private final JournalStore store;
   private final SyncPointReader reader;
@@ -207,7 +207,7 @@ public final class Surroundings {
       Optional<Reading<SyncPoint>> reading = reader.read(name);
       long length = reading.map(Reading::bytes).orElse(0L);
       bytes += length;
-      cost += again ? READ + length / BYTES_PER_LOOK : 0;
+      cost += again ? READ + length / BYTES_PER_COST_UNIT : 0;
       return reading.flatMap(read -> Subject.of(name, read, time.now()));
     } catch (StoreException unreadable) {
       return Optional.empty();

@@ -53,7 +53,7 @@ public final class StoreCleanup {
   /** The name of the lock of every cleanup. */
   public static final String LOCK = "cleanup";
 
-  private static final Duration REMOVAL_PATIENCE = Duration.ofSeconds(5);
+  private static final Duration REMOVAL_TIMEOUT = Duration.ofSeconds(5);
   private static final Duration HISTORY_AGE = Duration.ofDays(30);
   private static final Duration LEFTOVER_AGE = Duration.ofDays(30);
 
@@ -198,7 +198,7 @@ public final class StoreCleanup {
 
   private void remove(JournalName name, Generation newest) {
     String run = name.space().run().map(it -> ", in run " + it).orElse("");
-    if (options.dryRun() || session.get().remove(name, this::wanted, REMOVAL_PATIENCE)) {
+    if (options.dryRun() || session.get().remove(name, this::wanted, REMOVAL_TIMEOUT)) {
       SyncOutcome outcome = newest.end().orElseThrow().outcome();
       log.removed(
           Kind.SYNC_POINT,

@@ -24,11 +24,11 @@ public final class SystemTime implements TimeSource {
   private static final Path TIME_NAMESPACE = Path.of("/proc/self/ns/time");
 
   private static final String[] BOOT_ON_MACOS = {"/usr/sbin/sysctl", "-n", "kern.bootsessionuuid"};
-  private static final Duration PATIENCE = Duration.ofSeconds(5);
+  private static final Duration COMMAND_TIMEOUT = Duration.ofSeconds(5);
 
   public static final SystemTime INSTANCE = new SystemTime();
 
-  private final Optional<Domain> domain = Optional.of(domain(BOOT, PATIENCE, BOOT_ON_MACOS));
+  private final Optional<Domain> domain = Optional.of(domain(BOOT, COMMAND_TIMEOUT, BOOT_ON_MACOS));
 
   private SystemTime() {}
 
@@ -38,12 +38,12 @@ public final class SystemTime implements TimeSource {
   }
 
   /** Returns the domain of the boot that the file names, or else the output of the command. */
-  static Domain domain(Path boot, Duration patience, String... command) {
+  static Domain domain(Path boot, Duration maxWait, String... command) {
     try {
       return new Domain(Files.readString(boot).strip(), timeNamespace());
     } catch (IOException e) {
       // Not Linux. A domain that no other process shares keeps apart what cannot be compared.
-      String id = output(patience, command);
+      String id = output(maxWait, command);
       return id.isEmpty()
           ? Domain.ofProcess(UUID.randomUUID().toString())
           : new Domain(id, Optional.empty());
@@ -51,15 +51,12 @@ public final class SystemTime implements TimeSource {
   }
 
   /** Returns what the command prints; empty if it fails, or does not end in time. */
-  private static String output(Duration patience, String... command) {
+  private static String output(Duration maxWait, String... command) {
     try {
       Process process =
           new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.DISCARD).start();
       // Unlike waitFor, this goes on in an interrupted thread: the domain is read only once.
-      process
-          .onExit()
-          .completeOnTimeout(process, patience.toMillis(), TimeUnit.MILLISECONDS)
-          .join();
+      process.onExit().completeOnTimeout(process, maxWait.toMillis(), TimeUnit.MILLISECONDS).join();
       if (process.isAlive()) {
         process.destroyForcibly();
         return "";

@@ -152,9 +152,9 @@ final class MemoryStore implements JournalStore {
   }
 
   @Override
-  public StoreLock lock(String purpose, Duration patience) {
+  public StoreLock lock(String purpose, Duration maxWait) {
     Semaphore lock = locks.computeIfAbsent(purpose, absent -> new Semaphore(1));
-    if (!Threads.uninterruptibly(patience.toNanos(), lock::tryAcquire)) {
+    if (!Threads.uninterruptibly(maxWait.toNanos(), lock::tryAcquire)) {
       throw new StoreBusyException(
           location + "/" + purpose, "is locked by another thread. Try again.");
     }

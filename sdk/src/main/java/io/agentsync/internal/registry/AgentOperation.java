@@ -39,7 +39,7 @@ public interface AgentOperation<T> {
     record Append<T>(AgentRecord record, AgentOperation<T> then) implements Step<T> {}
 
     /** Look whether the session that holds the registration is alive, and continue. */
-    record Look<T>(Registration held, Function<SignsOfLife, AgentOperation<T>> then)
+    record CheckLiveness<T>(Registration held, Function<SignsOfLife, AgentOperation<T>> then)
         implements Step<T> {}
 
     /** Return the result. */

@@ -80,7 +80,7 @@ public record RegisterAgent(
     }
     return isFree(held)
         ? register(agent, process, profile.apply(held.profile()), now, freshOp)
-        : new Step.Look<>(held, session -> judge(held, session, now));
+        : new Step.CheckLiveness<>(held, session -> judge(held, session, now));
   }
 
   @Override

@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
 final class AgentLives {
 
   /** All sync points ask once a second, one after the other, and often for the same agent. */
-  private static final Duration ONE_LOOK = Duration.ofMillis(250);
+  private static final Duration PROBE_CACHE_TIME = Duration.ofMillis(250);
 
   /** On average, {@link #noteAlive} reads an agent once in this time, so that loops stay fast. */
   private static final Duration PROBE_INTERVAL = Duration.ofSeconds(1);
@@ -175,7 +175,7 @@ final class AgentLives {
   private Set<String> justFoundUnregistered() {
     Moment now = time.now();
     Unregistered known = unregistered;
-    if (known == null || known.since().elapsedUntil(now).compareTo(ONE_LOOK) >= 0) {
+    if (known == null || known.since().elapsedUntil(now).compareTo(PROBE_CACHE_TIME) >= 0) {
       known = new Unregistered(now, ConcurrentHashMap.newKeySet());
       unregistered = known;
     }

@@ -87,10 +87,10 @@ final class AgentTransaction {
    *
    * @return whether this call did
    */
-  boolean remove(Predicate<AgentState> wanted, Duration patience) {
+  boolean remove(Predicate<AgentState> wanted, Duration maxWait) {
     try {
       journal.readOn();
-      return journal.archive(patience, () -> close(false, wanted));
+      return journal.archive(maxWait, () -> close(false, wanted));
     } finally {
       journal.close();
     }
@@ -116,8 +116,8 @@ final class AgentTransaction {
   }
 
   private <T> AgentOperation<T> take(Step<T> step) {
-    if (step instanceof Step.Look<T> look) {
-      return look.then().apply(new SignsOfLifeReader(store).of(agent, look.held()));
+    if (step instanceof Step.CheckLiveness<T> check) {
+      return check.then().apply(new SignsOfLifeReader(store).of(agent, check.held()));
     }
     Step.Append<T> append = (Step.Append<T>) step;
     append(append.record());

@@ -51,17 +51,17 @@ final class BlockingCall<T> implements Withdrawable, PendingOperation.Sink<T> {
   }
 
   /**
-   * Waits for the result. An interrupt or the end of the patience gives up.
+   * Waits for the result. An interrupt or the end of the maximum wait gives up.
    *
-   * @param patience how long to wait; empty for no limit
+   * @param maxWait how long to wait; empty for no limit
    * @return the result; with the interrupt flag set if the thread was interrupted
    */
-  T await(Optional<Duration> patience) {
+  T await(Optional<Duration> maxWait) {
     try {
-      if (patience.isEmpty()) {
+      if (maxWait.isEmpty()) {
         return result.get();
       }
-      return result.get(patience.get().toNanos(), TimeUnit.NANOSECONDS);
+      return result.get(maxWait.get().toNanos(), TimeUnit.NANOSECONDS);
     } catch (InterruptedException e) {
       withdraw();
       Thread.currentThread().interrupt();

@@ -37,7 +37,7 @@ final class DeadlockScanner {
   private final TimeSource time;
   private final Map<Space, WaitGraphSnapshot> newest = new ConcurrentHashMap<>();
   final Set<Space> asked = ConcurrentHashMap.newKeySet();
-  private final ScheduledThreadPoolExecutor looking = Threads.scheduler("agent-sync-deadlocks");
+  private final ScheduledThreadPoolExecutor scheduler = Threads.scheduler("agent-sync-deadlocks");
   private volatile long notBefore = System.nanoTime();
   private volatile boolean unreadable;
 
@@ -49,24 +49,24 @@ final class DeadlockScanner {
   /** Returns the newest snapshot of a space, and asks for a newer one. Never waits for it. */
   Optional<WaitGraphSnapshot> newest(Space space) {
     if (asked.add(space)) {
-      lookLater(space);
+      scheduleScan(space);
     }
     return Optional.ofNullable(newest.get(space));
   }
 
   void close() {
-    looking.shutdownNow();
+    scheduler.shutdownNow();
   }
 
-  private void lookLater(Space space) {
+  private void scheduleScan(Space space) {
     long pause = Math.max(0, notBefore - System.nanoTime());
-    Future<?> unused = looking.schedule(() -> look(space), pause, TimeUnit.NANOSECONDS);
+    Future<?> unused = scheduler.schedule(() -> runScan(space), pause, TimeUnit.NANOSECONDS);
   }
 
-  private void look(Space space) {
+  private void runScan(Space space) {
     if (notBefore - System.nanoTime() > 0) {
       // Another space was looked at in between.
-      lookLater(space);
+      scheduleScan(space);
       return;
     }
     scan(space);

@@ -42,7 +42,7 @@ final class GenerationMonitor {
     this.name = name;
     this.causes = causes;
     this.losses = new LostAgentMonitor(session.lives);
-    this.earlierBoots = new EarlierBoots(session.impatientStore);
+    this.earlierBoots = new EarlierBoots(session.shortTimeoutStore);
     this.scanner = session.deadlocks;
     this.deadlocks = new FailFastMonitor(name.id());
     this.ids = session.ids;

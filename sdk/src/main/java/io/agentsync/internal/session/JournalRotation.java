@@ -116,7 +116,7 @@ final class JournalRotation {
    */
   void replace(NotDurableException reason) {
     journal.archive(
-        journal.patience(),
+        journal.maxWait(),
         () -> {
           close(true, generation -> true);
           if (journal.state().removed().isEmpty()) {

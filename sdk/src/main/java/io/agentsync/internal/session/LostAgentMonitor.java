@@ -43,7 +43,7 @@ final class LostAgentMonitor {
   private final Set<String> suspects = new TreeSet<>();
   private String nonce = "";
   private String lastAsked = "";
-  private @Nullable Moment lastLook;
+  private @Nullable Moment lastCheck;
 
   /** The arrival with which this process last began to wait. */
   private @Nullable Arrive beginning;
@@ -116,10 +116,10 @@ final class LostAgentMonitor {
 
   /** Returns whether it is time to ask: once a second, and not in the first second. */
   boolean isDue(Generation open, Moment now) {
-    Moment last = lastLook;
+    Moment last = lastCheck;
     boolean due = isLongAgo(open.openedAt(), now) && (last == null || isLongAgo(last, now));
     if (due) {
-      lastLook = now;
+      lastCheck = now;
     }
     return due;
   }

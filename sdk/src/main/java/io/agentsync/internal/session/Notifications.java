@@ -95,8 +95,8 @@ final class Notifications implements Runnable {
 
   /** Makes sure that the listening thread wakes when a worker has to look next. */
   void schedule(SyncPointWorker worker) {
-    OptionalLong look = worker.nextLookAt();
-    if (look.isPresent() && look.getAsLong() - wakesAt < 0) {
+    OptionalLong poll = worker.nextPollAt();
+    if (poll.isPresent() && poll.getAsLong() - wakesAt < 0) {
       expectedSooner = true;
       // A thread that is not the leader yet plans anew by itself.
       if (leader.get() != null) {
@@ -289,9 +289,9 @@ final class Notifications implements Runnable {
    * Waits for a notification or the next time to look, and wakes workers. Only the leader calls
    * this.
    *
-   * @param patience the maximum wait
+   * @param maxWait the maximum wait
    */
-  private void listen(Duration patience) {
+  private void listen(Duration maxWait) {
     long now = System.nanoTime();
     // Otherwise the last plan holds, also for workers that have nothing to do at this moment: an
     // agent that arrives again need not wake this thread.
@@ -299,9 +299,9 @@ final class Notifications implements Runnable {
       expectedSooner = false;
       // Set before the workers are asked: an agent that begins to wait meanwhile wakes the thread.
       wakesAt = nextTick();
-      wakesAt = nextLook();
+      wakesAt = nextPoll();
     }
-    long wait = Math.min(patience.toNanos(), Math.max(0, wakesAt - now));
+    long wait = Math.min(maxWait.toNanos(), Math.max(0, wakesAt - now));
     boolean done = false;
     try {
       for (JournalName changed : notifier().await(Duration.ofNanos(wait))) {
@@ -313,16 +313,16 @@ final class Notifications implements Runnable {
         // The time of the next look may be unknown.
         expectedSooner = true;
       }
-      lookWhereDue();
+      pollWhereDue();
     }
   }
 
-  private void lookWhereDue() {
+  private void pollWhereDue() {
     long now = System.nanoTime();
     if (now - wakesAt >= 0) {
       for (SyncPointWorker worker : workers.values()) {
         if (isDue(worker, now)) {
-          worker.look();
+          worker.poll();
         }
       }
     }
@@ -336,7 +336,7 @@ final class Notifications implements Runnable {
         registered.journalChanged(changed);
       }
     } else if (isDue(worker, System.nanoTime())) {
-      worker.look();
+      worker.poll();
     } else {
       worker.notified();
     }
@@ -350,19 +350,19 @@ final class Notifications implements Runnable {
     return (Math.floorDiv(System.nanoTime(), tick) + 1) * tick;
   }
 
-  private long nextLook() {
+  private long nextPoll() {
     long next = nextTick();
     for (SyncPointWorker worker : workers.values()) {
-      OptionalLong look = worker.nextLookAt();
-      if (look.isPresent() && look.getAsLong() - next < 0) {
-        next = look.getAsLong();
+      OptionalLong poll = worker.nextPollAt();
+      if (poll.isPresent() && poll.getAsLong() - next < 0) {
+        next = poll.getAsLong();
       }
     }
     return next;
   }
 
   private static boolean isDue(SyncPointWorker worker, long now) {
-    OptionalLong look = worker.nextLookAt();
-    return look.isPresent() && look.getAsLong() - now <= 0;
+    OptionalLong poll = worker.nextPollAt();
+    return poll.isPresent() && poll.getAsLong() - now <= 0;
   }
 }

@@ -46,7 +46,7 @@ public final class RegisteredAgents {
 
   private static final long LONGEST_JOURNAL = 256L * 1024;
 
-  private static final Duration REMOVAL_PATIENCE = Duration.ofSeconds(5);
+  private static final Duration REMOVAL_TIMEOUT = Duration.ofSeconds(5);
 
   private final JournalStore store;
   private final Session session;
@@ -290,7 +290,7 @@ public final class RegisteredAgents {
    * @return whether this call did
    */
   public boolean remove(JournalName agent, Predicate<AgentState> wanted) {
-    return transaction(agent).remove(wanted, REMOVAL_PATIENCE);
+    return transaction(agent).remove(wanted, REMOVAL_TIMEOUT);
   }
 
   /** Notes that an agent waits at a sync point, for its heartbeats to tell. */

@@ -65,9 +65,9 @@ final class StoreOutage {
   /**
    * Fails the operations that cannot wait for the store any longer.
    *
-   * @param patient whether the thread has waited seconds for another process, not milliseconds
+   * @param longWait whether the thread has waited seconds for another process, not milliseconds
    */
-  void failed(Throwable error, boolean patient, Moment now) {
+  void failed(Throwable error, boolean longWait, Moment now) {
     BestEffort.report(error);
     if (error instanceof JournalAlteredException altered) {
       // The outcome of the open generation may have been among the lost records.
@@ -77,9 +77,9 @@ final class StoreOutage {
       return;
     }
     failing = true;
-    if (error instanceof StoreBusyException busy && !patient) {
+    if (error instanceof StoreBusyException busy && !longWait) {
       busySince = busySince == null ? now : busySince;
-      if (busySince.elapsedUntil(now).compareTo(JournalFollower.PATIENCE) >= 0) {
+      if (busySince.elapsedUntil(now).compareTo(JournalFollower.LOCK_TIMEOUT) >= 0) {
         refused(busy, now);
       }
     } else if (error instanceof StoreUnreachableException unreachable) {

@@ -48,7 +48,7 @@ public final class StoreSession {
   private static final long LONGEST_JOURNAL = 4L * 1024 * 1024;
 
   // What the workers and calls of this session share.
-  final JournalStore impatientStore;
+  final JournalStore shortTimeoutStore;
   final TimeSource time;
   final Durability durability;
   final long longestJournal;
@@ -82,7 +82,7 @@ public final class StoreSession {
       Moment began,
       long longestJournal,
       WaitExplainer explainer) {
-    this.impatientStore = store.withShortTimeout();
+    this.shortTimeoutStore = store.withShortTimeout();
     this.time = time;
     this.longestJournal = longestJournal;
     this.explainer = explainer;
@@ -90,7 +90,7 @@ public final class StoreSession {
     this.signOfLife = store.openSession(began);
     this.ids = new OperationIds(id());
     this.durability = store.durability();
-    this.lives = new AgentLives(impatientStore, time);
+    this.lives = new AgentLives(shortTimeoutStore, time);
     this.deadlocks = new DeadlockScanner(store, time);
     this.notifications = new Notifications(store, signOfLife, workers.all());
     this.agents = new RegisteredAgents(store, signOfLife, time, ids, notifications);
@@ -205,7 +205,7 @@ public final class StoreSession {
       SyncOptions options) {
     return new JoinRequest(
         point.id(),
-        point.space().in(impatientStore.location()),
+        point.space().in(shortTimeoutStore.location()),
         agent,
         holder,
         lookback,
@@ -226,16 +226,16 @@ public final class StoreSession {
   }
 
   /**
-   * Waits at a sync point without taking part. An interrupt, the end of the patience or {@link
+   * Waits at a sync point without taking part. An interrupt, the end of the maximum wait or {@link
    * #withdrawAll} ends the wait.
    *
    * @param owner ends the wait by {@link #withdrawAll}
-   * @param patience how long to wait; empty for no limit
+   * @param maxWait how long to wait; empty for no limit
    * @return the result; with the interrupt flag set if the thread was interrupted
    * @throws AgentSyncException if the operation is refused, or the store fails
    */
   public <T> T watch(
-      Object owner, JournalName point, WaitingOperation<T> operation, Optional<Duration> patience) {
+      Object owner, JournalName point, WaitingOperation<T> operation, Optional<Duration> maxWait) {
     SyncPointWorker worker = workers.enter(point);
     try {
       BlockingCall<T> call = new BlockingCall<>(worker, operation);
@@ -245,7 +245,7 @@ public final class StoreSession {
         call.begin();
         notifications.ensureLeader();
         work.withdrawIfOver(call, owner);
-        return call.await(patience);
+        return call.await(maxWait);
       } finally {
         notifications.stopWaiting();
         work.end(call);
@@ -270,10 +270,10 @@ public final class StoreSession {
    *
    * @return whether this call did
    */
-  public boolean remove(JournalName point, Predicate<Generation> wanted, Duration patience) {
+  public boolean remove(JournalName point, Predicate<Generation> wanted, Duration maxWait) {
     SyncPointWorker worker = workers.enter(point);
     try {
-      return worker.remove(wanted, patience);
+      return worker.remove(wanted, maxWait);
     } finally {
       worker.leave();
     }

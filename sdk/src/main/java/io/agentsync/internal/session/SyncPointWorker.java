@@ -51,10 +51,10 @@ final class SyncPointWorker {
   private static final String UNEXPECTED = "unexpected error at a sync point; it is read again";
   private static final int RETIRED = Integer.MIN_VALUE;
   private static final long SHORTEST_PAUSE_NANOS = 1_000_000;
-  private static final Duration PATIENT = JournalFollower.PATIENCE;
+  private static final Duration LONG_LOCK_WAIT = JournalFollower.LOCK_TIMEOUT;
 
   /** A thread that works for many sync points waits no longer for another process. */
-  private static final Duration IMPATIENT = Duration.ofMillis(10);
+  private static final Duration SHORT_LOCK_WAIT = Duration.ofMillis(10);
 
   /** The time after a read in which arrivals are appended without reading first. */
   private static final Duration JUST_NOW = Duration.ofMillis(10);
@@ -71,7 +71,7 @@ final class SyncPointWorker {
   private final ReentrantLock lock = new ReentrantLock();
   private final GroupCommit groupCommit = new GroupCommit(System.nanoTime());
   private final AtomicInteger users = new AtomicInteger();
-  private volatile long nextLook;
+  private volatile long nextPoll;
   private volatile boolean requested;
   private volatile boolean awaited;
   private volatile boolean notified;
@@ -86,7 +86,7 @@ final class SyncPointWorker {
   private int openings;
 
   SyncPointWorker(StoreSession session, JournalName point) {
-    JournalStore store = session.impatientStore;
+    JournalStore store = session.shortTimeoutStore;
     WaitCauses causes = new WaitCauses(session, point);
     this.session = session;
     this.point = point;
@@ -107,8 +107,8 @@ final class SyncPointWorker {
     requested = true;
     lock.lock();
     if (requested) {
-      takeTurnAndUnlock(PATIENT);
-      takeTurns(PATIENT);
+      takeTurnAndUnlock(LONG_LOCK_WAIT);
+      takeTurns(LONG_LOCK_WAIT);
     } else {
       unlockAndCatchUp();
     }
@@ -134,31 +134,31 @@ final class SyncPointWorker {
     if (operations.anySubmitted()) {
       requested = true;
     }
-    takeTurns(PATIENT);
+    takeTurns(LONG_LOCK_WAIT);
   }
 
   /** Gives an operation up; its sink is told what came of it. */
   void cancel(PendingOperation<?> operation) {
     operations.cancel(operation);
     requested = true;
-    takeTurns(PATIENT);
+    takeTurns(LONG_LOCK_WAIT);
   }
 
   /** Reads what another process has notified this one of. */
   void notified() {
     notified = true;
     requested = true;
-    takeTurns(IMPATIENT);
+    takeTurns(SHORT_LOCK_WAIT);
   }
 
   /** Reads the journal, and looks whether it is still the current one. */
-  void look() {
+  void poll() {
     // Queued arrivals need not wait for that: their append finds it out.
     if (!operations.anySubmitted()) {
       checkCurrent = true;
     }
     requested = true;
-    takeTurns(IMPATIENT);
+    takeTurns(SHORT_LOCK_WAIT);
   }
 
   /**
@@ -166,22 +166,22 @@ final class SyncPointWorker {
    *
    * @return whether this call removed it
    */
-  boolean remove(Predicate<Generation> wanted, Duration patience) {
+  boolean remove(Predicate<Generation> wanted, Duration maxWait) {
     lock.lock();
     try {
       holdJournal();
-      journal.waitAtMost(PATIENT);
+      journal.waitAtMost(LONG_LOCK_WAIT);
       journal.readOn();
       requested = true;
       moveToNextJournal();
-      return rotation.remove(wanted, this::readNewest, patience);
+      return rotation.remove(wanted, this::readNewest, maxWait);
     } finally {
       unlockAndCatchUp();
     }
   }
 
   private Optional<Generation> readNewest() {
-    return new SyncPointReader(session.impatientStore)
+    return new SyncPointReader(session.shortTimeoutStore)
         .read(point)
         .flatMap(reading -> reading.state().newest());
   }
@@ -190,26 +190,26 @@ final class SyncPointWorker {
   private void unlockAndCatchUp() {
     lock.unlock();
     session.notifications.schedule(this);
-    takeTurns(PATIENT);
+    takeTurns(LONG_LOCK_WAIT);
   }
 
   /**
    * Takes turns until none is requested, unless another thread does that already.
    *
-   * @param patience how long the thread may wait for other processes
+   * @param maxWait how long the thread may wait for other processes
    */
-  private void takeTurns(Duration patience) {
+  private void takeTurns(Duration maxWait) {
     boolean good = true;
     while (good && requested && lock.tryLock()) {
-      good = takeTurnAndUnlock(patience);
+      good = takeTurnAndUnlock(maxWait);
     }
   }
 
   /** Logs an unexpected error and returns false: it may belong to the request of another thread. */
-  private boolean takeTurnAndUnlock(Duration patience) {
+  private boolean takeTurnAndUnlock(Duration maxWait) {
     try {
       try {
-        Runnable completions = workAndUnlock(patience);
+        Runnable completions = workAndUnlock(maxWait);
         if (completions != null) {
           completions.run();
         }
@@ -223,13 +223,13 @@ final class SyncPointWorker {
     }
   }
 
-  private @Nullable Runnable workAndUnlock(Duration patience) {
+  private @Nullable Runnable workAndUnlock(Duration maxWait) {
     requested = false;
     try {
       holdJournal();
-      journal.waitAtMost(patience);
+      journal.waitAtMost(maxWait);
       operations.takeRequests();
-      work(patience.compareTo(IMPATIENT) > 0);
+      work(maxWait.compareTo(SHORT_LOCK_WAIT) > 0);
       if (outcomes.returning() > 0) {
         groupCommit.met(outcomes.returning(), System.nanoTime());
       }
@@ -240,7 +240,7 @@ final class SyncPointWorker {
       throw e;
     } finally {
       try {
-        planNextLook();
+        planNextPoll();
       } finally {
         lock.unlock();
       }
@@ -258,9 +258,9 @@ final class SyncPointWorker {
   /**
    * Does all that can be done now: until each operation is done, or waits for other agents.
    *
-   * @param patient whether the thread may wait seconds for another process, not milliseconds
+   * @param longWait whether the thread may wait seconds for another process, not milliseconds
    */
-  private void work(boolean patient) {
+  private void work(boolean longWait) {
     try {
       boolean onlyNotified = notified && !operations.anyActive();
       notified = false;
@@ -291,7 +291,7 @@ final class SyncPointWorker {
     } catch (RuntimeException | Error e) {
       justRead = false;
       checkCurrent = true;
-      outage.failed(e, patient, time.now());
+      outage.failed(e, longWait, time.now());
     }
   }
 
@@ -409,14 +409,14 @@ final class SyncPointWorker {
     return operations.isEmpty() && outcomes.nothingToPublish();
   }
 
-  private void planNextLook() {
+  private void planNextPoll() {
     awaited = !isIdle();
-    nextLook = Notifications.nextTick();
+    nextPoll = Notifications.nextTick();
     try {
       Duration due = awaited ? outage.untilDue(journal.state(), time.now()).orElse(null) : null;
       if (due != null && due.toSeconds() <= 0) {
         long pause = Math.max(SHORTEST_PAUSE_NANOS, due.toNanos());
-        nextLook = Math.min(System.nanoTime() + pause, nextLook);
+        nextPoll = Math.min(System.nanoTime() + pause, nextPoll);
       }
     } catch (RuntimeException | Error e) {
       BestEffort.log(LOG, UNEXPECTED, e);
@@ -424,10 +424,10 @@ final class SyncPointWorker {
   }
 
   /**
-   * Returns when {@link #look} has to be called, by {@link System#nanoTime}; empty if no operation
+   * Returns when {@link #poll} has to be called, by {@link System#nanoTime}; empty if no operation
    * waits. During a turn that is the next tick: the thread says afterwards if it has to be sooner.
    */
-  OptionalLong nextLookAt() {
+  OptionalLong nextPollAt() {
     boolean queued = operations.anySubmitted();
     if (!queued && !awaited && !requested) {
       return OptionalLong.empty();
@@ -435,7 +435,7 @@ final class SyncPointWorker {
     if (lock.isLocked()) {
       return OptionalLong.of(Notifications.nextTick());
     }
-    return OptionalLong.of(queued ? groupCommit.until() : nextLook);
+    return OptionalLong.of(queued ? groupCommit.until() : nextPoll);
   }
 
   /** Keeps the worker in use until {@link #leave}; returns false if it has retired. */

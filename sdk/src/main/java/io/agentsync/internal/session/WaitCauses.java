@@ -87,7 +87,7 @@ final class WaitCauses {
 
   WaitCauses(StoreSession session, JournalName point) {
     this.point = point;
-    this.store = session.impatientStore;
+    this.store = session.shortTimeoutStore;
     this.explainer = session.explainer;
     this.listeners = session.causeListeners;
     this.workers = session.workers;

@@ -58,7 +58,7 @@ final class WaitExplainer {
   private static final long REST_NANOS = 10_000_000;
 
   /** So many looks may come before their rest, so that a large store is late only if it is busy. */
-  private static final int LOOKS_AHEAD = 4;
+  private static final int CHECKS_AHEAD = 4;
 
   /** The rest for a wait that is about to end. */
   private static final long SHORT_REST_NANOS = 100_000;
@@ -67,7 +67,7 @@ final class WaitExplainer {
   private static final Duration JUST_NOW = Duration.ofSeconds(2);
 
   private static final String KIND = "syncpoints";
-  private static final Duration PATIENCE = Duration.ofMillis(500);
+  private static final Duration MAX_WAIT = Duration.ofMillis(500);
   private static final Duration LEAD = Duration.ofMillis(250);
 
   /** The causes that claim that an agent has not been seen at any sync point. */
@@ -90,7 +90,7 @@ final class WaitExplainer {
   private final ScheduledThreadPoolExecutor thread = Threads.scheduler("agent-sync-causes");
   private final Queue<Question> questions = new ConcurrentLinkedQueue<>();
   private volatile long cost = -1;
-  private volatile long patientFrom = System.nanoTime();
+  private volatile long mayBlockFrom = System.nanoTime();
 
   // The rest belongs to the thread.
   private final Surroundings surroundings;
@@ -122,19 +122,15 @@ final class WaitExplainer {
   /**
    * The causes of a wait at one moment.
    *
-   * @param patientUntil when time alone may change the causes
+   * @param validUntil when time alone may change the causes
    * @param news what its agents should be told
    * @param ofFailure what to store if it fails; empty if that is not certain
    */
   record Answer(
-      Wait about,
-      Moment at,
-      Instant patientUntil,
-      List<Cause> news,
-      Optional<CauseFacts> ofFailure) {
+      Wait about, Moment at, Instant validUntil, List<Cause> news, Optional<CauseFacts> ofFailure) {
 
     Answer with(List<Cause> otherNews, Optional<CauseFacts> otherFailure) {
-      return new Answer(about, at, patientUntil, otherNews, otherFailure);
+      return new Answer(about, at, validUntil, otherNews, otherFailure);
     }
   }
 
@@ -213,12 +209,12 @@ final class WaitExplainer {
 
   /** Asks about a wait that has ended, and waits a moment, unless that has just been in vain. */
   Optional<Answer> askNow(Wait wait, Instant end) {
-    if (System.nanoTime() - patientFrom < 0) {
+    if (System.nanoTime() - mayBlockFrom < 0) {
       return Optional.empty();
     }
     CompletableFuture<Answer> answer = askAboutEnd(wait, end, Duration.ZERO);
-    if (!Threads.await(PATIENCE.toNanos(), answer)) {
-      patientFrom = System.nanoTime() + 10 * PATIENCE.toNanos();
+    if (!Threads.await(MAX_WAIT.toNanos(), answer)) {
+      mayBlockFrom = System.nanoTime() + 10 * MAX_WAIT.toNanos();
       return Optional.empty();
     }
     return answer.isCompletedExceptionally() ? Optional.empty() : Optional.of(answer.join());
@@ -281,7 +277,7 @@ final class WaitExplainer {
     Moment now = time.now();
     boolean hold =
         due.stream().allMatch(each -> each.end().isEmpty() && holds(answers.get(each.about()), now))
-            && !isWorthALook()
+            && !isWorthChecking()
             && agents != null
             && agents.areUnchanged();
     if (hold) {
@@ -292,13 +288,13 @@ final class WaitExplainer {
 
   private static boolean holds(@Nullable Answer answer, Moment now) {
     return answer != null
-        && (now.wall().isBefore(answer.patientUntil())
-            || !answer.at().wall().isBefore(answer.patientUntil()));
+        && (now.wall().isBefore(answer.validUntil())
+            || !answer.at().wall().isBefore(answer.validUntil()));
   }
 
   /** Returns whether a sync point may have changed, and the thread has rested enough. */
-  private boolean isWorthALook() {
-    return restedAt - System.nanoTime() <= LOOKS_AHEAD * REST_NANOS * listed
+  private boolean isWorthChecking() {
+    return restedAt - System.nanoTime() <= CHECKS_AHEAD * REST_NANOS * listed
         && (version.isEmpty() || !version.equals(store.version(KIND)));
   }
 
@@ -307,7 +303,7 @@ final class WaitExplainer {
     boolean ending = due.stream().anyMatch(each -> each.end().isPresent());
     long now = System.nanoTime();
     long shortRest = SHORT_REST_NANOS * Math.max(0, cost - 1_000);
-    if (!isCold() && !(ending ? now - refreshed >= shortRest : isWorthALook())) {
+    if (!isCold() && !(ending ? now - refreshed >= shortRest : isWorthChecking())) {
       return false;
     }
     boolean all = ending || isCold();
@@ -455,11 +451,11 @@ final class WaitExplainer {
     RootCauses causes = diagnoser.around(point.name(), generation, point.past(), past);
     Optional<CauseFacts> ofFailure = causes.ofFailure(point.name().id());
     // Time alone makes an agent suspicious that is unknown or gone, but not one that is at work.
-    Instant patientUntil =
+    Instant validUntil =
         ofFailure.filter(it -> it.kind() == CauseKind.DEADLINE_PASSED).isPresent()
             ? Instant.MAX
-            : point.status().startedAt().orElse(now.wall()).plus(Facts.PATIENCE);
+            : point.status().startedAt().orElse(now.wall()).plus(Facts.STARTUP_GRACE);
     List<Cause> news = past.isPresent() ? List.of() : causes.news(point.name().id());
-    return new Answer(wait, now, patientUntil, news, ofFailure);
+    return new Answer(wait, now, validUntil, news, ofFailure);
   }
 }

@@ -59,10 +59,10 @@ class PublishedStoreTest {
     try (AgentSynchronizer sync = AgentSynchronizer.open(directory)) {
       sync.registry().registerAgent("a", "", List.of());
       CompletableFuture<SyncResult> unused = sync.joinOrCreateSyncPoint("p", "a", AB);
-      long patience = System.nanoTime() + Duration.ofSeconds(20).toNanos();
+      long maxWait = System.nanoTime() + Duration.ofSeconds(20).toNanos();
       List<String> noted = wholeCells();
       while (noted.isEmpty()) {
-        assertThat(System.nanoTime()).as("noted in time").isLessThan(patience);
+        assertThat(System.nanoTime()).as("noted in time").isLessThan(maxWait);
         sync.registry().heartbeat("a");
         noted = wholeCells();
       }

@@ -138,14 +138,14 @@ class JournalExplainerTest {
         "\"kind\":\"force\",\"deadline\":\"claim:b2\",\"actor\":\"agent-sync\""
       })
   void anEndAtADeadlineNamesTheAgentThatHadSetIt(String end) {
-    String impatient =
+    String shortTimeout =
         """
         {"kind":"arrive","op":"b2","generation":1,"agent":"b","like":"a1","timeoutMillis":5000}
         {%s,"op":"e","generation":1,"nonce":"a1"}
         """
             .formatted(end);
     String oneIsEnough = "\"kind\":\"arrive\",\"atLeast\":1";
-    assertThat(explain((OPENED + impatient).replace("\"kind\":\"arrive\"", oneIsEnough)))
+    assertThat(explain((OPENED + shortTimeout).replace("\"kind\":\"arrive\"", oneIsEnough)))
         .extracting(StoryLine::meaning)
         .anyMatch(meaning -> meaning.contains(" 5 s after b had arrived"));
   }

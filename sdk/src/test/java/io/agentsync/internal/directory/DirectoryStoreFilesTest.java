@@ -33,7 +33,7 @@ class DirectoryStoreFilesTest {
   @TempDir Path directory;
 
   @Test
-  void openingAndLookingCreatesNothing() {
+  void openingAndReadingCreatesNothing() {
     try (JournalStore store = open(root())) {
       store.open(POINT);
       store.list(Space.of("syncpoints"));

@@ -22,7 +22,7 @@ class PeerSocketsTest {
 
   private static final Space SPACE = Space.of("syncpoints");
   private static final String LISTENER = "0123456789abc";
-  private static final Duration PATIENCE = Duration.ofSeconds(20);
+  private static final Duration MAX_WAIT = Duration.ofSeconds(20);
 
   @TempDir Path directory;
   private PeerSockets peers;
@@ -68,7 +68,7 @@ class PeerSocketsTest {
 
   private Set<String> received(int many) {
     Set<String> received = new TreeSet<>();
-    long end = System.nanoTime() + TimeUnit.NANOSECONDS.convert(PATIENCE);
+    long end = System.nanoTime() + TimeUnit.NANOSECONDS.convert(MAX_WAIT);
     while (received.size() < many && System.nanoTime() - end < 0) {
       notifier.await(Duration.ofSeconds(1)).stream().map(JournalName::id).forEach(received::add);
     }

@@ -123,7 +123,7 @@ class OperatorRepairsTest {
     assertThat(extended.ended()).isFalse();
     assertThat(extended.after().deadline()).contains(time.now().wall().plus(Duration.ofMinutes(1)));
     time.advance(Duration.ofMinutes(1));
-    agents.look();
+    agents.poll();
     assertThat(content.fold().open()).isEmpty();
   }
 

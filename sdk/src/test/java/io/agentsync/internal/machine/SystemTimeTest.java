@@ -15,13 +15,13 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Which processes share a clock (SP-11). */
 class SystemTimeTest {
 
-  private static final Duration PATIENCE = Duration.ofMinutes(1);
+  private static final Duration MAX_WAIT = Duration.ofMinutes(1);
 
   @TempDir Path directory;
 
   @Test
   void sp11_withoutAFileThatNamesTheBootACommandDoes() {
-    assertThat(SystemTime.domain(absent(), PATIENCE, "echo", "5E6FFEBE-0000"))
+    assertThat(SystemTime.domain(absent(), MAX_WAIT, "echo", "5E6FFEBE-0000"))
         .isEqualTo(new Domain("5E6FFEBE-0000", Optional.empty()));
   }
 
@@ -30,7 +30,7 @@ class SystemTimeTest {
     Path boot = Files.writeString(directory.resolve("boot_id"), "boot\n");
     Path trace = directory.resolve("trace");
 
-    assertThat(SystemTime.domain(boot, PATIENCE, "touch", trace.toString()).boot())
+    assertThat(SystemTime.domain(boot, MAX_WAIT, "touch", trace.toString()).boot())
         .isEqualTo("boot");
     assertThat(trace).doesNotExist();
   }
@@ -38,7 +38,7 @@ class SystemTimeTest {
   @ParameterizedTest
   @ValueSource(strings = {"true", "false", "no-such-command"})
   void sp11_whereNothingNamesTheBootEachProcessIsADomainOfItsOwn(String command) {
-    assertThat(SystemTime.domain(absent(), PATIENCE, command)).matches(it -> !it.ofMachine());
+    assertThat(SystemTime.domain(absent(), MAX_WAIT, command)).matches(it -> !it.ofMachine());
   }
 
   @Test

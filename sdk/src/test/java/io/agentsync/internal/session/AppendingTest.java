@@ -26,7 +26,7 @@ class AppendingTest {
     store.damageNext();
 
     assertThat(mine.call("a", "b").result().success()).isTrue();
-    other.look();
+    other.poll();
     assertThat(b.result().arrived()).containsExactly("a", "b");
     assertThat(content.records(Arrive.class)).hasSize(2);
   }
@@ -58,7 +58,7 @@ class AppendingTest {
     store.damageNext();
 
     assertThat(mine.force().result()).isTrue();
-    other.look();
+    other.poll();
     assertThat(b.result().success()).isTrue();
   }
 
@@ -95,7 +95,7 @@ class AppendingTest {
     store.failAfter("append");
 
     assertThat(mine.call("a", "b").result().success()).isTrue();
-    other.look();
+    other.poll();
     assertThat(b.result().success()).isTrue();
     assertThat(content.records(Arrive.class)).hasSize(2);
   }

@@ -39,14 +39,14 @@ class ArrivalBeforeReadingTest {
   }
 
   @Test
-  void j03_anArrivalThatWasLeftToALookSavesItToo() {
+  void j03_anArrivalThatWasLeftToAPollSavesItToo() {
     mine.call("a").result();
     int before = store.calls("read");
     mine.call("a").result();
     int byItself = store.calls("read") - before;
 
     RecordingSink<SyncResult> queued = mine.enqueue("a");
-    mine.look();
+    mine.poll();
 
     assertThat(queued.result().generation()).isEqualTo(3);
     assertThat(store.calls("read") - before).isEqualTo(2 * byItself);
@@ -59,7 +59,7 @@ class ArrivalBeforeReadingTest {
     assertThat(b.waits()).isTrue();
 
     assertThat(mine.call("a", "b").result().generation()).isEqualTo(2);
-    other.look();
+    other.poll();
     assertThat(b.result().success()).isTrue();
     assertThat(content.records(Arrive.class)).hasSize(4);
   }
@@ -84,7 +84,7 @@ class ArrivalBeforeReadingTest {
     RecordingSink<SyncResult> a = mine.call("a", "b");
     assertThat(a.waits()).isTrue();
     assertThat(other.call("b", "a").result().generation()).isEqualTo(2);
-    mine.look();
+    mine.poll();
     assertThat(a.result().generation()).isEqualTo(2);
   }
 
@@ -102,8 +102,8 @@ class ArrivalBeforeReadingTest {
   void sp12_anOverdueGenerationIsEndedBeforeTheArrival() {
     mine.call("a", "b");
     time.advance(TestProcess.TIMEOUT.minusMillis(1));
-    other.look();
-    mine.look();
+    other.poll();
+    mine.poll();
     time.advance(Duration.ofMillis(1));
 
     assertThat(mine.call("b", "a").waits()).isTrue();
@@ -207,7 +207,7 @@ class ArrivalBeforeReadingTest {
     assertThat(store.playedOut()).isTrue();
     assertThat(a.waits()).isTrue();
     other.call("b", "a").result();
-    mine.look();
+    mine.poll();
     assertThat(a.result().generation()).isEqualTo(2);
   }
 
@@ -221,7 +221,7 @@ class ArrivalBeforeReadingTest {
   private void complete() {
     RecordingSink<SyncResult> a = mine.call("a", "b");
     other.call("b", "a").result();
-    mine.look();
+    mine.poll();
     assertThat(a.result().success()).isTrue();
   }
 }

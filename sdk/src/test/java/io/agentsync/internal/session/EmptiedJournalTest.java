@@ -76,7 +76,7 @@ class EmptiedJournalTest {
       for (int j = 0; j < AGENTS.size(); j++) {
         callUnlessWaiting(crew, recorded, (i + j) % AGENTS.size());
       }
-      crew.forEach(TestProcess::look);
+      crew.forEach(TestProcess::poll);
       recorded.forEach(this::assertTheSameOrUnknown);
       together += recorded.stream().allMatch(RecordingSink::succeeded) ? 1 : 0;
     }

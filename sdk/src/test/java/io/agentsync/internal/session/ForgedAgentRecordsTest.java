@@ -140,7 +140,7 @@ class ForgedAgentRecordsTest {
     private final TestRegistry other;
     private final ManualClock time = new ManualClock("boot");
     private final JournalStore store;
-    private final AgentSynchronizer onlooker;
+    private final AgentSynchronizer observer;
 
     Scene(Forged forged) {
       this.forged = forged;
@@ -148,7 +148,7 @@ class ForgedAgentRecordsTest {
       this.store = Engines.open(location, Durability.PROCESS);
       this.mine = new TestRegistry(store, time);
       this.other = new TestRegistry(store, time);
-      this.onlooker = AgentSynchronizer.builder().store(location).time(time).build();
+      this.observer = AgentSynchronizer.builder().store(location).time(time).build();
     }
 
     void append(String line) {
@@ -158,7 +158,7 @@ class ForgedAgentRecordsTest {
     }
 
     void use() {
-      look();
+      poll();
       for (TestRegistry registry : List.of(mine, other)) {
         try {
           registry.register("x");
@@ -168,23 +168,23 @@ class ForgedAgentRecordsTest {
         registry.agents.heartbeat("x");
         registry.agents.update("x", AgentStatus.SYNCING, Optional.of("waits"));
         time.advance(Duration.ofSeconds(2));
-        look();
+        poll();
       }
       mine.agents.deregister("x");
       assertThat(other.register("x").session()).hasValue(other.session.id());
-      look();
+      poll();
     }
 
-    private void look() {
-      RegistrySurvey survey = onlooker.admin().agents();
+    private void poll() {
+      RegistrySurvey survey = observer.admin().agents();
       survey.stats();
       assertThat(survey.problems()).as("no damage but the forged one").hasSizeLessThan(2);
       try {
-        onlooker.registry().getAgent("x");
+        observer.registry().getAgent("x");
       } catch (StoreException damaged) {
         assertThat(survey.problems()).isNotEmpty();
       }
-      onlooker
+      observer
           .admin()
           .cleanup(
               new CleanupOptions(
@@ -198,7 +198,7 @@ class ForgedAgentRecordsTest {
     public void close() {
       mine.close();
       other.close();
-      onlooker.close();
+      observer.close();
     }
   }
 }

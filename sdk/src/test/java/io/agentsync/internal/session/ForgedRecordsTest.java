@@ -85,7 +85,7 @@ class ForgedRecordsTest {
         kind,
         scene -> {
           scene.append();
-          scene.look();
+          scene.poll();
           scene.awaits(scene.mine.callFor(TestProcess.TIMEOUT, "a", "b", "z"));
         });
   }
@@ -98,7 +98,7 @@ class ForgedRecordsTest {
         scene -> {
           RecordingSink<SyncResult> a = scene.mine.callFor(TestProcess.TIMEOUT, "a", "b", "z");
           scene.append();
-          scene.look();
+          scene.poll();
           RecordingSink<SyncResult> b = scene.other.callFor(TestProcess.TIMEOUT, "b", "a", "z");
           scene.awaits(a, b);
         });
@@ -113,7 +113,7 @@ class ForgedRecordsTest {
           scene.mine.callFor(TestProcess.TIMEOUT, "a", "b", "z").waits();
           scene.other.force().result();
           scene.append();
-          scene.look();
+          scene.poll();
           RecordingSink<SyncResult> a = scene.mine.callFor(TestProcess.TIMEOUT, "a", "b", "z");
           scene.awaits(a);
         });
@@ -126,7 +126,7 @@ class ForgedRecordsTest {
         "journal",
         scene -> {
           scene.bury();
-          scene.look();
+          scene.poll();
           RecordingSink<SyncResult> a = scene.mine.callFor(TestProcess.TIMEOUT, "a", "b", "z");
           scene.pass();
           assertThat(a.waits()).isFalse();
@@ -149,7 +149,7 @@ class ForgedRecordsTest {
                   .map(agent -> StoreContent.arrivalLike("first", agent, elsewhere))
                   .toArray(Arrive[]::new));
           scene.append(scene.forged.line().replace(ABZ, "[\"b\"]"));
-          scene.look();
+          scene.poll();
         });
   }
 
@@ -170,13 +170,13 @@ class ForgedRecordsTest {
                 .replace("spec:NONCE", i == 1 ? "extend:x" : "extend:x" + (i - 1))
                 .replace("\"op\":\"x\"", "\"op\":\"x%d\"".formatted(i)));
       }
-      scene.look();
-      scene.mine.look();
+      scene.poll();
+      scene.mine.poll();
       assertThat(scene.content.fold().open().orElseThrow().extensions()).hasSize(60);
       assertThat(a.waits()).isTrue();
 
       assertThat(scene.other.force().result()).isTrue();
-      scene.mine.look();
+      scene.mine.poll();
       assertThat(a.result().success()).isTrue();
     }
   }
@@ -203,7 +203,7 @@ class ForgedRecordsTest {
     private final ManualClock time = new ManualClock("boot");
     private final JournalStore store;
     private final StoreContent content;
-    private final AgentSynchronizer onlooker;
+    private final AgentSynchronizer observer;
 
     Scene(Forged forged) {
       this.forged = forged;
@@ -212,7 +212,7 @@ class ForgedRecordsTest {
       this.content = new StoreContent(store);
       this.mine = new TestProcess("mine", store, time);
       this.other = new TestProcess("other", store, time);
-      this.onlooker = AgentSynchronizer.builder().store(location).time(time).build();
+      this.observer = AgentSynchronizer.builder().store(location).time(time).build();
     }
 
     void append() {
@@ -235,20 +235,20 @@ class ForgedRecordsTest {
     }
 
     /** Everything that reads without taking part; what is about one point may refuse it. */
-    void look() {
+    void poll() {
       for (Consumer<String> one :
           List.<Consumer<String>>of(
-              onlooker::getSyncStatus, onlooker::diagnoseSyncIssues, onlooker.admin()::story)) {
+              observer::getSyncStatus, observer::diagnoseSyncIssues, observer.admin()::story)) {
         try {
           one.accept("p");
         } catch (AgentSyncException refused) {
           assertThat(refused).hasMessageContaining("p");
         }
       }
-      onlooker.admin().survey();
-      onlooker.admin().diagnoseAll();
-      onlooker.admin().statistics();
-      onlooker
+      observer.admin().survey();
+      observer.admin().diagnoseAll();
+      observer.admin().statistics();
+      observer
           .admin()
           .cleanup(
               new CleanupOptions(
@@ -262,15 +262,15 @@ class ForgedRecordsTest {
         assertSeen(recorded.result());
       }
       mine.remove();
-      look();
-      assertThat(onlooker.admin().survey().problems())
+      poll();
+      assertThat(observer.admin().survey().problems())
           .as("no damage but the forged one")
           .hasSizeLessThan(2);
     }
 
     /** Other processes have to see what an agent was told. */
     private void assertSeen(SyncResult told) {
-      for (SyncStatus seen : onlooker.admin().survey().syncPoints()) {
+      for (SyncStatus seen : observer.admin().survey().syncPoints()) {
         if (told.outcome().ofGeneration() && told.generation() == seen.generation()) {
           assertThat(seen.outcome()).hasValue(told.outcome());
         }
@@ -290,13 +290,13 @@ class ForgedRecordsTest {
 
     private void pass(Duration some) {
       time.advance(some);
-      mine.look();
-      other.look();
+      mine.poll();
+      other.poll();
     }
 
     @Override
     public void close() {
-      onlooker.close();
+      observer.close();
     }
   }
 }

@@ -82,7 +82,7 @@ class JournalRotationTest {
     assertThat(mine.call("a", "b").waits()).isTrue();
     assertThat(content.fold().head().map(Head::epoch)).hasValue(2L);
 
-    other.look();
+    other.poll();
     assertThat(b.result().generation()).isEqualTo(1);
   }
 
@@ -190,7 +190,7 @@ class JournalRotationTest {
 
     assertThat(durable.call("a", "b").result().success()).isTrue();
     assertThat(durable.notified()).containsExactly("other");
-    other.look();
+    other.poll();
     assertThat(b.result().success()).isTrue();
   }
 

@@ -63,7 +63,7 @@ class NextJournalTest {
     RecordingSink<SyncResult> a = mine.call("a", "b");
     assertThat(a.waits()).isTrue();
     assertCompleted(other.call("b", "a"), 2);
-    mine.look();
+    mine.poll();
     assertCompleted(a, 2);
   }
 
@@ -187,7 +187,7 @@ class NextJournalTest {
     assertCompleted(other.call("b", "a"), 1);
     assertThat(other.remove()).isTrue();
 
-    mine.look();
+    mine.poll();
     assertCompleted(waiting, 1);
   }
 
@@ -201,7 +201,7 @@ class NextJournalTest {
           assertThat(other.remove()).isTrue();
         });
 
-    mine.look();
+    mine.poll();
     assertCompleted(waiting, 1);
   }
 
@@ -211,7 +211,7 @@ class NextJournalTest {
     store.after(
         "append",
         () -> {
-          other.look();
+          other.poll();
           assertThat(other.remove()).isTrue();
         });
 
@@ -350,11 +350,11 @@ class NextJournalTest {
       store.plain().remove(journal, SyncRecordCodec.encode(Head.FIRST));
     }
 
-    mine.look();
+    mine.poll();
     assertThat(waiting.waits()).isTrue();
     assertThat(content.fold().open().orElseThrow().arrived()).containsExactly("a");
     assertCompleted(other.call("b", "a"), 1);
-    mine.look();
+    mine.poll();
     assertCompleted(waiting, 1);
   }
 
@@ -363,17 +363,17 @@ class NextJournalTest {
     RecordingSink<SyncResult> waiting = mine.call("a", "b");
     leaveAnotherJournalThatIsClosed();
     try (StoreLock held = store.plain().lock(JournalFollower.REMOVAL, Duration.ZERO)) {
-      mine.look();
-      time.advance(JournalFollower.PATIENCE.minusMillis(1));
-      mine.look();
+      mine.poll();
+      time.advance(JournalFollower.LOCK_TIMEOUT.minusMillis(1));
+      mine.poll();
       assertThat(waiting.waits()).isTrue();
     }
 
-    mine.look();
+    mine.poll();
     assertThat(waiting.waits()).isTrue();
     assertThat(content.fold().open().orElseThrow().number()).isEqualTo(2);
     assertCompleted(other.call("b", "a"), 2);
-    mine.look();
+    mine.poll();
     assertCompleted(waiting, 2);
   }
 
@@ -382,9 +382,9 @@ class NextJournalTest {
     RecordingSink<SyncResult> waiting = mine.call("a", "b");
     leaveAnotherJournalThatIsClosed();
     try (StoreLock held = store.plain().lock(JournalFollower.REMOVAL, Duration.ZERO)) {
-      mine.look();
-      time.advance(JournalFollower.PATIENCE);
-      mine.look();
+      mine.poll();
+      time.advance(JournalFollower.LOCK_TIMEOUT);
+      mine.poll();
     }
 
     assertThat(waiting.failure()).isInstanceOf(StoreBusyException.class);

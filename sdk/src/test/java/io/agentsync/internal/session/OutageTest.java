@@ -32,14 +32,14 @@ class OutageTest {
     store.cutOff();
     RecordingSink<SyncResult> a = mine.call("a", "b");
     time.advance(OUTAGE.minus(MOMENT));
-    mine.look();
+    mine.poll();
     assertThat(a.waits()).isTrue();
 
     store.heal();
     RecordingSink<SyncResult> b = other.call("b", "a");
-    mine.look();
+    mine.poll();
     assertThat(a.result().outcome()).isEqualTo(SyncOutcome.COMPLETED);
-    other.look();
+    other.poll();
     assertThat(b.result().success()).isTrue();
   }
 
@@ -48,7 +48,7 @@ class OutageTest {
     store.cutOff();
     RecordingSink<SyncResult> a = mine.call("a", "b");
     time.advance(OUTAGE);
-    mine.look();
+    mine.poll();
     assertThat(a.failure())
         .isInstanceOf(StoreUnreachableException.class)
         .hasMessageContaining("host:1");
@@ -63,12 +63,12 @@ class OutageTest {
     store.cutOff();
     RecordingSink<SyncResult> b = mine.call("b", "a");
     time.advance(GRACE.plus(GRACE).minus(MOMENT));
-    mine.look();
+    mine.poll();
     assertThat(a.waits()).isTrue();
     assertThat(b.waits()).isTrue();
 
     time.advance(MOMENT);
-    mine.look();
+    mine.poll();
     assertThat(a.failure()).isInstanceOf(StoreUnreachableException.class);
     assertThat(b.failure()).isInstanceOf(StoreUnreachableException.class);
     assertThat(content.fold().open()).isPresent();
@@ -78,14 +78,14 @@ class OutageTest {
   void sp12_anAgentWaitsThroughALongOutage() {
     RecordingSink<SyncResult> a = mine.call("a", "b");
     store.cutOff();
-    mine.look();
+    mine.poll();
     time.advance(OUTAGE.plus(OUTAGE));
-    mine.look();
+    mine.poll();
     assertThat(a.waits()).isTrue();
 
     store.heal();
     other.call("b", "a");
-    mine.look();
+    mine.poll();
     assertThat(a.result().success()).isTrue();
   }
 
@@ -95,11 +95,11 @@ class OutageTest {
     mine.call("a", "b");
     time.advance(OUTAGE.minus(MOMENT));
     store.heal();
-    mine.look();
+    mine.poll();
     store.cutOff();
     RecordingSink<SyncResult> b = mine.call("b", "a");
     time.advance(OUTAGE.minus(MOMENT));
-    mine.look();
+    mine.poll();
     assertThat(b.waits()).isTrue();
   }
 
@@ -118,11 +118,11 @@ class OutageTest {
   void j06_aCallThatLosesItsAnswerHasItsEffectOnce(String call) {
     store.loseAnswer(call);
     RecordingSink<SyncResult> a = mine.call("a", "b");
-    mine.look();
+    mine.poll();
     assertThat(a.waits()).isTrue();
 
     RecordingSink<SyncResult> b = mine.call("b", "a");
-    mine.look();
+    mine.poll();
     assertThat(a.result().generation()).isEqualTo(1);
     assertThat(b.result().success()).isTrue();
     assertThat(content.records(Arrive.class)).extracting(Arrive::op).doesNotHaveDuplicates();
@@ -138,9 +138,9 @@ class OutageTest {
     RecordingSink<SyncResult> c = mine.call("c", "a", "b");
     store.heal();
     store.before("append", store::cutOff);
-    mine.look();
+    mine.poll();
     store.heal();
-    mine.look();
+    mine.poll();
 
     for (RecordingSink<SyncResult> each : List.of(a, b, c)) {
       assertThat(each.result().outcome()).isEqualTo(SyncOutcome.COMPLETED);
@@ -153,8 +153,8 @@ class OutageTest {
     RecordingSink<SyncResult> a = mine.call("a", "b");
     time.advance(TestProcess.TIMEOUT);
     store.loseAnswer("append");
-    mine.look();
-    mine.look();
+    mine.poll();
+    mine.poll();
 
     assertThat(a.result().outcome()).isEqualTo(SyncOutcome.TIMED_OUT);
     assertThat(content.records(Timeout.class)).hasSize(1);
@@ -167,7 +167,7 @@ class OutageTest {
     RecordingSink<Boolean> glance = mine.run(new IsOpenOperation());
     assertThat(glance.waits()).isTrue();
     store.heal();
-    mine.look();
+    mine.poll();
     assertThat(glance.result()).isTrue();
   }
 }

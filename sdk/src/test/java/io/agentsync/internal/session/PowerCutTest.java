@@ -71,7 +71,7 @@ class PowerCutTest {
     RecordingSink<SyncResult> one = call(crew.get(first), first);
     RecordingSink<SyncResult> other = call(crew.get(1 - first), 1 - first);
     assertDurable(other, disk);
-    crew.get(first).look();
+    crew.get(first).poll();
     assertDurable(one, disk);
     return one.succeeded() && other.succeeded();
   }

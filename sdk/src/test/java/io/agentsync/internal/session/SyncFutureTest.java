@@ -64,7 +64,7 @@ class SyncFutureTest {
   void anAgentIsNotExpectedBackWhereOthersMayGoOnWithoutIt() {
     RecordingSink<SyncResult> call = process.callAtLeast(1, "a", "b");
     time.advance(TestProcess.TIMEOUT);
-    process.look();
+    process.poll();
 
     assertThat(call.result().success()).isTrue();
     assertThat(process.future("a", "b").mayReturn(call.result())).isFalse();

@@ -155,8 +155,8 @@ public final class TestProcess {
   }
 
   /** Looks for changes, as the notification thread does. */
-  public void look() {
-    worker.look();
+  public void poll() {
+    worker.poll();
   }
 
   /** Reads after a notification. */
@@ -181,7 +181,7 @@ public final class TestProcess {
   /** Returns the future of an agent that has not arrived yet. */
   SyncFuture future(String agent, String... others) {
     StoreHandle owner =
-        new StoreHandle(real.impatientStore, real.time, Duration.ZERO, Optional.empty());
+        new StoreHandle(real.shortTimeoutStore, real.time, Duration.ZERO, Optional.empty());
     return new SyncFuture(
         worker, owner, agent, view(agent, others), SyncOptions.none(), Thread.currentThread());
   }
@@ -266,7 +266,7 @@ public final class TestProcess {
     public void watch(Space space) {}
 
     @Override
-    public Set<JournalName> await(Duration patience) {
+    public Set<JournalName> await(Duration maxWait) {
       return answer.get();
     }
 

@@ -71,11 +71,11 @@ class UnexpectedErrorTest {
 
     RecordingSink<SyncResult> a = mine.call("a", "b", "c");
     other.call("b", "a", "c");
-    mine.look();
+    mine.poll();
     RecordingSink<SyncResult> c = other.call("c", "a", "b");
-    mine.look();
-    other.look();
-    mine.look();
+    mine.poll();
+    other.poll();
+    mine.poll();
 
     assertThat(a.result().outcome()).isEqualTo(SyncOutcome.COMPLETED);
     assertThat(c.result().arrived()).containsExactly("a", "b", "c");
@@ -97,14 +97,14 @@ class UnexpectedErrorTest {
     try (Journal journal = store.plain().create(TestProcess.POINT)) {
       journal.append(
           List.of("{\"kind\":\"journal\",\"version\":2}".getBytes(StandardCharsets.UTF_8)));
-      other.look();
+      other.poll();
       journal.append(
           List.of(
               SyncRecordCodec.encode(
                   StoreContent.arrival("c1", 1, "c", time.now(), "a", "b", "c"))));
     }
-    mine.look();
-    other.look();
+    mine.poll();
+    other.poll();
 
     assertThat(a.result().outcome()).isEqualTo(SyncOutcome.COMPLETED);
     assertThat(b.result().outcome()).isEqualTo(SyncOutcome.COMPLETED);

@@ -14,7 +14,7 @@ class WaitCausesTest {
 
   @ParameterizedTest
   @ValueSource(ints = {0, 1_000})
-  void sp21_theFirstLookComesWithinFourSeconds_alsoBesideOtherSyncPoints(int others)
+  void sp21_theFirstCheckComesWithinFourSeconds_alsoBesideOtherSyncPoints(int others)
       throws InterruptedException {
     for (int i = 0; i < others; i++) {
       process.real.workers.enter(TestProcess.POINT.space().journal("other-" + i));
@@ -22,12 +22,12 @@ class WaitCausesTest {
     process.call("a", "b");
 
     time.advance(Duration.ofSeconds(4));
-    process.look();
+    process.poll();
 
-    assertThat(hasLooked(process.real.explainer)).isTrue();
+    assertThat(hasChecked(process.real.explainer)).isTrue();
   }
 
-  private static boolean hasLooked(WaitExplainer explainer) throws InterruptedException {
+  private static boolean hasChecked(WaitExplainer explainer) throws InterruptedException {
     for (int i = 0; i < 3_000 && explainer.isCold(); i++) {
       Thread.sleep(10);
     }

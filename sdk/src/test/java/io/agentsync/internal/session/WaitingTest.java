@@ -37,11 +37,11 @@ class WaitingTest {
     RecordingSink<SyncResult> a = mine.call("a", "b");
     store.breakDown(call);
     time.advance(TestProcess.TIMEOUT.plus(GRACE).minus(MOMENT));
-    mine.look();
+    mine.poll();
     assertThat(a.waits()).isTrue();
 
     time.advance(MOMENT);
-    mine.look();
+    mine.poll();
     assertThat(a.failure()).isInstanceOf(StoreException.class);
     assertThat(content.fold().open()).isPresent();
   }
@@ -52,11 +52,11 @@ class WaitingTest {
     RecordingSink<SyncResult> a = mine.call("a", "b");
     store.breakDown(call);
     time.advance(Duration.ofSeconds(20));
-    mine.look();
+    mine.poll();
     store.heal();
     other.call("b", "a").result();
 
-    mine.look();
+    mine.poll();
     assertThat(a.result().success()).isTrue();
   }
 
@@ -74,7 +74,7 @@ class WaitingTest {
     TestProcess third = new TestProcess("third", store.plain(), time);
     RecordingSink<SyncResult> b = other.call("b", "a", "c");
     RecordingSink<SyncResult> c = third.call("c", "a", "b");
-    store.after("append", other::look);
+    store.after("append", other::poll);
 
     assertThat(mine.call("a", "b", "c").result().success()).isTrue();
     assertThat(b.result().success()).isTrue();
@@ -109,13 +109,13 @@ class WaitingTest {
     assertThat(content.records(Timeout.class)).hasSize(1);
     assertThat(content.records(Ended.class)).hasSize(1);
     assertThat(content.fold().open().orElseThrow().number()).isEqualTo(2);
-    mine.look();
+    mine.poll();
     assertThat(a.result().outcome()).isEqualTo(SyncOutcome.TIMED_OUT);
     assertThat(a.result().missing()).containsExactly("b");
 
     // The agent goes on in the next generation, and is told which one it missed.
     mine.call("a", "b").result();
-    other.look();
+    other.poll();
     assertThat(b.result().generation()).isEqualTo(2);
     assertThat(b.result().reason().orElseThrow()).contains("generation 1 was missed");
   }
@@ -126,7 +126,7 @@ class WaitingTest {
     time.advance(TestProcess.TIMEOUT);
 
     assertThat(other.force().result()).isFalse();
-    mine.look();
+    mine.poll();
     assertThat(a.result().outcome()).isEqualTo(SyncOutcome.TIMED_OUT);
   }
 
@@ -135,7 +135,7 @@ class WaitingTest {
     RecordingSink<SyncResult> a = mine.call("a", "b");
     time.advance(TestProcess.TIMEOUT);
 
-    mine.look();
+    mine.poll();
     assertThat(a.result().outcome()).isEqualTo(SyncOutcome.TIMED_OUT);
   }
 
@@ -144,12 +144,12 @@ class WaitingTest {
     RecordingSink<SyncResult> a = mine.callAtLeast(2, "a", "b", "c");
     RecordingSink<SyncResult> b = other.callAtLeast(2, "b", "a", "c");
     time.advance(TestProcess.TIMEOUT.minus(MOMENT));
-    mine.look();
+    mine.poll();
     assertThat(a.waits()).isTrue();
 
     time.advance(MOMENT);
-    mine.look();
-    other.look();
+    mine.poll();
+    other.poll();
     assertThat(a.result().outcome()).isEqualTo(SyncOutcome.FORCED);
     assertThat(a.result().missing()).containsExactly("c");
     assertThat(b.result().outcome()).isEqualTo(SyncOutcome.FORCED);
@@ -160,10 +160,10 @@ class WaitingTest {
     RecordingSink<SyncResult> a = mine.call("a", "b");
     time.advance(TestProcess.TIMEOUT);
     store.failBefore("append");
-    mine.look();
+    mine.poll();
     assertThat(a.waits()).isTrue();
 
-    mine.look();
+    mine.poll();
     assertThat(a.result().outcome()).isEqualTo(SyncOutcome.TIMED_OUT);
   }
 
@@ -177,10 +177,10 @@ class WaitingTest {
 
     RecordingSink<SyncResult> b = far.call("b", "a", "c");
     elsewhere.advance(TestProcess.TIMEOUT.minus(MOMENT));
-    far.look();
+    far.poll();
     assertThat(b.waits()).isTrue();
     elsewhere.advance(MOMENT);
-    far.look();
+    far.poll();
     assertThat(b.result().outcome()).isEqualTo(SyncOutcome.TIMED_OUT);
     assertThat(b.result().missing()).containsExactly("c");
   }
@@ -193,7 +193,7 @@ class WaitingTest {
     time.advance(TestProcess.TIMEOUT);
 
     new TestProcess("new", store.plain(), time).run(new IsOpenOperation());
-    far.look();
+    far.poll();
     assertThat(a.result().outcome()).isEqualTo(SyncOutcome.TIMED_OUT);
   }
 
@@ -282,7 +282,7 @@ class WaitingTest {
     RecordingSink<SyncResult> a = durable.call("a", "b");
     other.call("b", "a").result();
 
-    durable.look();
+    durable.poll();
     assertThat(a.result().success()).isTrue();
     assertThat(store.calls("sync")).isZero();
   }
@@ -301,7 +301,7 @@ class WaitingTest {
     assertThat(mine.call("b", "a").result().success()).isTrue();
     assertThat(mine.notified()).containsExactly("other");
     assertThat(content.records(Ended.class)).isEmpty();
-    other.look();
+    other.poll();
     assertThat(a.result().success()).isTrue();
     assertThat(content.records(Ended.class)).hasSize(1);
   }
@@ -314,7 +314,7 @@ class WaitingTest {
     RecordingSink<SyncResult> a = mine.call("a", others);
     time.advance(TestProcess.TIMEOUT);
 
-    mine.look();
+    mine.poll();
     assertThat(a.result().outcome()).isEqualTo(SyncOutcome.TIMED_OUT);
     assertThat(a.result().missing()).hasSize(1500);
     assertThat(content.records(Ended.class)).isEmpty();

@@ -18,7 +18,7 @@ final class FindJournal {
   void one() {
     switch (me.at) {
       case OPEN -> open();
-      case LOOK -> {
+      case READ_OPENED -> {
         me.seen = shelf.tape(me.held);
         me.at = Stage.TOMB;
       }
@@ -51,7 +51,7 @@ final class FindJournal {
 
   private void open() {
     me.held = shelf.standing;
-    me.at = me.holdsNothing() ? Stage.TOMB : Stage.LOOK;
+    me.at = me.holdsNothing() ? Stage.TOMB : Stage.READ_OPENED;
   }
 
   private void judge() {

@@ -65,7 +65,7 @@ final class Losses {
 
   private static boolean gone(World world, Generation open, String agent) {
     return processesOf(world, agent).anyMatch(actor -> actor.diedIn.equals(open.nonce()))
-        && (!world.scenario.variant().looksBeforeItCallsLost() || !lives(world, agent));
+        && (!world.scenario.variant().checksBeforeItCallsLost() || !lives(world, agent));
   }
 
   private static boolean lives(World world, String agent) {

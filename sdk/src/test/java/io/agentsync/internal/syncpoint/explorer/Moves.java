@@ -44,8 +44,8 @@ final class Moves {
       return;
     }
     if (!cannotBegin(actor)
-        && !(looksInVain(actor) && !(world.scenario.fine() && world.scenario.moves()))) {
-      atRest &= looksInVain(actor);
+        && !(pollFindsNothing(actor) && !(world.scenario.fine() && world.scenario.moves()))) {
+      atRest &= pollFindsNothing(actor);
       add(actor, null, (after, me) -> new ProcessSteps(after, me).step());
     }
     if (world.scenario.endsOverdue(actor)) {
@@ -115,7 +115,7 @@ final class Moves {
         || shelf.tape(shelf.standing).fold().newest().filter(last -> !last.open()).isEmpty();
   }
 
-  private boolean looksInVain(Actor actor) {
+  private boolean pollFindsNothing(Actor actor) {
     return actor.at == Stage.WAIT
         && world.shelf.standing == actor.held
         && actor.operation instanceof JoinOperation join

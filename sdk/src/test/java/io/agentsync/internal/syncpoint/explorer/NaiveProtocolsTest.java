@@ -87,7 +87,7 @@ class NaiveProtocolsTest {
   void naive_sp13_isCaught() {
     isCaught(
         Scenario.of("lost agent", two(1)).withLostAgent(),
-        Variant.LOSES_WITHOUT_LOOKING,
+        Variant.LOSES_WITHOUT_CHECKING,
         TheLostAreGone.class);
     isCaught(
         Scenario.of("lost agent", three(1)).withLostAgent(),
@@ -125,8 +125,8 @@ class NaiveProtocolsTest {
   }
 
   @Test
-  void regression_lastLookReadsOn() {
-    isCaught(cleanup(), Variant.LOOKS_BACK_WITHOUT_READING, NothingIsMissed.class);
+  void regression_lastCheckReadsOn() {
+    isCaught(cleanup(), Variant.CHECKS_BACK_WITHOUT_READING, NothingIsMissed.class);
   }
 
   @Test

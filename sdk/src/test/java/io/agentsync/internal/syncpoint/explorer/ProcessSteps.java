@@ -45,10 +45,10 @@ final class ProcessSteps {
   private void one() {
     switch (me.at) {
       case IDLE -> begin();
-      case OPEN, LOOK, TOMB, TAKE, MOVE -> findJournal.one();
+      case OPEN, READ_OPENED, TOMB, TAKE, MOVE -> findJournal.one();
       case READ, WAIT -> read();
-      case STANDS, CHECK -> lookWhetherItStands();
-      case LAST -> lastLook();
+      case STANDS, CHECK -> checkThatItIsCurrent();
+      case LAST -> lastCheck();
       case CREATE -> create();
       case FIRST -> first();
       case WRITE -> write();
@@ -96,12 +96,12 @@ final class ProcessSteps {
         && me.point().generation(join.waitsFor()).filter(Generation::open).isPresent();
   }
 
-  private void lookWhetherItStands() {
+  private void checkThatItIsCurrent() {
     boolean closed = !me.holdsNothing() && me.seen.fold().removed().isPresent();
     if (closed) {
-      lastLook();
+      lastCheck();
     } else if (!me.holdsNothing() && shelf.standing != me.held) {
-      if (variant.readsBeforeLastLook()) {
+      if (variant.readsBeforeLastCheck()) {
         me.at = Stage.LAST;
       } else {
         tellOrLeave();
@@ -117,7 +117,7 @@ final class ProcessSteps {
     }
   }
 
-  private void lastLook() {
+  private void lastCheck() {
     me.seen = shelf.tape(me.held);
     tellOrLeave();
   }

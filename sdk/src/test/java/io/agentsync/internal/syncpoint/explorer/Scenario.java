@@ -125,7 +125,7 @@ record Scenario(
     return switch (actor.at) {
       case TOMB -> !moves();
       case AGAIN, DOUBT -> !moves() || !fine;
-      case LOOK, FIRST -> !fine && moves();
+      case READ_OPENED, FIRST -> !fine && moves();
       case STANDS -> actor.holdsNothing() || (!moves() && !endsWhatItFinds(actor));
       case CHECK -> (!moves() || !fine) && !endsWhatItFinds(actor);
       case LAST -> !fine;

@@ -4,7 +4,7 @@ package io.agentsync.internal.syncpoint.explorer;
 enum Stage {
   IDLE("calls, and"),
   OPEN("opens the current journal"),
-  LOOK("reads what it has opened"),
+  READ_OPENED("reads what it has opened"),
   TOMB("reads the tombstone"),
   TAKE("writes the tombstone of a journal"),
   MOVE("archives the journal"),

@@ -34,7 +34,7 @@ enum Variant {
    * A process does not read its journal once more after that was archived. The history, which would
    * show the missed records, is pruned.
    */
-  LOOKS_BACK_WITHOUT_READING,
+  CHECKS_BACK_WITHOUT_READING,
   /**
    * A process does not read on before it decides that its journal is stale. The history is pruned,
    * too.
@@ -51,7 +51,7 @@ enum Variant {
   /** An agent that its process executes again does not begin at the first round (SP-4). */
   REMEMBERS_EXECUTIONS,
   /** A process that has once found an agent gone ends the wait later without another look. */
-  LOSES_WITHOUT_LOOKING,
+  LOSES_WITHOUT_CHECKING,
   /** An agent is lost although it has arrived by then (SP-13). */
   LOSES_WHO_STANDS,
   /** Agents go on at the deadline although too few of them are left by then (SP-20). */
@@ -88,13 +88,13 @@ enum Variant {
     return this != REMEMBERS_EXECUTIONS;
   }
 
-  boolean looksBeforeItCallsLost() {
-    return this != LOSES_WITHOUT_LOOKING;
+  boolean checksBeforeItCallsLost() {
+    return this != LOSES_WITHOUT_CHECKING;
   }
 
   List<EndedGeneration> recalled(List<EndedGeneration> past) {
     return switch (this) {
-      case FORGETS_THE_PAST, LOOKS_BACK_WITHOUT_READING, DOUBTS_WITHOUT_READING -> List.of();
+      case FORGETS_THE_PAST, CHECKS_BACK_WITHOUT_READING, DOUBTS_WITHOUT_READING -> List.of();
       default -> past;
     };
   }
@@ -107,8 +107,8 @@ enum Variant {
     return this != LEAVES_NOTHING && this != RESTARTS_AT_ONE;
   }
 
-  boolean readsBeforeLastLook() {
-    return this != LOOKS_BACK_WITHOUT_READING;
+  boolean readsBeforeLastCheck() {
+    return this != CHECKS_BACK_WITHOUT_READING;
   }
 
   boolean readsBeforeItDoubts() {

@@ -26,9 +26,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** One connection to the server, set up as the promises need it. For one thread at a time. */
-final class Link implements AutoCloseable {
+final class DatabaseConnection implements AutoCloseable {
 
-  private static final Logger LOG = LoggerFactory.getLogger(Link.class);
+  private static final Logger LOG = LoggerFactory.getLogger(DatabaseConnection.class);
   private static final int OLDEST_SERVER = 14;
 
   /** Roles and servers may have other defaults. Plans made for empty tables must hold later. */
@@ -60,14 +60,14 @@ final class Link implements AutoCloseable {
     T read(ResultSet row) throws SQLException;
   }
 
-  private final Connection connection;
+  private final Connection jdbc;
   private final Map<String, PreparedStatement> statements = new HashMap<>();
 
   /** When the running statement was sent, by {@link System#nanoTime}; 0 if none runs. */
   private volatile long sentAt;
 
-  private Link(Connection connection) {
-    this.connection = connection;
+  private DatabaseConnection(Connection jdbc) {
+    this.jdbc = jdbc;
   }
 
   /**
@@ -76,7 +76,8 @@ final class Link implements AutoCloseable {
    *
    * @param silence after which the server counts as lost
    */
-  static Link open(DatabaseLocation location, long key, Duration silence) throws SQLException {
+  static DatabaseConnection open(DatabaseLocation location, long key, Duration silence)
+      throws SQLException {
     // The driver would let one silent server use up the time of all.
     List<Server> servers = location.servers();
     for (Server server : servers.subList(0, servers.size() - 1)) {
@@ -91,7 +92,7 @@ final class Link implements AutoCloseable {
     return open(location, servers.get(servers.size() - 1), key, silence, silence);
   }
 
-  private static Link open(
+  private static DatabaseConnection open(
       DatabaseLocation location, Server server, long key, Duration toLogIn, Duration silence)
       throws SQLException {
     Properties settings = new Properties();
@@ -103,27 +104,26 @@ final class Link implements AutoCloseable {
     settings.setProperty("socketFactory", QuickSockets.class.getName());
     settings.setProperty("targetServerType", "primary");
     settings.setProperty("ApplicationName", "agent-sync " + Machine.pid());
-    Connection connection =
-        Objects.requireNonNull(new Driver().connect(location.url(server), settings));
-    Link link = new Link(connection);
+    Connection jdbc = Objects.requireNonNull(new Driver().connect(location.url(server), settings));
+    DatabaseConnection connection = new DatabaseConnection(jdbc);
     try {
-      connection.setNetworkTimeout(Runnable::run, (int) Math.max(1_000, silence.toMillis()));
-      link.setUp(location, key);
-      return link;
+      jdbc.setNetworkTimeout(Runnable::run, (int) Math.max(1_000, silence.toMillis()));
+      connection.setUp(location, key);
+      return connection;
     } catch (SQLException | RuntimeException e) {
-      link.close();
+      connection.close();
       throw e;
     }
   }
 
   private void setUp(DatabaseLocation location, long key) throws SQLException {
-    if (!is("SELECT pg_backend_pid() = ?", connection.unwrap(PGConnection.class).getBackendPID())) {
+    if (!is("SELECT pg_backend_pid() = ?", jdbc.unwrap(PGConnection.class).getBackendPID())) {
       throw new StoreException(
           location.text(),
           "is a connection pooler such as PgBouncer, which in transaction mode loses locks and notifications. Name the port of PostgreSQL itself",
           null);
     }
-    int version = connection.getMetaData().getDatabaseMajorVersion();
+    int version = jdbc.getMetaData().getDatabaseMajorVersion();
     if (version < OLDEST_SERVER) {
       throw new StoreException(
           location.text(),
@@ -147,7 +147,7 @@ final class Link implements AutoCloseable {
   <T> List<T> query(String sql, Row<T> reader, Object... values) throws SQLException {
     PreparedStatement statement = statements.get(sql);
     if (statement == null) {
-      statement = connection.prepareStatement(sql);
+      statement = jdbc.prepareStatement(sql);
       statements.put(sql, statement);
     }
     for (int i = 0; i < values.length; i++) {
@@ -187,7 +187,7 @@ final class Link implements AutoCloseable {
   /** Waits for notifications, and returns their texts. */
   String notifications(long nanos) throws SQLException {
     int millis = (int) (nanos / 1_000_000 + 2);
-    return Stream.of(connection.unwrap(PGConnection.class).getNotifications(millis))
+    return Stream.of(jdbc.unwrap(PGConnection.class).getNotifications(millis))
         .map(PGNotification::getParameter)
         .collect(Collectors.joining());
   }
@@ -203,7 +203,7 @@ final class Link implements AutoCloseable {
   /** Closes the socket; any thread may call this. */
   void abort() {
     try {
-      connection.abort(Runnable::run);
+      jdbc.abort(Runnable::run);
     } catch (SQLException e) {
       LOG.debug("cannot abort a connection", e);
     }
@@ -212,7 +212,7 @@ final class Link implements AutoCloseable {
   @Override
   public void close() {
     try {
-      connection.close();
+      jdbc.close();
     } catch (SQLException e) {
       LOG.debug("cannot close a connection", e);
     }

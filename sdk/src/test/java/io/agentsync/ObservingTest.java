@@ -25,7 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Waiting at a sync point without taking part. */
 @Timeout(60)
-class OnlookingTest {
+class ObservingTest {
 
   private static final Set<String> AB = Set.of("a", "b");
   private static final Duration LONG = Duration.ofSeconds(50);
@@ -33,17 +33,17 @@ class OnlookingTest {
 
   @TempDir private Path directory;
   private AgentSynchronizer sync;
-  private AgentSynchronizer looking;
+  private AgentSynchronizer observer;
 
   @BeforeEach
   void open() {
     sync = AgentSynchronizer.open(directory);
-    looking = AgentSynchronizer.open(directory);
+    observer = AgentSynchronizer.open(directory);
   }
 
   @AfterEach
   void close() {
-    looking.close();
+    observer.close();
     sync.close();
   }
 
@@ -51,14 +51,15 @@ class OnlookingTest {
   void anOutcomeThatIsThereIsToldAtOnce() throws Exception {
     meet("p");
 
-    assertThat(looking.awaitSyncPoint("p").outcome()).isEqualTo(SyncOutcome.COMPLETED);
-    assertThat(looking.awaitSyncPoint("p", SOON).orElseThrow().arrived()).containsExactly("a", "b");
+    assertThat(observer.awaitSyncPoint("p").outcome()).isEqualTo(SyncOutcome.COMPLETED);
+    assertThat(observer.awaitSyncPoint("p", SOON).orElseThrow().arrived())
+        .containsExactly("a", "b");
   }
 
   @Test
   void anObserverReceivesTheOutcomeAndChangesNothing() throws Exception {
     CompletableFuture<SyncResult> a = sync.joinOrCreateSyncPoint("p", "a", AB);
-    FutureTask<SyncResult> seen = start(() -> looking.awaitSyncPoint("p"));
+    FutureTask<SyncResult> seen = start(() -> observer.awaitSyncPoint("p"));
     sync.joinOrCreateSyncPoint("p", "b", AB).join();
 
     assertThat(seen.get(30, TimeUnit.SECONDS).outcome()).isEqualTo(SyncOutcome.COMPLETED);
@@ -80,17 +81,17 @@ class OnlookingTest {
         """,
         StandardOpenOption.APPEND);
 
-    SyncResult seen = looking.awaitSyncPoint("p", LONG).orElseThrow();
+    SyncResult seen = observer.awaitSyncPoint("p", LONG).orElseThrow();
 
     assertThat(seen.outcome()).isEqualTo(SyncOutcome.TIMED_OUT);
     assertThat(seen.missing()).containsExactly("b");
   }
 
   @Test
-  void aPatienceThatIsOverChangesNothing() throws Exception {
+  void anExpiredWaitChangesNothing() throws Exception {
     CompletableFuture<SyncResult> a = sync.joinOrCreateSyncPoint("p", "a", AB, LONG);
 
-    assertThat(looking.awaitSyncPoint("p", SOON)).isEmpty();
+    assertThat(observer.awaitSyncPoint("p", SOON)).isEmpty();
 
     sync.joinOrCreateSyncPoint("p", "b", AB).join();
     assertThat(a.join().success()).isTrue();
@@ -100,7 +101,7 @@ class OnlookingTest {
   void theNewestGenerationAtTheCallIsTheOneThatIsWaitedFor() throws Exception {
     meet("p");
     CompletableFuture<SyncResult> unused = sync.joinOrCreateSyncPoint("p", "a", AB, LONG);
-    FutureTask<SyncResult> seen = start(() -> looking.awaitSyncPoint("p"));
+    FutureTask<SyncResult> seen = start(() -> observer.awaitSyncPoint("p"));
     sync.forceCompleteSync("p", "enough");
 
     SyncResult result = seen.get(30, TimeUnit.SECONDS);
@@ -112,7 +113,7 @@ class OnlookingTest {
   @Test
   void aGenerationThatHasEndedAndGoneAtOnceIsToldAllTheSame() throws Exception {
     CompletableFuture<SyncResult> unused = sync.joinOrCreateSyncPoint("p", "a", AB, LONG);
-    FutureTask<SyncResult> seen = start(() -> looking.awaitSyncPoint("p"));
+    FutureTask<SyncResult> seen = start(() -> observer.awaitSyncPoint("p"));
     sync.forceCompleteSync("p");
     assertThat(sync.cleanupSyncPoint("p")).isTrue();
 
@@ -121,14 +122,14 @@ class OnlookingTest {
 
   @Test
   void anUnknownPointIsUnknown() {
-    assertThatThrownBy(() -> looking.awaitSyncPoint("p"))
+    assertThatThrownBy(() -> observer.awaitSyncPoint("p"))
         .isInstanceOf(UnknownSyncPointException.class);
   }
 
   @Test
   void anInterruptEndsIt() throws Exception {
     CompletableFuture<SyncResult> unused = sync.joinOrCreateSyncPoint("p", "a", AB, LONG);
-    FutureTask<SyncResult> seen = new FutureTask<>(() -> looking.awaitSyncPoint("p"));
+    FutureTask<SyncResult> seen = new FutureTask<>(() -> observer.awaitSyncPoint("p"));
     Thread thread = new Thread(seen);
     thread.start();
     thread.interrupt();
@@ -140,8 +141,8 @@ class OnlookingTest {
   @Test
   void closingEndsIt() throws Exception {
     CompletableFuture<SyncResult> unused = sync.joinOrCreateSyncPoint("p", "a", AB, LONG);
-    FutureTask<Optional<SyncResult>> seen = start(() -> looking.awaitSyncPoint("p", LONG));
-    looking.close();
+    FutureTask<Optional<SyncResult>> seen = start(() -> observer.awaitSyncPoint("p", LONG));
+    observer.close();
 
     try {
       assertThat(seen.get(30, TimeUnit.SECONDS)).isEmpty();

@@ -9,7 +9,7 @@ import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
 /** When a sync point has to be read again without a notification. */
-class NextLookTest {
+class NextPollTest {
 
   private final ManualClock time = new ManualClock("here");
   private final ScriptedStore store = new ScriptedStore();

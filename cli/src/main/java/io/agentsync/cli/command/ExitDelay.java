@@ -4,14 +4,14 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
 /** Delays the exit of an interrupted process until its agent has withdrawn, by 2 s at most. */
-final class WithdrawBeforeExit implements AutoCloseable {
+final class ExitDelay implements AutoCloseable {
 
   private static final long MAXIMUM_MILLIS = 2_000;
 
   private final CountDownLatch withdrawn = new CountDownLatch(1);
   private final Thread hook = new Thread(this::awaitWithdrawal, "sync-diag-withdraw");
 
-  WithdrawBeforeExit() {
+  ExitDelay() {
     Runtime.getRuntime().addShutdownHook(hook);
   }
 

@@ -30,9 +30,9 @@ import org.slf4j.LoggerFactory;
  * very often, a process that has been idle all the while does not listen. Its agents then notice an
  * outcome within a second.
  */
-final class Lifeline implements Runnable {
+final class ReconnectingLivenessConnection implements Runnable {
 
-  private static final Logger LOG = LoggerFactory.getLogger(Lifeline.class);
+  private static final Logger LOG = LoggerFactory.getLogger(ReconnectingLivenessConnection.class);
   private static final long RETRY_NANOS = Duration.ofMillis(500).toNanos();
 
   private static final long OFTEN_NANOS = Duration.ofMillis(50).toNanos();
@@ -44,9 +44,9 @@ final class Lifeline implements Runnable {
   private final Database database;
   private final Duration interval;
   private final Database.Work<Long> sign;
-  private final Thread thread = Threads.daemon("agent-sync-lifeline", this);
+  private final Thread thread = Threads.daemon("agent-sync-liveness", this);
   private final Set<QueuedNotifier> notifiers = ConcurrentHashMap.newKeySet();
-  private volatile @Nullable Link link;
+  private volatile @Nullable DatabaseConnection connection;
   private volatile long activeAt = System.nanoTime();
   private volatile @Nullable JournalName written;
   private volatile boolean closed;
@@ -56,7 +56,7 @@ final class Lifeline implements Runnable {
    *
    * @param sign gives a sign of life, and returns how many notifications the store has had
    */
-  Lifeline(Database database, Database.Work<Long> sign) {
+  ReconnectingLivenessConnection(Database database, Database.Work<Long> sign) {
     this.database = database;
     this.sign = sign;
     this.interval = database.location.sessionTimeout().dividedBy(3);
@@ -64,7 +64,7 @@ final class Lifeline implements Runnable {
 
   /** Returns an id that names the channel of this process. Connects at the first call. */
   String newSession() throws SQLException {
-    if (link == null) {
+    if (connection == null) {
       connect();
       thread.start();
     }
@@ -75,9 +75,9 @@ final class Lifeline implements Runnable {
     return SESSION.matcher(id).matches();
   }
 
-  private Link connect() throws SQLException {
-    Link open = Link.open(database.location, process, interval);
-    link = open;
+  private DatabaseConnection connect() throws SQLException {
+    DatabaseConnection open = DatabaseConnection.open(database.location, process, interval);
+    connection = open;
     return open;
   }
 
@@ -85,7 +85,8 @@ final class Lifeline implements Runnable {
   public void run() {
     String failure = "";
     do {
-      try (Link open = failure.isEmpty() ? Objects.requireNonNull(link) : connect()) {
+      try (DatabaseConnection open =
+          failure.isEmpty() ? Objects.requireNonNull(connection) : connect()) {
         failure = "";
         serve(open);
       } catch (SQLException | RuntimeException | OutOfMemoryError e) {
@@ -101,7 +102,7 @@ final class Lifeline implements Runnable {
     } while (!closed);
   }
 
-  private void serve(Link open) throws SQLException {
+  private void serve(DatabaseConnection open) throws SQLException {
     boolean listening = false;
     long count = Long.MAX_VALUE;
     long counted = System.nanoTime();
@@ -177,7 +178,7 @@ final class Lifeline implements Runnable {
 
   void close() {
     closed = true;
-    Optional.ofNullable(link).ifPresent(Link::abort);
+    Optional.ofNullable(connection).ifPresent(DatabaseConnection::abort);
     LockSupport.unpark(thread);
   }
 }
