@@ -275,7 +275,7 @@
                 <transformer implementation="org.apache.maven.plugins.shade.resource.ManifestResourceTransformer">
                   <mainClass>io.agentsync.cli.Main</mainClass>
                   <manifestEntries>
-                    <!-- For stores of its kind: docs/decisions.md -->
+                    <!-- For stores of its kind: docs/internals/decisions.md -->
                     <Class-Path>sync-diag-postgresql.jar sync-diag-zookeeper.jar</Class-Path>
                     <Implementation-Title>sync-diag</Implementation-Title>
                     <Implementation-Version>${project.version}</Implementation-Version>

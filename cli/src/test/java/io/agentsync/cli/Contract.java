@@ -9,10 +9,10 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** The tables of {@code docs/contract.md}. */
+/** The tables of {@code docs/internals/contract.md}. */
 final class Contract {
 
-  static final Path PAGE = Path.of("..", "docs", "contract.md");
+  static final Path PAGE = Path.of("..", "docs", "internals", "contract.md");
 
   private static final Pattern CODE = Pattern.compile("`([^`]+)`");
 

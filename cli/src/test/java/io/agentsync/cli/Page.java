@@ -53,7 +53,7 @@ record Page(Path file, List<String> prose, List<Block> blocks) {
   }
 
   private static Stream<Path> pagesIn(String directory) {
-    try (Stream<Path> files = Files.list(ROOT.resolve(directory))) {
+    try (Stream<Path> files = Files.walk(ROOT.resolve(directory))) {
       return files.filter(file -> file.toString().endsWith(".md")).sorted().toList().stream();
     } catch (IOException e) {
       throw new UncheckedIOException(e);

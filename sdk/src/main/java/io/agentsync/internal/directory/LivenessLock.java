@@ -19,8 +19,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.ReentrantLock;
 
 /**
- * Proves that the process of a session is alive or dead, as {@code docs/engines.md} lists it. A
- * process holds a lock on a file for each of its sessions, and the kernel frees it when that
+ * Proves that the process of a session is alive or dead, as {@code docs/internals/engines.md} lists
+ * it. A process holds a lock on a file for each of its sessions, and the kernel frees it when that
  * process ends, whatever ends it.
  *
  * <p>The kernel also frees a lock when its process closes any other descriptor of the file. So a

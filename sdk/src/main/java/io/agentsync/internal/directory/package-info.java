@@ -1,6 +1,6 @@
 /**
- * The embedded engine: a store is a shared directory, without a server. {@code docs/engines.md}
- * lists what it relies on. Only this package writes files.
+ * The embedded engine: a store is a shared directory, without a server. {@code
+ * docs/internals/engines.md} lists what it relies on. Only this package writes files.
  *
  * <ul>
  *   <li><b>How a record gets to the disk:</b> {@link

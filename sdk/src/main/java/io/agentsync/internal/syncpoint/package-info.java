@@ -13,7 +13,7 @@
  *
  * <p>This package is pure: no clock, thread, file or randomness. So a test can explore every order
  * of steps of several processes. The numbered rules (such as J-7) are those of {@code
- * docs/rules.md}.
+ * docs/internals/rules.md}.
  */
 @NullMarked
 package io.agentsync.internal.syncpoint;
