@@ -1,9 +1,9 @@
 /**
- * Sync points for agents in any number of processes.
+ * Barriers across processes: agents wait for each other at named sync points.
  *
- * <p>Start with {@link io.agentsync.AgentSynchronizer}.
+ * <p>The package {@link io.agentsync} explains the concepts, and {@link io.agentsync.AgentSynchronizer} is the entry point.
  */
-@SuppressWarnings("module") // The tool is a single jar, without a descriptor of its own.
+@SuppressWarnings("module") // sync-diag is a single jar with no module descriptor.
 module io.agentsync {
   requires static transitive org.jspecify;
   requires org.slf4j;
@@ -18,7 +18,7 @@ module io.agentsync {
   exports io.agentsync.model.text to
       io.agentsync.cli;
 
-  // Engines shares the same with engines on the class path.
+  // The Engines class exports the same packages to engines on the class path.
   exports io.agentsync.internal.engine to
       agent.sync.postgresql,
       agent.sync.zookeeper;

@@ -24,19 +24,55 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An agent that takes part. Until it is closed it is registered, so that others see it alive, and
- * where it waits.
+ * A named participant that waits for other agents at sync points. This is the recommended way to
+ * use the library.
+ *
+ * <p>A sync point is a named, reusable barrier across processes. Each call to {@link #meet} arrives
+ * at one and blocks until the rest of the team has arrived too. Every member of the team runs code
+ * like this, usually in its own process:
  *
  * <pre>{@code
  * try (AgentSynchronizer sync = AgentSynchronizer.open(Path.of("shared-state"));
  *     Agent writer = sync.agent("writer").with("critic", "editor").join()) {
- *   writer.meet("collected");
- *   Map<String, Draft> drafts = writer.at("written").exchange(draft, Draft.class);
- *   writer.at("checked").only("critic").within(Duration.ofMinutes(5)).meet();
+ *   for (int round = 1; round <= 3; round++) {
+ *     writer.doing("writing draft " + round);
+ *     writer.meet("drafted"); // Each round is a new generation of the sync point.
+ *   }
  * }
  * }</pre>
  *
- * <p>Only one agent of a name can take part in a store at a time. Safe for any number of threads.
+ * <p>Use {@link #at} to change the team or the timeout for one arrival, or to exchange data:
+ *
+ * <pre>{@code
+ * writer.at("checked").only("critic").within(Duration.ofMinutes(5)).meet();
+ *
+ * record Draft(String title, int words) {}
+ * Map<String, Draft> drafts = writer.at("written").exchange(new Draft("Intro", 800), Draft.class);
+ * }</pre>
+ *
+ * <p><b>Failures.</b> A wait fails if its deadline passes (after 30 seconds by default), if a
+ * missing agent dies and is not restarted in time, or if the generation is aborted. Every waiting
+ * agent then gets a {@link SyncFailedException} that explains the cause. To retry, call {@code
+ * meet} again. If an agent's own work fails, it should report that, so that the others do not have
+ * to wait for the deadline:
+ *
+ * <pre>{@code
+ * try {
+ *   Files.writeString(Path.of("draft.md"), "# Intro");
+ * } catch (IOException e) {
+ *   writer.at("drafted").fail(e.getMessage());
+ *   throw e;
+ * }
+ * writer.meet("drafted");
+ * }</pre>
+ *
+ * <p><b>Registration.</b> From {@link Builder#join} until {@link #close}, the agent is listed in
+ * the {@linkplain SynchronizedAgentRegistry registry}, which shows whether it is running and where
+ * it is waiting. Only one agent at a time can use a given name in a store. This applies within a
+ * process and across runs as well.
+ *
+ * <p>This class is thread-safe. The {@linkplain io.agentsync package documentation} explains
+ * generations, deadlines, outcomes and runs.
  */
 public final class Agent implements AutoCloseable {
 
@@ -54,32 +90,44 @@ public final class Agent implements AutoCloseable {
     this.lease = lease;
   }
 
-  /** Returns its id in the registry and at sync points. */
+  /** Returns the agent's name, which is its ID in the registry and at sync points. */
   public String name() {
     return name;
   }
 
-  /** Meets the other agents at a sync point; see {@link Arrival#meet}. */
+  /**
+   * Arrives at a sync point and blocks until the agents named in {@link Builder#with} have arrived
+   * too. This is shorthand for {@code at(syncId).meet()}; see {@link Arrival#meet}.
+   *
+   * @throws SyncFailedException if the wait fails
+   * @throws InterruptedException if the thread is interrupted, which withdraws the arrival
+   */
   public SyncResult meet(String syncId) throws InterruptedException {
     return at(syncId).meet();
   }
 
-  /** Prepares an arrival at a sync point that differs from {@link #meet(String)}. */
+  /**
+   * Prepares an arrival with its own team, timeout or payload. The agent does not arrive until you
+   * call {@code meet}, {@code meetAsync}, {@code exchange} or {@code fail} on the returned object.
+   */
   public Arrival at(String syncId) {
-    return new Arrival(this, Names.require("sync point id", syncId));
+    return new Arrival(this, Names.require("sync point ID", syncId));
   }
 
   /**
-   * Shows in the registry what the agent is doing.
+   * Reports what the agent is doing. The text appears in the registry and in diagnoses.
    *
-   * @param action truncated after 4,000 characters; null counts as empty
+   * @param action a short description, truncated after 4,000 characters; null is treated as empty
    */
   public void doing(@Nullable String action) {
     requireOpen();
     lease.update(AgentStatus.ACTIVE, FreeText.action(action));
   }
 
-  /** Withdraws the arrivals that still wait, and deregisters the agent. Further calls fail. */
+  /**
+   * Withdraws any arrivals that are still waiting and deregisters the agent. A closed agent can no
+   * longer arrive or report an action. Closing it again has no effect.
+   */
   @Override
   public void close() {
     if (closed.compareAndSet(false, true)) {
@@ -102,12 +150,15 @@ public final class Agent implements AutoCloseable {
   private void requireOpen() {
     if (closed.get()) {
       throw new AgentSyncException(
-          "The agent %s on %s has been closed. Join again."
+          "Agent \"%s\" in %s has been closed. Create a new one with agent(...).join()."
               .formatted(name, synchronizer.location()));
     }
   }
 
-  /** Collects the settings of an agent; not safe for several threads. */
+  /**
+   * Configures and registers an {@link Agent}. Obtain a builder from {@link
+   * AgentSynchronizer#agent}. This class is not thread-safe.
+   */
   public static final class Builder {
     private final AgentSynchronizer synchronizer;
     private final String name;
@@ -117,10 +168,13 @@ public final class Agent implements AutoCloseable {
 
     Builder(AgentSynchronizer synchronizer, String name) {
       this.synchronizer = synchronizer;
-      this.name = Names.require("agent id", name);
+      this.name = Names.require("agent ID", name);
     }
 
-    /** Sets the role that the registry shows; by default, the one it was registered with. */
+    /**
+     * Sets the role shown in the registry. By default, an agent that is already registered keeps
+     * its role.
+     */
     public Builder role(String value) {
       this.role = Arguments.require("role", value);
       return this;
@@ -128,7 +182,7 @@ public final class Agent implements AutoCloseable {
 
     /**
      * Sets the capabilities by which {@link SynchronizedAgentRegistry#getAgentsWithSyncCapability}
-     * finds it; by default, those it was registered with.
+     * finds the agent. By default, an agent that is already registered keeps its capabilities.
      */
     public Builder capabilities(String... names) {
       this.capabilities =
@@ -136,16 +190,20 @@ public final class Agent implements AutoCloseable {
       return this;
     }
 
-    /** Names the agents that it meets, unless an arrival names others. */
+    /**
+     * Sets the agents to wait for at every sync point, unless {@link Arrival#only} overrides them.
+     * The list may include this agent, so the whole team can share one list.
+     */
     public Builder with(String... agents) {
       this.others = named(agents);
       return this;
     }
 
     /**
-     * Registers the agent. It begins as if its process had just been started.
+     * Registers the agent and returns it, without waiting for other agents. The agent starts as if
+     * its process had just been launched; see {@link AgentSynchronizer#beginAnew}.
      *
-     * @throws io.agentsync.model.AgentConflictException if an agent of this name takes part already
+     * @throws io.agentsync.model.AgentConflictException if another agent is using the name
      */
     public Agent join() {
       AgentLease lease = synchronizer.registry().lease(name, role, capabilities);
@@ -160,7 +218,7 @@ public final class Agent implements AutoCloseable {
     }
   }
 
-  /** One arrival at a sync point; not safe for several threads. */
+  /** One arrival at a sync point, prepared by {@link Agent#at}. This class is not thread-safe. */
   public static final class Arrival {
     private final Agent agent;
     private final String syncId;
@@ -173,33 +231,40 @@ public final class Agent implements AutoCloseable {
       this.others = agent.others;
     }
 
-    /** Meets only these agents. */
+    /** Waits for these agents instead of the ones named in {@link Builder#with}. */
     public Arrival only(String... agents) {
       this.others = named(agents);
       return this;
     }
 
     /**
-     * Sets the maximum time from the first arrival until all agents have arrived. The shortest one
-     * of all agents ends the wait for all.
+     * Sets the timeout for this arrival. Each agent's timeout starts when it arrives, and the first
+     * one to expire ends the wait for everyone.
+     *
+     * @throws InvalidRequestException if the timeout is shorter than 1 millisecond or longer than
+     *     10 years
      */
     public Arrival within(Duration timeout) {
       options.timeout(timeout);
       return this;
     }
 
-    /** Passes a value to the other agents; see {@link SyncOptions.Builder#payload}. */
+    /** Attaches a payload for the other agents; see {@link SyncOptions.Builder#payload}. */
     public Arrival bring(Object payload) {
       options.payload(payload);
       return this;
     }
 
     /**
-     * Arrives, and blocks until all agents have arrived. Declares that the agent arrives nowhere
-     * else meanwhile, so that deadlocks can be proven; if it does, use {@link #meetAsync}.
+     * Arrives, blocks until the generation ends, and returns the result if it is a success.
      *
-     * @throws SyncFailedException if they have not, with the result
-     * @throws InterruptedException if the thread was interrupted; the arrival is withdrawn
+     * <p>Deadlock detection assumes that the agent does not arrive at another sync point while this
+     * call is blocked. To wait at several sync points at the same time, use {@link #meetAsync}.
+     *
+     * @throws SyncFailedException if the outcome is neither {@code COMPLETED} nor {@code FORCED}
+     * @throws InvalidRequestException if neither {@link Builder#with} nor {@link #only} has named
+     *     any agents
+     * @throws InterruptedException if the thread is interrupted, which withdraws the arrival
      */
     public SyncResult meet() throws InterruptedException {
       SyncResult result = arriveAndWait();
@@ -210,12 +275,12 @@ public final class Agent implements AutoCloseable {
     }
 
     /**
-     * Reports that the agent's own part has failed. All agents that wait there get the outcome
-     * {@code ABORTED} at once, and find the reason in {@link SyncResult#payloads}.
+     * Reports that this agent's own work has failed, which ends the generation immediately. The
+     * waiting agents receive {@code ABORTED}, with the reason as this agent's {@linkplain
+     * SyncResult#payloads payload}. This call returns that result instead of throwing it.
      *
-     * @param reason may be null, as the message of an exception often is; truncated after 16,000
-     *     characters
-     * @return the result of the generation
+     * @param reason what went wrong, truncated after 16,000 characters; may be null, so it is safe
+     *     to pass the message of an exception
      */
     public SyncResult fail(@Nullable String reason) throws InterruptedException {
       options.status(ArrivalStatus.FAILED).payload(reason == null ? "no reason given" : reason);
@@ -223,11 +288,11 @@ public final class Agent implements AutoCloseable {
     }
 
     /**
-     * Arrives without blocking.
+     * Arrives without blocking, and returns a future that completes when the generation ends.
+     * Canceling the future withdraws the arrival.
      *
-     * @return completes when the generation ends, also if it fails: {@link SyncResult#orThrow}
-     *     continues only after a success, as {@link #meet} does. Cancelling it withdraws the
-     *     arrival
+     * <p>The future completes normally even if the generation fails. To continue only after a
+     * success, add {@code thenApply(SyncResult::orThrow)}.
      */
     public CompletableFuture<SyncResult> meetAsync() {
       agent.requireOpen();
@@ -238,14 +303,16 @@ public final class Agent implements AutoCloseable {
     }
 
     /**
-     * Passes a value to the other agents, and returns the values of all that have passed one, by
-     * agent. Blocks and fails as {@link #meet} does.
+     * Arrives with a payload, waits as {@link #meet} does, and returns the payloads by agent name.
+     * The map includes this agent's payload and omits agents that sent none.
      *
-     * <p>Values travel as JSON. A named module opens the package of their class to {@code
-     * io.agentsync} and {@code tools.jackson.databind}.
+     * <p>Payloads are stored as JSON. A named module must open the package of the payload class to
+     * {@code io.agentsync} and {@code tools.jackson.databind}.
      *
-     * @param type the type of all values, such as a record
-     * @throws AgentSyncException if an agent has passed a value of another type
+     * @param type the class of every agent's payload, such as a record
+     * @throws SyncFailedException if the wait fails
+     * @throws AgentSyncException if a payload cannot be converted to {@code type}
+     * @throws InterruptedException if the thread is interrupted, which withdraws the arrival
      */
     public <T> Map<String, T> exchange(T value, Class<T> type) throws InterruptedException {
       Arguments.require("type", type);
@@ -267,7 +334,7 @@ public final class Agent implements AutoCloseable {
     private Set<String> others() {
       if (others.isEmpty()) {
         throw new InvalidRequestException(
-            "%s would meet no other agent at %s: name them by with(...) or only(...)."
+            "Agent \"%s\" has no other agents to wait for at \"%s\". Name them in with(...) or only(...)."
                 .formatted(agent.name, syncId));
       }
       return others;
@@ -276,7 +343,7 @@ public final class Agent implements AutoCloseable {
 
   private static Set<String> named(String... agents) {
     List<String> names = asList("agents", agents);
-    Names.requireAll("agent id", names);
+    Names.requireAll("agent ID", names);
     return Set.copyOf(names);
   }
 

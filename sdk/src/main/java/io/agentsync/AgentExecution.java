@@ -18,11 +18,16 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Runs the stages of an agent once, and handles their failures. */
+/** Runs the life cycle of a {@link SynchronizedAgent} once, and handles a failure at any stage. */
 final class AgentExecution {
 
+  /** Keeps a long exception message from flooding the registry and its reports. */
   private static final int LONGEST_ACTION = 1000;
+
+  /** Protects against a chain of exception causes that loops. */
   private static final int MOST_CAUSES = 100;
+
+  /** The delay between attempts to register a name that is in use. */
   private static final long PAUSE_NANOS = Duration.ofSeconds(1).toNanos();
 
   private final SynchronizedAgent agent;
@@ -35,8 +40,8 @@ final class AgentExecution {
   /**
    * Prepares an execution.
    *
-   * @param refusals receives each refusal of the agent's name; throws it if the agent is not to
-   *     wait
+   * @param refusals called each time the agent's name turns out to be in use; rethrows the
+   *     exception if the agent should not wait
    */
   AgentExecution(
       SynchronizedAgent agent,
@@ -94,8 +99,8 @@ final class AgentExecution {
   private void validate() {
     if (!agent.validateConfig()) {
       throw new AgentSyncException(
-          ("The agent %s on %s does not run: its validateConfig() returned false; correct its"
-                  + " configuration, or have validateConfig() throw what is wrong with it.")
+          ("Agent \"%s\" in %s was not started because validateConfig() returned false. Fix its"
+                  + " configuration, or have validateConfig() throw an exception that says what is wrong.")
               .formatted(agent.getName(), synchronizer.location()));
     }
   }
@@ -130,7 +135,9 @@ final class AgentExecution {
     inSpiteOf(failure, () -> updateRegistry(failure));
   }
 
-  /** Deregisters an agent that was stopped; keeps one that failed, for operators to see. */
+  /**
+   * Deregisters an agent that was stopped. One that failed stays registered, for operators to see.
+   */
   private void updateRegistry(Throwable failure) {
     if (stage.equals("registration")) {
       // Another process may hold the name.
@@ -162,7 +169,7 @@ final class AgentExecution {
     }
   }
 
-  /** Keeps the last result of an agent at each sync point, and its waiting calls. */
+  /** Tracks an agent's pending calls and its latest result at each sync point. */
   static final class RememberedResults {
 
     /** By sync point, the newest call first. */

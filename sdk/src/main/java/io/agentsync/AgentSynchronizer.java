@@ -45,21 +45,59 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Synchronizes agents of any number of processes at named sync points, and explains why agents
- * wait.
+ * The entry point of the library: a connection to a store in which agents wait for each other at
+ * sync points.
  *
- * <p>Every agent of a set calls {@link #joinOrCreateSyncPoint} with the same id. When the last one
- * has arrived, all futures complete with the same result. The next calls open the next generation
- * of the sync point.
+ * <p>A sync point is a named barrier across processes. Each use of it is a <em>generation</em>,
+ * which opens with the first arrival and normally ends when all required agents have arrived. It
+ * can also end at its deadline, when an agent fails or dies, or through a repair. Either way, all
+ * of its agents receive the same outcome, and the next arrival opens the next generation. The
+ * {@linkplain io.agentsync package documentation} explains these concepts and compares the three
+ * styles of API.
  *
- * <p>Safe for any number of threads. Futures complete on threads that other agents depend on: pass
- * an executor of your own to dependent stages that block. Nothing is written before the first call
- * that takes part. Methods for an existing sync point throw {@link UnknownSyncPointException}
- * without one, and {@link UnreadableSyncPointException} if all its records are damaged.
+ * <p><b>Creating agents.</b> Most programs open one synchronizer and use it to create an {@link
+ * Agent}:
+ *
+ * <pre>{@code
+ * try (AgentSynchronizer sync =
+ *         AgentSynchronizer.builder().store(Path.of("shared-state")).run("nightly-42").build();
+ *     Agent builder = sync.agent("builder").with("tester").join()) {
+ *   builder.meet("built");
+ * }
+ * }</pre>
+ *
+ * <p><b>Low-level calls.</b> {@link #meet(String, String, Set, SyncOptions) meet} blocks, and
+ * {@link #joinOrCreateSyncPoint(String, String, Set, SyncOptions) joinOrCreateSyncPoint} returns a
+ * future. Both accept all {@link SyncOptions}. They do not register the agent, and they return a
+ * failed generation as a result instead of throwing an exception:
+ *
+ * <pre>{@code
+ * SyncOptions twoOfThree = SyncOptions.builder().quorum(2).timeout(Duration.ofMinutes(5)).build();
+ * SyncResult result = sync.meet("vote", "a", Set.of("a", "b", "c"), twoOfThree);
+ * if (!result.success()) {
+ *   System.err.println(result.outcome() + ", missing: " + result.missing());
+ * }
+ * }</pre>
+ *
+ * <p><b>Diagnosis and repair.</b> Any process can inspect and repair a sync point without
+ * participating in it, as {@code sync-diag} does:
+ *
+ * <pre>{@code
+ * sync.causes().forEach(cause -> System.out.println(cause.message()));
+ * sync.excuseAgent("built", "tester", "the test machine is down");
+ * }</pre>
+ *
+ * <p>Opening a synchronizer and inspecting a store write nothing. Methods that need an existing
+ * sync point throw {@link UnknownSyncPointException} if there is none, and {@link
+ * UnreadableSyncPointException} if all of its records are damaged.
+ *
+ * <p><b>Thread safety.</b> This class is thread-safe, and any number of agents can share one
+ * instance. Futures complete on threads that other agents depend on, so run dependent stages that
+ * block on your own executor.
  */
 public final class AgentSynchronizer implements AutoCloseable {
 
-  /** The default of the maximum time from the first arrival to the end of a generation. */
+  /** The timeout that applies when neither the call nor the builder sets one: 30 seconds. */
   public static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(30);
 
   private final String location;
@@ -73,7 +111,7 @@ public final class AgentSynchronizer implements AutoCloseable {
   private final String operator;
   private final Optional<ListenerThread> listener;
 
-  // Made when first needed, which most agents never do.
+  // Created lazily, because most agents never need them.
   private @Nullable SynchronizedAgentRegistry registry;
   private @Nullable StoreAdmin admin;
 
@@ -97,22 +135,22 @@ public final class AgentSynchronizer implements AutoCloseable {
     }
   }
 
-  /** Opens the default store; see {@link StoreLocation}. */
+  /** Opens the default store, which is chosen as described in {@link StoreLocation}. */
   public static AgentSynchronizer open() {
     return builder().build();
   }
 
-  /** Opens the store in a directory. */
+  /** Opens the store in a directory. The directory is created on the first write. */
   public static AgentSynchronizer open(Path directory) {
     return builder().store(directory).build();
   }
 
-  /** Opens the store at a path or a URI. */
+  /** Opens the store at a path or URI; see {@link SynchronizerBuilder#store(String)}. */
   public static AgentSynchronizer open(String store) {
     return builder().store(store).build();
   }
 
-  /** Returns a builder that holds the defaults. */
+  /** Returns a new builder with the default settings. */
   public static SynchronizerBuilder builder() {
     return new SynchronizerBuilder();
   }
@@ -122,17 +160,17 @@ public final class AgentSynchronizer implements AutoCloseable {
     return location;
   }
 
-  /** Returns the run: the name of the job that its sync points belong to; empty if none is set. */
+  /** Returns the name of the {@linkplain SynchronizerBuilder#run run}, or empty if none is set. */
   public Optional<String> run() {
     return space.run();
   }
 
-  /** Returns whether the location exists, with or without a store. */
+  /** Returns whether the store's location exists, even if no store has been created there yet. */
   public boolean locationExists() {
     return admin().locationExists();
   }
 
-  /** Returns the registry of the same store; it is closed with this synchronizer. */
+  /** Returns the agent registry of this store. It is closed when this synchronizer is closed. */
   public SynchronizedAgentRegistry registry() {
     synchronized (handle) {
       if (registry == null) {
@@ -142,7 +180,10 @@ public final class AgentSynchronizer implements AutoCloseable {
     }
   }
 
-  /** Returns the functions for {@code sync-diag}; their types are not for other modules. */
+  /**
+   * Returns the operations that {@code sync-diag} uses. Their package is not exported to
+   * applications.
+   */
   @SuppressWarnings("exports")
   public StoreAdmin admin() {
     synchronized (handle) {
@@ -153,23 +194,33 @@ public final class AgentSynchronizer implements AutoCloseable {
     }
   }
 
-  /** Prepares an agent that takes part until it is closed. */
+  /**
+   * Returns a builder for an {@link Agent} with the given name.
+   *
+   * @throws InvalidRequestException if the name is not {@linkplain Names valid}
+   */
   public Agent.Builder agent(String name) {
     return new Agent.Builder(this, name);
   }
 
-  /** Declares a sync point with the default options. */
+  /**
+   * Declares a sync point with the default options; see {@link #createSyncPoint(String, Set,
+   * SyncOptions)}.
+   */
   public SyncStatus createSyncPoint(String syncId, Set<String> requiredAgents) {
     return createSyncPoint(syncId, requiredAgents, SyncOptions.none());
   }
 
   /**
-   * Declares a sync point: opens its next generation, which stays {@code READY} without a deadline
-   * until the first agent arrives. Later generations require the same agents. Does nothing if it is
-   * already open with the same set.
+   * Declares a sync point and its required agents in advance. This opens the next generation, which
+   * stays {@code READY}, without a deadline, until the first agent arrives. Later generations
+   * require the same agents. If a generation is already open with the same settings, nothing
+   * changes.
    *
-   * @throws InvalidRequestException if an id is invalid, the set empty, or {@code atLeast} set
-   * @throws io.agentsync.model.SpecConflictException if it is open with another set
+   * @throws InvalidRequestException if an ID is invalid, the set is empty, or {@code atLeast} is
+   *     set
+   * @throws io.agentsync.model.SpecConflictException if a generation is open with a different team,
+   *     quorum or timeout
    */
   public SyncStatus createSyncPoint(
       String syncId, Set<String> requiredAgents, SyncOptions options) {
@@ -181,27 +232,39 @@ public final class AgentSynchronizer implements AutoCloseable {
         .inRun(run());
   }
 
-  /** Joins a sync point with the agents it was declared or last opened with. */
+  /**
+   * Arrives at an existing sync point without blocking, and uses the team that it was declared or
+   * last opened with. If there is no such sync point, the future fails with {@link
+   * UnknownSyncPointException}.
+   */
   public CompletableFuture<SyncResult> joinSyncPoint(String syncId, String agent) {
     return joinSyncPoint(syncId, agent, SyncOptions.none());
   }
 
-  /** As {@link #joinSyncPoint(String, String)}, with options; a quorum has no effect. */
+  /**
+   * Like {@link #joinSyncPoint(String, String)}, with options. A quorum in the options is ignored.
+   */
   public CompletableFuture<SyncResult> joinSyncPoint(
       String syncId, String agent, SyncOptions options) {
     JournalName point = point(syncId);
-    Names.require("agent id", agent);
+    Names.require("agent ID", agent);
     specs.requireRunForRound(options);
     return session().join(handle, point, agent, Optional.empty(), options);
   }
 
-  /** Joins a sync point with the default options, creating it if necessary. */
+  /**
+   * Like {@link #joinOrCreateSyncPoint(String, String, Set, SyncOptions)}, with the default
+   * options.
+   */
   public CompletableFuture<SyncResult> joinOrCreateSyncPoint(
       String syncId, String agent, Set<String> agents) {
     return joinOrCreateSyncPoint(syncId, agent, agents, SyncOptions.none());
   }
 
-  /** Joins a sync point with a timeout, creating it if necessary. */
+  /**
+   * Like {@link #joinOrCreateSyncPoint(String, String, Set, SyncOptions)}, with a timeout as the
+   * only option.
+   */
   public CompletableFuture<SyncResult> joinOrCreateSyncPoint(
       String syncId, String agent, Set<String> agents, Duration timeout) {
     return joinOrCreateSyncPoint(
@@ -209,29 +272,37 @@ public final class AgentSynchronizer implements AutoCloseable {
   }
 
   /**
-   * Joins a sync point, creating it if necessary. The future completes when all agents have
-   * arrived. Each call is for the first generation of which this agent has no outcome yet.
-   * Generations that completed before its process started count only in a run: their outcome is
-   * returned at once.
+   * Arrives at a sync point without blocking, and creates the sync point if necessary. The future
+   * completes when the generation ends, with the same outcome for all agents. It completes normally
+   * even if the generation fails, so check {@link SyncResult#success}.
    *
-   * <p>Giving up withdraws the arrival, unless the generation has ended: cancelling, completing or
-   * timing out the future or the last stage that depends on it, or interrupting the last thread in
-   * {@code get()}.
+   * <p>Each call applies to the first generation whose outcome this agent has not yet received.
+   * Generations that completed before the agent's process started are skipped, except in a run,
+   * where their outcomes are returned immediately.
    *
-   * <p>After a {@code TimeoutException} of {@code get(timeout)} the agent stays arrived: wait again
-   * or cancel. {@code join()} ignores interrupts. A {@code copy()} can be cancelled without giving
-   * up. Java does not connect {@code allOf}, {@code anyOf} and the second future of {@code
-   * thenCombine} with their parts: cancel each call.
+   * <p><b>Giving up.</b> Unless the generation has already ended, the arrival is withdrawn when you
+   * cancel, complete or time out the future or the last stage that depends on it, or when the last
+   * thread blocked in {@code get()} is interrupted. The arrival is <em>not</em> withdrawn in these
+   * cases:
    *
-   * <p>If the store fails, the future completes with an {@link AgentSyncException}. The first call
-   * of a process opens the store, and throws the exception itself if that fails.
+   * <ul>
+   *   <li>{@code get(timeout)} throws a {@code TimeoutException}. Wait again, or cancel the future.
+   *   <li>A thread blocked in {@code join()} is interrupted, because that method ignores
+   *       interrupts.
+   *   <li>You cancel a {@code copy()} of the future.
+   *   <li>You cancel a future made by {@code allOf} or {@code anyOf}, or by a {@code thenCombine}
+   *       that took this future as its argument. Cancel each call separately.
+   * </ul>
    *
-   * @param agents the required agents; {@code agent} is added if it is missing. If the open
-   *     generation requires more agents, it waits for all of them; if it does not require all of
-   *     these, the result is {@code MISMATCH}
-   * @return completes when the generation ends, with the same outcome for all agents
-   * @throws InvalidRequestException if an id is invalid, the set is empty, or a round is named
-   *     outside of a run
+   * <p>If the store fails, the future completes exceptionally with an {@link AgentSyncException}.
+   * The first call in a process opens the store, and throws that exception directly if it cannot.
+   *
+   * @param agent the ID of the arriving agent
+   * @param agents the required agents, to which {@code agent} is added if necessary. If the open
+   *     generation requires additional agents, the call waits for them too. If it does not require
+   *     all of these, the outcome is {@code MISMATCH}.
+   * @throws InvalidRequestException if an ID is invalid, the set is empty, or a round is specified
+   *     without a run
    */
   public CompletableFuture<SyncResult> joinOrCreateSyncPoint(
       String syncId, String agent, Set<String> agents, SyncOptions options) {
@@ -241,27 +312,32 @@ public final class AgentSynchronizer implements AutoCloseable {
   }
 
   /**
-   * Treats an agent as if its process had just been started: in a run, its calls return the
-   * outcomes of completed generations again; elsewhere, ended generations no longer concern it.
+   * Resets an agent's position, as if its process had just started. In a run, its next calls replay
+   * the outcomes of the completed generations. Without a run, they skip all generations that have
+   * already ended.
    */
   public void beginAnew(String agent) {
-    Names.require("agent id", agent);
+    Names.require("agent ID", agent);
     session().beginAnew(space, agent);
   }
 
   /**
-   * Joins a sync point, creating it if necessary, and blocks until the generation ends. Declares
-   * that the agent arrives nowhere else meanwhile ({@link SyncOptions.Builder#blocking}).
+   * Arrives at a sync point and blocks until the generation ends. This is the blocking form of
+   * {@link #joinOrCreateSyncPoint(String, String, Set, SyncOptions)}, and it implies {@link
+   * SyncOptions.Builder#blocking}. Unlike {@link Agent#meet}, it returns the result even if the
+   * generation fails, so check {@link SyncResult#success} or call {@link SyncResult#orThrow}.
    *
-   * @return the result; the interrupt flag is set if the generation ended before an interrupt
-   * @throws InterruptedException if the thread was interrupted; the arrival is withdrawn
+   * <p>If the thread is interrupted after the generation has ended, the result is returned with the
+   * interrupt flag set.
+   *
+   * @throws InterruptedException if the thread is interrupted, which withdraws the arrival
    */
   public SyncResult meet(String syncId, String agent, Set<String> agents, SyncOptions options)
       throws InterruptedException {
     return meet(syncId, agent, agents, options, call -> {});
   }
 
-  /** Does the same, and passes the future of the call to {@code begun} before it blocks. */
+  /** Like the public form, but passes the call's future to {@code begun} before blocking. */
   SyncResult meet(
       String syncId,
       String agent,
@@ -276,7 +352,7 @@ public final class AgentSynchronizer implements AutoCloseable {
   }
 
   /**
-   * As {@link #meet(String, String, Set, SyncOptions)}, with the agents that the sync point was
+   * Like {@link #meet(String, String, Set, SyncOptions)}, with the team that the sync point was
    * declared or last opened with. This is the blocking form of {@link #joinSyncPoint}.
    *
    * @throws UnknownSyncPointException if there is no such sync point
@@ -284,28 +360,32 @@ public final class AgentSynchronizer implements AutoCloseable {
   public SyncResult meetAsDeclared(String syncId, String agent, SyncOptions options)
       throws InterruptedException {
     JournalName point = point(syncId);
-    Names.require("agent id", agent);
+    Names.require("agent ID", agent);
     specs.requireRunForRound(options);
     return session()
         .joinAndWait(handle, point, agent, Optional.empty(), options.whileBlocking(), call -> {});
   }
 
-  /** As {@link #meet(String, String, Set, SyncOptions)}, with the default options. */
+  /** Like {@link #meet(String, String, Set, SyncOptions)}, with the default options. */
   public SyncResult meet(String syncId, String agent, Set<String> agents)
       throws InterruptedException {
     return meet(syncId, agent, agents, SyncOptions.none());
   }
 
   /**
-   * Arrives at a sync point without waiting, for agents that act through short calls. The arrival
-   * outlives this process: it stays until the generation ends, or {@link #withdraw} takes it back.
-   * The timeout is 30 minutes by default. Calls with the same {@link SyncOptions.Builder#after}
-   * mean the same generation, even when it has ended.
+   * Records an arrival and returns without waiting. This suits agents that can only make short
+   * calls. The arrival outlives this process: it stays until the generation ends or you {@linkplain
+   * #withdraw withdraw} it. The default timeout is 30 minutes. Use {@link #awaitSyncPoint(String,
+   * long, Duration)} to get the outcome.
    *
-   * @param agents the required agents; empty for those it was declared or last opened with
-   * @return the generation that the call is for
-   * @throws io.agentsync.model.WhichGenerationException if the call names no generation, and may
-   *     repeat an earlier one; nothing was written
+   * <p>Calls with the same {@link SyncOptions.Builder#after after} option always refer to the same
+   * generation, even once it has ended, so they are safe to retry.
+   *
+   * @param agents the required agents, or an empty set for the team that the sync point was
+   *     declared or last opened with
+   * @return the status of the generation that the call applies to
+   * @throws io.agentsync.model.WhichGenerationException if {@code after} is not set and the call
+   *     could be either a retry or a new arrival; nothing is recorded
    */
   public SyncStatus arrive(String syncId, String agent, Set<String> agents, SyncOptions options) {
     JournalName point = point(syncId);
@@ -313,28 +393,37 @@ public final class AgentSynchronizer implements AutoCloseable {
     return session().arrive(point, agent, expected, options).inRun(run());
   }
 
-  /** Takes back what {@link #arrive} has recorded; false if there was nothing in an open one. */
+  /**
+   * Withdraws an arrival that was recorded by {@link #arrive}.
+   *
+   * @return false if there is no such arrival, or the generation has ended
+   */
   public boolean withdraw(String syncId, long generation, String agent) {
     JournalName point = point(syncId);
-    Names.require("agent id", agent);
+    Names.require("agent ID", agent);
     return session().run(point, new WithdrawOperation(generation, agent, false));
   }
 
-  /** As {@link #awaitSyncPoint(String, Duration)}, without a limit. */
+  /**
+   * Like {@link #awaitSyncPoint(String, Duration)}, with no maximum wait.
+   *
+   * @throws AgentSyncException if the synchronizer is closed during the wait
+   */
   public SyncResult awaitSyncPoint(String syncId) throws InterruptedException {
     admin().status(syncId);
     return await(point(syncId), 0, Optional.empty())
         .orElseThrow(
             () ->
                 new AgentSyncException(
-                    "The synchronizer on %s was closed while it waited at \"%s\". Open it again, then wait again."
+                    "The synchronizer for %s was closed during the wait at \"%s\". Open a new one and retry."
                         .formatted(location, syncId)));
   }
 
   /**
-   * Waits for the end of the newest generation without joining it. Returns at once if it has ended.
+   * Waits for the newest generation to end, without participating in it. Returns immediately if it
+   * has already ended.
    *
-   * @return the outcome; empty if there was none in time, or the synchronizer was closed
+   * @return the result, or empty if {@code maxWait} elapses or the synchronizer is closed first
    * @throws UnknownSyncPointException if there is no such sync point
    */
   public Optional<SyncResult> awaitSyncPoint(String syncId, Duration maxWait)
@@ -345,9 +434,10 @@ public final class AgentSynchronizer implements AutoCloseable {
   }
 
   /**
-   * Waits for the end of one generation without joining it. Returns at once if it has ended.
+   * Waits for the given generation to end, without participating in it. Returns immediately if it
+   * has already ended.
    *
-   * @return the outcome; empty if there was none in time, or the synchronizer was closed
+   * @return the result, or empty if {@code maxWait} elapses or the synchronizer is closed first
    */
   public Optional<SyncResult> awaitSyncPoint(String syncId, long generation, Duration maxWait)
       throws InterruptedException {
@@ -355,7 +445,7 @@ public final class AgentSynchronizer implements AutoCloseable {
     Timeouts.require(maxWait);
     if (generation < 1) {
       throw new InvalidRequestException(
-          "Generation %d: generations count from 1.".formatted(generation));
+          "Generation %d is not valid. Generations are numbered from 1.".formatted(generation));
     }
     if (!store.exists()) {
       throw new UnknownSyncPointException(point.id(), location);
@@ -364,10 +454,10 @@ public final class AgentSynchronizer implements AutoCloseable {
   }
 
   /**
-   * Waits for the end of a generation.
+   * Waits for a generation to end.
    *
-   * @param generation its number; 0 for the newest one
-   * @return the outcome; empty if there was none in time, or the session was closed
+   * @param generation the generation number, or 0 for the newest
+   * @return the result, or empty if {@code maxWait} elapses or the session is closed first
    */
   private Optional<SyncResult> await(JournalName point, long generation, Optional<Duration> maxWait)
       throws InterruptedException {
@@ -375,63 +465,76 @@ public final class AgentSynchronizer implements AutoCloseable {
     WatchOperation watch = WatchOperation.of(point.id(), point.space().in(location), generation);
     Optional<SyncResult> seen = session().watch(handle, point, watch, maxWait);
     if (seen.isEmpty() && Thread.interrupted()) {
-      throw new InterruptedException("interrupted while waiting at " + point.id());
+      throw new InterruptedException("Interrupted while waiting at \"" + point.id() + "\".");
     }
     return seen.map(result -> result.withWaited(start.elapsedUntil(time.now())));
   }
 
-  /** Returns the newest generation of a sync point. */
+  /** Returns the status of a sync point's newest generation. */
   public SyncStatus getSyncStatus(String syncId) {
     return admin().status(syncId);
   }
 
   /**
-   * Returns all sync points that have not been cleaned up.
+   * Returns the status of every sync point that has not been cleaned up, including those that have
+   * ended.
    *
-   * @throws StoreException if one cannot be read
+   * @throws StoreException if any of them cannot be read
    */
   public List<SyncStatus> listActiveSyncPoints() {
     return admin().readableSurvey().syncPoints();
   }
 
-  /** Returns the ids of all sync points that have not been cleaned up, sorted; reads none. */
+  /**
+   * Returns the sorted IDs of the sync points that have not been cleaned up, without reading their
+   * records.
+   */
   public List<String> syncPointIds() {
     return admin().syncPointIds();
   }
 
   /**
-   * Returns all sync points that have not been cleaned up, why agents wait there, and the errors
-   * while reading: those of the run, or, outside of runs, of the whole store.
+   * Returns the sync points that have not been cleaned up, the causes of their waits, and any read
+   * errors. This covers the current run, or the whole store if no run is set.
    */
   public StoreSurvey survey() {
     return admin().survey();
   }
 
   /**
-   * Returns the sync points with an id in all runs and outside of runs.
+   * Returns the status of every sync point with the given ID, whether it is in any run or in none.
    *
-   * @throws StoreException if one cannot be read
+   * @throws StoreException if any of them cannot be read
    */
   public List<SyncStatus> findInAllRuns(String syncId) {
     return admin().findInAllRuns(syncId);
   }
 
-  /** Returns the statistics of all generations, including the history. Reads everything. */
+  /**
+   * Returns statistics for all generations, including archived ones. This reads the entire history,
+   * so it can be slow on a large store.
+   */
   public SyncStatistics statistics() {
     return admin().statistics();
   }
 
-  /** Returns why agents wait, or have waited in vain, in the run or the store; the worst first. */
+  /**
+   * Returns the causes of current and failed waits, most serious first. This covers the current
+   * run, or the whole store if no run is set.
+   */
   public List<Cause> causes() {
     return admin().readableSurvey().causes();
   }
 
-  /** Diagnoses a sync point; if it has been cleaned up, from its history. */
+  /**
+   * Explains why agents are waiting at a sync point, or why their wait failed. A sync point that
+   * has been cleaned up is diagnosed from its history.
+   */
   public SyncDiagnosis diagnoseSyncIssues(String syncId) {
     return admin().diagnose(syncId);
   }
 
-  /** Diagnoses all sync points of {@link #survey}; reads the registry only once. */
+  /** Diagnoses every sync point that {@link #survey} returns, reading the registry only once. */
   public StoreDiagnosis diagnoseAll() {
     return admin().diagnoseAll();
   }
@@ -441,61 +544,70 @@ public final class AgentSynchronizer implements AutoCloseable {
     return admin().story(syncId);
   }
 
-  /** Checks the location of the store, and whether all its records can be read. */
+  /**
+   * Checks that the store's location is suitable and that all of its records can be read, as {@code
+   * sync-diag doctor} does.
+   */
   public List<Check> checkUp() {
     return admin().checkUp();
   }
 
-  /** Checks only the location of the store; works without a store, too. */
+  /** Checks only that the store's location is suitable. The store does not have to exist yet. */
   public List<Check> checkUpPlace() {
     return admin().checkUpPlace();
   }
 
   /**
-   * Repairs the open generation of a sync point, and returns the effect. An overdue generation ends
-   * as {@code TIMED_OUT} first, unless the repair extends it.
+   * Applies a repair to the open generation of a sync point and reports the effect. If the deadline
+   * has already passed, the generation ends as {@code TIMED_OUT} instead, unless the repair is an
+   * extension.
    *
-   * @throws io.agentsync.model.NotRequiredException if the agent to be excused is not required
+   * @throws io.agentsync.model.NotRequiredException if the repair excuses an agent that the
+   *     generation does not require
    */
   public RepairReport repair(String syncId, SyncRepair how) {
     return admin().repair(syncId, how);
   }
 
-  /** Returns what {@link #repair} would do now, or throws what it would; writes nothing. */
+  /**
+   * Performs a dry run of {@link #repair}: returns or throws the same thing, but changes nothing.
+   */
   public RepairReport previewRepair(String syncId, SyncRepair how) {
     return admin().previewRepair(syncId, 0, how);
   }
 
-  /** As {@link #forceCompleteSync(String, String)}, without a reason. */
+  /** Like {@link #forceCompleteSync(String, String)}, without a reason. */
   public boolean forceCompleteSync(String syncId) {
     return repair(syncId, new SyncRepair.Force(Optional.empty())).effective();
   }
 
   /**
-   * Completes the open generation without the missing agents; waiting agents continue with {@code
-   * FORCED}.
+   * Completes the open generation without the missing agents. The waiting agents continue with the
+   * outcome {@code FORCED}.
    *
-   * @return whether this call ended it; false if it had already ended, or was overdue
+   * @return true if this call ended the generation, or false if it had already ended or was past
+   *     its deadline
    */
   public boolean forceCompleteSync(String syncId, @Nullable String reason) {
     return repair(syncId, new SyncRepair.Force(Optional.ofNullable(reason))).effective();
   }
 
   /**
-   * Ends the open generation as failed; waiting agents receive {@code ABORTED}.
+   * Ends the open generation as a failure. The waiting agents receive the outcome {@code ABORTED}.
    *
-   * @return whether this call ended it; false if it had already ended, or was overdue
+   * @return true if this call ended the generation, or false if it had already ended or was past
+   *     its deadline
    */
   public boolean abortSync(String syncId, @Nullable String reason) {
     return repair(syncId, new SyncRepair.Abort(Optional.ofNullable(reason))).effective();
   }
 
   /**
-   * Lets the other agents of the open generation continue without one agent; see {@link
-   * SyncRepair.Excuse}.
+   * Lets the open generation complete without the given agent; see {@link SyncRepair.Excuse}.
    *
-   * @return whether this call excused it; false if it has arrived, was excused, or nothing is open
-   * @throws io.agentsync.model.NotRequiredException if that agent is not required
+   * @return true if this call excused the agent, or false if the agent has arrived or was already
+   *     excused, or no generation is open
+   * @throws io.agentsync.model.NotRequiredException if the generation does not require the agent
    */
   public boolean excuseAgent(String syncId, String agent, @Nullable String reason) {
     return repair(syncId, new SyncRepair.Excuse(agent, Optional.ofNullable(reason))).effective();
@@ -504,24 +616,26 @@ public final class AgentSynchronizer implements AutoCloseable {
   /**
    * Extends the deadline of the open generation; see {@link SyncRepair.Extend}.
    *
-   * @return whether this call extended it; false if nothing is open, or no deadline runs
+   * @return true if this call extended the deadline, or false if no generation is open or it has no
+   *     deadline yet
    */
   public boolean extendSync(String syncId, Duration by, @Nullable String reason) {
     return repair(syncId, new SyncRepair.Extend(by, Optional.ofNullable(reason))).effective();
   }
 
   /**
-   * Removes an ended sync point. Its next generation continues the numbering.
+   * Removes a sync point that has ended. If it is used again, its generation numbers continue where
+   * they left off.
    *
-   * @return whether this call removed it; false if it is open or unknown
+   * @return true if this call removed the sync point, or false if it is open or does not exist
    */
   public boolean cleanupSyncPoint(String syncId) {
     return admin().remove(syncId);
   }
 
   /**
-   * Removes ended sync points, and what dead processes left behind: in the run, or, outside of
-   * runs, in the whole store. Creates no store.
+   * Removes sync points that have ended, along with anything that dead processes left behind. This
+   * covers the current run, or the whole store if no run is set. It never creates a store.
    *
    * @throws io.agentsync.model.StoreBusyException if another cleanup is running
    */
@@ -529,7 +643,10 @@ public final class AgentSynchronizer implements AutoCloseable {
     return admin().cleanup(options);
   }
 
-  /** Withdraws all waiting calls, deregisters the agents that take part, and closes the store. */
+  /**
+   * Withdraws all waiting calls, deregisters each {@link Agent} and executing {@link
+   * SynchronizedAgent} of this synchronizer, and closes the store.
+   */
   @Override
   public void close() {
     try {
@@ -540,7 +657,7 @@ public final class AgentSynchronizer implements AutoCloseable {
   }
 
   private JournalName point(String syncId) {
-    return space.journal(Names.require("sync point id", syncId));
+    return space.journal(Names.require("sync point ID", syncId));
   }
 
   private StoreSession session() {

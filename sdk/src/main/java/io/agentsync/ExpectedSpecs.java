@@ -11,10 +11,12 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
 
-/** Checks what callers expect of a generation. */
+/**
+ * Validates the arguments of a call and turns them into the {@link Spec} that the caller expects.
+ */
 final class ExpectedSpecs {
 
-  /** Agents that act through short calls need more time than those that wait. */
+  /** Agents that arrive without waiting, such as coding agents, tend to be minutes apart. */
   private static final Duration ARRIVAL_TIMEOUT = Duration.ofMinutes(30);
 
   private final Optional<String> run;
@@ -25,9 +27,9 @@ final class ExpectedSpecs {
   }
 
   /**
-   * Returns what an agent expects.
+   * Returns the spec that an agent expects.
    *
-   * @param timeout the timeout, unless the options name one
+   * @param timeout the timeout to use if the options do not set one
    */
   Spec of(String agent, Set<String> agents, SyncOptions options, Duration timeout) {
     Spec spec = specs.of(agent, agents, rule(options), options.timeout().orElse(timeout));
@@ -38,22 +40,22 @@ final class ExpectedSpecs {
     return spec;
   }
 
-  /** As {@link #of}, for an agent that does not wait; empty if it names no other agents. */
+  /** Like {@link #of}, for an agent that does not wait. Returns empty if it names no agents. */
   Optional<Spec> ofArrival(String agent, Set<String> agents, SyncOptions options) {
-    Names.require("agent id", agent);
+    Names.require("agent ID", agent);
     requireRunForRound(options);
     return Arguments.require("agents", agents).isEmpty()
         ? Optional.empty()
         : Optional.of(of(agent, agents, options, ARRIVAL_TIMEOUT));
   }
 
-  /** As {@link #of}, for a declaration: no agent is added to the set. */
+  /** Like {@link #of}, for a declaration, which has no calling agent to add to the set. */
   Spec declared(Set<String> agents, SyncOptions options, Duration timeout) {
-    Names.requireAll("agent id", agents);
+    Names.requireAll("agent ID", agents);
     Spec spec = new Spec(agents, rule(options), options.timeout().orElse(timeout));
     if (options.atLeast().isPresent()) {
       throw new InvalidRequestException(
-          "\"At least %d\" cannot be declared. Let an agent pass it when it joins."
+          "atLeast(%d) cannot be used when declaring a sync point. Set it when each agent arrives."
               .formatted(options.atLeast().get()));
     }
     return spec;
@@ -62,7 +64,7 @@ final class ExpectedSpecs {
   void requireRunForRound(SyncOptions options) {
     if (Arguments.require("options", options).round().isPresent() && run.isEmpty()) {
       throw new InvalidRequestException(
-          "Round %d was named outside of a run. Name the run by builder().run(…) or the environment variable %s."
+          "Round %d was specified, but rounds require a run. Set one with builder().run(...) or the environment variable %s."
               .formatted(options.round().get(), RunName.VARIABLE));
     }
   }

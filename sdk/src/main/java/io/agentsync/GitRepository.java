@@ -6,21 +6,21 @@ import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.Optional;
 
-/** Finds the Git repository of a directory, without starting git. */
+/** Finds the Git repository that contains a directory, without running {@code git}. */
 final class GitRepository {
 
   private static final String POINTER = "gitdir: ";
 
   private GitRepository() {}
 
-  /** Returns the directory that all worktrees of the repository share; empty without one. */
+  /** Returns the Git directory that all worktrees share, or empty outside a repository. */
   static Optional<Path> commonDirectory(Path directory) {
     for (Path at = absolute(directory); at != null; at = at.getParent()) {
       Path git = at.resolve(".git");
       if (read(git.resolve("HEAD")).isPresent()) {
         return common(git);
       }
-      // A worktree and a submodule have a file that names their directory.
+      // In a worktree or submodule, .git is a file that points to the Git directory.
       String pointer = read(git).orElse("");
       if (pointer.startsWith(POINTER)) {
         return resolve(at, pointer.substring(POINTER.length())).flatMap(GitRepository::common);
@@ -29,7 +29,7 @@ final class GitRepository {
     return Optional.empty();
   }
 
-  /** Follows the link of Linux if Java does not know the name of the working directory. */
+  /** Uses {@code /proc/self/cwd} if Java could not decode the name of the working directory. */
   private static Path absolute(Path directory) {
     boolean named = directory.isAbsolute() || System.getProperty("user.dir").indexOf('\uFFFD') < 0;
     return named
@@ -41,7 +41,7 @@ final class GitRepository {
     return resolve(git, read(git.resolve("commondir")).orElse(""));
   }
 
-  /** Returns an existing path; empty for that of a repository that was moved away. */
+  /** Returns the real path, or empty if it does not exist, as when a repository has been moved. */
   static Optional<Path> resolve(Path directory, String path) {
     try {
       return Optional.of(directory.resolve(path).toRealPath());
@@ -54,7 +54,7 @@ final class GitRepository {
     try {
       return Optional.of(Files.readString(file).stripTrailing());
     } catch (IOException e) {
-      // There is no such file, or it is a directory. What git cannot read is no repository either.
+      // The file is missing, unreadable or a directory, so Git would not use it either.
       return Optional.empty();
     }
   }

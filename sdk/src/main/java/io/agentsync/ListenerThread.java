@@ -16,12 +16,16 @@ import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Passes results to listeners, and new causes, for which it reads the store every few seconds. */
+/** Calls listeners with results, and with new causes, which it finds by polling the store. */
 final class ListenerThread implements AutoCloseable, BiConsumer<String, SyncResult> {
 
   private static final Logger LOG = LoggerFactory.getLogger(ListenerThread.class);
   private static final String NAME = "agent-sync-listener";
+
+  /** Each poll surveys the whole run or store, so polling more often would load a large store. */
   private static final long PERIOD_SECONDS = 5;
+
+  /** Keeps a stuck listener from blocking {@link #close} forever. */
   private static final long CLOSE_TIMEOUT_SECONDS = 2;
 
   private final List<SyncListener> listeners;
@@ -32,10 +36,12 @@ final class ListenerThread implements AutoCloseable, BiConsumer<String, SyncResu
   private ListenerThread(List<SyncListener> listeners) {
     this.listeners = listeners;
     thread.setRejectedExecutionHandler(
-        (work, closed) -> LOG.warn("a result came after its synchronizer was closed"));
+        (work, closed) ->
+            LOG.warn(
+                "A result was not delivered to the listeners because the synchronizer is closed."));
   }
 
-  /** Returns a thread for listeners; empty if there are none. */
+  /** Returns a thread for the listeners, or empty if there are none. */
   static Optional<ListenerThread> of(List<SyncListener> listeners) {
     return listeners.isEmpty()
         ? Optional.empty()
@@ -44,7 +50,7 @@ final class ListenerThread implements AutoCloseable, BiConsumer<String, SyncResu
 
   @Override
   public void accept(String agent, SyncResult result) {
-    thread.execute(() -> tell(listener -> listener.onResult(agent, result)));
+    thread.execute(() -> notifyListeners(listener -> listener.onResult(agent, result)));
   }
 
   void watchCauses(StoreAdmin admin, TimeSource time) {
@@ -56,39 +62,42 @@ final class ListenerThread implements AutoCloseable, BiConsumer<String, SyncResu
   private void pollCauses(StoreAdmin admin, TimeSource time) {
     try {
       for (Cause cause : causes.among(admin.survey().causes(), time.now().wall())) {
-        tell(listener -> listener.onCause(cause));
+        notifyListeners(listener -> listener.onCause(cause));
       }
       failed = false;
     } catch (RuntimeException e) {
       if (!failed) {
-        LOG.warn("cannot look for causes until this is mended", e);
+        LOG.warn(
+            "Could not read the store. Listeners will not be notified of causes until it is readable again.",
+            e);
       }
       failed = true;
     }
   }
 
-  /** An exception of one listener must not stop the others, nor the thread. */
-  private void tell(Consumer<SyncListener> call) {
+  /** Calls every listener. One that throws must not stop the other listeners or the thread. */
+  private void notifyListeners(Consumer<SyncListener> call) {
     for (SyncListener listener : listeners) {
       try {
         call.accept(listener);
       } catch (RuntimeException | Error e) {
-        LOG.warn("a listener failed", e);
+        LOG.warn("A listener threw an exception.", e);
       }
     }
   }
 
-  /** Ends the search for causes, and waits a moment until the last results are passed on. */
+  /** Stops polling, and waits briefly for the remaining results to be delivered. */
   @Override
   public void close() {
     thread.shutdown();
     if (Thread.currentThread().getName().equals(NAME)) {
-      // A listener closes the synchronizer, and would wait for itself.
+      // A listener is closing the synchronizer and must not wait for itself.
       return;
     }
     try {
       if (!thread.awaitTermination(CLOSE_TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
-        LOG.warn("a listener is still busy");
+        LOG.warn(
+            "A listener is still running. The synchronizer is closing without waiting for it.");
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();

@@ -5,7 +5,7 @@ import io.agentsync.model.Names;
 import java.util.Map;
 import java.util.Optional;
 
-/** Finds the run: the given one, else {@code AGENT_SYNC_RUN}, else none. */
+/** Determines the current run from an explicit name or from {@code AGENT_SYNC_RUN}. */
 public final class RunName {
 
   /** The environment variable that names the run. */
@@ -14,16 +14,17 @@ public final class RunName {
   private RunName() {}
 
   /**
-   * Returns the run.
+   * Returns the given run, or else the run named in the environment, or else empty.
    *
-   * @param given the run that the caller named, if any
-   * @param environment the environment variables
-   * @throws InvalidRequestException if the name is invalid
+   * @param given the run that the caller specified, if any
+   * @throws InvalidRequestException if the name is not {@linkplain Names valid}
    */
   public static Optional<String> find(Optional<String> given, Map<String, String> environment) {
     String name = given.isPresent() ? given.get() : environment.getOrDefault(VARIABLE, "");
     String what =
-        given.isPresent() ? "run" : "run (from the environment variable " + VARIABLE + ")";
+        given.isPresent()
+            ? "run name"
+            : "run name (from the environment variable " + VARIABLE + ")";
     return given.isEmpty() && name.isBlank()
         ? Optional.empty()
         : Optional.of(Names.require(what, name));

@@ -9,13 +9,19 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The location of a store: the given one, else {@code AGENT_SYNC_STORE}, else the store of the Git
- * repository if it has one, else {@code $XDG_STATE_HOME/agent-sync}, else {@code
- * $HOME/.local/state/agent-sync}.
+ * The location of a store. The first of the following that applies is used:
  *
- * @param location a directory, or a URI with the scheme of an engine
- * @param given whether the caller or the environment named it; commands that only read fail if such
- *     a location does not exist
+ * <ol>
+ *   <li>the location that the caller specifies
+ *   <li>the environment variable {@code AGENT_SYNC_STORE}
+ *   <li>the {@linkplain #ofRepository store of the current Git repository}, if it exists
+ *   <li>{@code $XDG_STATE_HOME/agent-sync}
+ *   <li>{@code $HOME/.local/state/agent-sync}
+ * </ol>
+ *
+ * @param location a directory, or a URI whose scheme selects a storage engine
+ * @param given whether the caller or {@code AGENT_SYNC_STORE} specified the location. Read-only
+ *     commands fail if such a location does not exist.
  */
 public record StoreLocation(String location, boolean given) {
 
@@ -26,11 +32,10 @@ public record StoreLocation(String location, boolean given) {
   public static final String VARIABLE = "AGENT_SYNC_STORE";
 
   /**
-   * Finds the location.
+   * Determines the location of the store.
    *
-   * @param given the location that the caller named, if any
-   * @param environment the environment variables
-   * @param directory the working directory
+   * @param given the location that the caller specified, if any
+   * @param directory the directory in which the search for a Git repository starts
    */
   public static StoreLocation find(
       Optional<String> given, Map<String, String> environment, Path directory) {
@@ -40,27 +45,28 @@ public record StoreLocation(String location, boolean given) {
         : new StoreLocation(unnamed(environment, directory), false);
   }
 
-  /** Finds the location for the working directory of this process. */
+  /** Determines the location of the store, starting from the working directory of this process. */
   public static StoreLocation find(Optional<String> given, Map<String, String> environment) {
     return find(given, environment, Path.of(""));
   }
 
   /**
-   * Returns the place for the store of a Git repository, which all its worktrees share. The store
-   * is used once that directory exists.
+   * Returns the path of a Git repository's store, which all of its worktrees share. That store
+   * becomes the default once its directory exists.
    *
    * @param directory any directory in the repository
-   * @return empty if the directory is in no repository
+   * @return the path, or empty if the directory is not in a repository
    */
   public static Optional<Path> ofRepository(Path directory) {
     return GitRepository.commonDirectory(directory).map(common -> common.resolve(NAME));
   }
 
   /**
-   * Adds this store to the commands in a text, unless they find it by themselves.
+   * Adds {@code --store} to each {@code sync-diag} command in a text, unless the command would use
+   * this store anyway.
    *
-   * @param text text with commands such as {@code sync-diag force p}
-   * @param found the store that these commands find in their shell
+   * @param text text that contains commands such as {@code sync-diag force p}
+   * @param found the store that the commands would use without {@code --store}
    */
   public String inCommands(String text, StoreLocation found) {
     String here = absolute();
@@ -70,18 +76,18 @@ public record StoreLocation(String location, boolean given) {
             "sync-diag ", "sync-diag --store %s ".formatted(ShellWord.of(Passwords.mask(here))));
   }
 
-  /** Returns whether each working directory has another store of that location. */
+  /** Returns whether the location depends on the working directory. */
   public boolean isRelative() {
     return !location.startsWith("/") && !location.contains(":/");
   }
 
-  /** Returns the location as every process finds it, whatever its working directory is. */
+  /** Returns the location in a form that does not depend on the working directory. */
   public String absolute() {
     try {
       Location read = Location.read(location, System.getenv());
       return read.scheme().equals("file") ? Location.of(Path.of(read.address())) : read.address();
     } catch (InvalidRequestException e) {
-      // It is not open: opening it says why not.
+      // The location is invalid. Opening the store will report that.
       return location;
     }
   }
@@ -93,15 +99,15 @@ public record StoreLocation(String location, boolean given) {
     return own.isPresent() ? Location.of(own.get()) : ofUser(environment);
   }
 
-  /** Returns a text, since Java has no path for a name that the locale does not know. */
+  /** Returns a string, because a {@code Path} cannot hold a name that the locale cannot encode. */
   private static String ofUser(Map<String, String> environment) {
     String given = environment.getOrDefault("XDG_STATE_HOME", "");
     if (given.startsWith("/")) {
       return given + "/" + NAME;
     }
-    // Without a home directory, opening the store refuses this text and says so.
+    // Without a home directory, "~" remains, and opening the store reports the problem.
     String store = Location.home(environment).orElse("~") + OF_USER;
-    // Earlier versions did not look at HOME. What they wrote is used until there is a store there.
+    // Earlier versions ignored HOME. Keep using their store until one exists under HOME.
     String earlier = System.getProperty("user.home") + OF_USER;
     return !isStore(store) && isStore(earlier) ? earlier : store;
   }

@@ -18,27 +18,45 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 
 /**
- * The base class of agents that work and synchronize under their name. A subclass implements {@link
- * #run} and {@link #validateConfig}; {@link #execute} does the rest.
+ * A base class for agents with a managed life cycle. A subclass implements {@link #validateConfig}
+ * and {@link #run}, and the application or a framework calls {@link #execute}. If you do not need
+ * the life cycle, {@link Agent} is simpler.
  *
- * <p>An execution has these stages: validate, register, {@link #setup}, {@link #run}, {@link
- * #cleanup}, deregister. While it is registered, the registry shows that the agent lives, and the
- * sync point at which it waits.
+ * <pre>{@code
+ * class Writer extends SynchronizedAgent {
+ *   Writer(AgentSynchronizer sync) {
+ *     super("writer", sync);
+ *   }
  *
- * <p>If a stage fails, the agent withdraws its arrivals, runs {@link #cleanup}, and throws the
- * exception again; later failures are suppressed into it. The agent stays registered with status
- * {@code ERROR} until it is executed again, or until {@link
- * SynchronizedAgentRegistry#cleanupStaleAgents} removes it. An agent that is stopped by an
- * interrupt, by closing its synchronizer, or because the JVM exits is deregistered instead.
+ *   protected boolean validateConfig() {
+ *     return true;
+ *   }
  *
- * <p>Each execution begins as if its process had just been started ({@link
- * AgentSynchronizer#beginAnew}).
+ *   protected Map<String, Object> run() throws InterruptedException {
+ *     meet("drafted", Set.of("critic")).orThrow();
+ *     return Map.of("words", 800);
+ *   }
+ * }
  *
- * <p>Only one agent of a name can be executed in a store at a time; another one fails with {@link
- * AgentConflictException}, or waits ({@link #waitForName}). All methods are safe for any number of
- * threads, including virtual ones.
+ * Map<String, Object> output = new Writer(sync).execute();
+ * }</pre>
  *
- * <p>No method is final, so that proxies by subclassing, such as Spring's, work.
+ * <p><b>Life cycle.</b> An execution validates the configuration, registers the agent, calls {@link
+ * #setup}, {@link #run} and {@link #cleanup}, and deregisters the agent. In the meantime, the
+ * registry shows that the agent is running and where it is waiting. Each execution starts as if the
+ * process had just been launched; see {@link AgentSynchronizer#beginAnew}.
+ *
+ * <p><b>Failures.</b> If a stage throws an exception, the agent withdraws its arrivals, calls
+ * {@link #cleanup} and rethrows the exception, with any later ones added as suppressed exceptions.
+ * It then stays registered with the status {@code ERROR} until it is executed again or {@link
+ * SynchronizedAgentRegistry#cleanupStaleAgents} removes it. An agent that stops because it is
+ * interrupted, its synchronizer is closed or the JVM shuts down is deregistered instead.
+ *
+ * <p>Only one agent at a time can use a given name in a store. A second one fails with {@link
+ * AgentConflictException}, unless you call {@link #waitForName}.
+ *
+ * <p>This class is thread-safe and works with virtual threads. No method is final, so frameworks
+ * such as Spring can proxy it by subclassing.
  */
 public abstract class SynchronizedAgent {
 
@@ -47,7 +65,7 @@ public abstract class SynchronizedAgent {
   private final RememberedResults results = new RememberedResults();
   private final AtomicBoolean executing = new AtomicBoolean();
 
-  /** An override applies to {@link #meet} too, which then has to wait for the future it returns. */
+  /** If a subclass overrides it, {@link #meet} must call the override and wait for its future. */
   private final boolean overridesSyncWithAgents = overridesSyncWithAgents(getClass());
 
   private volatile Consumer<AgentConflictException> refusals =
@@ -56,82 +74,83 @@ public abstract class SynchronizedAgent {
       };
 
   /**
-   * Creates an agent that is not registered yet.
+   * Creates an agent. It is not registered until it is executed.
    *
-   * @param name its id, in the registry and at sync points
-   * @param synchronizer the store to use; stays open when the agent ends
-   * @throws InvalidRequestException if the name breaks the rule for ids
+   * @param name the agent's ID in the registry and at sync points
+   * @param synchronizer the synchronizer to use, which stays open after the agent has finished
+   * @throws InvalidRequestException if the name is not {@linkplain Names valid}
    */
   protected SynchronizedAgent(String name, AgentSynchronizer synchronizer) {
-    this.name = Names.require("agent id", name);
+    this.name = Names.require("agent ID", name);
     this.synchronizer = Arguments.require("synchronizer", synchronizer);
   }
 
   /**
-   * Does the work.
+   * Does the agent's work.
    *
-   * @return its result, which {@link #execute} returns
-   * @throws Exception if it failed
+   * @return the value for {@link #execute} to return
+   * @throws Exception if the work fails
    */
   protected abstract Map<String, Object> run() throws Exception;
 
-  /** Returns whether the agent can run. Called first, before anything is written. */
+  /**
+   * Returns whether the agent is configured correctly. This is called first, before anything is
+   * written to the store. If it returns false, {@link #execute} throws an exception.
+   */
   protected abstract boolean validateConfig();
 
   /**
-   * Prepares {@link #run}; does nothing by default.
+   * Prepares for {@link #run}. The default implementation does nothing.
    *
-   * @throws Exception if that fails; then {@link #run} is not called
+   * @throws Exception if the setup fails, in which case {@link #run} is not called
    */
   protected void setup() throws Exception {}
 
   /**
-   * Releases the agent's resources; does nothing by default. Called once in every execution, even
-   * if {@link #setup} has failed.
+   * Releases the agent's resources. This is called once in every execution, even if an earlier
+   * stage has failed. The default implementation does nothing.
    *
-   * @throws Exception if that fails; then the execution fails
+   * @throws Exception if the cleanup fails, which makes the execution fail
    */
   protected void cleanup() throws Exception {}
 
-  /** Returns the role that the registry shows; the name of the class by default. */
+  /** Returns the role shown in the registry. The default is the simple name of the class. */
   protected String role() {
     return getClass().getSimpleName();
   }
 
-  /** Returns the capabilities by which other agents find it; none by default. */
+  /** Returns the capabilities by which other agents can find this agent. The default is none. */
   protected Set<String> syncCapabilities() {
     return Set.of();
   }
 
-  /** Returns further facts for the registry; none by default. */
+  /** Returns additional key-value pairs to show in the registry. The default is none. */
   protected Map<String, String> metadata() {
     return Map.of();
   }
 
-  /** Returns its id in the registry and at sync points. */
+  /** Returns the agent's name, which is its ID in the registry and at sync points. */
   public String getName() {
     return name;
   }
 
-  /** Joins a sync point with the default options. */
+  /** Like {@link #syncWithAgents(String, Set, SyncOptions)}, with the default options. */
   public CompletableFuture<SyncResult> syncWithAgents(String syncId, Set<String> agents) {
     return syncWithAgents(syncId, agents, SyncOptions.none());
   }
 
-  /** Joins a sync point with a timeout. */
+  /** Like {@link #syncWithAgents(String, Set, SyncOptions)}, with a timeout as the only option. */
   public CompletableFuture<SyncResult> syncWithAgents(
       String syncId, Set<String> agents, Duration timeout) {
     return syncWithAgents(syncId, agents, SyncOptions.builder().timeout(timeout).build());
   }
 
   /**
-   * Joins a sync point as this agent, and remembers the result. See {@link
-   * AgentSynchronizer#joinOrCreateSyncPoint(String, String, Set, SyncOptions)}.
+   * Arrives at a sync point without blocking, and keeps the result for {@link #getSyncResult}. See
+   * {@link AgentSynchronizer#joinOrCreateSyncPoint(String, String, Set, SyncOptions)} for details.
    *
-   * @param syncId the sync point
-   * @param agents the required agents; this agent is added if it is not among them
-   * @param options further options
-   * @return completes when the generation ends; cancelling it withdraws the arrival
+   * @param agents the required agents, to which this agent is added if necessary
+   * @return a future that completes when the generation ends; canceling it withdraws the arrival
    */
   public CompletableFuture<SyncResult> syncWithAgents(
       String syncId, Set<String> agents, SyncOptions options) {
@@ -141,17 +160,18 @@ public abstract class SynchronizedAgent {
     return call;
   }
 
-  /** As {@link #meet(String, Set, SyncOptions)}, with the default options. */
+  /** Like {@link #meet(String, Set, SyncOptions)}, with the default options. */
   public SyncResult meet(String syncId, Set<String> agents) throws InterruptedException {
     return meet(syncId, agents, SyncOptions.none());
   }
 
   /**
-   * Joins a sync point as this agent, blocks until the generation ends, and remembers the result.
-   * See {@link AgentSynchronizer#meet(String, String, Set, SyncOptions)}; {@link
-   * SyncResult#orThrow} fails unless all may continue.
+   * Arrives at a sync point, blocks until the generation ends, and keeps the result for {@link
+   * #getSyncResult}. Like {@link AgentSynchronizer#meet(String, String, Set, SyncOptions)}, this
+   * returns the result even if the generation fails, so check {@link SyncResult#success} or call
+   * {@link SyncResult#orThrow}.
    *
-   * @throws InterruptedException if the thread was interrupted; the arrival is withdrawn
+   * @throws InterruptedException if the thread is interrupted, which withdraws the arrival
    */
   public SyncResult meet(String syncId, Set<String> agents, SyncOptions options)
       throws InterruptedException {
@@ -171,33 +191,37 @@ public abstract class SynchronizedAgent {
     }
   }
 
-  /** Returns the last result that this agent received at a sync point; empty if there is none. */
+  /**
+   * Returns the latest result that this agent received at a sync point, or empty if there is none.
+   */
   public Optional<SyncResult> getSyncResult(String syncId) {
     return results.latest(Arguments.require("syncId", syncId));
   }
 
   /**
-   * Lets {@link #execute} wait while the name of the agent is taken, as in a rolling deployment,
-   * instead of failing. It tries again once a second.
+   * Makes {@link #execute} wait instead of failing while another agent is using the name, as
+   * happens during a rolling deployment. Registration is retried once a second.
    *
-   * @param refusals receives each refusal, which names the holder; throws it to give up
+   * @param refusals called after each failed attempt with an exception that identifies the other
+   *     agent; rethrow the exception to stop waiting
    */
   public void waitForName(Consumer<AgentConflictException> refusals) {
     this.refusals = Arguments.require("refusals", refusals);
   }
 
   /**
-   * Runs all stages of the agent.
+   * Runs the agent's whole life cycle on the calling thread.
    *
-   * @return the result of {@link #run}
-   * @throws AgentSyncException if an agent of this name is already being executed, its
-   *     configuration is invalid, or the store fails
-   * @throws Exception if a stage has failed
+   * @return the value that {@link #run} returned
+   * @throws AgentConflictException if another agent is using the name
+   * @throws AgentSyncException if this instance is already executing, {@link #validateConfig}
+   *     returns false, or the store fails
+   * @throws Exception if one of the stages throws it
    */
   public Map<String, Object> execute() throws Exception {
     if (!executing.compareAndSet(false, true)) {
       throw new AgentSyncException(
-          "The agent %s on %s is being executed already; wait until that has ended, or make another agent."
+          "Agent \"%s\" in %s is already running. Wait for execute() to return, or create another agent with a different name."
               .formatted(name, synchronizer.location()));
     }
     try {

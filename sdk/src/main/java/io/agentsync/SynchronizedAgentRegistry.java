@@ -38,14 +38,21 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The registry of agents: their roles, capabilities, status and liveness.
+ * The list of agents in a store, with their roles, capabilities, status and liveness.
  *
- * <p>The process that registers an agent holds it; when that process dies, the agent is dead.
- * Status and liveness are separate: only the agent or an operator changes the status, and only
- * proof makes an agent {@code DEAD}.
+ * <p>Registration is optional, but it is what lets agent-sync tell a dead agent from a slow one.
+ * {@link Agent} and {@link SynchronizedAgent} register themselves. Use this class to query the
+ * registry, or to register other kinds of agents, such as child processes.
  *
- * <p>Safe for any number of threads. A missing store counts as empty, and is created by the first
- * registration.
+ * <p>The process that registers an agent normally <em>holds</em> it: no other process can use the
+ * name, and the agent is dead once that process has exited. Status and liveness are independent.
+ * The {@linkplain AgentStatus status} is what the agent or an operator last reported. The
+ * {@linkplain io.agentsync.model.Liveness liveness} is what agent-sync observes, and it is {@code
+ * DEAD} only if there is proof.
+ *
+ * <p>A store that does not exist is treated as empty, and the first registration creates it. Any
+ * method that accesses the store throws {@link StoreException} if the store fails. This class is
+ * thread-safe.
  */
 public final class SynchronizedAgentRegistry implements AutoCloseable {
 
@@ -58,7 +65,7 @@ public final class SynchronizedAgentRegistry implements AutoCloseable {
   /**
    * Creates the registry of a store.
    *
-   * @param ownsSession false if a synchronizer closes the store and the session
+   * @param ownsSession false if a synchronizer is responsible for closing the store and the session
    */
   SynchronizedAgentRegistry(
       JournalStore store, TimeSource time, StoreHandle sessionHandle, boolean ownsSession) {
@@ -69,7 +76,9 @@ public final class SynchronizedAgentRegistry implements AutoCloseable {
     this.ownsSession = ownsSession;
   }
 
-  /** Opens the registry of the default store; see {@link StoreLocation}. */
+  /**
+   * Opens the registry of the default store, which is chosen as described in {@link StoreLocation}.
+   */
   public static SynchronizedAgentRegistry open() {
     return open(Optional.empty());
   }
@@ -79,7 +88,7 @@ public final class SynchronizedAgentRegistry implements AutoCloseable {
     return open(Location.ofChecked(Arguments.require("directory", directory), System.getenv()));
   }
 
-  /** Opens the registry of a store, given by a path or a URI. */
+  /** Opens the registry of the store at a path or URI. */
   public static SynchronizedAgentRegistry open(String store) {
     return open(Optional.of(Arguments.require("store", store)));
   }
@@ -97,7 +106,7 @@ public final class SynchronizedAgentRegistry implements AutoCloseable {
     return store.location();
   }
 
-  /** Returns whether the location exists, with or without a store. */
+  /** Returns whether the store's location exists, even if no store has been created there yet. */
   public boolean locationExists() {
     return store.locationExists();
   }
@@ -107,29 +116,29 @@ public final class SynchronizedAgentRegistry implements AutoCloseable {
     return store.exists();
   }
 
-  /** Registers an agent without metadata. */
+  /** Like {@link #registerAgent(String, String, Collection, Map)}, without metadata. */
   public AgentInfo registerAgent(String agentId, String role, Collection<String> capabilities) {
     return registerAgent(agentId, role, capabilities, Map.of());
   }
 
   /**
-   * Registers an agent. This process holds it until it is deregistered, and sends heartbeats for it
-   * until the agent calls {@link #heartbeat} itself. Registering it again in the same process
-   * updates it; its status stays. An agent is taken over if its holder is dead, or if it has no
-   * holder, as after {@link #registerUnattended}.
+   * Registers an agent that this process holds until the agent is deregistered. The library sends
+   * heartbeats for the agent until you first call {@link #heartbeat} for it.
    *
-   * @param agentId its id
-   * @param role its role; may be empty
-   * @param capabilities its capabilities; none is blank
-   * @param metadata further facts; no key is blank
-   * @return its new entry
-   * @throws AgentConflictException if another process that may live holds it
+   * <p>Registering the agent again in the same process updates its entry and keeps its status. An
+   * existing registration is taken over if its process has died or if no process holds it, as after
+   * {@link #registerUnattended}.
+   *
+   * @param role a description of the agent's job, which may be empty
+   * @param capabilities the agent's capabilities, none of which may be blank
+   * @param metadata additional key-value pairs, whose keys must not be blank
+   * @throws AgentConflictException if the agent is held by another process that may still be
+   *     running
    * @throws InvalidRequestException if an argument is invalid, blank or too long
-   * @throws StoreException if the store fails
    */
   public AgentInfo registerAgent(
       String agentId, String role, Collection<String> capabilities, Map<String, String> metadata) {
-    Names.require("agent id", agentId);
+    Names.require("agent ID", agentId);
     Profile profile = profile(role, capabilities, metadata);
     RegisteredAgents agents = agentsOfSession();
     agents.register(agentId, profile);
@@ -137,53 +146,52 @@ public final class SynchronizedAgentRegistry implements AutoCloseable {
     return registered(agentId);
   }
 
-  /** Registers an agent that no process holds, without metadata. */
+  /** Like {@link #registerUnattended(String, String, Collection, Map)}, without metadata. */
   public AgentInfo registerUnattended(
       String agentId, String role, Collection<String> capabilities) {
     return registerUnattended(agentId, role, capabilities, Map.of());
   }
 
   /**
-   * Registers an agent that no process holds, such as a shell script. It is never {@code DEAD}, and
-   * {@code SUSPECT} a minute after its last heartbeat. Any process can update it by registering it
-   * again.
+   * Registers an agent that no process holds, such as a shell script. Its liveness depends on its
+   * heartbeats alone: it becomes {@code SUSPECT} one minute after the last heartbeat, and is never
+   * {@code DEAD}. Any process can update the agent by registering it again.
    */
   public AgentInfo registerUnattended(
       String agentId, String role, Collection<String> capabilities, Map<String, String> metadata) {
-    Names.require("agent id", agentId);
+    Names.require("agent ID", agentId);
     Profile profile = profile(role, capabilities, metadata);
     agentsOfSession().registerUnattended(agentId, profile);
     return registered(agentId);
   }
 
   /**
-   * Starts a process as an agent. No session holds the agent: its process may update it from a
-   * shell, or register it itself. The agent is {@code DEAD} when its process is gone, and not
-   * earlier if this process ends first. Where its process cannot be seen, as on other machines, its
-   * heartbeats decide. An agent that was registered before keeps its capabilities and metadata, and
-   * its role if this one is empty.
+   * Starts a process and registers it as an agent. The agent is {@code DEAD} once the new process
+   * has exited, regardless of whether the calling process is still running. Where the new process
+   * is not visible, as on another machine, liveness depends on heartbeats.
    *
-   * @param command the process to start
-   * @throws AgentConflictException if another process that may live is this agent
+   * <p>The new process may update the agent from a shell or register it again. An agent that was
+   * already registered keeps its capabilities and metadata, and also its role if {@code role} is
+   * empty.
+   *
+   * @throws AgentConflictException if the name is used by another process that may still be running
    * @throws IOException if the process cannot be started
    * @throws InvalidRequestException if an argument is invalid, blank or too long
-   * @throws StoreException if the store fails
    */
   public Process startAgent(String agentId, String role, ProcessBuilder command)
       throws IOException {
-    Names.require("agent id", agentId);
+    Names.require("agent ID", agentId);
     Profile profile = profile(role, List.of(), Map.of());
     Arguments.require("command", command);
     return agentsOfSession().start(agentId, profile, command);
   }
 
   /**
-   * Registers an agent that lives as long as a running process. No session holds it: that process,
-   * and those that it has started, may register it anew.
+   * Registers a running process as an agent, which is alive until that process exits. The process
+   * and its descendants may register the agent again.
    *
-   * @throws AgentConflictException if another process that may live is this agent
+   * @throws AgentConflictException if the name is used by another process that may still be running
    * @throws InvalidRequestException if an argument is invalid, blank or too long
-   * @throws StoreException if the store fails
    */
   public AgentInfo registerProcess(
       String agentId,
@@ -191,7 +199,7 @@ public final class SynchronizedAgentRegistry implements AutoCloseable {
       Collection<String> capabilities,
       Map<String, String> metadata,
       ProcessHandle process) {
-    Names.require("agent id", agentId);
+    Names.require("agent ID", agentId);
     Profile profile = profile(role, capabilities, metadata);
     long pid = Arguments.require("process", process).pid();
     agentsOfSession().register(agentId, ProcessTable.describe(pid), any -> profile);
@@ -199,22 +207,24 @@ public final class SynchronizedAgentRegistry implements AutoCloseable {
   }
 
   /**
-   * Registers an agent that is a conversation in a coding client. It keeps its role, capabilities
-   * and metadata. With an id, it needs heartbeats, and no other conversation gets its name until it
-   * is {@code INACTIVE}, {@code SUSPECT} or {@code DEAD}. Without an id, the client's process
-   * decides, as for {@link #registerProcess}. An agent that is {@code INACTIVE} when its client
-   * ends counts as deregistered.
+   * Registers a conversation in a coding client, such as Claude Code, as an agent. An agent that
+   * was already registered keeps its role, capabilities and metadata.
    *
-   * @param conversation the id that the client has given to the conversation
-   * @param clientName the name of the client, for people
+   * <p>A conversation with an ID must send heartbeats, and no other conversation can take its name
+   * until it is {@code INACTIVE}, {@code SUSPECT} or {@code DEAD}. Without an ID, the agent is
+   * alive as long as the client's process, as with {@link #registerProcess}. An agent that is
+   * {@code INACTIVE} when its client exits is treated as deregistered.
+   *
+   * @param conversation the ID that the client assigned to the conversation, if any
+   * @param clientName the display name of the client
    * @param client the process in which the conversation runs
-   * @throws AgentConflictException if another conversation or process that may live is this agent
+   * @throws AgentConflictException if the name is used by another conversation or process that may
+   *     still be running
    * @throws InvalidRequestException if an argument is invalid or too long
-   * @throws StoreException if the store fails
    */
   public AgentInfo registerConversation(
       String agentId, Optional<String> conversation, String clientName, ProcessHandle client) {
-    Names.require("agent id", agentId);
+    Names.require("agent ID", agentId);
     Arguments.require("conversation", conversation);
     Arguments.require("clientName", clientName);
     Arguments.require("client", client);
@@ -222,28 +232,31 @@ public final class SynchronizedAgentRegistry implements AutoCloseable {
     return registered(agentId);
   }
 
-  /** Sets the status of an agent; its last action stays. */
+  /**
+   * Sets an agent's status and leaves its last action unchanged.
+   *
+   * @return false if the agent is not registered
+   */
   public boolean updateAgentStatus(String agentId, AgentStatus status) {
     return update(agentId, status, Optional.empty());
   }
 
   /**
-   * Sets the status and the last action of an agent.
+   * Sets an agent's status and its last action.
    *
-   * @param action truncated after 4,000 characters; null counts as empty
-   * @return whether it is registered
-   * @throws StoreException if the store fails
+   * @param action what the agent is doing, truncated after 4,000 characters; null is treated as
+   *     empty
+   * @return false if the agent is not registered
    */
   public boolean updateAgentStatus(String agentId, AgentStatus status, @Nullable String action) {
     return update(agentId, status, Optional.of(FreeText.action(action)));
   }
 
   /**
-   * Shows people the proposal of an agent to go on without another one. It replaces the agent's
-   * last proposal, and changes no sync point.
+   * Records an agent's proposal to continue without another agent, for a person to decide on. It
+   * replaces the agent's previous proposal and does not change any sync point.
    *
-   * @return whether the agent is registered
-   * @throws StoreException if the store fails
+   * @return false if the agent is not registered
    */
   public boolean propose(String agentId, Proposal proposal) {
     Arguments.require("proposal", proposal);
@@ -251,14 +264,14 @@ public final class SynchronizedAgentRegistry implements AutoCloseable {
   }
 
   /**
-   * Sends a heartbeat for an agent. From then on, an agent that this process holds without
-   * executing it has to send all its heartbeats itself, so that its silence shows when it hangs.
+   * Sends a heartbeat for an agent. If this process registered the agent with {@link
+   * #registerAgent}, the first call turns off its automatic heartbeats, so that a hang shows up as
+   * silence. They are still sent while the agent is waiting at a sync point or executing.
    *
-   * @return whether it is registered
-   * @throws StoreException if the store fails
+   * @return false if the agent is not registered
    */
   public boolean heartbeat(String agentId) {
-    Names.require("agent id", agentId);
+    Names.require("agent ID", agentId);
     boolean held =
         sessionHandle
             .present()
@@ -267,32 +280,28 @@ public final class SynchronizedAgentRegistry implements AutoCloseable {
     return held || (isRegistered(agentId) && agentsOfSession().heartbeat(agentId));
   }
 
-  /** Registers an agent until it ends in this process. */
+  /** Registers an agent for one execution in this process. */
   AgentLease lease(
       String agentId, String role, Set<String> capabilities, Map<String, String> metadata) {
     Profile profile = profile(role, capabilities, metadata);
     return sessionHandle.session().lease(sessionHandle, agentId, earlier -> profile);
   }
 
-  /** Does the same, but the agent keeps its metadata, and what is left empty here. */
+  /** Like the other form, but keeps the existing metadata and any value that is empty here. */
   AgentLease lease(String agentId, String role, Set<String> capabilities) {
     Profile profile = profile(role, capabilities, Map.of());
     return sessionHandle.session().lease(sessionHandle, agentId, profile::or);
   }
 
-  /**
-   * Returns an agent; empty if it is not registered.
-   *
-   * @throws StoreException if it cannot be read
-   */
+  /** Returns an agent's entry, or empty if the agent is not registered. */
   public Optional<AgentInfo> getAgent(String agentId) {
-    return reader.info(Names.require("agent id", agentId));
+    return reader.info(Names.require("agent ID", agentId));
   }
 
   /**
-   * Returns all registered agents, by id.
+   * Returns all registered agents, sorted by ID.
    *
-   * @throws StoreException if an agent cannot be read
+   * @throws StoreException if any entry cannot be read
    */
   public List<AgentInfo> agents() {
     RegistrySurvey survey = survey();
@@ -300,24 +309,28 @@ public final class SynchronizedAgentRegistry implements AutoCloseable {
     return survey.agents();
   }
 
-  /** Returns all registered agents, by id, and the errors while reading. */
+  /**
+   * Like {@link #agents}, but reports unreadable entries in the result instead of throwing an
+   * exception.
+   */
   public RegistrySurvey survey() {
     return reader.survey();
   }
 
   /**
-   * Returns the ids of the agents that work or wait, and are not known to be dead, sorted.
+   * Returns the sorted IDs of all {@linkplain AgentInfo#active active} agents.
    *
-   * @throws StoreException if one cannot be read
+   * @throws StoreException if any entry cannot be read
    */
   public List<String> getActiveAgents() {
     return agents().stream().filter(AgentInfo::active).map(AgentInfo::agentId).toList();
   }
 
   /**
-   * Returns the ids of the active agents that have a capability, sorted.
+   * Returns the sorted IDs of the {@linkplain AgentInfo#active active} agents that have the given
+   * capability.
    *
-   * @throws StoreException if one cannot be read
+   * @throws StoreException if any entry cannot be read
    */
   public List<String> getAgentsWithSyncCapability(String capability) {
     Arguments.require("capability", capability);
@@ -330,21 +343,20 @@ public final class SynchronizedAgentRegistry implements AutoCloseable {
   /**
    * Deregisters an agent, even if another process holds it.
    *
-   * @return whether it was registered
-   * @throws StoreException if the store fails
+   * @return false if the agent was not registered
    */
   public boolean deregisterAgent(String agentId) {
     return isRegistered(agentId) && agentsOfSession().deregister(agentId);
   }
 
   /**
-   * Removes the agents that were last seen at least {@code maxAge} ago and are dead, deregistered,
-   * or held by no process. Agents that may live or cannot be read stay.
+   * Removes the agents that were last seen at least {@code maxAge} ago and are dead, deregistered
+   * or not held by any process. An agent is kept if its process may still be running or its entry
+   * cannot be read.
    *
-   * @return the number of removed agents
-   * @throws InvalidRequestException if the age is negative
+   * @return the number of agents removed
+   * @throws InvalidRequestException if {@code maxAge} is negative
    * @throws io.agentsync.model.StoreBusyException if another cleanup is running
-   * @throws StoreException if the store fails
    */
   public int cleanupStaleAgents(Duration maxAge) {
     Duration age = CleanupOptions.requireAge(maxAge);
@@ -354,17 +366,18 @@ public final class SynchronizedAgentRegistry implements AutoCloseable {
   }
 
   /**
-   * Returns the statistics of the registry.
+   * Counts the registered agents by status, liveness and capability.
    *
-   * @throws StoreException if an agent cannot be read
+   * @throws StoreException if any entry cannot be read
    */
   public RegistryStats getRegistryStats() {
     return new RegistrySurvey(agents(), List.of()).stats();
   }
 
   /**
-   * Closes the store. The agents stay registered, and are {@code DEAD} when nothing else in this
-   * process uses the store. The registry of a synchronizer is closed with the synchronizer only.
+   * Closes the store. Agents that this process holds stay registered, and become {@code DEAD} once
+   * nothing else in the process has the store open. For a registry obtained from {@link
+   * AgentSynchronizer#registry}, this method does nothing; close the synchronizer instead.
    */
   @Override
   public void close() {
@@ -388,7 +401,7 @@ public final class SynchronizedAgentRegistry implements AutoCloseable {
         .orElseThrow(
             () ->
                 new AgentSyncException(
-                    "Agent \"%s\" in %s was deregistered by another process just after its registration. Register it again if that was a mistake."
+                    "Agent \"%s\" in %s was deregistered by another process immediately after it was registered. If that was not intended, register it again."
                         .formatted(agentId, location())));
   }
 

@@ -18,7 +18,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Collects the settings of an {@link AgentSynchronizer}; not safe for several threads. */
+/**
+ * Configures and opens an {@link AgentSynchronizer}. Obtain a builder from {@link
+ * AgentSynchronizer#builder}. This class is not thread-safe.
+ */
 public final class SynchronizerBuilder {
   private Optional<String> store = Optional.empty();
   private Optional<String> run = Optional.empty();
@@ -36,36 +39,44 @@ public final class SynchronizerBuilder {
   /**
    * Uses a directory as the store.
    *
-   * @throws InvalidRequestException if the path would be refused as a string, such as {@code
-   *     ~/agents}
+   * @throws InvalidRequestException if the path is not a valid location, such as {@code ~/agents},
+   *     which only a shell can expand
    */
   public SynchronizerBuilder store(Path directory) {
     return store(Location.ofChecked(Arguments.require("directory", directory), environment));
   }
 
-  /** Uses the store at a path or a URI. */
+  /**
+   * Uses the store at a directory path or at a URI, such as {@code
+   * postgresql://user@host/database}, {@code zookeeper://host/namespace} or, for tests, {@code
+   * memory://name}. {@link StoreLocation} describes the default.
+   */
   public SynchronizerBuilder store(String location) {
     this.store = Optional.of(Arguments.require("location", location));
     return this;
   }
 
   /**
-   * Sets the run; {@code AGENT_SYNC_RUN} by default, or none. Sync points of different runs are
-   * independent. A run remembers its completed generations: an agent that is restarted and repeats
-   * its calls receives the same outcomes again.
+   * Sets the run, which names one execution of a job. The default is the value of {@code
+   * AGENT_SYNC_RUN}, or no run if that is not set.
    *
-   * @throws InvalidRequestException if the name breaks the rule for ids
+   * <p>Sync points in different runs are independent. A run also remembers its completed
+   * generations, so a restarted agent that repeats its calls receives the same outcomes again. Use
+   * a new name for every execution.
+   *
+   * @throws InvalidRequestException if the name is not {@linkplain Names valid}
    */
   public SynchronizerBuilder run(String name) {
-    this.run = Optional.of(Names.require("run", name));
+    this.run = Optional.of(Names.require("run name", name));
     return this;
   }
 
   /**
-   * Sets the default of the maximum time from the first arrival to the end of a generation; 30 s by
-   * default.
+   * Sets the timeout for calls that do not {@linkplain
+   * io.agentsync.model.SyncOptions.Builder#timeout set their own}. The default is 30 seconds.
    *
-   * @throws InvalidRequestException if it is zero, negative, or longer than 10 years
+   * @throws InvalidRequestException if the timeout is shorter than 1 millisecond or longer than 10
+   *     years
    */
   public SynchronizerBuilder timeout(Duration value) {
     this.timeout = Timeouts.require(value);
@@ -73,45 +84,53 @@ public final class SynchronizerBuilder {
   }
 
   /**
-   * Sets how long waiting calls may continue when the JVM exits, for example after SIGTERM. By
-   * default they are withdrawn at once. The JVM stays until the synchronizer is closed, at most for
-   * that time.
+   * Sets how long calls may keep waiting once the JVM starts to shut down, for example after
+   * SIGTERM. The shutdown is delayed until the synchronizer is closed or this grace period ends.
+   * The default is zero, which withdraws waiting calls immediately.
    *
-   * @throws InvalidRequestException if it is negative, or longer than 10 years
+   * @throws InvalidRequestException if the duration is negative or longer than 10 years
    */
   public SynchronizerBuilder shutdownGrace(Duration value) {
     boolean none = Arguments.require("shutdown grace", value).isZero();
-    this.shutdownGrace = none ? value : Timeouts.require("A shutdown grace", value);
+    this.shutdownGrace = none ? value : Timeouts.require("A shutdown grace period", value);
     return this;
   }
 
-  /** Sets the durability of a store that this synchronizer creates; {@code POWER} by default. */
+  /**
+   * Sets the durability to use if this synchronizer creates the store. The default is {@link
+   * Durability#POWER}. An existing store keeps its setting.
+   */
   public SynchronizerBuilder durability(Durability value) {
     this.durability = Arguments.require("durability", value);
     return this;
   }
 
-  /** Sets the name that repairs record, any text; the user of the process by default. */
+  /**
+   * Sets the operator name that is recorded with repairs, which can be any text. The default is the
+   * name of the user running the process.
+   */
   public SynchronizerBuilder operator(String name) {
     this.operator = Optional.of(Arguments.require("operator", name));
     return this;
   }
 
-  /** Adds a listener, which receives outcomes and causes. */
+  /** Adds a listener for results and causes. */
   public SynchronizerBuilder listener(SyncListener value) {
     listeners.add(Arguments.require("listener", value));
     return this;
   }
 
-  /** Sets the clock, for tests; see {@link io.agentsync.model.ManualTime}. */
+  /**
+   * Replaces the clock, so that a test can control time; see {@link io.agentsync.model.ManualTime}.
+   */
   public SynchronizerBuilder time(TimeSource value) {
     this.time = Arguments.require("time", value);
     return this;
   }
 
   /**
-   * Sets the environment variables that name the store and the run; those of the process by
-   * default.
+   * Sets the environment variables that are used to find the store and the run. The default is the
+   * environment of this process.
    */
   public SynchronizerBuilder environment(Map<String, String> variables) {
     Arguments.requireAll("variables", Arguments.require("variables", variables).keySet());
@@ -121,8 +140,8 @@ public final class SynchronizerBuilder {
   }
 
   /**
-   * Sets the directory from which the store of a Git repository is found; the working directory of
-   * the process by default.
+   * Sets the directory in which the search for a Git repository's store starts. The default is the
+   * working directory of this process.
    */
   public SynchronizerBuilder workingDirectory(Path value) {
     this.directory = Arguments.require("working directory", value);
@@ -130,9 +149,10 @@ public final class SynchronizerBuilder {
   }
 
   /**
-   * Opens the store.
+   * Opens a synchronizer with these settings.
    *
-   * @throws StoreException if the location cannot be a store
+   * @throws InvalidRequestException if the location or the run name is invalid
+   * @throws StoreException if the location cannot be used as a store
    */
   public AgentSynchronizer build() {
     StoreLocation location = StoreLocation.find(store, environment, directory);
@@ -150,7 +170,7 @@ public final class SynchronizerBuilder {
   }
 
   String operator() {
-    // Java returns "?" if the user has a number, but no name.
+    // Java returns "?" if the user has a numeric ID but no name.
     String name = operator.orElse(System.getProperty("user.name", ""));
     return name.isBlank() || name.equals("?") ? "unknown" : name;
   }

@@ -1,26 +1,89 @@
 /**
- * Agents in any number of processes meet at named sync points.
+ * Barriers across processes: agents wait for each other at named sync points.
  *
- * <p>Start with {@link io.agentsync.AgentSynchronizer#agent}, or extend {@link
- * io.agentsync.SynchronizedAgent}.
+ * <p>A <em>sync point</em> is a named barrier. It works like a {@link
+ * java.util.concurrent.CyclicBarrier}, except that its participants have names and can run in
+ * different processes. An <em>agent</em> is any such participant. Agents find each other through a
+ * <em>store</em>: a directory for the processes of one machine, or a PostgreSQL database or
+ * ZooKeeper ensemble for several machines.
  *
- * <h2>Generations</h2>
+ * <pre>{@code
+ * try (AgentSynchronizer sync = AgentSynchronizer.open(Path.of("shared-state"));
+ *     Agent writer = sync.agent("writer").with("critic", "editor").join()) {
+ *   // Write the draft here.
+ *   writer.meet("drafted"); // Blocks until critic and editor have arrived too.
+ * }
+ * }</pre>
  *
- * <p>A sync point can be used again and again. Each use is a <em>generation</em>: it opens with the
- * first arrival, and ends when all required agents have arrived, at its deadline, or by a repair.
- * All its agents get the same outcome. The next arrival opens the next generation.
+ * <p>The other two agents run the same code, each with its own name and the names of the other two.
  *
- * <h2>Timeouts</h2>
+ * <h2 id="generations">Generations</h2>
  *
- * <p>The deadline of a generation counts from its first arrival. If its agents name different
- * timeouts, the shortest one applies. An operator can extend the deadline.
+ * <p>A sync point is reusable, and each use is a <em>generation</em>, numbered from 1. The first
+ * arrival opens a generation and determines which agents it requires. The generation ends when all
+ * of them have arrived, or when it fails. The next arrival opens the next generation, so agents can
+ * meet at the same sync point in a loop, and a failed sync point does not have to be reset.
  *
- * <h2>Payloads</h2>
+ * <h2 id="deadlines">Deadlines</h2>
  *
- * <p>An agent can pass a value to the others. It travels as JSON: results hold it as maps, lists,
- * strings, booleans, {@code Long}, {@code Double}, or for numbers with more digits {@code
- * BigInteger} and {@code BigDecimal}. {@link io.agentsync.Agent.Arrival#exchange} returns objects
- * of a class instead.
+ * <p>Every wait has a deadline, which by default is 30 seconds after the first arrival. Each
+ * agent's timeout starts when it arrives, and the first one to expire ends the wait for everyone.
+ * An operator can {@linkplain io.agentsync.AgentSynchronizer#extendSync extend} the deadline.
+ *
+ * <h2 id="outcomes">Outcomes</h2>
+ *
+ * <p>All agents of a generation receive the same {@linkplain io.agentsync.model.SyncOutcome
+ * outcome}. After {@code COMPLETED} (the agents arrived) or {@code FORCED} (the generation was
+ * completed without some of them), they may continue. After {@code TIMED_OUT}, {@code ABORTED} or
+ * {@code AGENT_LOST}, the generation has failed, and the {@linkplain
+ * io.agentsync.model.SyncResult#cause cause} in the result says why and what to do next.
+ *
+ * <p>An agent that gives up, because its thread is interrupted, its future is canceled or its JVM
+ * shuts down, <em>withdraws</em> its arrival. Any other agents keep waiting for it.
+ *
+ * <h2 id="payloads">Payloads</h2>
+ *
+ * <p>An arrival can carry a <em>payload</em>: a small value that all agents find in their results.
+ * Payloads are stored as JSON. Read them as JDK values with {@link
+ * io.agentsync.model.SyncResult#payloads}, or as instances of your own class with {@link
+ * io.agentsync.Agent.Arrival#exchange}.
+ *
+ * <h2 id="runs">Runs</h2>
+ *
+ * <p>A {@linkplain io.agentsync.SynchronizerBuilder#run run} is an optional name for one execution
+ * of a job. Sync points in different runs are independent, even if their IDs are equal. A run also
+ * remembers its completed generations: when an agent is restarted and repeats its calls, they
+ * return the earlier outcomes immediately, until the agent has caught up with the others. For that
+ * reason, give every execution of a job a new run name.
+ *
+ * <h2 id="styles">Which API to use</h2>
+ *
+ * <ul>
+ *   <li>{@link io.agentsync.Agent} is the recommended API. It registers the agent, so that the
+ *       others can tell when it has died, and its {@code meet} throws an exception if the
+ *       generation fails.
+ *   <li>{@link io.agentsync.SynchronizedAgent} is a base class that adds a life cycle of
+ *       validation, setup and cleanup. Use it when a framework such as Spring Boot runs your
+ *       agents.
+ *   <li>{@link io.agentsync.AgentSynchronizer#meet(String, String, java.util.Set,
+ *       io.agentsync.model.SyncOptions) AgentSynchronizer.meet} and its asynchronous form, {@code
+ *       joinOrCreateSyncPoint}, are the low-level API. They accept every option, such as a quorum,
+ *       but do not register the agent, and they return a failure as a result that you must check.
+ * </ul>
+ *
+ * <p>Agents of all three styles can meet at the same sync point, along with scripts that call
+ * {@code sync-diag}.
+ *
+ * <h2 id="threads">Thread safety and errors</h2>
+ *
+ * <p>Synchronizers, agents and registries are thread-safe. Builders and {@link
+ * io.agentsync.Agent.Arrival} are not. A blocking call occupies its thread until the generation
+ * ends, so agents that share a process need one thread each.
+ *
+ * <p>The library's own exceptions are unchecked and extend {@link
+ * io.agentsync.model.AgentSyncException}. An invalid argument, including {@code null} where it is
+ * not explicitly allowed, causes an {@link io.agentsync.model.InvalidRequestException}. Any method
+ * that accesses the store can throw a {@link io.agentsync.model.StoreException}.
  */
 @NullMarked
 package io.agentsync;

@@ -353,7 +353,7 @@ class SynchronizedAgentTest {
 
     assertThatThrownBy(agent::execute)
         .isInstanceOf(AgentSyncException.class)
-        .hasMessageContainingAll("a", directory.toString(), "being executed already");
+        .hasMessageContainingAll("a", directory.toString(), "is already running");
 
     end.countDown();
     assertThat(first.get()).isEmpty();
@@ -532,7 +532,7 @@ class SynchronizedAgentTest {
   void aNameThatBreaksTheRuleIsRefusedAtOnce() {
     assertThatThrownBy(() -> new Meeting("no name", sync))
         .isInstanceOf(InvalidRequestException.class)
-        .hasMessageContaining("agent id");
+        .hasMessageContaining("agent ID");
   }
 
   /** Virtual threads came after Java 17, so they are asked for by name. */

@@ -14,30 +14,35 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Remembers problems, to tell each once when it begins and once when it has ended. A problem is
- * known by its place: its words, times and counts may change. Not safe for several threads.
+ * Remembers problems, so that each one is reported once when it starts and once when it ends. A
+ * problem is identified by its place, because its wording, times and counts can change while it
+ * lasts.
  *
- * <p>One look at a store calls {@link #add} for each problem, and then {@link #finish}.
+ * <p>On each poll of the store, call {@link #add} for every problem and then call {@link #finish}.
+ * This class is not thread-safe.
  */
 public final class KnownProblems {
 
   /**
-   * How long changes have to last.
+   * The delays that keep a repeating or intermittent problem from being reported too often.
    *
-   * @param failure another failure at the same place is a new problem if it comes this much later
-   * @param pause a problem that is gone for less than this has not ended
-   * @param relapse the same for a problem that has come back within this time
+   * @param failure how much later another failure at the same place must occur to count as a new
+   *     problem
+   * @param pause how long a problem must be gone to count as ended
+   * @param relapse replaces {@code pause} for a problem that has already come back once within this
+   *     time
    */
-  public record Patience(Duration failure, Duration pause, Duration relapse) {}
+  public record Delays(Duration failure, Duration pause, Duration relapse) {}
 
   /**
-   * A problem as it is now.
+   * A problem found by the current poll.
    *
-   * @param place where to look first
-   * @param places all places where it is
-   * @param agents the agents that cause it
-   * @param failedAt the time of the failure; empty if agents still wait
-   * @param message what it is, for when it has ended
+   * @param place the place to check first
+   * @param places all places that the problem affects
+   * @param severity how serious the problem is
+   * @param agents the agents that are causing it
+   * @param failedAt when the wait failed, or empty if agents are still waiting
+   * @param message the description to use when reporting that the problem has ended
    */
   public record Current(
       String place,
@@ -48,13 +53,16 @@ public final class KnownProblems {
       String message) {}
 
   /**
-   * What is known of the problem at one place.
+   * What is remembered about the problem at one place. {@code stats --changes} saves this record,
+   * so the component names are part of a file format.
    *
-   * @param told when it was new, or when it had failed then
-   * @param seen when it was there for the last time
-   * @param ended whether its end was told
-   * @param relapsed whether it has come back
-   * @param message its words when it was new
+   * @param severity how serious the problem was when it was reported
+   * @param agents the agents that have caused it
+   * @param told when it was reported or, for a failure, when the reported failure occurred
+   * @param seen when it was last seen
+   * @param ended whether its end has been reported
+   * @param relapsed whether it has come back after ending
+   * @param message its description when it was reported
    */
   public record Known(
       Severity severity,
@@ -78,24 +86,24 @@ public final class KnownProblems {
     }
   }
 
-  private final Patience delays;
+  private final Delays delays;
   private final Map<String, Known> known;
   private final Set<String> present = new HashSet<>();
 
   /**
-   * Creates a memory.
+   * Creates an instance that continues from an earlier state.
    *
-   * @param known what another memory has returned by {@link #all}
+   * @param known the value of {@link #all} from an earlier instance, or an empty map
    */
-  public KnownProblems(Patience delays, Map<String, Known> known) {
+  public KnownProblems(Delays delays, Map<String, Known> known) {
     this.delays = delays;
     this.known = new HashMap<>(known);
   }
 
   /**
-   * Remembers a problem, and returns whether it is new, worse, or caused by another agent. While
-   * agents wait, more of them may wait at more places because of the same problem; but each failure
-   * counts.
+   * Records a problem, and returns whether it should be reported because it is new, has become
+   * worse or involves another agent. An ongoing problem that spreads to more places is not new, but
+   * a failure at another place is.
    */
   public boolean add(Current problem, Instant now) {
     boolean failed = problem.failedAt().isPresent();
@@ -105,7 +113,7 @@ public final class KnownProblems {
             ? problem.places().stream().anyMatch(news)
             : problem.places().stream().allMatch(news);
     for (String place : problem.places()) {
-      // The end of one problem is told once, however many agents wait because of it.
+      // Report the end of a problem once, no matter how many places it affects.
       String message = failed || place.equals(problem.place()) ? problem.message() : "";
       known.put(place, next(known.get(place), problem, isNew, message, now));
       present.add(place);
@@ -139,7 +147,10 @@ public final class KnownProblems {
         problem.severity(), agents, problem.failedAt().orElse(now), now, false, relapsed, message);
   }
 
-  /** Keeps the problems at some places, because it is not known whether they have ended. */
+  /**
+   * Treats the problems at the matching places as still present, for places that could not be
+   * checked.
+   */
   public void keep(Predicate<String> places, Instant now) {
     known.replaceAll(
         (place, its) -> {
@@ -151,7 +162,9 @@ public final class KnownProblems {
         });
   }
 
-  /** Ends a look, and returns the problems that have ended since the last one, by their places. */
+  /**
+   * Finishes a poll, and returns the problems that have ended since the previous poll, by place.
+   */
   public Map<String, Known> finish(Instant now) {
     Map<String, Known> ended = new TreeMap<>();
     known.forEach(
@@ -167,7 +180,7 @@ public final class KnownProblems {
     return ended;
   }
 
-  /** Returns all that is remembered. */
+  /** Returns everything that is remembered, by place. */
   public Map<String, Known> all() {
     return Map.copyOf(known);
   }

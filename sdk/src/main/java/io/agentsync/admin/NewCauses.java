@@ -1,7 +1,7 @@
 package io.agentsync.admin;
 
 import io.agentsync.admin.KnownProblems.Current;
-import io.agentsync.admin.KnownProblems.Patience;
+import io.agentsync.admin.KnownProblems.Delays;
 import io.agentsync.model.Cause;
 import io.agentsync.model.Severity;
 import java.time.Duration;
@@ -12,16 +12,16 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** Finds the causes that need attention and were not there before. Not safe for several threads. */
+/** Picks out the urgent causes that have not been reported yet. This class is not thread-safe. */
 public final class NewCauses {
 
-  /** A cause that is gone for less than this was not solved. */
+  /** A cause that comes back within this time is not reported again. */
   private static final Duration PAUSE = Duration.ofMinutes(1);
 
   private final KnownProblems known =
-      new KnownProblems(new Patience(Duration.ZERO, PAUSE, PAUSE), Map.of());
+      new KnownProblems(new Delays(Duration.ZERO, PAUSE, PAUSE), Map.of());
 
-  /** Returns the new ones among the causes of a moment. */
+  /** Takes all causes found by one poll and returns the new ones. */
   public List<Cause> among(List<Cause> causes, Instant now) {
     List<Cause> found =
         causes.stream().filter(cause -> cause.urgent() && known.add(current(cause), now)).toList();
@@ -29,7 +29,9 @@ public final class NewCauses {
     return found;
   }
 
-  /** Returns a problem that is another one if its kind changes while agents wait. */
+  /**
+   * Converts a cause to a problem. While agents are waiting, a change of kind makes a new problem.
+   */
   private static Current current(Cause cause) {
     String where = "%s %s ".formatted(cause.over() ? "" : cause.kind(), cause.run().orElse(""));
     return new Current(

@@ -11,10 +11,10 @@ import java.util.List;
 import java.util.function.UnaryOperator;
 
 /**
- * Adds the store to the commands in remedies.
+ * Adds {@code --store} to suggested commands, so that they work when pasted into any shell.
  *
- * @param store the store, as every process finds it
- * @param completion adds the store to the commands in a text, unless they find it by themselves
+ * @param store the absolute location of the store
+ * @param completion adds the store to the commands in a text, unless they would use it anyway
  */
 public record RemedyCommands(String store, UnaryOperator<String> completion) {
 

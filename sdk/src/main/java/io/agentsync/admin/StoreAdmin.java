@@ -41,13 +41,19 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
- * Inspects, repairs and cleans up the sync points of a store, for operators and tools.
+ * Inspects, repairs and cleans up the sync points of a store, on behalf of operators and tools.
  *
- * <p>It covers the run of its synchronizer; without a run, all sync points of the store. Inspecting
- * writes nothing. Safe for any number of threads.
+ * <p>This is the facade over {@code internal.inspect} that both {@code AgentSynchronizer} and
+ * {@code sync-diag} use. It validates arguments and adds the store's location to suggested
+ * commands. It never participates in a sync point, and inspection writes nothing, so a read-only
+ * client can use it.
+ *
+ * <p>An instance covers the run of its synchronizer, or the whole store if no run is set. This
+ * class is thread-safe.
  */
 public final class StoreAdmin {
 
+  /** Keeps {@link #remove} from blocking indefinitely on a busy store. */
   private static final Duration REMOVAL_TIMEOUT = Duration.ofSeconds(5);
 
   private final JournalStore store;
@@ -60,9 +66,9 @@ public final class StoreAdmin {
   private final OperatorRepairs repairs;
 
   /**
-   * Creates the functions for one run; without a run, for all sync points of the store.
+   * Creates an instance for the run of {@code space}, or for the whole store if it has no run.
    *
-   * @param operator the name that repairs record
+   * @param operator the name to record with repairs
    */
   public StoreAdmin(
       JournalStore store,
@@ -82,53 +88,56 @@ public final class StoreAdmin {
   }
 
   /**
-   * Saves what surveys of many sync points find, so that the next process reads only changes.
+   * Enables a cache for surveys of many sync points, so that the next process only has to read what
+   * has changed.
    *
-   * @param load returns what was saved under a name; anything else is ignored
+   * @param load returns the bytes saved under a name; content that is not recognized is ignored
+   * @param save saves bytes under a name
    */
   public void saveSurveys(Function<String, byte[]> load, BiConsumer<String, byte[]> save) {
     inspector.saveSurveys(load, save);
   }
 
-  /** Returns whether the location exists, with or without a store. */
+  /** Returns whether the store's location exists, even if no store has been created there yet. */
   public boolean locationExists() {
     return store.locationExists();
   }
 
-  /** Returns the ids of all sync points, sorted, without reading them. */
+  /** Returns the sorted IDs of all sync points, without reading their records. */
   public List<String> syncPointIds() {
     return new SyncPointReader(store).list(space).stream().map(JournalName::id).toList();
   }
 
-  /** Returns the status of all sync points, by run and id, and the errors while reading. */
+  /** Returns the status of all sync points, sorted by run and ID, along with any read errors. */
   public StoreSurvey survey() {
     return remedies.complete(inspector.survey(space.run(), spaces()));
   }
 
-  /** Returns all registered agents, by id, and the errors while reading. */
+  /** Returns all registered agents, sorted by ID, along with any read errors. */
   public RegistrySurvey agents() {
     return agents.survey();
   }
 
   /**
-   * Returns the sync points with an id in all runs and outside of runs.
+   * Returns the status of every sync point with the given ID, whether it is in any run or in none.
    *
-   * @throws StoreException if one cannot be read
+   * @throws StoreException if any of them cannot be read
    */
   public List<SyncStatus> findInAllRuns(String syncId) {
-    return inspector.everywhere(space.kind(), Names.require("sync point id", syncId));
+    return inspector.everywhere(space.kind(), Names.require("sync point ID", syncId));
   }
 
-  /** Returns the statistics of all generations, including the history. Reads the whole store. */
+  /**
+   * Returns statistics for all generations, including archived ones. This reads the entire history.
+   */
   public SyncStatistics statistics() {
     return inspector.statistics(spaces()).take();
   }
 
   /**
-   * Returns when the agents of all generations arrived, with the same numbers as {@link
-   * #statistics}.
+   * Returns the arrival times in each generation, along with the {@link #statistics}.
    *
-   * @param syncId the sync point; empty for all
+   * @param syncId the sync point to cover, or empty for all
    */
   public StoreTimeline timeline(Optional<String> syncId) {
     return inspector.statistics(spaces()).timeline(syncId);
@@ -137,33 +146,36 @@ public final class StoreAdmin {
   /**
    * Returns the recorded history of a sync point, even if it has been cleaned up.
    *
-   * @throws UnknownSyncPointException if nothing is recorded
+   * @throws UnknownSyncPointException if nothing has been recorded for it
    */
   public SyncStory story(String syncId) {
     return inspector.story(point(syncId));
   }
 
-  /** Returns a sentence with the command that explains a sync point, or the method if none can. */
+  /**
+   * Returns a sentence, with a leading space, that says how to diagnose a sync point. It suggests a
+   * command, or a method for an in-memory store, which no other process can see.
+   */
   public String adviceOn(String syncId) {
     if (store.location().startsWith("memory://")) {
-      return " diagnoseSyncIssues(\"%s\") explains it.".formatted(syncId);
+      return " For details, call diagnoseSyncIssues(\"%s\").".formatted(syncId);
     }
     String run = space.run().map(name -> " --run " + name).orElse("");
     String command = remedies.complete("sync-diag diagnose " + syncId + run);
-    return " \"%s\" explains it.".formatted(command);
+    return " For details, run: " + command;
   }
 
-  /** Diagnoses all sync points; reads the registry only once. */
+  /** Diagnoses all sync points, reading the registry only once. */
   public StoreDiagnosis diagnoseAll() {
     return remedies.complete(inspector.diagnoseAll(spaces()));
   }
 
-  /** Checks the location of the store, and whether all its records can be read. */
+  /** Checks that the store's location is suitable and that all of its records can be read. */
   public List<Check> checkUp() {
     return remedies.complete(check().run(agents()));
   }
 
-  /** Checks only the location of the store; works without a store, too. */
+  /** Checks only that the store's location is suitable. The store does not have to exist yet. */
   public List<Check> checkUpPlace() {
     return remedies.complete(check().place());
   }
@@ -174,28 +186,36 @@ public final class StoreAdmin {
   }
 
   /**
-   * Repairs the open generation of a sync point, and returns the effect. An overdue generation ends
-   * as {@code TIMED_OUT} first, unless the repair extends it.
+   * Applies a repair to the open generation of a sync point and reports the effect. If the deadline
+   * has already passed, the generation ends as {@code TIMED_OUT} instead, unless the repair is an
+   * extension.
    *
    * @throws UnknownSyncPointException if there is no such sync point
-   * @throws io.agentsync.model.NotRequiredException if the agent to be excused is not required
+   * @throws io.agentsync.model.NotRequiredException if the repair excuses an agent that the
+   *     generation does not require
    */
   public RepairReport repair(String syncId, SyncRepair how) {
     return repair(syncId, 0, how);
   }
 
-  /** As {@link #repair(String, SyncRepair)}, but fails if another generation is the newest one. */
+  /**
+   * Like {@link #repair(String, SyncRepair)}, but fails unless {@code generation} is the newest
+   * generation or 0.
+   */
   public RepairReport repair(String syncId, long generation, SyncRepair how) {
     return repairs.repair(point(syncId), generation, Arguments.require("how", how));
   }
 
-  /** Returns what {@link #repair} would do now, or throws what it would; writes nothing. */
+  /**
+   * Performs a dry run of {@link #repair}: returns or throws the same thing, but changes nothing.
+   */
   public RepairReport previewRepair(String syncId, long generation, SyncRepair how) {
     return repairs.preview(point(syncId), generation, Arguments.require("how", how));
   }
 
   /**
-   * Removes ended sync points, and what dead processes left behind. Creates no store.
+   * Removes sync points that have ended, along with anything that dead processes left behind. It
+   * never creates a store.
    *
    * @throws io.agentsync.model.StoreBusyException if another cleanup is running
    */
@@ -209,28 +229,28 @@ public final class StoreAdmin {
   }
 
   /**
-   * Returns the newest generation of a sync point.
+   * Returns the status of a sync point's newest generation.
    *
    * @throws UnknownSyncPointException if there is no such sync point
-   * @throws UnreadableSyncPointException if all its records are damaged
+   * @throws UnreadableSyncPointException if all of its records are damaged
    */
   public SyncStatus status(String syncId) {
     return inspector.status(point(syncId));
   }
 
-  /** Diagnoses a sync point; if it has been cleaned up, from its history. */
+  /** Diagnoses a sync point. One that has been cleaned up is diagnosed from its history. */
   public SyncDiagnosis diagnose(String syncId) {
     return remedies.complete(inspector.diagnose(point(syncId)));
   }
 
-  /** Returns the same as {@link #survey}, or throws the first error while reading. */
+  /** Like {@link #survey}, but throws the first read error as a {@link StoreException}. */
   public StoreSurvey readableSurvey() {
     StoreSurvey survey = survey();
     requireReadable(survey.problems());
     return survey;
   }
 
-  /** Throws the first problem because of which something may be missing. */
+  /** Throws a {@link StoreException} for the first problem that may be hiding data, if any. */
   public static void requireReadable(List<Problem> problems) {
     for (Problem problem : problems) {
       if (!problem.unused()) {
@@ -239,7 +259,7 @@ public final class StoreAdmin {
     }
   }
 
-  /** Removes an ended sync point; returns whether this call did. */
+  /** Removes a sync point that has ended, and returns whether this call removed it. */
   public boolean remove(String syncId) {
     JournalName point = point(syncId);
     return inspector.hasEnded(point)
@@ -247,9 +267,10 @@ public final class StoreAdmin {
   }
 
   /**
-   * Runs code that waits at a sync point, and passes each new urgent cause of that wait on.
+   * Runs code that waits at a sync point, and reports each new urgent cause of that wait to a
+   * listener.
    *
-   * @param listener is called by a thread of the library, and must not block it
+   * @param listener called on a library thread, which it must not block
    */
   public <T> T tellingCauses(String syncId, Consumer<Cause> listener, Supplier<T> waiting) {
     return handle.tellingCauses(point(syncId), listener, waiting);
@@ -264,6 +285,6 @@ public final class StoreAdmin {
   }
 
   private JournalName point(String syncId) {
-    return space.journal(Names.require("sync point id", syncId));
+    return space.journal(Names.require("sync point ID", syncId));
   }
 }

@@ -4,9 +4,9 @@ import io.agentsync.internal.thread.BestEffort;
 import java.util.function.Consumer;
 
 /**
- * The errors that threads catch in order to keep running. The library retries after running out of
- * memory, because an application's heap may be full only briefly. {@code sync-diag} has the heap to
- * itself, so retrying would not help there.
+ * Lets {@code sync-diag} see the errors that library threads catch in order to keep running. The
+ * library retries after running out of memory, because an application's heap may be full only
+ * briefly. {@code sync-diag} has the heap to itself, so retrying would not help there.
  */
 public final class SurvivedErrors {
 

@@ -1,4 +1,11 @@
-/** What {@code sync-diag} does with a store. */
+/**
+ * The operations behind {@code sync-diag}: inspecting, repairing and cleaning up a store, and
+ * remembering which problems have been reported.
+ *
+ * <p>{@link io.agentsync.admin.StoreAdmin} gives the tool what it needs without exposing the
+ * internal packages. This package is exported only to the tool. Applications reach the same
+ * features through {@code AgentSynchronizer}.
+ */
 @NullMarked
 package io.agentsync.admin;
 

@@ -1,9 +1,10 @@
 package io.agentsync.model;
 
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.Optional;
 
-/** Thrown when an agent is registered with a name that another process or execution still holds. */
+/** Thrown when an agent cannot be registered because another agent is using its name. */
 public final class AgentConflictException extends AgentSyncException {
   private static final long serialVersionUID = 1L;
 
@@ -12,13 +13,12 @@ public final class AgentConflictException extends AgentSyncException {
   private final Instant since;
 
   /**
-   * Creates an error that names the holder.
+   * Creates an exception for a name that is in use elsewhere.
    *
-   * @param agentId the agent
-   * @param store where it is registered
-   * @param process the process that holds it, as {@code pid 42 on host}; empty if unknown
-   * @param since when it was registered
-   * @param evidence what is known about the holder's liveness
+   * @param store the location of the store
+   * @param process the process that holds the name, in the form {@code pid 42 on host}, if known
+   * @param since when the other agent was registered
+   * @param evidence what is known about the other agent's liveness
    */
   public AgentConflictException(
       String agentId, String store, Optional<String> process, Instant since, String evidence) {
@@ -26,14 +26,9 @@ public final class AgentConflictException extends AgentSyncException {
         agentId,
         process,
         since,
-        ("Agent \"%s\" in %s is held%s since %s: %s. Stop it, wait until it is gone, or"
-                + " deregister it.")
-            .formatted(
-                agentId,
-                store,
-                process.map(holder -> " by " + holder).orElse(""),
-                since,
-                evidence));
+        ("Agent \"%s\" is already registered in %s (%s): %s. Stop that agent, wait for it to exit,"
+                + " or deregister it.")
+            .formatted(agentId, store, holder(process, since), evidence));
   }
 
   private AgentConflictException(
@@ -44,30 +39,35 @@ public final class AgentConflictException extends AgentSyncException {
     this.since = since;
   }
 
-  /** Creates an error for an agent that another execution in this process holds. */
+  /** Creates an exception for a name that is in use in this process. */
   public static AgentConflictException executedAlready(
       String agentId, String store, Optional<String> process, Instant since) {
     return new AgentConflictException(
         agentId,
         process,
         since,
-        ("Agent \"%s\" in %s is being executed in this process%s since %s. "
-                + "Wait until that has ended, or give each agent a name of its own.")
-            .formatted(
-                agentId, store, process.map(holder -> ", " + holder + ",").orElse(""), since));
+        ("Agent \"%s\" in %s is already running in this process (%s). Wait for it to finish, or"
+                + " give each agent its own name.")
+            .formatted(agentId, store, holder(process, since)));
   }
 
-  /** The agent. */
+  private static String holder(Optional<String> process, Instant since) {
+    return process.map(name -> name + ", ").orElse("")
+        + "since "
+        + since.truncatedTo(ChronoUnit.SECONDS);
+  }
+
+  /** Returns the name that is in use. */
   public String agentId() {
     return agentId;
   }
 
-  /** The process that holds it, as {@code pid 42 on host}; empty if none is known. */
+  /** Returns the process that holds the name, in the form {@code pid 42 on host}, if known. */
   public Optional<String> process() {
     return process;
   }
 
-  /** When it was registered. */
+  /** Returns when the other agent was registered. */
   public Instant since() {
     return since;
   }

@@ -6,23 +6,23 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * The facts known about a registered agent.
+ * A snapshot of an agent's entry in the registry.
  *
- * @param agentId its id
- * @param role its role as registered; may be empty
- * @param status the last status set by the agent or an operator
- * @param liveness whether its process lives
- * @param evidence the reason for {@code liveness}
- * @param registeredAt when it was registered
- * @param lastSeen the time of its last sign of life
- * @param lastAction its last reported action
- * @param waitingAt the sync point at which it waits, if its process reports that
- * @param process the process that holds it, as {@code pid 42 on host}; empty if none does
+ * @param agentId the agent's ID
+ * @param role the role it was registered with, which may be empty
+ * @param status the status last set by the agent or an operator
+ * @param liveness whether the agent appears to be running
+ * @param evidence the observations on which {@code liveness} is based
+ * @param registeredAt when the agent was registered
+ * @param lastSeen when it last showed a sign of life
+ * @param lastAction what it last reported doing
+ * @param waitingAt the sync point at which it is waiting, if its process reports one
+ * @param process the process that holds it, if any, in the form {@code pid 42 on host}
  * @param syncCapabilities its capabilities, sorted
- * @param metadata further facts given at registration, sorted by key
- * @param needs what it needs from a person, such as a permission; empty if nothing
- * @param needsSince since when it needs that
- * @param proposal its last proposal to go on without another agent
+ * @param metadata the key-value pairs it was registered with, sorted by key
+ * @param needs what it needs from a person, such as a permission, if anything
+ * @param needsSince when it started waiting for that person
+ * @param proposal its latest proposal to continue without another agent, if any
  */
 public record AgentInfo(
     String agentId,
@@ -41,10 +41,10 @@ public record AgentInfo(
     Optional<Instant> needsSince,
     Optional<Proposal> proposal) {
 
-  /** The key of the metadata with the id of a coding agent's conversation. */
+  /** The metadata key that holds the ID of a coding agent's conversation. */
   public static final String CONVERSATION = "agent-sync.conversation";
 
-  /** Creates an entry of an agent that needs nothing from people. */
+  /** Creates an entry for an agent that needs nothing from a person and has made no proposal. */
   public AgentInfo(
       String agentId,
       String role,
@@ -76,7 +76,10 @@ public record AgentInfo(
         Optional.empty());
   }
 
-  /** Returns whether the agent works or waits, and is not known to be dead. */
+  /**
+   * Returns whether the status is {@code ACTIVE} or {@code SYNCING} and the agent is not known to
+   * be dead.
+   */
   public boolean active() {
     boolean atWork = status == AgentStatus.ACTIVE || status == AgentStatus.SYNCING;
     return atWork && liveness != Liveness.DEAD;

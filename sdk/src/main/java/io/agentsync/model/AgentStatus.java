@@ -1,15 +1,21 @@
 package io.agentsync.model;
 
-/** The status of an agent, set only by the agent itself or by an operator. */
+/**
+ * The status that an agent or an operator last reported. For what agent-sync itself observes, see
+ * {@link Liveness}.
+ */
 public enum AgentStatus {
-  /** Working. */
+  /** The agent is working. */
   ACTIVE,
-  /** Running, but not working. */
+  /** The agent is running but idle. */
   INACTIVE,
-  /** Reported as synchronizing. {@link AgentInfo#waitingAt} says whether it really waits. */
+  /**
+   * The agent has reported that it is synchronizing. {@link AgentInfo#waitingAt} shows whether it
+   * is actually waiting.
+   */
   SYNCING,
-  /** Failed. */
+  /** The agent has failed. */
   ERROR,
-  /** Unknown. */
+  /** The agent's status is not known. */
   UNKNOWN
 }

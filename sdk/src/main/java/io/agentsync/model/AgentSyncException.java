@@ -3,18 +3,18 @@ package io.agentsync.model;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The root of all exceptions of this library. Messages name the sync point or agent, the store, and
- * what to do.
+ * The base class of all exceptions defined by this library. Messages are written for people and may
+ * change between releases, so programs should rely on the exception's type instead.
  */
 public class AgentSyncException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 
-  /** Creates an error without a cause. */
+  /** Creates an exception with a message. */
   public AgentSyncException(String message) {
     super(message);
   }
 
-  /** Creates an error with its cause. */
+  /** Creates an exception with a message and a cause. */
   public AgentSyncException(String message, @Nullable Throwable cause) {
     super(message, cause);
   }

@@ -3,7 +3,7 @@ package io.agentsync.model;
 import java.util.Collection;
 import org.jspecify.annotations.Nullable;
 
-/** Rejects missing arguments. */
+/** Null checks for the arguments of public methods. */
 public final class Arguments {
 
   private Arguments() {}
@@ -11,26 +11,30 @@ public final class Arguments {
   /**
    * Returns {@code value} if it is not null.
    *
-   * @param name the name of the parameter, for the message
-   * @throws InvalidRequestException if it is null
+   * @param name the parameter name to show in the error message
+   * @throws InvalidRequestException if the value is null
    */
   public static <T> T require(String name, @Nullable T value) {
     if (value == null) {
-      throw new InvalidRequestException(
-          "The argument \"%s\" is null: pass a value.".formatted(name));
+      throw new InvalidRequestException("The argument \"%s\" must not be null.".formatted(name));
     }
     return value;
   }
 
   /**
-   * Returns {@code values} if neither they nor one of them is null.
+   * Returns {@code values} if neither the collection nor any of its elements is null.
    *
-   * @param name the name of the parameter, for the message
-   * @throws InvalidRequestException if something is null
+   * @param name the parameter name to show in the error message
+   * @throws InvalidRequestException if the collection or an element is null
    */
   public static <T, C extends Collection<T>> C requireAll(String name, @Nullable C values) {
     C all = require(name, values);
-    all.forEach(value -> require(name, value));
+    for (T value : all) {
+      if (value == null) {
+        throw new InvalidRequestException(
+            "The argument \"%s\" must not contain null.".formatted(name));
+      }
+    }
     return all;
   }
 }

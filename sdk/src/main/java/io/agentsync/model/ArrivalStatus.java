@@ -1,11 +1,11 @@
 package io.agentsync.model;
 
-/** The result of an agent's own part, reported when it arrives. */
+/** How an agent's own work went, as reported when the agent arrives. */
 public enum ArrivalStatus {
-  /** Its part is done. */
+  /** The work succeeded. */
   OK,
-  /** Its part failed. The generation is aborted; with a quorum, the agent abstains instead. */
+  /** The work failed. This aborts the generation or, with a quorum, counts as {@link #ABSTAIN}. */
   FAILED,
-  /** The agent holds up no other agent, but does not count towards a quorum. */
+  /** The agent counts as having arrived, but does not count toward a quorum. */
   ABSTAIN
 }

@@ -5,15 +5,15 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * An agent that holds up several others, or agents that wait for each other. A {@link Cause} says
- * more about them.
+ * An agent that is blocking several others, or a group of agents that are waiting for each other.
+ * The corresponding {@link Cause} has the details.
  *
- * @param run the run; empty outside of runs
- * @param agents the missing agent, or the agents that wait for each other, sorted
- * @param deadlock whether they wait for each other
- * @param blocked the other agents that cannot continue because of them, sorted
- * @param syncIds the sync points at which all of them wait, sorted
- * @param syncId the sync point to look at first: there the agent is missing, or the cycle begins
+ * @param run the run, if any
+ * @param agents the missing agent, or the agents that are waiting for each other, sorted
+ * @param deadlock whether {@code agents} are waiting for each other
+ * @param blocked the other agents that cannot continue as a result, sorted
+ * @param syncIds the sync points at which the affected agents are waiting, sorted
+ * @param syncId the sync point to check first, where the agent is missing or the cycle starts
  */
 public record Blocker(
     Optional<String> run,
@@ -29,7 +29,7 @@ public record Blocker(
     syncIds = Names.sorted(syncIds);
   }
 
-  /** Returns the blockers among the causes of present waits, in the same order. */
+  /** Extracts the blockers from the causes of ongoing waits, keeping their order. */
   public static List<Blocker> among(List<Cause> causes) {
     return causes.stream()
         .filter(cause -> !cause.over() && !cause.agents().isEmpty())

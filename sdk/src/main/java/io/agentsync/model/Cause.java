@@ -8,21 +8,28 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Why agents wait, or have waited in vain. Causes that follow from another one are left out.
+ * Explains why agents are waiting, or why their wait failed. Only root causes are reported: if
+ * {@code a} is waiting for {@code b}, which is waiting for the dead agent {@code c}, the cause is
+ * the death of {@code c}.
  *
- * @param kind its kind
- * @param severity how much it matters; {@link Severity#INFO} if all seems well
- * @param run the run; empty outside of runs
- * @param agents the agents that cause it, sorted; empty if none does
- * @param blocked the other agents that wait because of them, directly or not, sorted
- * @param syncIds the sync points at which these agents wait, sorted
- * @param syncId the sync point to look at first
- * @param since the first arrival there, or the end if the wait is over
- * @param over whether the wait has ended, and had failed
- * @param message the cause, as a sentence without a full stop
- * @param evidence the facts that prove it
- * @param waits the waits that it leads to, one sentence for each sync point, the nearest first
- * @param remedies what to do about it, the best way first
+ * <p>The text components are written for people and may change between releases. Programs should
+ * rely on {@link #kind}.
+ *
+ * @param kind the kind of cause
+ * @param severity how serious it is; {@link Severity#INFO} means that nothing appears to be wrong
+ * @param run the run, if any
+ * @param agents the agents responsible, sorted; empty if no agent is responsible
+ * @param blocked the other agents that are directly or indirectly waiting for them, sorted
+ * @param syncIds the sync points at which the affected agents are waiting, sorted
+ * @param syncId the sync point to check first
+ * @param since the time of the first arrival at {@code syncId} or, if the wait is over, the time at
+ *     which it ended
+ * @param over whether the wait has already ended
+ * @param message a one-sentence description, without a final period
+ * @param evidence the observations that support the diagnosis
+ * @param waits the resulting waits, one sentence per sync point, starting with the closest to the
+ *     cause
+ * @param remedies the suggested next steps, best first
  */
 public record Cause(
     CauseKind kind,
@@ -39,6 +46,7 @@ public record Cause(
     List<String> waits,
     List<Remedy> remedies) {
 
+  /** The kinds for which a person has to choose the remedy, so {@link #fix} offers none. */
   private static final Set<CauseKind> CAREFUL =
       EnumSet.of(
           CauseKind.NEEDS_PERSON,
@@ -56,7 +64,7 @@ public record Cause(
     remedies = List.copyOf(remedies);
   }
 
-  /** Returns the same cause with other remedies. */
+  /** Returns a copy of this cause with different remedies. */
   public Cause with(List<Remedy> others) {
     return new Cause(
         kind, severity, run, agents, blocked, syncIds, syncId, since, over, message, evidence,
@@ -64,8 +72,9 @@ public record Cause(
   }
 
   /**
-   * Returns two lines for a log: the cause with its evidence, and the next step. For a deadlock,
-   * the second line has each way out, since only the user can tell which one is right.
+   * Returns two lines for a log: the cause with its evidence, and the next step. For an ongoing
+   * deadlock, the second line lists every remedy, because only the user can know which one is
+   * right.
    */
   public List<String> summary() {
     String chain = waits.size() > 1 ? "; " + String.join("; ", waits) : "";
@@ -77,25 +86,29 @@ public record Cause(
     return List.of("%s: %s%s.".formatted(message, evidence, chain), next.strip());
   }
 
-  /** Returns whether it needs attention. */
+  /**
+   * Returns whether the cause needs attention, meaning that its severity is above {@link
+   * Severity#INFO}.
+   */
   public boolean urgent() {
     return severity != Severity.INFO;
   }
 
-  /** Returns whether the agents that cause it wait for each other. */
+  /** Returns whether the responsible agents are waiting for each other. */
   public boolean circular() {
     return kind == CauseKind.DEADLOCK || kind == CauseKind.MISSPELT_SYNC_POINT;
   }
 
-  /** Returns the number of agents that wait in vain, those that wait for each other included. */
+  /** Returns the number of blocked agents, including any that are waiting for each other. */
   public int waiting() {
     return blocked.size() + (circular() ? agents.size() : 0);
   }
 
   /**
-   * Returns the first remedy that is a command; empty if the wait is over, all seems well, or the
-   * missing agent may only need an answer. An abort that prepares a change of the team is left out,
-   * because it helps only if a person also corrects the agents.
+   * Returns the remedy that {@code sync-diag diagnose --fix} would run, which is the first one that
+   * has a command. The result is empty if the wait is over, the cause is not urgent, or a person
+   * has to decide what to do. An abort that prepares a change of team is skipped, because it only
+   * helps if someone also reconfigures the agents.
    */
   public Optional<Remedy> fix() {
     return over || !urgent() || CAREFUL.contains(kind)
@@ -113,7 +126,7 @@ public record Cause(
         && words.get(subcommand).equals("abort");
   }
 
-  /** Returns whether it concerns a sync point. */
+  /** Returns whether this cause affects the given sync point. */
   public boolean concerns(SyncStatus point) {
     return run.equals(point.run()) && syncIds.contains(point.syncId());
   }

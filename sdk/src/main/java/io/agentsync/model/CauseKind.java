@@ -1,55 +1,68 @@
 package io.agentsync.model;
 
-/** The kinds of causes for which agents wait, or have waited in vain. */
+/**
+ * Classifies a {@link Cause}: the reason why agents are waiting, or why their wait failed.
+ *
+ * <p>This enum is the part of a cause that programs can rely on. {@code sync-diag} prints the same
+ * names in its JSON output, and {@code docs/causes.md} describes what to do about each kind.
+ */
 public enum CauseKind {
-  // A new value is found by AbsentAgents, or by RootCauses if it lies in no single agent.
+  // AbsentAgents detects the kinds that concern one agent, and RootCauses detects the rest.
 
-  /** An agent needs a permission or an answer of a person. */
+  /** An agent is waiting for a person to grant a permission or answer a question. */
   NEEDS_PERSON,
-  /** Agents wait for each other at different sync points. */
+  /** Agents are waiting for each other at different sync points. */
   DEADLOCK,
-  /** An agent has died. */
+  /** A missing agent's process has died. */
   DIED,
-  /** An agent has reported an error. */
+  /** An agent has reported an error, or has arrived with {@link ArrivalStatus#FAILED}. */
   FAILED,
-  /** An agent has arrived, and has died since: it will miss the result. */
+  /** An agent died after arriving. Its arrival still counts, but it will not receive the result. */
   DIED_WAITING,
-  /** An agent was deregistered. */
+  /** A missing agent has been deregistered. */
   LEFT,
-  /** Nothing is known of an agent. */
+  /** A missing agent has never been seen in the store. */
   NEVER_STARTED,
-  /** No agent has that name, but one has a similar name. */
+  /**
+   * A missing agent has never been seen, but one with a similar name has, which suggests a typo.
+   */
   MISSPELT_AGENT,
-  /** The same agents wait at two sync points with similar ids. */
+  /** Members of one team are waiting at two sync points with similar IDs, which suggests a typo. */
   MISSPELT_SYNC_POINT,
-  /** An agent was refused, since it expected other agents than the others. */
+  /** An agent's arrival was rejected because it specified a different team or quorum. */
   DIFFERENT_SETS,
-  /** The same agent was missing in several generations, one after the other. */
+  /** The same agent has been missing from several consecutive generations. */
   FAILS_REPEATEDLY,
-  /** The timeout is shorter than what the sync point usually takes. */
+  /** The timeout is shorter than the time that the sync point usually takes. */
   TIMEOUT_TOO_SHORT,
-  /** The deadline has passed, without any other cause. */
+  /** The deadline has passed, and no more specific cause was found. */
   DEADLINE_PASSED,
-  /** The deadline is near, and an agent that seems well is still missing. */
+  /** The deadline is approaching, and an agent that appears healthy has not arrived yet. */
   DEADLINE_NEAR,
-  /** An agent has given no sign of life for a while. */
+  /** A missing agent has stopped sending heartbeats. */
   SILENT,
-  /** An agent lives, and has not arrived yet. */
+  /** A missing agent is running and has not arrived yet. */
   BUSY,
-  /** An operator or an agent ended a generation as failed. */
+  /**
+   * The generation was aborted, for example by an operator or because its quorum became
+   * unreachable.
+   */
   ABORTED,
-  /** Records of a sync point cannot be read. */
+  /** Some records of the sync point cannot be read. */
   DAMAGED,
-  /** An agent waits at the same sync point in another run, or in none. */
+  /** A missing agent is waiting at a sync point with the same ID, but not in the same run. */
   OTHER_RUN,
-  /** A call has got the outcome that its agent had completed earlier in the same run. */
+  /**
+   * A call replayed an outcome from earlier in the same run. Unless the agent was restarted, the
+   * run name has been reused.
+   */
   RUN_USED_AGAIN,
-  /** An agent has waited, and has gone on without the agents that now wait for it. */
+  /** A missing agent was at the sync point earlier, but is no longer waiting there. */
   GONE_ON,
-  /** The process of an agent is stopped, as by Ctrl-Z. */
+  /** A missing agent's process is suspended, for example by Ctrl-Z. */
   STOPPED,
-  /** Several processes have arrived as one agent. */
+  /** Several processes have arrived under the same agent name. */
   DUPLICATE_AGENT,
-  /** An agent waits for another spelling of its own name. */
+  /** An agent is waiting for a different spelling of its own name. */
   WAITS_FOR_ITSELF
 }

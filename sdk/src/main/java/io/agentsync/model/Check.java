@@ -4,12 +4,12 @@ import io.agentsync.model.text.Passwords;
 import java.util.Optional;
 
 /**
- * The result of one check of a store.
+ * The result of one health check on a store, as shown by {@code sync-diag doctor}.
  *
- * @param name stable name of the check, such as {@code file-system}
- * @param grade how well the store does
- * @param found what was found, in one sentence
- * @param remedy what to do about it; empty if nothing has to be done
+ * @param name the stable name of the check, such as {@code file-system}
+ * @param grade the verdict
+ * @param found a one-sentence description of what the check found
+ * @param remedy what to do about it, or empty if no action is needed
  */
 public record Check(String name, Grade grade, String found, Optional<String> remedy) {
 
@@ -18,26 +18,27 @@ public record Check(String name, Grade grade, String found, Optional<String> rem
     remedy = remedy.map(Passwords::mask);
   }
 
-  /** How well the store does in a check. */
+  /** The verdict of a check. */
   public enum Grade {
+    /** No action is needed. */
     OK,
-    /** It works, but not well, or not for all processes. */
+    /** The store works, but not well, or not for every process. */
     WARNING,
-    /** Agents will fail here, or records are lost already. */
+    /** Agents will fail, or records have already been lost. */
     PROBLEM
   }
 
-  /** Creates a result that needs no action. */
+  /** Creates a result with the grade {@link Grade#OK}. */
   public static Check ok(String name, String found) {
     return new Check(name, Grade.OK, found, Optional.empty());
   }
 
-  /** Creates a result that should be improved. */
+  /** Creates a result with the grade {@link Grade#WARNING}. */
   public static Check warning(String name, String found, String remedy) {
     return new Check(name, Grade.WARNING, found, Optional.of(remedy));
   }
 
-  /** Creates a result that has to be mended. */
+  /** Creates a result with the grade {@link Grade#PROBLEM}. */
   public static Check problem(String name, String found, String remedy) {
     return new Check(name, Grade.PROBLEM, found, Optional.of(remedy));
   }

@@ -5,16 +5,16 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Options of a cleanup. Open sync points are never removed.
+ * Selects what a cleanup removes. Open sync points are never removed.
  *
- * @param olderThan minimum time since the end
+ * @param olderThan how long ago a sync point must have ended to be removed
  * @param states the states to remove: {@code COMPLETED}, {@code ERROR} or both
- * @param staleAgents minimum time since an agent was last seen for it to be removed, too; agents
- *     that may still live stay; empty to keep all agents
- * @param historyOlderThan minimum time since journals were archived for them to be deleted; empty
- *     for 30 days. In a run, a shorter time counts from its last event, since its agents may need
- *     all of the history
- * @param dryRun whether to change nothing, and only report
+ * @param staleAgents how long ago an agent must have last been seen to be removed, or empty to keep
+ *     all agents. An agent whose process may still be running is always kept.
+ * @param historyOlderThan how long ago a journal must have been archived to be deleted, or empty
+ *     for 30 days. In a run, a shorter time is measured from the run's last event, because its
+ *     agents may still need the whole history.
+ * @param dryRun whether to report what would be removed without changing anything
  */
 public record CleanupOptions(
     Duration olderThan,
@@ -23,11 +23,11 @@ public record CleanupOptions(
     Optional<Duration> historyOlderThan,
     boolean dryRun) {
 
-  /** The default: completed and forced sync points of any age. */
+  /** The default options, which remove completed and forced sync points of any age. */
   public static final CleanupOptions COMPLETED =
       new CleanupOptions(Duration.ZERO, Set.of(SyncState.COMPLETED), false);
 
-  /** Creates options that keep all agents. */
+  /** Creates options that keep all agents, and keep history for 30 days. */
   public CleanupOptions(Duration olderThan, Set<SyncState> states, boolean dryRun) {
     this(olderThan, states, Optional.empty(), dryRun);
   }
@@ -38,6 +38,12 @@ public record CleanupOptions(
     this(olderThan, states, staleAgents, Optional.empty(), dryRun);
   }
 
+  /**
+   * Validates the options.
+   *
+   * @throws InvalidRequestException if a duration is negative, or {@code states} is empty or
+   *     contains {@code READY} or {@code SYNCING}
+   */
   public CleanupOptions {
     requireAge(olderThan);
     Arguments.require("staleAgents", staleAgents).ifPresent(CleanupOptions::requireAge);
@@ -47,19 +53,19 @@ public record CleanupOptions(
         || states.contains(SyncState.READY)
         || states.contains(SyncState.SYNCING)) {
       throw new InvalidRequestException(
-          "Cleanup removes sync points that have ended: name COMPLETED, ERROR or both.");
+          "A cleanup can only remove sync points that have ended. Specify COMPLETED, ERROR or both.");
     }
   }
 
   /**
-   * Returns {@code age} if it is not negative.
+   * Returns {@code age} if it is zero or positive.
    *
-   * @throws InvalidRequestException if it is
+   * @throws InvalidRequestException if the age is negative
    */
   public static Duration requireAge(Duration age) {
     if (Arguments.require("age", age).isNegative()) {
       throw new InvalidRequestException(
-          "An age of %s is negative.".formatted(Durations.format(age)));
+          "An age of %s is not valid. Use zero or more.".formatted(Durations.format(age)));
     }
     return age;
   }

@@ -3,13 +3,13 @@ package io.agentsync.model;
 import java.util.List;
 
 /**
- * The result of a cleanup, or of its dry run.
+ * The result of a cleanup or of a dry run.
  *
- * @param dryRun whether nothing was removed
- * @param removed what was (or would be) removed
- * @param skipped what has ended but was kept, and why
- * @param problems what could not be read
- * @param warnings warnings about the store or its clock, in whole sentences
+ * @param dryRun whether this was a dry run, in which nothing was removed
+ * @param removed the items that were removed, or would have been
+ * @param skipped the items that have ended but were kept
+ * @param problems anything that could not be read
+ * @param warnings warnings about the store or its clock, as full sentences
  */
 public record CleanupReport(
     boolean dryRun,
@@ -31,10 +31,13 @@ public record CleanupReport(
     warnings = List.copyOf(warnings);
   }
 
-  /** The kind of an item. */
+  /** The kinds of items that a cleanup removes. */
   public enum Kind {
+    /** A sync point that has ended. */
     SYNC_POINT("syncPoint"),
+    /** An agent's entry in the registry. */
     AGENT("agent"),
+    /** Other data that is no longer needed, such as the files of a dead process. */
     LEFTOVER("leftover");
 
     private final String label;
@@ -43,18 +46,18 @@ public record CleanupReport(
       this.label = label;
     }
 
-    /** Returns the name that reports use. */
+    /** Returns the name of this kind in JSON and plain output. */
     public String label() {
       return label;
     }
   }
 
   /**
-   * One thing that the cleanup has examined.
+   * An item that the cleanup examined.
    *
-   * @param kind what it is
-   * @param id its name
-   * @param reason why it was removed or kept
+   * @param kind the kind of item
+   * @param id the item's ID or name
+   * @param reason why the item was removed or kept
    */
   public record Item(Kind kind, String id, String reason) {}
 }

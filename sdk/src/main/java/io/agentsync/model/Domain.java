@@ -3,22 +3,22 @@ package io.agentsync.model;
 import java.util.Optional;
 
 /**
- * The boot and time namespace in which a monotonic reading was taken; readings of two domains
+ * Identifies a monotonic clock by its boot and time namespace. Readings from different domains
  * cannot be compared.
  *
- * @param boot id of the boot of the machine
- * @param timeNamespace the time namespace of the process, empty where the system has none
+ * @param boot the ID of the machine's boot
+ * @param timeNamespace the time namespace of the process, or empty if the system has none
  */
 public record Domain(String boot, Optional<String> timeNamespace) {
 
   private static final String PROCESS = "process-";
 
-  /** Returns the domain of a clock that cannot be compared with that of any other process. */
+  /** Returns a domain for a clock that is private to one process. */
   public static Domain ofProcess(String id) {
     return new Domain(PROCESS + id, Optional.empty());
   }
 
-  // By hand: Java links the equals of a record when it is first called, which takes milliseconds.
+  // Written out because a record's generated equals takes milliseconds to link on first use.
   @Override
   public boolean equals(Object other) {
     return this == other

@@ -1,9 +1,15 @@
 package io.agentsync.model;
 
-/** The failures that outcomes survive; fixed when the store is created. */
+/** The kind of failure that a store's outcomes survive. It is fixed when the store is created. */
 public enum Durability {
-  /** An outcome that an agent has received survives a power cut. The default. */
+  /**
+   * Once an agent has received an outcome, that outcome survives a power failure. This is the
+   * default.
+   */
   POWER,
-  /** An outcome survives the death of all processes, but not a power cut. Faster. */
+  /**
+   * Outcomes survive a crash of every process, but not a power failure. This is faster than {@link
+   * #POWER}.
+   */
   PROCESS
 }

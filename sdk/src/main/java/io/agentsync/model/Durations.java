@@ -8,7 +8,9 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Reads and writes durations as people type them in options and settings. */
+/**
+ * Parses and formats durations in the notation used by options and settings, such as {@code 3m30s}.
+ */
 public final class Durations {
 
   private static final String NUMBER = "([0-9]+(?:\\.[0-9]+)?|\\.[0-9]+)";
@@ -39,7 +41,8 @@ public final class Durations {
    * Parses a duration such as {@code 500ms}, {@code 5min}, {@code 1.5h}, {@code 1h30m}, {@code 1w}
    * or {@code PT5M}. A number without a unit means seconds.
    *
-   * @return empty if the text is not a duration, or is negative or too large for a {@link Duration}
+   * @return the duration, or empty if the text is malformed, negative or too large for a {@link
+   *     Duration}
    */
   public static Optional<Duration> parse(String text) {
     String written = text.strip();
@@ -53,12 +56,14 @@ public final class Durations {
     }
   }
 
-  /** Returns whether a text is a number without a unit. */
+  /** Returns whether the text is a number without a unit. */
   public static boolean lacksUnit(String text) {
     return BARE.matcher(text.strip()).matches();
   }
 
-  /** Returns a duration without rounding it, such as {@code 0s}, {@code 1h30m} or {@code -5ms}. */
+  /**
+   * Formats a duration without rounding, for example as {@code 0s}, {@code 1h30m} or {@code -5ms}.
+   */
   public static String format(Duration duration) {
     long sign = duration.isNegative() ? -1 : 1;
     // The parts of a negative duration count forward from the whole second before it.

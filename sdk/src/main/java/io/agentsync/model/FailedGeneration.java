@@ -3,10 +3,11 @@ package io.agentsync.model;
 import java.time.Duration;
 
 /**
- * A generation that has failed, and why.
+ * A generation that failed, and why.
  *
- * @param number the number of the generation
- * @param cause its cause, which also names its sync point, its run and the time of its end
- * @param cost the sum of the times that its agents have waited, up to the deadline at most
+ * @param number the generation number
+ * @param cause the cause of the failure, which also identifies the sync point, the run and the end
+ *     time
+ * @param cost the total time that its agents spent waiting, counted no further than the deadline
  */
 public record FailedGeneration(long number, Cause cause, Duration cost) {}

@@ -3,14 +3,14 @@ package io.agentsync.model;
 import java.util.Set;
 
 /**
- * One result of the diagnosis of a sync point.
+ * One observation in the diagnosis of a sync point.
  *
- * @param code stable name of the rule that found it, such as {@code missing-agents}
- * @param severity how much it matters
- * @param message the problem, in one sentence
- * @param evidence the facts that prove it
- * @param remedy what to do about it; a command if there is one
- * @param agents the agents it is about, sorted; may be empty
+ * @param code the stable name of the rule that produced it, such as {@code missing-agents}
+ * @param severity how serious it is
+ * @param message a one-sentence description
+ * @param evidence the facts that support it
+ * @param remedy what to do about it, including a command if there is one
+ * @param agents the agents involved, if any, sorted
  */
 public record Finding(
     String code,

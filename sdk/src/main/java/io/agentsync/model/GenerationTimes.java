@@ -9,16 +9,16 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * When the agents of one generation arrived, and when it ended.
+ * The arrival times and the end time of one generation.
  *
- * @param syncId the sync point
- * @param run its run; empty if it is in none
- * @param number the number of the generation
- * @param arrivals the time of the first arrival of each agent, in order
+ * @param syncId the ID of the sync point
+ * @param run the run, if any
+ * @param number the generation number
+ * @param arrivals the time of each agent's first arrival, in order of arrival
  * @param missing the agents that have not arrived, sorted
- * @param endedAt the time of its end; empty while it is open
- * @param outcome its outcome; empty while it is open
- * @param due its deadline, or its end if that came first; empty if it has neither
+ * @param endedAt when the generation ended, or empty while it is open
+ * @param outcome the outcome, or empty while the generation is open
+ * @param due the deadline or the end time, whichever is earlier, or empty if there is neither
  */
 public record GenerationTimes(
     String syncId,
@@ -30,7 +30,7 @@ public record GenerationTimes(
     Optional<SyncOutcome> outcome,
     Optional<Instant> due) {
 
-  /** Creates the times of a generation with an unknown deadline. */
+  /** Creates an instance for a generation whose deadline is unknown. */
   public GenerationTimes(
       String syncId,
       Optional<String> run,
@@ -47,19 +47,25 @@ public record GenerationTimes(
     missing = Names.sorted(missing);
   }
 
-  /** Returns the agent that kept the others waiting; empty unless all of several have arrived. */
+  /**
+   * Returns the agent that arrived last, or empty unless the generation ended as {@code COMPLETED}
+   * with at least two arrivals.
+   */
   public Optional<String> last() {
     return outcome.filter(SyncOutcome.COMPLETED::equals).isEmpty() || arrivals.size() < 2
         ? Optional.empty()
         : arrivals.keySet().stream().reduce((before, next) -> next);
   }
 
-  /** Returns the time up to which its agents have waited. Its end may be written much later. */
+  /**
+   * Returns when the agents stopped waiting, or {@code now} if they are still waiting. This can be
+   * well before {@link #endedAt}, because a timeout is recorded only when a process notices it.
+   */
   public Instant waitedUntil(Instant now) {
     return due.filter(time -> endedAt.isPresent() || time.isBefore(now)).orElse(now);
   }
 
-  /** Returns the sum of the times that its agents have waited. */
+  /** Returns the total time that the agents have spent waiting. */
   public Duration cost(Instant now) {
     Instant until = waitedUntil(now);
     return arrivals.values().stream()

@@ -1,22 +1,23 @@
 package io.agentsync.model;
 
 /**
- * Thrown when a journal no longer holds the records that this process has read from it. The outcome
- * of the generation that was open there stays unknown to this process.
+ * Thrown when a journal no longer contains records that this process has already read from it,
+ * which means that something else has modified the store. The process cannot determine the outcome
+ * of the generation that was open.
  */
 public final class JournalAlteredException extends StoreException {
   private static final long serialVersionUID = 1L;
 
   /**
-   * Creates an error about one journal.
+   * Creates an exception for one journal.
    *
-   * @param place the journal
+   * @param place the location of the journal
    */
   public JournalAlteredException(String place) {
     super(
         place,
-        "was emptied, cut off or overwritten while it was in use. Find out what writes to it, then"
-            + " call again",
+        "was emptied, truncated or overwritten while it was in use. Find out what else is"
+            + " writing to it, then retry",
         null);
   }
 }

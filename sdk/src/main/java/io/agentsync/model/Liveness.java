@@ -1,15 +1,18 @@
 package io.agentsync.model;
 
-/** Whether the process of an agent lives. */
+/**
+ * Whether an agent is running, judging by its process and its heartbeats. For what the agent itself
+ * reports, see {@link AgentStatus}.
+ */
 public enum Liveness {
-  /** Its process lives, and its heartbeat is on time. */
+  /** The agent is running, and any heartbeats expected from it are on time. */
   ALIVE,
-  /** Its heartbeat is late. */
+  /** The agent's last heartbeat was more than 30 seconds ago. */
   LATE,
-  /** Its heartbeat is so late that an operator should look. */
+  /** The agent's last heartbeat was more than 60 seconds ago. It may be stuck or dead. */
   SUSPECT,
-  /** Proven: its process is gone. */
+  /** There is proof that the agent's process has exited. */
   DEAD,
-  /** Nothing is known. */
+  /** There is not enough evidence to tell whether the agent is running. */
   UNKNOWN
 }

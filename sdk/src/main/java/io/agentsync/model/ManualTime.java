@@ -5,8 +5,9 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * A clock for tests, which only moves when a test changes it. Agents that wait notice that within a
- * second.
+ * A clock that moves only when a test changes it. Pass it to {@link
+ * io.agentsync.SynchronizerBuilder#time}. Waiting agents notice a change within one second of real
+ * time. This class is thread-safe.
  */
 public class ManualTime implements TimeSource {
 
@@ -14,7 +15,7 @@ public class ManualTime implements TimeSource {
   private Moment present =
       new Moment(Instant.parse("2025-01-01T08:00:00Z"), boot(boots), 1_000_000_000L);
 
-  /** Begins on the morning of 2025-01-01, in the first boot. */
+  /** Creates a clock that is set to 08:00 UTC on January 1, 2025. */
   public ManualTime() {}
 
   @Override
@@ -22,23 +23,23 @@ public class ManualTime implements TimeSource {
     return present;
   }
 
-  /** Advances the wall clock and the monotonic clock. */
+  /** Advances both the wall clock and the monotonic clock. */
   public synchronized void advance(Duration time) {
     present =
         new Moment(present.wall().plus(time), present.domain(), present.nanos() + time.toNanos());
   }
 
-  /** Advances only the wall clock, as when the machine sleeps. */
+  /** Simulates a suspended machine by advancing only the wall clock. */
   public synchronized void sleep(Duration time) {
     setWall(present.wall().plus(time));
   }
 
-  /** Sets the wall clock, as an operator or a time server does. */
+  /** Sets only the wall clock, as an operator or a time server might. */
   public synchronized void setWall(Instant wall) {
     present = new Moment(wall, present.domain(), present.nanos());
   }
 
-  /** Restarts the machine: monotonic time begins again, in another domain. */
+  /** Simulates a reboot: the monotonic clock restarts from zero in a new {@link Domain}. */
   public synchronized void reboot() {
     boots++;
     present = new Moment(present.wall(), boot(boots), 0);

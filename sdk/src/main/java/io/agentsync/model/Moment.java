@@ -5,11 +5,13 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * A point in time in a record: wall-clock time for people, monotonic time for calculations.
+ * A point in time, read from both the wall clock (for display) and the monotonic clock (for
+ * measuring).
  *
- * @param wall the wall-clock time; may jump
- * @param domain the domain of {@code nanos}; empty if the writer did not know it
- * @param nanos monotonic nanoseconds; they stand still while the machine sleeps
+ * @param wall the wall-clock time, which can jump forward or backward
+ * @param domain the clock that {@code nanos} was read from, or empty if it is unknown
+ * @param nanos the monotonic time in nanoseconds, which does not advance while the machine is
+ *     suspended
  */
 public record Moment(Instant wall, Optional<Domain> domain, long nanos) {
 
@@ -20,14 +22,14 @@ public record Moment(Instant wall, Optional<Domain> domain, long nanos) {
   private static final Duration LONGEST = Duration.ofNanos(Long.MAX_VALUE);
 
   /**
-   * Limits the wall-clock time to the years 0 to 9999, since other programs may write any time into
-   * a record.
+   * Clamps the wall-clock time to the years 0 through 9999, because other programs can write any
+   * time into a record.
    */
   public Moment {
     wall = limited(wall);
   }
 
-  /** Returns the wall-clock time that much later, at most the end of the year 9999. */
+  /** Returns the wall-clock time plus a duration, capped at the end of the year 9999. */
   public Instant wallAfter(Duration time) {
     return limited(wall.plus(time));
   }
@@ -36,15 +38,15 @@ public record Moment(Instant wall, Optional<Domain> domain, long nanos) {
     return wall.isBefore(EARLIEST) ? EARLIEST : wall.isAfter(LATEST) ? LATEST : wall;
   }
 
-  /** Returns whether both moments were read in the same domain. */
+  /** Returns whether both moments were read from the same monotonic clock. */
   public boolean comparableWith(Moment other) {
     return domain.isPresent() && domain.equals(other.domain);
   }
 
   /**
-   * Returns the time from this moment to {@code later}, negative if that is earlier.
-   *
-   * @return empty if the two were read in different domains
+   * Returns the monotonic time from this moment to {@code later}, or empty if the two are not
+   * {@linkplain #comparableWith comparable}. The duration is negative if {@code later} is in fact
+   * earlier.
    */
   public Optional<Duration> until(Moment later) {
     return comparableWith(later)
@@ -53,8 +55,8 @@ public record Moment(Instant wall, Optional<Domain> domain, long nanos) {
   }
 
   /**
-   * Returns the time to {@code later} for people: monotonic where possible, else by wall-clock
-   * time; at least 0 and at most 292 years.
+   * Returns the time from this moment to {@code later}, for display. It uses the monotonic clock if
+   * possible and the wall clock otherwise, and clamps the result to between zero and 292 years.
    */
   public Duration elapsedUntil(Moment later) {
     Duration shown =
@@ -64,7 +66,7 @@ public record Moment(Instant wall, Optional<Domain> domain, long nanos) {
     return shown.isNegative() ? Duration.ZERO : shown.compareTo(LONGEST) > 0 ? LONGEST : shown;
   }
 
-  /** Returns the same as {@link #elapsedUntil}, which replaces it. */
+  /** An older name for {@link #elapsedUntil}. */
   public Duration shownUntil(Moment later) {
     return elapsedUntil(later);
   }

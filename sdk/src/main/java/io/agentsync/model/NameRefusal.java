@@ -7,7 +7,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** Words the error for an invalid name: the name as it was typed, the rule, and a valid name. */
+/**
+ * Builds the error message for an invalid name: the name as typed, the rule, and a valid
+ * alternative.
+ */
 final class NameRefusal {
 
   /** How many characters of a name that is too long are shown. */
@@ -30,23 +33,24 @@ final class NameRefusal {
     Matcher hidden = HARD_TO_SEE.matcher(shown);
     String detail = "";
     if (tooLong) {
-      detail = " It has " + length + " characters.";
+      detail = " It is " + length + " characters long.";
     } else if (hidden.find()) {
-      detail = " It contains U+%04X.".formatted(hidden.group().codePointAt(0));
+      detail =
+          " It contains the invisible character U+%04X.".formatted(hidden.group().codePointAt(0));
     }
-    return "\"%s%s\" is not a valid %s: use %s.%s %s"
+    return "\"%s%s\" is not a valid %s.%s Use %s. %s"
         .formatted(
             SafeText.of(shown),
             tooLong ? "..." : "",
             what,
-            Names.RULE,
             detail,
+            Names.RULE,
             similar(shown)
                 .map(valid -> "Try \"" + valid + "\".")
                 .orElse("For example, use \"review-1\"."));
   }
 
-  /** Returns a valid name in lowercase, which is how the MCP server spells such names, too. */
+  /** Suggests a valid name. It is in lowercase, to match how the MCP server corrects names. */
   private static Optional<String> similar(String name) {
     String latin = name.codePoints().mapToObj(NameRefusal::plain).collect(Collectors.joining());
     return Optional.of(

@@ -8,10 +8,16 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/** Checks the names of sync points, agents and runs, and sorts them for reports. */
+/**
+ * Validates and sorts the names of sync points, agents and runs.
+ *
+ * <p>A valid name is 1 to 128 characters long and consists of ASCII letters, digits and the
+ * characters {@code . _ - : / @ +}. It must start with a letter, a digit or an underscore. Names
+ * are case-sensitive.
+ */
 public final class Names {
 
-  /** The rule, as error messages quote it. */
+  /** The rule for valid names, as quoted in error messages. */
   public static final String RULE =
       "1 to 128 of the characters A-Z a-z 0-9 . _ - : / @ +, the first one a letter, digit or _";
 
@@ -22,8 +28,8 @@ public final class Names {
   /**
    * Returns {@code name} if it is valid.
    *
-   * @param what the kind of name for the message, such as "agent id"
-   * @throws InvalidRequestException if it is not; the message quotes the rule and suggests a name
+   * @param what the kind of name to mention in the error message, such as "agent ID"
+   * @throws InvalidRequestException if the name is null or invalid
    */
   public static String require(String what, @Nullable String name) {
     if (name != null && allowed(name)) {
@@ -31,25 +37,25 @@ public final class Names {
     }
     throw new InvalidRequestException(
         name == null
-            ? "null is not a valid %s: use %s.".formatted(what, RULE)
+            ? "The %s must not be null. Use %s.".formatted(what, RULE)
             : NameRefusal.of(what, name));
   }
 
   /**
    * Checks that all names are valid.
    *
-   * @param what the kind of name for the message
-   * @throws InvalidRequestException if one is not, or {@code names} is null
+   * @param what the kind of name to mention in the error message
+   * @throws InvalidRequestException if the collection is null, or any name is null or invalid
    */
   public static void requireAll(String what, @Nullable Collection<String> names) {
     if (names == null) {
       throw new InvalidRequestException(
-          "null is not a set of %ss: name at least one.".formatted(what));
+          "The set of %ss must not be null. Specify at least one.".formatted(what));
     }
     for (String name : names) {
       if (name != null && name.contains(",")) {
         throw new InvalidRequestException(
-            NameRefusal.of(what, name) + " If these are several names, pass each one separately.");
+            NameRefusal.of(what, name) + " If you meant several names, pass each one separately.");
       }
       require(what, name);
     }
@@ -74,9 +80,8 @@ public final class Names {
   }
 
   /**
-   * Returns the names as an unmodifiable sorted set.
-   *
-   * @param names any names; copied, unless they are such a set already
+   * Returns the names as an unmodifiable sorted set. They are copied unless they came from this
+   * method.
    */
   public static Set<String> sorted(Collection<String> names) {
     if (names.isEmpty()) {
@@ -87,7 +92,10 @@ public final class Names {
         : new SortedNames(new TreeSet<>(names).toArray(new String[0]));
   }
 
-  /** An unmodifiable set in one array. The sets of agents are copied and compared most often. */
+  /**
+   * An unmodifiable set backed by one array, because sets of agents are copied and compared very
+   * often.
+   */
   private static final class SortedNames extends AbstractSet<String> {
 
     private final String[] names;

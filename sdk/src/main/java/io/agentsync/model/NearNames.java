@@ -6,17 +6,21 @@ import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
 
-/** Finds the names that a mistyped name may stand for. */
+/** Finds likely corrections for a mistyped name. */
 public final class NearNames {
 
+  /** More suggestions than this would make a message hard to read. */
   private static final int MOST = 3;
 
-  /** Shorter names that differ in one letter are different names. */
+  /** Shorter words that differ by one letter are usually different words, not typos. */
   private static final int LONG = 5;
 
   private NearNames() {}
 
-  /** Returns at most three candidates that differ in a few characters, the nearest first. */
+  /**
+   * Returns up to three candidates that differ from the typed name by a few characters, closest
+   * first.
+   */
   public static List<String> of(String typed, Collection<String> candidates) {
     int allowed = Math.max(1, (bare(typed).length() + 1) / 3);
     return candidates.stream()
@@ -29,8 +33,9 @@ public final class NearNames {
   }
 
   /**
-   * Returns whether two names seem to mean the same thing: they differ in separators, in case, or
-   * in one letter of a long word. Names with different numbers are different things.
+   * Returns whether two different names look like variants of one name: they differ only in
+   * separators, in case, or in one letter of a long word. Names that contain different numbers
+   * never match.
    */
   public static boolean sameSpelling(String name, String other) {
     if (name.equals(other) || !numbers(name).equals(numbers(other))) {
@@ -55,7 +60,7 @@ public final class NearNames {
         && distance(words.get(different), others.get(different)) == 1;
   }
 
-  /** Returns a name without case and separators. */
+  /** Returns the name in lowercase and without separators. */
   public static String spelling(String name) {
     return String.join("", words(name));
   }
@@ -71,7 +76,8 @@ public final class NearNames {
   }
 
   /**
-   * Returns the end of a sentence, such as {@code ; did you mean "a" or "b"?}, or an empty text.
+   * Returns a suffix for a message, such as {@code ; did you mean "a" or "b"?}, or an empty string
+   * if there are no names.
    */
   public static String question(List<String> names) {
     return names.isEmpty() ? "" : "; did you mean \"" + String.join("\" or \"", names) + "\"?";
@@ -81,7 +87,7 @@ public final class NearNames {
     return name.toLowerCase(Locale.ROOT).replaceFirst("^-+", "");
   }
 
-  /** Returns the edit distance, where swapping two neighbours counts as one edit. */
+  /** Returns the edit distance, counting a swap of two adjacent characters as one edit. */
   static int distance(String from, String to) {
     int[][] cost = new int[from.length() + 1][to.length() + 1];
     for (int i = 0; i <= from.length(); i++) {

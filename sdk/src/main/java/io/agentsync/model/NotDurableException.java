@@ -1,20 +1,23 @@
 package io.agentsync.model;
 
-/** Thrown when the disk has refused data of a journal, which a power cut would therefore lose. */
+/**
+ * Thrown when a journal cannot be flushed to disk, so a power failure could lose its latest
+ * records.
+ */
 public final class NotDurableException extends StoreException {
   private static final long serialVersionUID = 1L;
 
   /**
-   * Creates an error about one journal.
+   * Creates an exception for one journal.
    *
-   * @param place the journal
-   * @param reason what the disk refused
-   * @param cause the error of the operating system
+   * @param place the location of the journal
+   * @param reason why the flush failed
+   * @param cause the error from the operating system
    */
   public NotDurableException(String place, String reason, Throwable cause) {
     super(
         place,
-        "cannot be made durable: %s. Repair the disk, then call again".formatted(reason),
+        "cannot be flushed to disk: %s. Check the disk, then retry".formatted(reason),
         cause);
   }
 }

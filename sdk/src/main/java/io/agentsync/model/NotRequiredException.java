@@ -1,27 +1,31 @@
 package io.agentsync.model;
 
+import java.util.List;
 import java.util.Set;
 
-/** Thrown when an agent is excused that the open generation does not require. */
+/** Thrown on an attempt to excuse an agent that the open generation does not require. */
 public final class NotRequiredException extends InvalidRequestException {
   private static final long serialVersionUID = 1L;
 
   /**
-   * Creates an error that names the required agents, and similar names.
+   * Creates an exception that lists the required agents and suggests similar names.
    *
-   * @param syncId the sync point
-   * @param generation the open generation
-   * @param agent the agent that is not required
-   * @param required the required agents
+   * @param generation the number of the open generation
+   * @param agent the agent that was to be excused
+   * @param required the agents that the generation requires
    */
   public NotRequiredException(String syncId, long generation, String agent, Set<String> required) {
     super(
-        "Generation %d of \"%s\" does not require \"%s\" but %s%s"
+        "Generation %d of \"%s\" does not require \"%s\". It requires %s.%s"
             .formatted(
                 generation,
                 syncId,
                 agent,
                 String.join(", ", required),
-                NearNames.question(NearNames.of(agent, required))));
+                suggestion(NearNames.of(agent, required))));
+  }
+
+  private static String suggestion(List<String> names) {
+    return names.isEmpty() ? "" : " Did you mean \"" + String.join("\" or \"", names) + "\"?";
   }
 }

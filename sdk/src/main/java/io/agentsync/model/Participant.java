@@ -4,15 +4,16 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * An agent that a generation requires, or that has arrived in it, with the facts known about it.
+ * What is known about an agent that a generation requires or that has arrived in it.
  *
- * @param agent its id
- * @param arrived whether it has arrived, and had not withdrawn at the end
- * @param arrivedAt the time of its arrival; empty if it has not arrived
- * @param registered its entry in the registry; empty if it is not registered
- * @param departedAt when it was deregistered or cleaned up, if it has not been registered since
- * @param neverRegistered whether it was certainly never registered; false if the store has no
- *     registered agents, or the registry cannot be read
+ * @param agent the agent's ID
+ * @param arrived whether the agent has arrived and has not withdrawn
+ * @param arrivedAt when it arrived, or empty if it has not
+ * @param registered its entry in the registry, or empty if it is not registered
+ * @param departedAt when it was deregistered or cleaned up, unless it has been registered again
+ *     since
+ * @param neverRegistered whether it is certain that the agent was never registered. This is false
+ *     if the store has no registered agents or the registry cannot be read.
  */
 public record Participant(
     String agent,
@@ -22,7 +23,7 @@ public record Participant(
     Optional<Instant> departedAt,
     boolean neverRegistered) {
 
-  /** Returns its liveness; empty if it is not registered. */
+  /** Returns the agent's liveness, or empty if it is not registered. */
   public Optional<Liveness> liveness() {
     return registered.map(AgentInfo::liveness);
   }

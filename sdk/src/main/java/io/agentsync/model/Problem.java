@@ -3,11 +3,12 @@ package io.agentsync.model;
 import io.agentsync.model.text.Passwords;
 
 /**
- * Something in the store that could not be read, or that no process uses.
+ * Something in the store that could not be read or is being ignored.
  *
- * @param path where it is
+ * @param path its location, with any password masked
  * @param reason what is wrong with it
- * @param unused whether another program wrote it in vain: then nothing that counts is missing
+ * @param unused whether it is stray data from another program, in which case no valid data is
+ *     missing
  */
 public record Problem(String path, String reason, boolean unused) {
 
@@ -15,7 +16,7 @@ public record Problem(String path, String reason, boolean unused) {
     path = Passwords.mask(path);
   }
 
-  /** Creates a problem because of which something that counts may be missing. */
+  /** Creates a problem that may be hiding valid data. */
   public Problem(String path, String reason) {
     this(path, reason, false);
   }

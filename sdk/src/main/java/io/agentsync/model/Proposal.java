@@ -3,33 +3,39 @@ package io.agentsync.model;
 import java.util.Optional;
 
 /**
- * A request of an agent to people: let a generation go on without another agent.
+ * An agent's request that a person let a generation continue without another agent.
  *
- * @param syncId the sync point
- * @param run the run of the sync point; empty if it is in none
- * @param generation the generation that is held up; for a later one, the proposal means nothing
+ * @param syncId the ID of the sync point
+ * @param run the run, if any
+ * @param generation the number of the blocked generation; the proposal does not apply to later ones
  * @param without the agent to excuse
- * @param reason the reason, for people; at most 500 characters
+ * @param reason an explanation for the person who decides, at most 500 characters long
  */
 public record Proposal(
     String syncId, Optional<String> run, long generation, String without, String reason) {
 
   private static final int LONGEST_REASON = 500;
 
+  /**
+   * Validates the proposal.
+   *
+   * @throws InvalidRequestException if a name is invalid, the reason is too long, or the generation
+   *     is less than 1
+   */
   public Proposal {
-    Names.require("sync point id", syncId);
-    run.ifPresent(name -> Names.require("run", name));
-    Names.require("agent id", without);
+    Names.require("sync point ID", syncId);
+    run.ifPresent(name -> Names.require("run name", name));
+    Names.require("agent ID", without);
     Arguments.require("reason", reason);
     int length = reason.codePointCount(0, reason.length());
     if (length > LONGEST_REASON) {
       throw new InvalidRequestException(
-          "The reason of the proposal has %d characters. Use at most %d."
+          "The reason for the proposal is %d characters long. Shorten it to %d or fewer."
               .formatted(length, LONGEST_REASON));
     }
     if (generation < 1) {
       throw new InvalidRequestException(
-          "%d is not a generation: the first one is 1.".formatted(generation));
+          "Generation %d is not valid. Generations are numbered from 1.".formatted(generation));
     }
   }
 }

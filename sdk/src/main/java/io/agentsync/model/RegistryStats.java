@@ -3,12 +3,12 @@ package io.agentsync.model;
 import java.util.Map;
 
 /**
- * Statistics of the registry.
+ * Counts of the agents in the registry.
  *
  * @param total the number of registered agents
- * @param byStatus the number of agents by status, with all statuses
- * @param byLiveness the number of agents by liveness, with all values
- * @param capabilities the number of agents by capability
+ * @param byStatus the number of agents with each status, including zero counts
+ * @param byLiveness the number of agents with each liveness, including zero counts
+ * @param capabilities the number of agents with each capability
  */
 public record RegistryStats(
     int total,

@@ -6,10 +6,10 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * All agents of a store, and the records that could not be read.
+ * A snapshot of the registry, along with any read errors.
  *
- * @param agents the agents, by id
- * @param problems what could not be read
+ * @param agents the registered agents, sorted by ID
+ * @param problems anything that could not be read
  */
 public record RegistrySurvey(List<AgentInfo> agents, List<Problem> problems) {
 
@@ -18,7 +18,7 @@ public record RegistrySurvey(List<AgentInfo> agents, List<Problem> problems) {
     problems = List.copyOf(problems);
   }
 
-  /** Returns the statistics of the agents. */
+  /** Counts the agents by status, liveness and capability. */
   public RegistryStats stats() {
     Map<AgentStatus, Integer> byStatus = new EnumMap<>(AgentStatus.class);
     for (AgentStatus status : AgentStatus.values()) {

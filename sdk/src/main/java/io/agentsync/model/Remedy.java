@@ -7,10 +7,11 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /**
- * A way to end the trouble that a cause makes.
+ * A suggested way to resolve a {@link Cause}.
  *
  * @param advice what to do, as a sentence
- * @param command the words of the command that does it; empty if no command can
+ * @param command the command that does it, as a program name and arguments, or an empty list if
+ *     there is none
  */
 public record Remedy(String advice, List<String> command) {
 
@@ -18,14 +19,14 @@ public record Remedy(String advice, List<String> command) {
     command = List.copyOf(command);
   }
 
-  /** Returns the same for a command that names its store. */
+  /** Returns a copy whose command has a {@code --store} option. This remedy must have a command. */
   public Remedy in(String store) {
     List<String> words = new ArrayList<>(command);
     words.addAll(1, List.of("--store", Passwords.mask(store)));
     return new Remedy(advice, words);
   }
 
-  /** Returns the command as a line to paste into a shell; empty if there is none. */
+  /** Returns the command, quoted for pasting into a shell, or an empty string if there is none. */
   public String line() {
     return command.stream().map(ShellWord::of).collect(Collectors.joining(" "));
   }

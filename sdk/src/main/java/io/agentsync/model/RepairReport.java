@@ -3,14 +3,15 @@ package io.agentsync.model;
 import java.util.Optional;
 
 /**
- * The effect of a repair on a generation, or of its preview.
+ * The effect that a repair had on a generation or, for a preview, would have.
  *
- * @param before the generation before the repair
- * @param after the generation after the repair
- * @param effective whether the repair ended or changed it; if not, {@code after} shows the reason
- * @param ended whether the repair ended it
- * @param actor the operator
- * @param quorum the number of agents that is enough; empty if all are required
+ * @param before the status before the repair
+ * @param after the status after the repair
+ * @param effective whether the repair changed or ended the generation; if not, {@code after} shows
+ *     why
+ * @param ended whether the repair ended the generation
+ * @param actor the operator who made the repair
+ * @param quorum the generation's quorum, or empty if all agents are required
  */
 public record RepairReport(
     SyncStatus before,
@@ -21,7 +22,8 @@ public record RepairReport(
     Optional<Integer> quorum) {
 
   /**
-   * Returns the same report; without an effect, with the generation as it was before the attempt.
+   * Returns a copy with {@code earlier} as its {@link #before} status, if the repair had no effect
+   * and the generation is the same. Otherwise, returns this report.
    */
   public RepairReport foundAs(SyncStatus earlier) {
     return !effective && earlier.generation() == after.generation()
@@ -29,7 +31,7 @@ public record RepairReport(
         : this;
   }
 
-  /** Returns the same report for a run, or for none. */
+  /** Returns a copy of this report with the given run. */
   public RepairReport inRun(Optional<String> run) {
     return new RepairReport(before.inRun(run), after.inRun(run), effective, ended, actor, quorum);
   }

@@ -2,25 +2,27 @@ package io.agentsync.model;
 
 import java.util.Set;
 
-/** Thrown when a sync point is open with another set of agents, rule or timeout. */
+/**
+ * Thrown on an attempt to declare a sync point that is already open with a different team, quorum
+ * or timeout.
+ */
 public final class SpecConflictException extends AgentSyncException {
   private static final long serialVersionUID = 1L;
 
   /**
-   * Creates an error that names both specs.
+   * Creates an exception that shows both sets of settings.
    *
-   * @param syncId the sync point
-   * @param store where it is
-   * @param open the spec it is open with
-   * @param wanted the requested spec
+   * @param store the location of the store
+   * @param open a description of the open generation's settings
+   * @param wanted a description of the requested settings
    */
   public SpecConflictException(String syncId, String store, String open, String wanted) {
     super(
-        "Sync point \"%s\" in %s is open with %s, not with %s. Wait until it ends, or abort it."
+        "Sync point \"%s\" in %s is already open with %s, so it cannot be declared with %s. Wait until it ends, or abort it."
             .formatted(syncId, store, open, wanted));
   }
 
-  /** Returns the agents as messages list them. */
+  /** Formats agent names for a message, sorted and separated by commas. */
   public static String words(Set<String> agents) {
     return String.join(", ", Names.sorted(agents));
   }

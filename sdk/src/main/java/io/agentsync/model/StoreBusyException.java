@@ -1,14 +1,17 @@
 package io.agentsync.model;
 
-/** Thrown when another process or thread holds a lock of the store longer than the caller waits. */
+/**
+ * Thrown when a lock in the store cannot be acquired in time because another process or thread
+ * holds it.
+ */
 public final class StoreBusyException extends StoreException {
   private static final long serialVersionUID = 1L;
 
   /**
-   * Creates an error about one lock.
+   * Creates an exception for one lock.
    *
-   * @param place the lock
-   * @param reason the holder, if known, and what to do
+   * @param place the location of the lock
+   * @param reason who holds the lock, if known, and what to do next
    */
   public StoreBusyException(String place, String reason) {
     super(place, reason, null);

@@ -3,12 +3,13 @@ package io.agentsync.model;
 import java.util.List;
 
 /**
- * The diagnosis of all sync points of a store.
+ * The diagnosis of all sync points in a run or a store.
  *
- * @param syncPoints the diagnosis of each, by run and id, beginning with those outside of runs
- * @param blockers the agents that hold up several others, the worst first
- * @param problems the errors that kept others from being diagnosed
- * @param causes why agents wait, or have waited in vain, the worst first
+ * @param syncPoints the diagnosis of each sync point, sorted by run and ID, starting with those
+ *     that have no run
+ * @param blockers the agents that are blocking several others, most serious first
+ * @param problems the read errors that prevented other sync points from being diagnosed
+ * @param causes the causes of current and failed waits, most serious first
  */
 public record StoreDiagnosis(
     List<SyncDiagnosis> syncPoints,

@@ -3,7 +3,10 @@ package io.agentsync.model;
 import io.agentsync.model.text.Passwords;
 import org.jspecify.annotations.Nullable;
 
-/** Thrown when the store, or something in it, cannot be read or written. */
+/**
+ * Thrown when the store, or part of it, cannot be read or written. If this ends a wait, the outcome
+ * of the generation is unknown to the caller.
+ */
 public class StoreException extends AgentSyncException {
   private static final long serialVersionUID = 1L;
 
@@ -11,11 +14,11 @@ public class StoreException extends AgentSyncException {
   private final String reason;
 
   /**
-   * Creates an error about one place.
+   * Creates an exception for one place in the store. Passwords in the message are masked.
    *
-   * @param place the file, directory or address
-   * @param reason what is wrong with it, and what to do
-   * @param cause the error of the operating system, if there is one
+   * @param place the affected file, directory or address
+   * @param reason what went wrong and what to do next
+   * @param cause the underlying error, if any
    */
   public StoreException(String place, String reason, @Nullable Throwable cause) {
     super(Passwords.mask(place) + ": " + Passwords.mask(reason), cause);
@@ -23,12 +26,12 @@ public class StoreException extends AgentSyncException {
     this.reason = Passwords.mask(reason);
   }
 
-  /** Returns what is wrong, and what to do. */
+  /** Returns what went wrong and what to do next, without the place. */
   public String reason() {
     return reason;
   }
 
-  /** Returns the file, directory or address. */
+  /** Returns the affected file, directory or address. */
   public String place() {
     return place;
   }

@@ -3,12 +3,13 @@ package io.agentsync.model;
 /**
  * The size and condition of a store.
  *
- * @param durability the failures that outcomes survive
+ * @param durability the kind of failure that outcomes survive
  * @param journals the number of sync points that have a journal
  * @param removedJournals the number of archived journals
- * @param historyBytes the size of the archived records in bytes
- * @param tombstones the number of removed sync points that have a tombstone
- * @param deadSessions the number of dead processes with files that the next cleanup deletes
+ * @param historyBytes the total size of the archived records, in bytes
+ * @param tombstones the number of tombstones, which preserve the generation numbers of removed sync
+ *     points
+ * @param deadSessions the number of dead processes whose files the next cleanup will delete
  */
 public record StoreHealth(
     Durability durability,

@@ -4,14 +4,15 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * All sync points of a store that have not been cleaned up, and the errors while reading.
+ * A snapshot of the sync points that have not been cleaned up, along with any read errors.
  *
- * @param run the surveyed run; empty for all sync points, in any run or none
- * @param syncPoints the newest generation of each, by run and id, beginning with those outside of
- *     runs
- * @param blockers the agents that hold up several others, the worst first
- * @param problems what could not be read; if not empty, {@code syncPoints} may be incomplete
- * @param causes why agents wait, or have waited in vain, the worst first
+ * @param run the run that was surveyed, or empty for the whole store
+ * @param syncPoints the newest generation of each sync point, sorted by run and ID, starting with
+ *     those that have no run
+ * @param blockers the agents that are blocking several others, most serious first
+ * @param problems anything that could not be read, in which case {@code syncPoints} may be
+ *     incomplete
+ * @param causes the causes of current and failed waits, most serious first
  */
 public record StoreSurvey(
     Optional<String> run,

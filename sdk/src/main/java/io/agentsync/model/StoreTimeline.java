@@ -3,11 +3,11 @@ package io.agentsync.model;
 import java.util.List;
 
 /**
- * The generations of a store or of one sync point on one clock, including its history.
+ * The generations of a store or of one sync point over time, including archived ones.
  *
- * @param generations the generations with arrivals, the oldest first; of very many, the open, the
- *     failed and the newest ones
- * @param statistics the statistics of all generations
+ * @param generations the generations that have arrivals, oldest first. If there are very many, only
+ *     the open, failed and newest ones are included.
+ * @param statistics the statistics for all generations
  */
 public record StoreTimeline(List<GenerationTimes> generations, SyncStatistics statistics) {
 

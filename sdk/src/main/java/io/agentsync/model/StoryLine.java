@@ -5,17 +5,18 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * One event of a sync point, as recorded in its journals.
+ * One event in the history of a sync point.
  *
- * @param generation the generation it belongs to; 0 if none
- * @param at the wall-clock time at which it was written
- * @param offset the time since the first arrival in that generation; empty before that
- * @param what the kind of the record; or {@code outcome} for an end, {@code open} for a generation
- *     that has not ended, {@code damaged} for a damaged record, {@code unreadable} for a journal
- *     that cannot be read, {@code stale} for a journal that is ignored
- * @param who the agent, or the operator
- * @param counts whether it had an effect
- * @param meaning its effect; if it had none, the reason
+ * @param generation the generation that the event belongs to, or 0 if there is none
+ * @param at the wall-clock time at which it was recorded
+ * @param offset the time since the generation's first arrival, or empty for an event before that
+ *     arrival
+ * @param what the kind of record, or one of {@code outcome} (the generation ended), {@code open}
+ *     (it has not ended), {@code damaged} (a damaged record), {@code unreadable} (a journal that
+ *     cannot be read) and {@code stale} (a journal that is ignored)
+ * @param who the agent or operator involved
+ * @param counts whether the event had an effect
+ * @param meaning what effect it had, or why it had none
  */
 public record StoryLine(
     long generation,

@@ -1,35 +1,45 @@
 package io.agentsync.model;
 
+import java.util.List;
 import java.util.Set;
 
-/** Thrown to an agent that cannot continue, since its generation has failed. */
+/**
+ * Thrown when a wait ends with an outcome that does not allow the agent to continue. The message
+ * explains the cause and suggests a next step. Programs can get the details from {@link #result}.
+ */
 public class SyncFailedException extends AgentSyncException {
   private static final long serialVersionUID = 1L;
 
   private final transient SyncResult result;
 
-  /** Creates the exception for a result that is no success. */
+  /** Creates an exception for an unsuccessful result. */
   public SyncFailedException(SyncResult result) {
     this(
         result,
-        " \"sync-diag diagnose %1$s%2$s\", run on its store, or diagnoseSyncIssues(\"%1$s\") explains it."
+        " For details, call diagnoseSyncIssues(\"%1$s\") or run this against the same store: sync-diag diagnose %1$s%2$s"
             .formatted(
                 result.syncId(),
                 result.cause().flatMap(Cause::run).map(run -> " --run " + run).orElse("")));
   }
 
-  /** Creates the exception with a way out, which ends its message. */
+  /**
+   * Creates an exception for an unsuccessful result, with custom advice.
+   *
+   * @param advice the text to append to the message, starting with a space
+   */
   public SyncFailedException(SyncResult result, String advice) {
     super(message(result) + (endsWithCommand(result) ? "\n" + advice.strip() : advice));
     this.result = result;
   }
 
-  /** Returns the result, with the missing agents and the payloads of the others. */
+  /**
+   * Returns the result, which includes the outcome, the cause, the missing agents and any payloads.
+   */
   public SyncResult result() {
     return result;
   }
 
-  /** A command has to end its line, so that it can be pasted. */
+  /** Nothing may follow a command on its line, or it could not be copied and pasted. */
   private static boolean endsWithCommand(SyncResult result) {
     return result
         .cause()
@@ -39,18 +49,41 @@ public class SyncFailedException extends AgentSyncException {
   }
 
   private static String message(SyncResult result) {
-    Set<String> missing = result.missing();
-    return "%s (generation %d) ended with %s%s%s.%s"
+    return "The wait at \"%s\" (generation %d) ended with %s%s%s"
         .formatted(
             result.syncId(),
             result.generation(),
             result.outcome(),
-            missing.isEmpty() ? "" : " without " + String.join(", ", missing),
+            culprits(result),
             result
-                .reason()
-                .filter(reason -> result.cause().isEmpty())
-                .map(reason -> ": " + reason)
-                .orElse(""),
-            result.cause().map(cause -> "\n" + String.join("\n", cause.summary())).orElse(""));
+                .cause()
+                .map(cause -> ".\nCause: " + String.join("\n", cause.summary()).strip())
+                .orElseGet(() -> result.reason().map(reason -> ": " + reason).orElse("") + "."));
+  }
+
+  /**
+   * Names the agents that ended the wait. Missing agents are not to blame for an abort or a
+   * mismatch: they may simply not have had time to arrive.
+   */
+  private static String culprits(SyncResult result) {
+    return switch (result.outcome()) {
+      case TIMED_OUT, AGENT_LOST ->
+          result.missing().isEmpty() ? "" : " before " + listed(result.missing()) + " arrived";
+      case ABORTED ->
+          result
+              .cause()
+              .filter(cause -> cause.kind() == CauseKind.FAILED && result.actor().isEmpty())
+              .map(cause -> " because " + listed(cause.agents()) + " failed")
+              .orElse("");
+      case COMPLETED, FORCED, WITHDRAWN, MISMATCH -> "";
+    };
+  }
+
+  private static String listed(Set<String> agents) {
+    List<String> names = List.copyOf(agents);
+    int last = names.size() - 1;
+    return last < 1
+        ? String.join("", names)
+        : String.join(", ", names.subList(0, last)) + " and " + names.get(last);
   }
 }

@@ -4,10 +4,21 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.OptionalInt;
 
-/** Options of a call to a sync point. Immutable and safe to share. */
+/**
+ * The options for one call to a sync point. Instances are immutable and thread-safe. Each option is
+ * described in {@link Builder}.
+ *
+ * <pre>{@code
+ * SyncOptions options =
+ *     SyncOptions.builder().timeout(Duration.ofMinutes(10)).atLeast(2).payload("4f2a").build();
+ * }</pre>
+ */
 public final class SyncOptions {
 
-  /** The default of {@link #lossGrace}: 15 seconds. */
+  /**
+   * The default {@linkplain Builder#lossGrace grace period} for restarting a dead agent: 15
+   * seconds.
+   */
   public static final Duration DEFAULT_LOSS_GRACE = Duration.ofSeconds(15);
 
   private static final SyncOptions NONE = builder().build();
@@ -38,70 +49,72 @@ public final class SyncOptions {
     this.failFast = builder.failFast;
   }
 
-  /** Returns the defaults. */
+  /** Returns the default options. */
   public static SyncOptions none() {
     return NONE;
   }
 
-  /** Returns a builder that holds the defaults. */
+  /** Returns a new builder with the default options. */
   public static Builder builder() {
     return new Builder();
   }
 
-  /** Returns the maximum time from the first arrival; empty for the default of the synchronizer. */
+  /** Returns the timeout, or empty if the default applies. */
   public Optional<Duration> timeout() {
     return timeout;
   }
 
-  /** Returns the round of the run, counted from 1; empty for the next one. */
+  /** Returns the round of the run, starting at 1, or empty for the agent's next round. */
   public Optional<Integer> round() {
     return round;
   }
 
-  /** Returns the generation that the call comes after; empty if the caller names none. */
+  /** Returns the last generation whose outcome the agent knows, if one was specified. */
   public Optional<Long> after() {
     return after;
   }
 
   /**
    * Returns how long a required agent must be dead before the generation ends as {@link
-   * SyncOutcome#AGENT_LOST}; empty for never.
+   * SyncOutcome#AGENT_LOST}, or empty to wait until the deadline.
    */
   public Optional<Duration> lossGrace() {
     return lossGrace;
   }
 
-  /** Returns the number of agents that is enough; empty for all. */
+  /** Returns the number of agents that completes the generation, or empty if all are required. */
   public OptionalInt quorum() {
     return quorum;
   }
 
-  /** Returns the number of agents that is enough at the deadline; empty for all. */
+  /**
+   * Returns the number of agents needed to continue at the deadline, or empty if all are required.
+   */
   public Optional<Integer> atLeast() {
     return atLeast;
   }
 
-  /** Returns the value for the other agents. */
+  /** Returns the payload for the other agents, if any. */
   public Optional<Object> payload() {
     return payload;
   }
 
-  /** Returns the result of the agent's own part. */
+  /** Returns how the agent's own work went. */
   public ArrivalStatus status() {
     return status;
   }
 
-  /** Returns whether the agent does nothing else until the generation ends. */
+  /** Returns whether the agent promises not to arrive elsewhere until the generation ends. */
   public boolean blocking() {
     return blocking || failFast;
   }
 
-  /** Returns whether the call aborts the generation if it is held up by a deadlock. */
+  /** Returns whether the call aborts the generation if a deadlock is blocking it. */
   public boolean failFast() {
     return failFast;
   }
 
-  /** Returns the same options with {@link #blocking} set. */
+  /** Returns these options with {@link #blocking} set to true. */
   public SyncOptions whileBlocking() {
     if (blocking()) {
       return this;
@@ -117,7 +130,7 @@ public final class SyncOptions {
     return same.build();
   }
 
-  /** Collects options; not safe for several threads. */
+  /** Builds {@link SyncOptions}. This class is not thread-safe. */
   public static final class Builder {
     private Optional<Duration> timeout = Optional.empty();
     private Optional<Integer> round = Optional.empty();
@@ -133,9 +146,11 @@ public final class SyncOptions {
     private Builder() {}
 
     /**
-     * Sets the maximum time from the first arrival to the end of the generation.
+     * Sets the timeout. Each agent's timeout starts when it arrives, and the first one to expire
+     * ends the wait for everyone.
      *
-     * @throws InvalidRequestException if it is zero, negative, or longer than 10 years
+     * @throws InvalidRequestException if the timeout is shorter than 1 millisecond or longer than
+     *     10 years
      */
     public Builder timeout(Duration value) {
       this.timeout = Optional.of(Timeouts.require(value));
@@ -143,83 +158,83 @@ public final class SyncOptions {
     }
 
     /**
-     * Names the round of the run that the call is for: 1 is the first generation of the sync point
-     * that was completed in the run, and so on. If that round is complete, the call returns its
-     * outcome at once. Only in a run.
+     * Selects the round that the call applies to. Round <i>n</i> is the <i>n</i>th generation of
+     * the sync point to complete in the run; failed generations do not count. If that round has
+     * already completed, the call returns its outcome immediately. This option requires a run.
      *
-     * @throws InvalidRequestException if it is below 1
+     * @throws InvalidRequestException if the round is less than 1
      */
     public Builder round(int value) {
       if (value < 1) {
-        throw new InvalidRequestException("Round %d: rounds count from 1.".formatted(value));
+        throw new InvalidRequestException(
+            "Round %d is not valid. Rounds are numbered from 1.".formatted(value));
       }
       this.round = Optional.of(value);
       return this;
     }
 
     /**
-     * Names the last generation of which the agent knows the outcome; 0 for none. The call is for
-     * the first later one that was completed, or in which the agent had arrived; else for the open
-     * one.
+     * Specifies the last generation whose outcome the agent knows, or 0 if there is none. This
+     * makes a call safe to retry. The call applies to the first later generation that completed or
+     * in which the agent arrived, or else to the open or next generation.
      *
-     * @throws InvalidRequestException if it is negative
+     * @throws InvalidRequestException if the number is negative
      */
     public Builder after(long generation) {
       if (generation < 0) {
         throw new InvalidRequestException(
-            "Generation %d: name one that has ended, or 0.".formatted(generation));
+            "Generation %d is not valid. Specify a generation that has ended, or 0 for none."
+                .formatted(generation));
       }
       this.after = Optional.of(generation);
       return this;
     }
 
     /**
-     * Completes the generation as soon as this number of agents has arrived with {@link
-     * ArrivalStatus#OK}, and aborts it as soon as that is impossible. All agents have to pass the
-     * same quorum.
+     * Completes the generation as soon as this many agents have arrived with {@link
+     * ArrivalStatus#OK}, and aborts it as soon as that becomes impossible. All agents must specify
+     * the same quorum.
      *
-     * @throws InvalidRequestException if it is below 1
+     * @throws InvalidRequestException if the quorum is less than 1
      */
     public Builder quorum(int least) {
       if (least < 1) {
         throw new InvalidRequestException(
-            "A quorum of %d is not possible: use 1 or more.".formatted(least));
+            "A quorum of %d is not valid. Use 1 or more.".formatted(least));
       }
       this.quorum = OptionalInt.of(least);
       return this;
     }
 
     /**
-     * Waits for all agents until the deadline, then goes on with those that have arrived, if they
-     * are at least this number. The outcome is {@link SyncOutcome#FORCED}, and the result names the
+     * Waits for all agents until the deadline, and then continues if at least this many have
+     * arrived. In that case, the outcome is {@link SyncOutcome#FORCED} and the result lists the
      * missing agents.
      *
-     * <p>If the agents give different numbers, the highest one applies. An agent that names the
-     * others but no number needs all of them; one that joins without naming them accepts their
-     * number.
+     * <p>If agents specify different numbers, the highest applies. An agent that specifies the team
+     * but no number requires the whole team. An agent that specifies neither accepts the number set
+     * by the others.
      *
-     * @throws InvalidRequestException if it is below 1
+     * @throws InvalidRequestException if the number is less than 1
      */
     public Builder atLeast(int agents) {
       if (agents < 1) {
         throw new InvalidRequestException(
-            "At least %d agents is not possible: use 1 or more.".formatted(agents));
+            "An \"at least\" count of %d is not valid. Use 1 or more.".formatted(agents));
       }
       this.atLeast = Optional.of(agents);
       return this;
     }
 
     /**
-     * Passes a value to the other agents. They find it in their results, by agent, also if the
-     * generation fails. It is converted to JSON and back: results hold maps, lists, strings,
-     * booleans and numbers.
+     * Attaches a value that all agents find in {@link SyncResult#payloads}, even if the generation
+     * fails. The value is stored as JSON, and the whole arrival record must fit in 256 KiB.
      *
-     * @param value anything that can be written as JSON, up to about 200 KiB; values of the JDK,
-     *     enums and records always, instances of other classes if {@code jackson-annotations} is
-     *     2.21 or later
+     * @param value a value that can be written as JSON. JDK values, enums and records always work.
+     *     Other classes require {@code jackson-annotations} 2.21 or later.
      */
     public Builder payload(Object value) {
-      // After status(FAILED), the value may be the message of an exception that has none.
+      // After status(FAILED), the value is often an exception's message, which can be null.
       this.payload =
           status == ArrivalStatus.FAILED
               ? Optional.ofNullable(value)
@@ -227,39 +242,41 @@ public final class SyncOptions {
       return this;
     }
 
-    /** Reports the result of the agent's own part; {@link ArrivalStatus#OK} by default. */
+    /** Reports how the agent's own work went. The default is {@link ArrivalStatus#OK}. */
     public Builder status(ArrivalStatus value) {
       this.status = Arguments.require("status", value);
       return this;
     }
 
     /**
-     * Sets how long a registered agent must be dead before the generation ends as {@link
-     * SyncOutcome#AGENT_LOST}; 15 s by default. In that time it can be started again. The shortest
-     * grace of all waiting agents applies; zero means within about a second.
+     * Sets the grace period for restarting a registered agent that has died. If the agent is not
+     * back in time, the generation ends as {@link SyncOutcome#AGENT_LOST}. The shortest grace
+     * period among the waiting agents applies. The default is 15 seconds, and zero ends the wait
+     * within about a second.
      *
-     * @throws InvalidRequestException if it is negative
+     * @throws InvalidRequestException if the duration is negative
      */
     public Builder lossGrace(Duration value) {
       if (Arguments.require("lossGrace", value).isNegative()) {
         throw new InvalidRequestException(
-            "A loss grace of %s is not possible: use zero or more."
+            "A loss grace period of %s is not valid. Use zero or more."
                 .formatted(Durations.format(value)));
       }
       this.lossGrace = Optional.of(value);
       return this;
     }
 
-    /** Waits for dead agents, too, until the deadline. */
+    /** Keeps waiting until the deadline even if a required agent has died. */
     public Builder waitForLost() {
       this.lossGrace = Optional.empty();
       return this;
     }
 
     /**
-     * Declares that the agent arrives at no other sync point of the run until this generation ends,
-     * so that deadlocks can be proven. {@code meet} sets it. False by default, since an agent that
-     * holds a future may arrive elsewhere.
+     * Promises that the agent will not arrive at another sync point in the same run until this
+     * generation ends, which makes it possible to prove a deadlock. The {@code meet} methods set
+     * this option. It is false by default, because an agent that holds a future is free to arrive
+     * elsewhere.
      */
     public Builder blocking(boolean value) {
       this.blocking = value;
@@ -268,8 +285,10 @@ public final class SyncOptions {
 
     /**
      * Ends the generation as {@link SyncOutcome#ABORTED} within a few seconds if it can never
-     * complete, because its missing agents are in a deadlock. Only agents that are {@link
-     * #blocking} count as held up; this option implies it. False by default.
+     * complete because its missing agents are deadlocked. Only {@linkplain #blocking blocking}
+     * agents count as deadlocked, and this option implies {@code blocking}. It also applies the
+     * {@linkplain #lossGrace grace period} to agents that died before the generation opened. The
+     * default is false.
      */
     public Builder failFast(boolean value) {
       this.failFast = value;
@@ -277,20 +296,21 @@ public final class SyncOptions {
     }
 
     /**
-     * Returns the options.
+     * Builds the options.
      *
-     * @throws InvalidRequestException if both {@link #round} and {@link #after} are set, or both
-     *     {@link #quorum} and {@link #atLeast}
+     * @throws InvalidRequestException if {@link #round} is combined with {@link #after}, or {@link
+     *     #quorum} with {@link #atLeast}
      */
     public SyncOptions build() {
       if (round.isPresent() && after.isPresent()) {
         throw new InvalidRequestException(
-            "Round %d and generation %d were named: name one of them."
+            "The options \"round\" (%d) and \"after\" (%d) cannot be combined. Use only one of them."
                 .formatted(round.get(), after.get()));
       }
       if (quorum.isPresent() && atLeast.isPresent()) {
         throw new InvalidRequestException(
-            "A quorum ends the wait when enough agents have arrived, \"at least\" only at the deadline. Use one of them.");
+            "The options \"quorum\" and \"at least\" cannot be combined. Use \"quorum\" to continue as soon"
+                + " as enough agents have arrived, or \"at least\" to wait for the rest until the deadline.");
       }
       return new SyncOptions(this);
     }

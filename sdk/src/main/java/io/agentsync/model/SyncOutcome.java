@@ -1,28 +1,37 @@
 package io.agentsync.model;
 
 /**
- * How a generation ended, or how one call ended.
+ * How a generation or a single call ended.
  *
- * <p>{@link #WITHDRAWN} and {@link #MISMATCH} are results of one call only; a generation never ends
- * with them.
+ * <p>All agents of a generation receive the same outcome, except for {@link #WITHDRAWN} and {@link
+ * #MISMATCH}, which apply to one call only.
  */
 public enum SyncOutcome {
-  /** All required agents arrived, except excused ones, or the quorum was reached. */
+  /** Every required agent arrived or was excused, or the quorum was reached. */
   COMPLETED(true),
   /**
-   * It ended without the missing agents: an operator completed it, or enough agents had arrived at
-   * the deadline ({@link SyncOptions#atLeast}).
+   * The generation was completed without its missing agents, either by an operator or because
+   * {@linkplain SyncOptions.Builder#atLeast enough agents} had arrived by the deadline.
    */
   FORCED(true),
-  /** The deadline passed first. */
+  /** The deadline passed while agents were still missing. */
   TIMED_OUT(false),
-  /** An operator or an agent ended it, or all agents withdrew. */
+  /**
+   * The generation was ended early, for example because an agent reported a failure, an operator
+   * aborted it, or all agents withdrew.
+   */
   ABORTED(false),
-  /** A missing agent was proven dead, or was deregistered. */
+  /**
+   * A missing agent died or was deregistered, and did not return within the {@linkplain
+   * SyncOptions.Builder#lossGrace grace period}.
+   */
   AGENT_LOST(false),
-  /** The caller gave up before the end; other agents are not affected. */
+  /** The caller gave up before the generation ended. Any other agents keep waiting. */
   WITHDRAWN(false),
-  /** The caller named an agent that the generation does not require, or another quorum. */
+  /**
+   * The arrival was rejected because it specified a different quorum, or an agent that the
+   * generation does not require.
+   */
   MISMATCH(false);
 
   private final boolean success;
@@ -31,12 +40,18 @@ public enum SyncOutcome {
     this.success = success;
   }
 
-  /** Returns whether a generation can end with it; if not, it is the result of one call. */
+  /**
+   * Returns true if this is an outcome of a whole generation, or false if it applies to one call
+   * only.
+   */
   public boolean ofGeneration() {
     return this != WITHDRAWN && this != MISMATCH;
   }
 
-  /** Returns whether the agents that waited may continue. */
+  /**
+   * Returns whether the agents may continue, which is true for {@link #COMPLETED} and {@link
+   * #FORCED}.
+   */
   public boolean success() {
     return success;
   }

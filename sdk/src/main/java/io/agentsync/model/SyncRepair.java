@@ -4,20 +4,23 @@ import io.agentsync.model.text.FreeText;
 import java.time.Duration;
 import java.util.Optional;
 
-/** A repair of the open generation of a sync point. */
+/**
+ * An operator's intervention in the open generation of a sync point. Apply it with {@link
+ * io.agentsync.AgentSynchronizer#repair}.
+ */
 public sealed interface SyncRepair {
 
   /**
-   * Returns the reason, which all agents see, truncated after 16,000 characters; empty if none was
-   * given.
+   * Returns the reason that is shown to all agents, truncated after 16,000 characters, or empty if
+   * none was given.
    */
   Optional<String> reason();
 
   /**
-   * Completes the generation without the missing agents: waiting agents continue with {@link
+   * Completes the generation without the missing agents. The waiting agents continue with {@link
    * SyncOutcome#FORCED}.
    *
-   * @param reason the reason; a blank one counts as none
+   * @param reason why the repair is being made; a blank reason is treated as none
    */
   record Force(Optional<String> reason) implements SyncRepair {
     public Force {
@@ -26,9 +29,9 @@ public sealed interface SyncRepair {
   }
 
   /**
-   * Ends the generation as failed: waiting agents receive {@link SyncOutcome#ABORTED}.
+   * Ends the generation as a failure. The waiting agents receive {@link SyncOutcome#ABORTED}.
    *
-   * @param reason the reason; a blank one counts as none
+   * @param reason why the repair is being made; a blank reason is treated as none
    */
   record Abort(Optional<String> reason) implements SyncRepair {
     public Abort {
@@ -37,35 +40,37 @@ public sealed interface SyncRepair {
   }
 
   /**
-   * Lets the other agents continue without one agent, which still counts if it arrives in time. A
-   * quorum stays the same; if it becomes impossible, the generation is {@link SyncOutcome#ABORTED}.
+   * Lets the generation complete without one agent. If that agent arrives in time anyway, its
+   * arrival counts. Excusing an agent does not lower a quorum, so the generation ends as {@link
+   * SyncOutcome#ABORTED} if the quorum can no longer be reached.
    *
-   * @param agent the excused agent
-   * @param reason the reason; a blank one counts as none
+   * @param agent the agent to excuse
+   * @param reason why the repair is being made; a blank reason is treated as none
    */
   record Excuse(String agent, Optional<String> reason) implements SyncRepair {
     /**
-     * Excuses an agent.
+     * Validates the repair.
      *
-     * @throws InvalidRequestException if its id breaks the rule
+     * @throws InvalidRequestException if the agent ID is not {@linkplain Names valid}
      */
     public Excuse {
-      Names.require("agent id", agent);
+      Names.require("agent ID", agent);
       reason = said(reason);
     }
   }
 
   /**
-   * Extends the deadline; a deadline that has passed is extended from now on.
+   * Extends the deadline. If the deadline has already passed, the extension is measured from now.
    *
-   * @param by the extension, in whole milliseconds
-   * @param reason the reason; a blank one counts as none
+   * @param by the time to add, truncated to whole milliseconds
+   * @param reason why the repair is being made; a blank reason is treated as none
    */
   record Extend(Duration by, Optional<String> reason) implements SyncRepair {
     /**
-     * Creates an extension.
+     * Validates the repair.
      *
-     * @throws InvalidRequestException if it is shorter than a millisecond or longer than 10 years
+     * @throws InvalidRequestException if the extension is shorter than 1 millisecond or longer than
+     *     10 years
      */
     public Extend {
       by = Timeouts.require("An extension", by);

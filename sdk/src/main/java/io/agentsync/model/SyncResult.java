@@ -8,24 +8,27 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * The result of one call. All agents of a generation receive the same outcome and sets; {@link
- * SyncOutcome#WITHDRAWN} and {@link SyncOutcome#MISMATCH} concern the caller alone.
+ * The result of a wait at a sync point. All agents of a generation receive the same outcome and the
+ * same sets of agents, except that {@link SyncOutcome#WITHDRAWN} and {@link SyncOutcome#MISMATCH}
+ * apply to the caller only.
  *
- * @param syncId the sync point
- * @param generation the number of the generation, 1 for the first
- * @param outcome how it ended
- * @param late whether the generation had ended before this call
+ * @param syncId the ID of the sync point
+ * @param generation the generation number, starting at 1
+ * @param outcome how the wait ended
+ * @param late whether the generation had already ended when the call was made
  * @param required the required agents, sorted
- * @param arrived the agents that had arrived at the end, sorted
+ * @param arrived the agents that had arrived by the end, sorted
  * @param missing the required agents that had neither arrived nor been excused, sorted
  * @param excused the excused agents that had not arrived, sorted
- * @param payloads the values that arrived agents passed, by agent; JDK types only. A fraction is a
- *     {@code Double}, or a {@code BigDecimal} if a double cannot hold its digits
- * @param reason the reason for the outcome, if there is one
- * @param actor the operator or agent that ended it, if it did not end by itself
- * @param waited the duration of this call
- * @param cause why it failed, or went on at its deadline without some agents; after another success
- *     a warning, if the outcome may not be the one that the caller means
+ * @param payloads the payloads by agent ID, as maps, lists, strings, booleans and numbers. An
+ *     integer is a {@code Long} and a fraction is a {@code Double}, unless its digits require a
+ *     {@code BigInteger} or {@code BigDecimal}.
+ * @param reason the recorded reason for the outcome, if any
+ * @param actor the operator or agent that ended the generation, if it did not end on its own
+ * @param waited how long this call waited
+ * @param cause why the wait failed, or why agents were missing when it continued at the deadline.
+ *     With any other success, a cause warns that the outcome may not be the one the caller expects,
+ *     as when a run name is reused.
  */
 public record SyncResult(
     String syncId,
@@ -76,15 +79,18 @@ public record SyncResult(
     payloads = Payloads.of(payloads);
   }
 
-  /** Returns whether the caller may continue: {@code COMPLETED} or {@code FORCED}. */
+  /**
+   * Returns whether the caller may continue, which is true for {@code COMPLETED} and {@code
+   * FORCED}.
+   */
   public boolean success() {
     return outcome.success();
   }
 
   /**
-   * Returns this result if the caller may continue.
+   * Returns this result if it is a {@linkplain #success success}.
    *
-   * @throws SyncFailedException otherwise, with this result
+   * @throws SyncFailedException if the result is not a success
    */
   public SyncResult orThrow() {
     if (!success()) {
@@ -94,12 +100,12 @@ public record SyncResult(
   }
 
   /**
-   * Returns the value that an agent passed, as an object; empty if it passed none. A {@code
-   * BigDecimal} has the digits and the scale with which it was sent.
+   * Returns an agent's payload converted to the given type, or empty if the agent sent none. A
+   * {@code BigDecimal} keeps the digits and scale that it was sent with.
    *
-   * @param type its type, such as a record
-   * @throws AgentSyncException if it does not fit the type, as a fraction does not fit an {@code
-   *     int}
+   * @param type the class to convert to, such as a record
+   * @throws AgentSyncException if the payload cannot be converted, for example from a fraction to
+   *     an {@code int}
    */
   public <T> Optional<T> payload(String agent, Class<T> type) {
     Arguments.require("type", type);
@@ -110,12 +116,12 @@ public record SyncResult(
                     .read(type, payload, "The payload of agent %s at %s".formatted(agent, syncId)));
   }
 
-  /** Returns the same result with another duration. */
+  /** Returns a copy of this result with a different waiting time. */
   public SyncResult withWaited(Duration time) {
     return with(time, cause);
   }
 
-  /** Returns the same result with a cause. */
+  /** Returns a copy of this result with the given cause. */
   public SyncResult withCause(Cause why) {
     return with(waited, Optional.of(why));
   }

@@ -1,13 +1,13 @@
 package io.agentsync.model;
 
-/** The state of the newest generation of a sync point. */
+/** The state of a sync point's newest generation. */
 public enum SyncState {
-  /** Declared, but no agent has arrived yet: no deadline runs. */
+  /** The generation has been declared, but no agent has arrived, so it has no deadline yet. */
   READY,
-  /** Agents wait, and others are missing. */
+  /** Some agents have arrived and are waiting for the rest. */
   SYNCING,
-  /** Ended as {@link SyncOutcome#COMPLETED} or {@link SyncOutcome#FORCED}. */
+  /** The generation ended as {@link SyncOutcome#COMPLETED} or {@link SyncOutcome#FORCED}. */
   COMPLETED,
-  /** Ended with any other outcome. */
+  /** The generation ended with any other outcome. */
   ERROR
 }

@@ -9,16 +9,16 @@ import java.util.Optional;
 import java.util.OptionalDouble;
 
 /**
- * Statistics of all generations of a store, including its history.
+ * Statistics for all generations in a run or a store, including archived ones.
  *
- * @param byState the number of generations by state, with all states
- * @param byOutcome the number of generations by outcome; only outcomes that occurred
- * @param waits the waiting times of ended generations; empty if no agent has waited
- * @param waitingSince the oldest first arrival of an open generation; empty if no agent waits
- * @param stragglers the agents that arrived last, the most expensive first
- * @param store the condition of the store
- * @param problems what could not be read; if not empty, the numbers may be too low
- * @param failures the failed generations that have a cause
+ * @param byState the number of generations in each state, including zero counts
+ * @param byOutcome the number of generations with each outcome, omitting zero counts
+ * @param waits how long the ended generations took, or empty if no agent has waited
+ * @param waitingSince the earliest arrival in any open generation, or empty if no agent is waiting
+ * @param stragglers the agents that arrived last, starting with the one that cost the most time
+ * @param store the size and condition of the store
+ * @param problems anything that could not be read, in which case the counts may be too low
+ * @param failures the failed generations whose cause is known
  */
 public record SyncStatistics(
     Map<SyncState, Long> byState,
@@ -30,7 +30,7 @@ public record SyncStatistics(
     List<Problem> problems,
     List<FailedGeneration> failures) {
 
-  /** Creates statistics without causes. */
+  /** Creates statistics without a list of failures. */
   public SyncStatistics(
       Map<SyncState, Long> byState,
       Map<SyncOutcome, Long> byOutcome,
@@ -42,7 +42,7 @@ public record SyncStatistics(
     this(byState, byOutcome, waits, waitingSince, stragglers, store, problems, List.of());
   }
 
-  /** Creates statistics of a store in which no agent waits. */
+  /** Creates statistics without a list of failures, for a store in which no agent is waiting. */
   public SyncStatistics(
       Map<SyncState, Long> byState,
       Map<SyncOutcome, Long> byOutcome,
@@ -67,18 +67,19 @@ public record SyncStatistics(
     failures = List.copyOf(failures);
   }
 
-  /** Returns the number of generations, open and ended. */
+  /** Returns the total number of generations, whether open or ended. */
   public long total() {
     return byState.values().stream().mapToLong(Long::longValue).sum();
   }
 
-  /** Returns the number of generations in a state. */
+  /** Returns the number of generations in the given state. */
   public long in(SyncState state) {
     return byState.getOrDefault(state, 0L);
   }
 
   /**
-   * Returns the share of successful generations among the ended ones, 0 to 1; empty if none ended.
+   * Returns the fraction of ended generations that succeeded, from 0 to 1, or empty if none has
+   * ended.
    */
   public OptionalDouble successRate() {
     long ended = in(SyncState.COMPLETED) + in(SyncState.ERROR);

@@ -6,24 +6,24 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * The state of a sync point: its newest generation at the moment of reading.
+ * A snapshot of one generation of a sync point, normally the newest.
  *
- * @param syncId the sync point
- * @param run its run; empty if it is in none
- * @param state its state
- * @param generation its number, 1 for the first
+ * @param syncId the ID of the sync point
+ * @param run the run, if any
+ * @param state the state of the generation
+ * @param generation the generation number, starting at 1
  * @param required the required agents, sorted
  * @param arrived the agents that have arrived, sorted
  * @param missing the required agents that have neither arrived nor been excused, sorted
  * @param excused the excused agents that have not arrived, sorted
- * @param startedAt the time of the first arrival; empty before that
- * @param endedAt the time of its end; empty while it is open
- * @param deadline the time at which it times out; empty if no deadline runs
- * @param outcome its outcome; empty while it is open
- * @param timeout the maximum time from the first arrival
- * @param waited the time from the first arrival until now, or until the end
- * @param reason the reason for the outcome, if there is one
- * @param actor the operator or agent that ended it, if it did not end by itself
+ * @param startedAt the time of the first arrival, or empty if no agent has arrived
+ * @param endedAt when the generation ended, or empty while it is open
+ * @param deadline when the generation times out, or empty if it has no deadline
+ * @param outcome the outcome, or empty while the generation is open
+ * @param timeout the time allowed, measured from the first arrival
+ * @param waited the time from the first arrival to the end, or to now if the generation is open
+ * @param reason the recorded reason for the outcome, if any
+ * @param actor the operator or agent that ended the generation, if it did not end on its own
  */
 public record SyncStatus(
     String syncId,
@@ -43,7 +43,7 @@ public record SyncStatus(
     Optional<String> reason,
     Optional<String> actor) {
 
-  /** Returns the same status for a run, or for none. */
+  /** Returns a copy of this status with the given run. */
   public SyncStatus inRun(Optional<String> which) {
     return new SyncStatus(
         syncId,
@@ -64,7 +64,10 @@ public record SyncStatus(
         actor);
   }
 
-  /** Returns whether agents can still arrive: {@code READY} or {@code SYNCING}. */
+  /**
+   * Returns whether agents can still arrive, which is true in the states {@code READY} and {@code
+   * SYNCING}.
+   */
   public boolean open() {
     return outcome.isEmpty();
   }

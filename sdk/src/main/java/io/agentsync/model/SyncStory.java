@@ -4,14 +4,14 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The recorded history of a sync point.
+ * The recorded history of a sync point, as shown by {@code sync-diag explain}.
  *
- * @param syncId the sync point
- * @param lines the events, the oldest first
- * @param outcome the outcome of the newest generation; empty if it is open or unknown
- * @param damaged the damaged records; also among the lines
- * @param unreadable the unreadable journals; also among the lines
- * @param failures the failed generations that have a cause, the oldest first
+ * @param syncId the ID of the sync point
+ * @param lines the events, oldest first
+ * @param outcome the outcome of the newest generation, or empty if it is open or unknown
+ * @param damaged the damaged records, which also appear in {@code lines}
+ * @param unreadable the unreadable journals, which also appear in {@code lines}
+ * @param failures the failed generations whose cause is known, oldest first
  */
 public record SyncStory(
     String syncId,
@@ -21,7 +21,7 @@ public record SyncStory(
     List<Problem> unreadable,
     List<FailedGeneration> failures) {
 
-  /** Creates a history without causes. */
+  /** Creates a history without a list of failures. */
   public SyncStory(
       String syncId,
       List<StoryLine> lines,
@@ -38,7 +38,7 @@ public record SyncStory(
     failures = List.copyOf(failures);
   }
 
-  /** Returns the same history with the events of one generation. */
+  /** Returns a copy that contains only the events and failures of the given generation. */
   public SyncStory only(long generation) {
     return new SyncStory(
         syncId,

@@ -1,9 +1,12 @@
 package io.agentsync.model;
 
-/** Provides the current time. */
+/** The clock that a synchronizer uses. Tests can substitute a {@link ManualTime}. */
 @FunctionalInterface
 public interface TimeSource {
 
-  /** Returns the current moment, monotonic within its domain. Safe for any thread. */
+  /**
+   * Returns the current time. Implementations must be thread-safe, and {@link Moment#nanos} must
+   * never decrease within one domain.
+   */
   Moment now();
 }

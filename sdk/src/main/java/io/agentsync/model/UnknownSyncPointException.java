@@ -1,18 +1,17 @@
 package io.agentsync.model;
 
-/** Thrown when a sync point was never created, or has been cleaned up. */
+/** Thrown when a sync point does not exist, because it was never created or has been cleaned up. */
 public final class UnknownSyncPointException extends AgentSyncException {
   private static final long serialVersionUID = 1L;
 
   /**
-   * Creates an error that names the sync point and the store.
+   * Creates an exception for one sync point.
    *
-   * @param syncId the requested id
-   * @param store the store
+   * @param store the location of the store
    */
   public UnknownSyncPointException(String syncId, String store) {
     super(
-        "There is no sync point \"%s\" in %s. Check the id, or create it first."
+        "There is no sync point \"%s\" in %s. Check the ID, or create the sync point first."
             .formatted(syncId, store));
   }
 }

@@ -3,10 +3,10 @@ package io.agentsync.model;
 import java.time.Duration;
 
 /**
- * Statistics of the time from the first arrival to the end of generations.
+ * Statistics on how long generations took, from the first arrival to the end.
  *
- * @param median the median
+ * @param median the median duration
  * @param p95 the 95th percentile
- * @param longest the maximum
+ * @param longest the longest duration
  */
 public record WaitTimes(Duration median, Duration p95, Duration longest) {}

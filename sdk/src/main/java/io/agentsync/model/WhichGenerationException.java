@@ -3,9 +3,9 @@ package io.agentsync.model;
 import java.time.Instant;
 
 /**
- * Thrown when an agent arrives without naming the last generation of which it knows the outcome,
- * although one was completed: the call may repeat an earlier one, or be a new one. Nothing was
- * written.
+ * Thrown when a call to {@link io.agentsync.AgentSynchronizer#arrive} is ambiguous: a generation
+ * has already completed, so the call could be either a retry or a new arrival. Nothing is recorded.
+ * Repeat the call with {@link SyncOptions.Builder#after} to say which generation you mean.
  */
 public final class WhichGenerationException extends InvalidRequestException {
   private static final long serialVersionUID = 1L;
@@ -16,14 +16,13 @@ public final class WhichGenerationException extends InvalidRequestException {
   private final boolean tookPart;
 
   /**
-   * Creates an error that names both ways to call again.
+   * Creates an exception that describes both ways to repeat the call.
    *
-   * @param syncId the sync point
-   * @param store where it is
-   * @param newest the last generation that has ended
-   * @param completed the last one that was completed
-   * @param completedAt when it was completed
-   * @param tookPart whether the agent had arrived there
+   * @param store the location of the store
+   * @param newest the latest generation that has ended, with any outcome
+   * @param completed the latest generation that completed
+   * @param completedAt when that generation completed
+   * @param tookPart whether the agent arrived in that generation
    */
   public WhichGenerationException(
       String syncId,
@@ -34,30 +33,35 @@ public final class WhichGenerationException extends InvalidRequestException {
       Instant completedAt,
       boolean tookPart) {
     super(
-        "%s did not arrive at \"%s\" in %s, since generation %d is complete. Name the last generation of which %s knows the outcome: %d to go on, %d to get the outcome of generation %d."
-            .formatted(agent, syncId, store, completed, agent, newest, completed - 1, completed));
+        ("The arrival of %s at \"%s\" in %s was not recorded, because generation %d has already"
+                + " completed and this call could be a retry. Use after(%d) to arrive in the next"
+                + " generation, or after(%d) to get the outcome of generation %d.")
+            .formatted(agent, syncId, store, completed, newest, completed - 1, completed));
     this.newest = newest;
     this.completed = completed;
     this.completedAt = completedAt;
     this.tookPart = tookPart;
   }
 
-  /** Returns the last generation that has ended: after it, the agent arrives in the next one. */
+  /**
+   * Returns the latest generation that has ended. Pass this number to {@code after} to arrive in
+   * the next generation.
+   */
   public long newest() {
     return newest;
   }
 
-  /** Returns the last generation that was completed. */
+  /** Returns the latest generation that completed. */
   public long completed() {
     return completed;
   }
 
-  /** Returns when that one was completed. */
+  /** Returns when the {@linkplain #completed completed} generation ended. */
   public Instant completedAt() {
     return completedAt;
   }
 
-  /** Returns whether the agent had arrived in that one. */
+  /** Returns whether the agent arrived in the {@linkplain #completed completed} generation. */
   public boolean tookPart() {
     return tookPart;
   }

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The rule for ids at both of its ends, character by character. */
+/** The rule for valid names, and the error messages for invalid ones. */
 class NamesTest {
 
   private static final String FIRST =
@@ -36,11 +36,12 @@ class NamesTest {
 
   @Test
   void aRefusalQuotesTheRuleAndShowsWhatWasSaid() {
-    assertThatThrownBy(() -> Names.require("agent id", "a\u001b b"))
+    assertThatThrownBy(() -> Names.require("agent ID", "a\u001b b"))
         .isInstanceOf(InvalidRequestException.class)
         .hasMessage(
-            "\"a\\u001b b\" is not a valid agent id: use 1 to 128 of the characters A-Z a-z 0-9 . _ - : / @ +, the first one a letter, digit or _. Try \"a-b\".");
-    assertThatThrownBy(() -> Names.require("agent id", null)).hasMessageContaining("null is not");
+            "\"a\\u001b b\" is not a valid agent ID. Use 1 to 128 of the characters A-Z a-z 0-9 . _ - : / @ +, the first one a letter, digit or _. Try \"a-b\".");
+    assertThatThrownBy(() -> Names.require("agent ID", null))
+        .hasMessageContaining("must not be null");
   }
 
   @ParameterizedTest
@@ -55,7 +56,7 @@ class NamesTest {
     "'', review-1"
   })
   void aRefusalShowsTheNameAsTyped_andAValidOne(String typed, String valid) {
-    assertThatThrownBy(() -> Names.require("agent id", typed))
+    assertThatThrownBy(() -> Names.require("agent ID", typed))
         .hasMessageStartingWith("\"" + typed + "\" is not")
         .hasMessageEndingWith("\"" + valid + "\".");
   }
@@ -68,23 +69,23 @@ class NamesTest {
   @Test
   void aRefusalGivesTheLengthOfALongName() {
     assertThatThrownBy(() -> Names.require("run", "a".repeat(129)))
-        .hasMessageContaining("It has 129 characters.");
+        .hasMessageContaining("It is 129 characters long.");
   }
 
   @Test
   void aListInOneNameIsPointedOut() {
-    assertThatThrownBy(() -> Names.requireAll("agent id", List.of("b,c")))
+    assertThatThrownBy(() -> Names.requireAll("agent ID", List.of("b,c")))
         .hasMessageContaining("pass each one separately");
   }
 
   @Test
   void aSetIsRefusedForOneOfThem_andWhereThereIsNone() {
-    assertThatThrownBy(() -> Names.requireAll("agent id", Arrays.asList("a", null)))
+    assertThatThrownBy(() -> Names.requireAll("agent ID", Arrays.asList("a", null)))
         .isInstanceOf(InvalidRequestException.class)
         .hasMessageContaining(Names.RULE);
-    assertThatThrownBy(() -> Names.requireAll("agent id", null))
+    assertThatThrownBy(() -> Names.requireAll("agent ID", null))
         .isInstanceOf(InvalidRequestException.class)
-        .hasMessageContaining("null is not a set of agent ids");
-    Names.requireAll("agent id", List.of("a", "b"));
+        .hasMessageContaining("The set of agent IDs must not be null");
+    Names.requireAll("agent ID", List.of("a", "b"));
   }
 }

@@ -24,7 +24,7 @@ class SyncOptionsTest {
     assertThat(options.waitForLost().build().lossGrace()).isEmpty();
     assertThatThrownBy(() -> options.lossGrace(Duration.ofMillis(-1)))
         .isInstanceOf(InvalidRequestException.class)
-        .hasMessage("A loss grace of -1ms is not possible: use zero or more.");
+        .hasMessage("A loss grace period of -1ms is not valid. Use zero or more.");
   }
 
   @Test
@@ -40,6 +40,6 @@ class SyncOptionsTest {
         .hasMessageContaining(Names.RULE);
     assertThatThrownBy(() -> new SyncRepair.Extend(Duration.ZERO, Optional.empty()))
         .isInstanceOf(InvalidRequestException.class)
-        .hasMessageContaining("An extension of 0s is not possible");
+        .hasMessageContaining("An extension of 0s is out of range");
   }
 }

@@ -158,14 +158,34 @@ class AgentTest {
     }
   }
 
-  /** No command sees a store in the memory of another process. */
+  @Test
+  void anAbortIsBlamedOnTheAgentThatFailed_notOnOneThatIsMissing() throws Exception {
+    try (Agent enrich = sync.agent("enrich").with("fetch", "publish").join()) {
+      SyncResult aborted = enrich.at("stage").fail("no disk");
+
+      assertThatThrownBy(aborted::orThrow)
+          .hasMessageStartingWith(
+              "The wait at \"stage\" (generation 1) ended with ABORTED because enrich failed.\n")
+          .hasMessageNotContaining("publish");
+    }
+  }
+
+  @Test
+  void aTimeoutNamesTheMissingAgents() {
+    try (Agent a = sync.agent("a").with("b", "c", "d").join()) {
+      assertThatThrownBy(() -> a.at("p").within(Duration.ofMillis(1)).meet())
+          .hasMessageContaining("ended with TIMED_OUT before b, c and d arrived");
+    }
+  }
+
+  /** An in-memory store is invisible to {@code sync-diag}, which runs in another process. */
   @Test
   void aFailureInMemoryNamesTheMethodThatExplainsIt() {
     try (AgentSynchronizer memory = AgentSynchronizer.open("memory://" + UUID.randomUUID());
         Agent writer = memory.agent("writer").with("critic").join()) {
       assertThatThrownBy(() -> writer.at("checked").within(Duration.ofMillis(1)).meet())
           .isInstanceOf(SyncFailedException.class)
-          .hasMessageEndingWith("diagnoseSyncIssues(\"checked\") explains it.");
+          .hasMessageEndingWith("For details, call diagnoseSyncIssues(\"checked\").");
     }
   }
 

@@ -224,7 +224,7 @@ class DecidedReadingsTest {
   @Test
   void messagesNameTheThingTheStoreAndTheWayOut() {
     sync.createSyncPoint("p", AB);
-    assertSays(() -> sync.getSyncStatus("q"), "\"q\"", "Check the id");
+    assertSays(() -> sync.getSyncStatus("q"), "\"q\"", "Check the ID");
     assertSays(() -> sync.createSyncPoint("p", Set.of("z")), "\"p\"", "Wait until it ends");
     SynchronizedAgentRegistry closed = SynchronizedAgentRegistry.open(directory);
     closed.close();

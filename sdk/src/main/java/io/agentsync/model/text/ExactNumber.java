@@ -18,16 +18,17 @@ public final class ExactNumber extends Number {
   }
 
   /**
-   * Returns a number that prints as the given text: the value itself, if it does.
+   * Returns a number that prints as {@code text}. This is {@code value} itself if it already prints
+   * that way.
    *
-   * @param text a number in JSON
-   * @param value the number as a value of the JDK
+   * @param text the number as it was written in JSON
+   * @param value the same number as a JDK type
    */
   public static Number of(String text, Number value) {
     return value.toString().equals(text) ? value : new ExactNumber(text, value);
   }
 
-  /** Returns the number as a value of the JDK. */
+  /** Returns the number as a JDK type. */
   public Number value() {
     return value;
   }

@@ -3,9 +3,9 @@ package io.agentsync.model.text;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Truncates the text with which agents and operators report what is happening. Such text often
- * quotes a log or an exception, and reporting a problem must not fail because of its length. The
- * limits let the text fit into its record even if every character has to be escaped.
+ * Truncates the actions and reasons that agents and operators report. Such text often quotes a log
+ * or an exception, and reporting a problem must not fail because the text is too long. The limits
+ * ensure that the text fits in its record even if every character has to be escaped.
  */
 public final class FreeText {
 
@@ -14,12 +14,12 @@ public final class FreeText {
 
   private FreeText() {}
 
-  /** Returns the action of an agent as it is stored. */
+  /** Returns an agent's action in the form in which it is stored. */
   public static String action(@Nullable String text) {
     return text == null ? "" : truncate(text, LONGEST_ACTION);
   }
 
-  /** Returns the reason for a failure or a repair as it is stored. */
+  /** Returns the reason for a failure or a repair in the form in which it is stored. */
   public static String reason(String text) {
     return truncate(text, LONGEST_REASON);
   }

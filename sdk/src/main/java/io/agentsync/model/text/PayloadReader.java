@@ -1,9 +1,9 @@
 package io.agentsync.model.text;
 
-/** Reads payloads as objects. The JSON library is behind it, which the model does not know. */
+/** Converts payloads to objects. This interface keeps the model independent of the JSON library. */
 public interface PayloadReader {
 
-  /** Returns the reader of this library. */
+  /** Returns the library's implementation. */
   static PayloadReader get() {
     try {
       return Class.forName("io.agentsync.internal.codec.JsonPayloadReader")
@@ -11,16 +11,17 @@ public interface PayloadReader {
           .getConstructor()
           .newInstance();
     } catch (ReflectiveOperationException e) {
-      throw new IllegalStateException("The library is incomplete.", e);
+      throw new IllegalStateException(
+          "The agent-sync-sdk jar is incomplete: JsonPayloadReader could not be loaded.", e);
     }
   }
 
   /**
-   * Returns a payload as an object.
+   * Converts a payload to the given type.
    *
-   * @param payload a value of the JDK, which may contain {@link ExactNumber}s
-   * @param what names the payload in the error
-   * @throws io.agentsync.model.AgentSyncException if it has another form
+   * @param payload a JDK value, which may contain {@link ExactNumber}s
+   * @param what how to refer to the payload in an error message
+   * @throws io.agentsync.model.AgentSyncException if the payload does not match the type
    */
   <T> T read(Class<T> type, Object payload, String what);
 }

@@ -10,8 +10,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The payloads of a result, by agent. As a map, it holds only values of the JDK, so {@code 19.90}
- * is a {@link Double}. {@link #exact} gives the same payloads with their numbers as written.
+ * The payloads of a result, by agent. The map exposes only JDK types, so {@code 19.90} is a {@link
+ * Double}. {@link #exact} returns the same payloads with their numbers as written.
  */
 public final class Payloads extends AbstractMap<String, Object> {
 
@@ -38,7 +38,7 @@ public final class Payloads extends AbstractMap<String, Object> {
     return payloads instanceof Payloads both ? both.exact : payloads;
   }
 
-  /** Returns a payload with a value of the JDK in place of each {@link ExactNumber}. */
+  /** Returns the payload with each {@link ExactNumber} replaced by a JDK number. */
   public static Object plain(Object payload) {
     if (payload instanceof ExactNumber number) {
       return number.value();

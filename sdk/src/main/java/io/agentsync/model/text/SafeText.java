@@ -4,7 +4,7 @@ import java.util.function.IntPredicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Escapes the characters that could drive a terminal, reorder a line or hide text in it. */
+/** Escapes characters that could control a terminal, reorder a line or hide text. */
 public final class SafeText {
 
   private static final int BLACK_FLAG = 0x1f3f4;

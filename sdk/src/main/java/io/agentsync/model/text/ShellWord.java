@@ -11,8 +11,8 @@ public final class ShellWord {
   private ShellWord() {}
 
   /**
-   * Quotes a word if necessary. Control characters become escapes of {@code printf}, since a
-   * terminal does not show them.
+   * Quotes a word if necessary. Control characters become {@code printf} escapes, because a
+   * terminal does not display them.
    *
    * @param word any text that does not end with a line feed, which a shell may drop
    */

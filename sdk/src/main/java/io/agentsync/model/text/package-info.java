@@ -1,4 +1,8 @@
-/** Shell words, free text, masked passwords, and the values of payloads. Not for other modules. */
+/**
+ * Text handling that the library shares with {@code sync-diag}: shell quoting, escaping,
+ * truncation, password masking and exact payload numbers. This package is not part of the public
+ * API.
+ */
 @NullMarked
 package io.agentsync.model.text;
 
