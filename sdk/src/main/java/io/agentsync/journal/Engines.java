@@ -32,7 +32,9 @@ public final class Engines {
           .getConstructor()
           .newInstance();
     } catch (ReflectiveOperationException e) {
-      throw new IllegalStateException("The library is incomplete.", e);
+      throw new IllegalStateException(
+          "The directory engine is missing from the agent-sync jar. If you shade or minimize the jar, keep all classes in io.agentsync.",
+          e);
     }
   }
 
@@ -48,12 +50,12 @@ public final class Engines {
     }
     if (scheme.equals("postgres") || scheme.equals("jdbc")) {
       throw new InvalidRequestException(
-          "No engine has the scheme \"%s\". Begin the location with postgresql://."
+          "The store location has an unknown scheme, \"%s\". For PostgreSQL, start the location with postgresql://."
               .formatted(scheme));
     }
     // Does not repeat the location, which may contain a password.
     throw new InvalidRequestException(
-        "No engine has the scheme \"%s\" of the store's location. Use one of %s, or a path: with a colon, it begins with / or ./. If the engine is in a shaded jar, merge META-INF/services there."
+        "The store location has an unknown scheme, \"%s\". Use a path or one of the available schemes: %s. A path that contains a colon must start with / or ./. If the engine is in a shaded jar, merge the META-INF/services files when you build the jar."
             .formatted(scheme, String.join(", ", known)));
   }
 

@@ -26,7 +26,7 @@ public interface Journal extends AutoCloseable {
    * Entry#position} is a number that counts from 0, and the message counts from 1.
    */
   default String describePosition(Entry entry) {
-    return "number %d".formatted(entry.position() + 1);
+    return "position %d".formatted(entry.position() + 1);
   }
 
   /**

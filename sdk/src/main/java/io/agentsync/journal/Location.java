@@ -36,10 +36,10 @@ public record Location(String scheme, String address) {
 
   private static final String DIRECTORY = "file";
   private static final String WHOLE_PATH =
-      "Write the whole path, such as /srv/agents/shared-state.";
+      "Use an absolute path, such as /srv/agents/shared-state.";
 
   private static final String FORMS =
-      "Name a directory like /srv/agents/shared-state, or a server like"
+      "Use a directory such as /srv/agents/shared-state, or a server such as"
           + " postgresql://user@host:5432/database or zookeeper://host:2181/team.";
 
   /** Java has it in the place of characters that its locale does not know. */
@@ -99,7 +99,7 @@ public record Location(String scheme, String address) {
     }
     String bare = Forms.AROUND.matcher(text).replaceAll("");
     if (bare.isEmpty()) {
-      throw new InvalidRequestException("The location of the store is empty: name a directory.");
+      throw new InvalidRequestException("The store location is empty. Specify a directory.");
     }
     if (!bare.equals(text)) {
       throw refused(
@@ -111,12 +111,12 @@ public record Location(String scheme, String address) {
     if (unexpanded.find()) {
       if (isHome(unexpanded) && home(environment).isEmpty()) {
         throw new InvalidRequestException(
-            "This user has no home directory for a store. Set HOME, or name the store by its whole"
-                + " path: AGENT_SYNC_STORE or --store.");
+            "The store location is in the home directory, but this user has none. Set HOME, or give an"
+                + " absolute path in AGENT_SYNC_STORE or --store.");
       }
       throw refused(
           text,
-          "contains %s, which only a shell replaces"
+          "contains %s, which only a shell can expand"
               .formatted(canShow(text) ? '"' + unexpanded.group() + '"' : "a variable or a ~"),
           existing(text).or(() -> expand(text, environment)).filter(right -> canShow(text)));
     }
@@ -146,8 +146,8 @@ public record Location(String scheme, String address) {
     }
     if (Forms.URI.matcher(text).matches()) {
       throw new InvalidRequestException(
-          "The location of the store is a URI or the address of a server, not a path. Pass it as a"
-              + " string, without Path.of. For a directory of that name, start the path with ./");
+          "The store location is a URI or a server address, not a path. Pass it as a string, without"
+              + " Path.of. If you do mean a directory of that name, start the path with ./");
     }
     if (!directory.isAbsolute() || !isUnusualOnlyWhereItExists(directory)) {
       read(text, environment);
@@ -184,7 +184,7 @@ public record Location(String scheme, String address) {
     boolean absolute = path.startsWith("/") && !path.startsWith("//");
     if (Passwords.areIn(path) && !(absolute && exists(directory))) {
       throw new InvalidRequestException(
-          "The location of the store is not a path or a URI, and seems to contain a password. "
+          "The store location is neither a path nor a URI, and it seems to contain a password. "
               + FORMS
               + " Put the password in ~/.pgpass or PGPASSWORD.");
     }
@@ -195,7 +195,7 @@ public record Location(String scheme, String address) {
       return location;
     }
     throw new InvalidRequestException(
-        "The location%s of the store is not a URI, and does not look like a path%s. %s If you do mean a directory of that name, %s"
+        "The store location%s is not a URI and does not look like a path%s. %s If you do mean a directory of that name, %s"
             .formatted(
                 quoted(path),
                 path.matches("(?s).*[%{<].*")
@@ -279,12 +279,12 @@ public record Location(String scheme, String address) {
     } catch (InvalidPathException e) {
       if (path.contains("\0")) {
         throw new InvalidRequestException(
-            "The location%s of the store cannot be a directory: %s."
-                .formatted(quoted(path), e.getReason()));
+            "The store location%s is not a valid path, because it contains a NUL character."
+                .formatted(quoted(path)));
       }
     }
     throw new InvalidRequestException(
-        "The location%s of the store has characters that the locale of this process does not know. Set LANG to a UTF-8 locale, such as C.UTF-8."
+        "The store location%s contains characters that this process's locale cannot represent. Set LANG to a UTF-8 locale, such as C.UTF-8."
             .formatted(quoted(path)));
   }
 
@@ -292,7 +292,9 @@ public record Location(String scheme, String address) {
     Matcher file = Forms.FILE_URI.matcher(rest);
     if (!file.matches()) {
       throw refused(
-          text, "names another machine", Optional.of("file:///" + rest.replaceFirst("^/+", "")));
+          text,
+          "refers to another machine",
+          Optional.of("file:///" + rest.replaceFirst("^/+", "")));
     }
     try {
       // Unlike in a form, a plus sign means itself.
@@ -303,7 +305,7 @@ public record Location(String scheme, String address) {
     } catch (IllegalArgumentException e) {
       // A percent sign begins no escape.
     }
-    throw refused(text, "has an escape that is not UTF-8", Optional.empty());
+    throw refused(text, "contains a percent escape that is not valid UTF-8", Optional.empty());
   }
 
   /** Removes "." and "..", as the system does: it follows a link before the ".." behind it. */
@@ -349,9 +351,10 @@ public record Location(String scheme, String address) {
 
   private static InvalidRequestException refused(
       String text, String reason, Optional<String> right) {
-    String remedy = right.filter(Location::canShow).map("Write %s."::formatted).orElse(WHOLE_PATH);
+    String remedy =
+        right.filter(Location::canShow).map("Use %s instead."::formatted).orElse(WHOLE_PATH);
     return new InvalidRequestException(
-        "The location%s of the store %s. %s".formatted(quoted(text), reason, remedy));
+        "The store location%s %s. %s".formatted(quoted(text), reason, remedy));
   }
 
   private static String quoted(String text) {

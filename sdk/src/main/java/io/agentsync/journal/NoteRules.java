@@ -19,17 +19,17 @@ public final class NoteRules {
         (slot, note) -> {
           if (slot < 0 || slot >= Session.MAX_NOTES) {
             throw new IllegalArgumentException(
-                "There is no slot %d for a note: they go from 0 to %d."
+                "Note slot %d is out of range. Slots are numbered from 0 to %d."
                     .formatted(slot, Session.MAX_NOTES - 1));
           }
           if (note.length > Session.MAX_NOTE_BYTES) {
             throw new IllegalArgumentException(
-                "The note in slot %d has %d bytes; at most %d fit."
+                "The note in slot %d is %d bytes long, but the limit is %d."
                     .formatted(slot, note.length, Session.MAX_NOTE_BYTES));
           }
           if (!fitsOnALine(note)) {
             throw new IllegalArgumentException(
-                "The note in slot %d has a line feed in it, or a blank at its end."
+                "The note in slot %d contains a line feed, or ends with a space or a NUL byte."
                     .formatted(slot));
           }
         });

@@ -88,8 +88,8 @@ public final class Retention {
   }
 
   private static String warning(Instant from, Instant to) {
-    return ("The clock went from %s to %s, or the store was not used in between. Its history is"
-            + " kept as if it were new.")
+    return ("Either the clock jumped from %s to %s, or the store was idle in between. To be safe,"
+            + " the history was kept, and its age now counts from this cleanup.")
         .formatted(from, to);
   }
 }

@@ -45,7 +45,7 @@ public final class AgentRecordCodec {
     byte[] bytes = out.toBytes();
     if (tooLong(bytes, record)) {
       throw new InvalidRequestException(
-          "A record of %d bytes exceeds the limit of 64 KiB. Use fewer capabilities or less metadata."
+          "The agent's registry record would be %d bytes long, but the limit is 64 KiB. Use fewer capabilities or less metadata."
               .formatted(bytes.length));
     }
     return bytes;
@@ -275,7 +275,7 @@ public final class AgentRecordCodec {
               proposal.text("without"),
               proposal.text("reason")));
     } catch (InvalidRequestException e) {
-      throw new DamagedRecordException("has a proposal that cannot be: " + e.getMessage());
+      throw new DamagedRecordException("has an invalid proposal: " + e.getMessage());
     }
   }
 
@@ -293,7 +293,7 @@ public final class AgentRecordCodec {
       return new Profile(
           in.optionalText("role").orElse(""), in.texts("capabilities"), in.textsByName("metadata"));
     } catch (InvalidRequestException e) {
-      throw new DamagedRecordException("has a blank capability or key of metadata");
+      throw new DamagedRecordException("has a blank capability or metadata key");
     }
   }
 
@@ -306,7 +306,7 @@ public final class AgentRecordCodec {
   private static Optional<Integer> slot(FieldReader in) throws DamagedRecordException {
     Optional<Integer> slot = in.optionalCount("slot");
     if (slot.isPresent() && slot.get() > MOST_SLOTS) {
-      throw new DamagedRecordException("has a slot of " + slot.get());
+      throw new DamagedRecordException("has a \"slot\" that is out of range: " + slot.get());
     }
     return slot;
   }

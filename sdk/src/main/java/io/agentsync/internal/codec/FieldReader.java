@@ -3,6 +3,7 @@ package io.agentsync.internal.codec;
 import io.agentsync.internal.syncpoint.CompletionRule;
 import io.agentsync.internal.syncpoint.Spec;
 import io.agentsync.model.Domain;
+import io.agentsync.model.Durations;
 import io.agentsync.model.InvalidRequestException;
 import io.agentsync.model.Moment;
 import io.agentsync.model.Names;
@@ -57,12 +58,12 @@ abstract class FieldReader {
     if (value == null || type.isInstance(value)) {
       return type.cast(value);
     }
-    throw new DamagedRecordException("has a %s of the wrong type".formatted(name));
+    throw new DamagedRecordException("has a value of the wrong type in \"%s\"".formatted(name));
   }
 
   private static <T> T present(String name, @Nullable T value) throws DamagedRecordException {
     if (value == null) {
-      throw new DamagedRecordException("has no " + name);
+      throw new DamagedRecordException("has no \"" + name + "\" field");
     }
     return value;
   }
@@ -105,7 +106,8 @@ abstract class FieldReader {
       throws DamagedRecordException {
     if (value < least || value > most) {
       throw new DamagedRecordException(
-          "has %s %d, which is not from %d to %d".formatted(name, value, least, most));
+          "has \"%s\" set to %d, which is outside the range %d to %d"
+              .formatted(name, value, least, most));
     }
     return value;
   }
@@ -136,7 +138,8 @@ abstract class FieldReader {
   private static String requireId(String name, String id) throws DamagedRecordException {
     if (id.isBlank() || id.length() > LONGEST_ID) {
       throw new DamagedRecordException(
-          "has a %s that is empty or longer than %d characters".formatted(name, LONGEST_ID));
+          "has a value in \"%s\" that is blank or longer than %d characters"
+              .formatted(name, LONGEST_ID));
     }
     return id;
   }
@@ -154,7 +157,8 @@ abstract class FieldReader {
 
   private static String requireAgent(String name, String agent) throws DamagedRecordException {
     if (!Names.allowed(agent)) {
-      throw new DamagedRecordException("has something in %s that is not an id".formatted(name));
+      throw new DamagedRecordException(
+          "has a value in \"%s\" that is not a valid ID".formatted(name));
     }
     return agent;
   }
@@ -210,7 +214,7 @@ abstract class FieldReader {
     if (value instanceof String text) {
       return text;
     }
-    throw new DamagedRecordException("has something in %s that is not text".formatted(name));
+    throw new DamagedRecordException("has a value in \"%s\" that is not a string".formatted(name));
   }
 
   /** Returns the constant that a field names. Without the field: {@code absent}, if not null. */
@@ -225,7 +229,7 @@ abstract class FieldReader {
         return known;
       }
     }
-    throw new DamagedRecordException("has an unknown " + name);
+    throw new DamagedRecordException("has an unknown value in \"" + name + "\"");
   }
 
   @Nullable FieldReader findObject(String name) throws DamagedRecordException {
@@ -245,7 +249,7 @@ abstract class FieldReader {
     try {
       return new Spec(required, rule, timeout);
     } catch (InvalidRequestException e) {
-      throw new DamagedRecordException("has a spec that cannot be: " + e.getMessage());
+      throw new DamagedRecordException("has an invalid spec: " + e.getMessage());
     }
   }
 
@@ -253,7 +257,7 @@ abstract class FieldReader {
     return switch (text("rule")) {
       case "all" -> CompletionRule.ALL;
       case "quorum" -> CompletionRule.quorum((int) Math.min(number("quorum"), Integer.MAX_VALUE));
-      default -> throw new DamagedRecordException("has an unknown rule");
+      default -> throw new DamagedRecordException("has an unknown value in \"rule\"");
     };
   }
 
@@ -276,7 +280,8 @@ abstract class FieldReader {
     try {
       return Timeouts.require(Duration.ofMillis(millis));
     } catch (InvalidRequestException e) {
-      throw new DamagedRecordException("has a timeout of %d ms".formatted(millis));
+      throw new DamagedRecordException(
+          "has a timeout that is out of range: " + Durations.format(Duration.ofMillis(millis)));
     }
   }
 

@@ -22,7 +22,9 @@ import tools.jackson.core.ObjectReadContext;
 import tools.jackson.core.ObjectWriteContext;
 import tools.jackson.core.StreamReadConstraints;
 import tools.jackson.core.StreamWriteConstraints;
+import tools.jackson.core.TokenStreamLocation;
 import tools.jackson.core.exc.StreamConstraintsException;
+import tools.jackson.core.exc.UnexpectedEndOfInputException;
 import tools.jackson.core.json.JsonFactory;
 
 /** Converts a JSON object to a map of JDK values and back. Refuses everything that is dubious. */
@@ -43,7 +45,6 @@ final class Json {
   /** The most digits that it takes to identify a double. */
   private static final int DIGITS_OF_DOUBLES = 17;
 
-  private static final int SHOWN = 120;
   private static final int TYPICAL = 512;
 
   /** Holds the JSON library, which few processes need: loading it takes as long as many records. */
@@ -92,16 +93,18 @@ final class Json {
       }
       Map<?, ?> fields = object(parser, false);
       if (parser.nextToken() != null) {
-        throw new DamagedRecordException("has something after its end");
+        throw new DamagedRecordException("has extra text after the JSON object");
       }
       return fields;
     } catch (CharacterCodingException e) {
-      throw new DamagedRecordException("is not UTF-8");
+      throw new DamagedRecordException("is not valid UTF-8");
     } catch (StreamConstraintsException e) {
       throw new DamagedRecordException(
           "exceeds a limit: " + e.getOriginalMessage().replaceFirst(", from `.*`", ""));
+    } catch (UnexpectedEndOfInputException e) {
+      throw new DamagedRecordException("is not valid JSON (it is incomplete)");
     } catch (JacksonException e) {
-      throw new DamagedRecordException("is not JSON: " + firstLine(e.getOriginalMessage()));
+      throw new DamagedRecordException("is not valid JSON" + position(e));
     }
   }
 
@@ -109,7 +112,7 @@ final class Json {
     Map<String, @Nullable Object> fields = new LinkedHashMap<>();
     for (String name = parser.nextName(); name != null; name = parser.nextName()) {
       if (fields.containsKey(name)) {
-        throw new DamagedRecordException("says " + name + " twice");
+        throw new DamagedRecordException("has the field \"" + name + "\" twice");
       }
       parser.nextToken();
       fields.put(name, value(parser, exact || name.equals(PAYLOAD)));
@@ -128,7 +131,7 @@ final class Json {
       case VALUE_TRUE -> true;
       case VALUE_FALSE -> false;
       case VALUE_NULL -> null;
-      default -> throw new DamagedRecordException("is not JSON");
+      default -> throw new DamagedRecordException("is not valid JSON");
     };
   }
 
@@ -172,8 +175,11 @@ final class Json {
     return Collections.unmodifiableList(values);
   }
 
-  private static String firstLine(String message) {
-    String line = message.lines().findFirst().orElse("");
-    return line.length() <= SHOWN ? line : line.substring(0, SHOWN) + "…";
+  /** Says where parsing failed. The parser's own message would name its internal settings. */
+  private static String position(JacksonException failure) {
+    TokenStreamLocation at = failure.getLocation();
+    return at == null || at.getCharOffset() < 0
+        ? ""
+        : " (syntax error near character %d)".formatted(at.getCharOffset() + 1);
   }
 }

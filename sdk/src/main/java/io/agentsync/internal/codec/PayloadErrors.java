@@ -31,14 +31,15 @@ final class PayloadErrors {
     return new InvalidRequestException(
         String.format(
             Locale.ROOT,
-            "The payload of agent %s is too large: it takes %d bytes (%d KiB) as JSON, and an arrival"
-                + " is limited to %d KiB in all, which it exceeds by at least %d bytes. Store the data"
-                + " elsewhere, and pass a path or a URL.",
+            "The payload of agent %s is too large: it is %d bytes (%d KiB) as JSON, which puts the"
+                + " arrival over its limit of %d KiB by at least %d byte%s. Store the data elsewhere"
+                + " and pass a path or a URL.",
             agent,
             payloadBytes,
             Math.round(payloadBytes / 1024.0),
             Json.LONGEST / 1024,
-            bytes - Json.LONGEST));
+            bytes - Json.LONGEST,
+            bytes - Json.LONGEST == 1 ? "" : "s"));
   }
 
   /** Explains why the mapper could not write a value. */

@@ -73,7 +73,7 @@ final class PayloadMapper {
       Class<?> type = described.getBeanClass();
       if (visible.isEmpty() && described.get().findAnyGetter() == null && hasFields(type)) {
         throw new UnwritableValueException(
-            "%s would arrive without its fields. Use a record, or add getters"
+            "%s has no getters, so its fields would be lost. Add getters, or use a record"
                 .formatted(type.getName()));
       }
       return visible;
@@ -123,7 +123,7 @@ final class PayloadMapper {
 
   private static AgentSyncException tooOld(Class<?> type) {
     return new AgentSyncException(
-        "A payload of %s needs jackson-annotations 2.21 or later, which is not on the class path. Add that version, or use maps, lists, text, numbers or records."
+        "A payload of type %s needs jackson-annotations 2.21 or later, which is not on the class path. Add that version, or use maps, lists, strings, numbers or records."
             .formatted(type.getName()));
   }
 
@@ -203,7 +203,7 @@ final class PayloadMapper {
       } else if (value == null) {
         return null;
       }
-      throw new IllegalArgumentException(value + " is no " + type);
+      throw new IllegalArgumentException(value + " does not fit the type " + type.getTypeName());
     }
 
     private static Object record(Class<?> type, Map<?, ?> fields) {

@@ -44,7 +44,8 @@ final class PayloadWriter {
     }
     if (read == null && !isOptional(payload)) {
       throw refusal(
-          agent, "it is null, which the others cannot tell from no payload. Leave it out");
+          agent,
+          "it is null, which other agents cannot distinguish from no payload. Omit the payload instead");
     }
     // NaN would arrive as a string, unless it is in an object, which is read by its type.
     requireFinite(agent, "", payload);
@@ -58,7 +59,7 @@ final class PayloadWriter {
       if (payload instanceof String text) {
         reason = text;
       } else if (size(agent, payload) > LONGEST_OF_FAILURE) {
-        reason = "The payload of agent %s was left out, because it is too large.".formatted(agent);
+        reason = "The payload of agent %s was omitted because it is too large.".formatted(agent);
       } else {
         return throughJson(agent, payload);
       }
@@ -111,7 +112,7 @@ final class PayloadWriter {
                   number,
                   Payloads.isNonFinite(number)
                       ? "JSON cannot represent"
-                      : "is too large a number for a double"));
+                      : "is too large for a double"));
     }
   }
 

@@ -58,7 +58,7 @@ public final class SyncRecordCodec {
         }
       }
       throw new InvalidRequestException(
-          "A record of %d bytes exceeds the limit of 256 KiB. Use fewer agents or shorter text."
+          "The journal record would be %d bytes long, but the limit is 256 KiB. Use fewer agents or shorter text."
               .formatted(bytes.length));
     }
     return bytes;
@@ -312,7 +312,7 @@ public final class SyncRecordCodec {
   private static ExpectedSpec view(FieldReader in) throws DamagedRecordException {
     ExpectedSpec view = new ExpectedSpec(in.optionalSpec("view"), in.optionalId("like"));
     if (view.spec().isPresent() == view.like().isPresent()) {
-      throw new DamagedRecordException("has not exactly one of view and like");
+      throw new DamagedRecordException("must have exactly one of the fields \"view\" and \"like\"");
     }
     return view;
   }

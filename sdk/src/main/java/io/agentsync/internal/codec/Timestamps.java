@@ -101,7 +101,7 @@ final class Timestamps {
   }
 
   private static DamagedRecordException noSuchTime() {
-    return new DamagedRecordException("has an \"at\" that is not an ISO-8601 time in UTC");
+    return new DamagedRecordException("has a value in \"at\" that is not an ISO-8601 time in UTC");
   }
 
   private static LocalDateTime startOfMinute(long digits) throws DamagedRecordException {

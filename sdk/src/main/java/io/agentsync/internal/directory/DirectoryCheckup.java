@@ -2,6 +2,7 @@ package io.agentsync.internal.directory;
 
 import io.agentsync.model.Check;
 import io.agentsync.model.Durability;
+import io.agentsync.model.Durations;
 import io.agentsync.model.StoreException;
 import io.agentsync.model.text.ShellWord;
 import java.io.IOException;
@@ -68,9 +69,9 @@ final class DirectoryCheckup {
         ? List.of(
             Check.problem(
                 "writing",
-                root + " is read-only for you, so nothing was tried out",
-                "agents need to write here: mount it writable, or give them the right to write"))
-        : List.of(Check.ok("writing", "not tried out: there is no directory yet"));
+                root + " is read-only for you, so writing was not tested",
+                "mount the directory read-write, or give the agents write permission"))
+        : List.of(Check.ok("writing", "not tested: the directory does not exist yet"));
   }
 
   private static Check run(String name, Checker checker) {
@@ -84,7 +85,8 @@ final class DirectoryCheckup {
   }
 
   private static Check failed(String name, String reason) {
-    return Check.problem(name, "failed: " + reason, "repair this, then look again");
+    return Check.problem(
+        name, "the check failed: " + reason, "fix the error and run the check again");
   }
 
   /** Unsuitable file systems are refused before, by {@link FileSystems}. */
@@ -94,31 +96,32 @@ final class DirectoryCheckup {
       case "" ->
           Check.warning(
               name,
-              "unknown: no mount lists it, as in a chroot",
-              "nothing to do if it is a local disk; others may lose appends and locks");
+              "unknown: the directory is not in the mount table, which is common in a chroot",
+              "make sure that it is on a local disk; other file systems may lose appends and locks");
       case "overlay" ->
           Check.warning(
               name,
-              "overlay: the layers of a container image, which other containers do not see",
-              "put the store on a volume or a bind mount that all agents have");
+              "overlay: this container's own file system, which other containers cannot see",
+              "put the store on a volume or a bind mount that all agents share");
       case "tmpfs", "ramfs" ->
           Check.warning(
               name,
-              type + ": in memory, gone with the next boot",
-              "fine for agents that do not outlive a boot; else use a directory on a disk");
-      default -> Check.ok(name, "%s: local, appends and locks can be trusted".formatted(type));
+              type + ": in memory, so the store is lost at the next reboot",
+              "use a directory on a disk if the store has to survive a reboot");
+      default ->
+          Check.ok(name, "%s: a local file system with reliable appends and locks".formatted(type));
     };
   }
 
   private Check space(String name) {
     long free = FileSystems.existing(root).toFile().getUsableSpace();
-    String found = "%d MiB are free".formatted(free / MEBIBYTE);
+    String found = "%d MiB free".formatted(free / MEBIBYTE);
     if (free < MEBIBYTE) {
       return Check.problem(
-          name, found + ": agents cannot write any more", "make room, or use another disk");
+          name, found + ": agents can no longer write", "free some space, or use another disk");
     }
     return free < LITTLE_SPACE
-        ? Check.warning(name, found, "make room: sync-diag cleanup, or another disk")
+        ? Check.warning(name, found, "use another disk, or free some space with sync-diag cleanup")
         : Check.ok(name, found);
   }
 
@@ -128,16 +131,15 @@ final class DirectoryCheckup {
             durability ->
                 Check.ok(
                     name, "format %s, %s".formatted(DirectorySettings.FORMAT, meaning(durability))))
-        .orElseGet(
-            () -> Check.ok(name, "no store yet: the first agent that takes part makes it one"));
+        .orElseGet(() -> Check.ok(name, "no store yet: the first agent will create it"));
   }
 
   private static String meaning(Durability durability) {
     return switch (durability) {
-      case POWER -> "durability power: agents get an outcome only when it outlives a power cut";
+      case POWER -> "durability power: outcomes survive a power failure";
       case PROCESS ->
-          "durability process: outcomes outlive every process, but a power cut may take back the"
-              + " last ones";
+          "durability process: outcomes survive a process crash, but the latest may be lost in a"
+              + " power failure";
     };
   }
 
@@ -151,10 +153,10 @@ final class DirectoryCheckup {
     return length > max
         ? Check.warning(
             name,
-            "paths of sockets would have %d bytes, and %d are possible: changes are noticed by watching files"
+            "socket paths would be %d bytes long (limit %d), so agents watch files for changes instead"
                 .formatted(length, max),
-            "agents are woken sooner in a directory with a shorter path")
-        : Check.ok(name, "paths of sockets have %d bytes, %d are possible".formatted(length, max));
+            "move the store to a shorter path, so that agents wake up sooner")
+        : Check.ok(name, "socket paths are %d bytes long (limit %d)".formatted(length, max));
   }
 
   /** Looks for files that processes left when they were killed. */
@@ -164,15 +166,17 @@ final class DirectoryCheckup {
         ? Check.ok(name, "no old temporary files")
         : Check.warning(
             name,
-            "%d files left by processes that were killed, such as %s"
-                .formatted(old.size(), root.relativize(old.get(0))),
+            old.size() == 1
+                ? "1 file left behind by a killed process: " + root.relativize(old.get(0))
+                : "%d files left behind by killed processes, such as %s"
+                    .formatted(old.size(), root.relativize(old.get(0))),
             "sync-diag cleanup");
   }
 
   /** Checks the owner of the store, and whether other users could replace or change it. */
   Check permissions(String name) throws IOException {
     if (!Files.exists(root)) {
-      return Check.ok(name, "there is no directory yet; it will be for its owner only");
+      return Check.ok(name, "the directory does not exist yet; only its owner will have access");
     }
     PosixFileAttributes found = attributes(root);
     UserPrincipal user = FileOwnership.me();
@@ -183,7 +187,7 @@ final class DirectoryCheckup {
     if (!storeOwner.equals(user) && !FileOwnership.BY_ROOT && !sharedByGroup) {
       return Check.problem(
           name,
-          "belongs to %s, and you are %s: neither can use what the other creates here"
+          "owned by %s, but you are %s: neither user can access the files that the other creates"
               .formatted(owner, me),
           "run as %s, or use a directory of your own".formatted(owner));
     }
@@ -191,26 +195,26 @@ final class DirectoryCheckup {
     if (open.isPresent()) {
       return Check.problem(
           name,
-          "all users may write to " + open.get(),
+          "any user can write to " + open.get(),
           "chmod o-w " + ShellWord.of(open.get().toString()));
     }
     Path parent = root.toRealPath().getParent();
     if (parent != null && worldWritable(parent) && !sticky(parent)) {
       return Check.problem(
           name,
-          "all users may write to %s, and so could replace the store".formatted(parent),
+          "any user can write to %s and could replace the store".formatted(parent),
           "chmod +t " + ShellWord.of(parent.toString()));
     }
     if (!storeOwner.equals(user) && FileOwnership.BY_ROOT) {
       return Check.warning(
           name,
-          "belongs to %s, and you are %s: what you create here is given to %s"
+          "owned by %s, but you are %s: files that you create here will be owned by %s"
               .formatted(owner, me, owner),
           "run as " + owner);
     }
     return Check.ok(
         name,
-        "belongs to %s, %s".formatted(owner, PosixFilePermissions.toString(found.permissions())));
+        "owned by %s, %s".formatted(owner, PosixFilePermissions.toString(found.permissions())));
   }
 
   private Optional<Path> writableByAll() throws IOException {
@@ -252,13 +256,18 @@ final class DirectoryCheckup {
       Duration sync = Duration.ofNanos(System.nanoTime() - began);
       if (!Files.readString(first).equals("one\ntwo\n")) {
         return Check.problem(
-            name, "appended lines are missing", "use a directory on another file system");
+            name,
+            "lines that were appended to a test file are missing",
+            "use a directory on another file system");
       }
       String found =
-          "append, rename, link and sync work; a sync takes %d ms".formatted(sync.toMillis());
+          "append, rename, link and fsync work; fsync takes "
+              + Durations.format(Duration.ofMillis(Math.max(1, sync.toMillis())));
       return sync.compareTo(SLOW_SYNC) > 0
           ? Check.warning(
-              name, found, "each end waits for a sync: a faster disk, or durability process")
+              name,
+              found,
+              "every outcome waits for an fsync: use a faster disk, or a store with durability process")
           : Check.ok(name, found);
     }
   }
@@ -279,17 +288,17 @@ final class DirectoryCheckup {
                 directory.file("lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
         FileLock lock = channel.lock()) {
       return switch (lock.isValid() ? resultOfOtherProcess(directory) : "") {
-        case REFUSED -> Check.ok(name, "another process was refused what this one had locked");
+        case REFUSED -> Check.ok(name, "file locks work between processes");
         case LOCKED ->
             Check.problem(
                 name,
-                "another process could lock what this one had locked",
-                "use a local directory, or an engine for several machines");
+                "file locks do not work: a second process acquired a lock that was already held",
+                "use a local directory, or PostgreSQL or ZooKeeper for several machines");
         default ->
             Check.warning(
                 name,
-                "not tried out: a second process could not be started, or could not write here",
-                "see to it that sync-diag doctor can start Java and write here, then look again");
+                "not tested: a second process could not be started, or could not write to the store",
+                "make sure that you can start Java and write to the store, then run the check again");
       };
     }
   }

@@ -288,8 +288,8 @@ final class DirectoryJournal implements Journal {
         .map(
             found ->
                 found.size() == 0
-                    ? "the journal is empty although it was written to"
-                    : "the journal does not begin with a record");
+                    ? "the journal has been emptied"
+                    : "the journal does not start with a valid record");
   }
 
   /**

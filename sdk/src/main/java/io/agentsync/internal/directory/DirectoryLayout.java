@@ -148,10 +148,11 @@ record DirectoryLayout(Path root) {
     String id = FileNames.decode(name.substring(0, name.length() - suffix.length()));
     return new Problem(
         path.toString(),
-        "is not used: "
+        "is ignored: "
             + (Names.allowed(id)
-                ? "that of %s is named %s".formatted(id, FileNames.encode(id) + suffix)
-                : "its name stands for no id"),
+                ? "the correct name for the ID %s is %s"
+                    .formatted(id, FileNames.encode(id) + suffix)
+                : "its name does not correspond to a valid ID"),
         true);
   }
 

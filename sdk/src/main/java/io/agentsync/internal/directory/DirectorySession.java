@@ -127,8 +127,8 @@ final class DirectorySession implements Session {
     restored |= notes.restoreDeleted();
     if (restored) {
       LOG.warn(
-          "{} was deleted while its process is alive, and has been restored. Leave the files in {}"
-              + " to the cleanup.",
+          "Files of this process's session ({}) were deleted and have been restored. Do not delete"
+              + " files in {} by hand; use sync-diag cleanup.",
           files.lock(id),
           files.directory());
     }
@@ -210,7 +210,7 @@ final class DirectorySession implements Session {
     try {
       Files.move(from, to, StandardCopyOption.ATOMIC_MOVE);
     } catch (IOException e) {
-      throw FileErrors.of(to, "cannot be put in its place", e);
+      throw FileErrors.of(to, "cannot be moved into place", e);
     }
   }
 
@@ -236,9 +236,10 @@ final class DirectorySession implements Session {
       this.failure =
           new OnceLogger(
               LOG,
-              "the files of session "
+              "The files of session "
                   + id
-                  + " cannot be checked; other processes may not know that it is alive");
+                  + " cannot be checked. Other processes may be unable to tell that this one is running.",
+              "The files of session " + id + " can be checked again.");
     }
 
     @Override

@@ -36,15 +36,18 @@ final class DirectorySettings {
     try {
       settings.load(new StringReader(new String(bytes, StandardCharsets.UTF_8)));
     } catch (IOException | IllegalArgumentException e) {
-      throw new StoreException(file.toString(), "is damaged: " + e.getMessage(), e);
+      throw new StoreException(
+          file.toString(),
+          "is damaged: it is not a valid properties file. Restore it from a backup.",
+          e);
     }
     String format = settings.getProperty("format", "none");
     if (!format.equals(FORMAT)) {
       throw new StoreException(
           file.toString(),
-          "names format %s; this version of agent-sync knows format %s only. Use the version that"
+          "specifies format %s, but this version of agent-sync supports only format %s. Use the"
                   .formatted(format, FORMAT)
-              + " made the store, or another directory.",
+              + " version that created the store, or use another directory.",
           null);
     }
     String durability = settings.getProperty("durability", "none");
@@ -53,7 +56,8 @@ final class DirectorySettings {
     } catch (IllegalArgumentException e) {
       throw new StoreException(
           file.toString(),
-          "names durability \"%s\", not power or process".formatted(durability),
+          "specifies an unknown durability, \"%s\". Change it to power or process."
+              .formatted(durability),
           e);
     }
   }

@@ -91,7 +91,7 @@ final class DirectoryStore implements JournalStore, StoreCheckup {
     this.changes = new DirectoryChanges(layout.root(), clock);
     if (locationExists() && !Files.isDirectory(layout.root())) {
       throw new StoreException(
-          location(), "is a file, not a directory; name a directory as the store", null);
+          location(), "is a file, not a directory. Specify a directory as the store.", null);
     }
     this.sessions = new SessionFiles(layout.sessions(), boot);
     this.archive = new JournalArchive(layout, clock);
@@ -127,7 +127,7 @@ final class DirectoryStore implements JournalStore, StoreCheckup {
     } catch (NoSuchFileException e) {
       return false;
     } catch (IOException e) {
-      throw FileErrors.of(layout.root(), "cannot be looked at", e);
+      throw FileErrors.of(layout.root(), "cannot be accessed", e);
     }
   }
 
@@ -257,7 +257,7 @@ final class DirectoryStore implements JournalStore, StoreCheckup {
               layout.space(space), file -> DirectoryLayout.strayJournal(file).isPresent())
           || !layout.strayRuns(space).isEmpty();
     } catch (StoreException e) {
-      LOG.debug("{} cannot be listed", space, e);
+      LOG.debug("The journals in {} cannot be listed.", space, e);
       return true;
     }
   }
@@ -283,7 +283,7 @@ final class DirectoryStore implements JournalStore, StoreCheckup {
     try {
       archive.add(journal, tombstone, durable);
     } catch (NotDurableException e) {
-      LOG.warn("the disk has refused a journal, so it is copied", e);
+      LOG.warn("A journal could not be written to disk. It is being replaced with a copy.", e);
       try (DirectoryJournal copy = ((DirectoryJournal) journal).replacedByCopy()) {
         archive.add(copy, tombstone, durable);
       }

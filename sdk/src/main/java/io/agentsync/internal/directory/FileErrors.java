@@ -3,6 +3,7 @@ package io.agentsync.internal.directory;
 import io.agentsync.model.StoreException;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
+import java.nio.file.DirectoryNotEmptyException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.FileSystemException;
 import java.nio.file.NoSuchFileException;
@@ -36,9 +37,12 @@ final class FileErrors {
       return "not a directory";
     }
     if (cause instanceof FileAlreadyExistsException) {
-      return "something else is there";
+      return "a file of that name already exists";
+    }
+    if (cause instanceof DirectoryNotEmptyException) {
+      return "directory not empty";
     }
     String said = cause instanceof FileSystemException e ? e.getReason() : cause.getMessage();
-    return said == null || said.isBlank() ? cause.getClass().getSimpleName() : said;
+    return said == null || said.isBlank() ? "input/output error" : said;
   }
 }

@@ -2,6 +2,7 @@ package io.agentsync.internal.directory;
 
 import io.agentsync.internal.thread.Threads;
 import io.agentsync.journal.JournalStore.StoreLock;
+import io.agentsync.model.Durations;
 import io.agentsync.model.StoreBusyException;
 import java.io.IOException;
 import java.nio.channels.ClosedByInterruptException;
@@ -53,9 +54,8 @@ final class FileLocks {
   private static StoreBusyException busy(Path file, Duration maxWait) {
     return new StoreBusyException(
         file.toString(),
-        "is locked by another process or thread%s. Try again; if it stays locked, look for a suspended process."
-            .formatted(
-                maxWait.isZero() ? "" : " for more than %d ms".formatted(maxWait.toMillis())));
+        "is locked by another process or thread%s. Try again. If it stays locked, check for a suspended process."
+            .formatted(maxWait.isZero() ? "" : " (waited " + Durations.format(maxWait) + ")"));
   }
 
   /** One lock file in this process. */

@@ -115,7 +115,7 @@ final class FileOwnership {
       // The store has no settings yet, or a cleanup has already deleted the file.
     } catch (IOException e) {
       LOG.warn(
-          "The owner of the store may be unable to use {}, since its owner or permissions could not be changed: {}.",
+          "The owner of the store may be unable to use {}, because its owner or permissions could not be changed: {}.",
           Passwords.mask(created.toString()),
           FileErrors.reason(e));
     }
@@ -173,10 +173,10 @@ final class FileOwnership {
       return isRoots(ownersFile(store))
           ? Optional.empty()
           : Optional.of(
-              "The store belongs to %s. Clean it up as that user."
+              "The store is owned by %s. Run the cleanup as that user."
                   .formatted(ownerOf(store).getName()));
     } catch (IOException e) {
-      throw FileErrors.of(store, "cannot be looked at", e);
+      throw FileErrors.of(store, "cannot be accessed", e);
     }
   }
 
@@ -187,11 +187,12 @@ final class FileOwnership {
         UserPrincipal owner = Files.getOwner(path, LinkOption.NOFOLLOW_LINKS);
         UserPrincipal me = me();
         return owner.equals(me)
-            ? "%s is yours: chmod u+rwX %s".formatted(path, ShellWord.of(path.toString()))
-            : "%s belongs to %s, and you are %s. Run all agents as one user, or name a store of your own: AGENT_SYNC_STORE or --store"
+            ? "You own %s. To restore your access, run: chmod u+rwX %s"
+                .formatted(path, ShellWord.of(path.toString()))
+            : "%s is owned by %s, but you are %s. Run all agents as the same user, or choose your own store with AGENT_SYNC_STORE or --store"
                 .formatted(path, owner.getName(), me.getName());
       } catch (IOException e) {
-        LOG.debug("the owner of {} is not visible", path, e);
+        LOG.debug("The owner of {} cannot be determined.", path, e);
       }
     }
     return "";

@@ -50,7 +50,7 @@ final class FileSystems {
     try {
       return Optional.of(Files.getFileStore(existing(root)).type().toLowerCase(Locale.ROOT));
     } catch (IOException e) {
-      LOG.debug("the file system of {} is not known", root, e);
+      LOG.debug("The file system type of {} cannot be determined.", root, e);
       return Optional.empty();
     }
   }
@@ -68,15 +68,15 @@ final class FileSystems {
     if (REFUSED.contains(type) || type.startsWith("fuse.")) {
       throw new StoreException(
           root.toString(),
-          "is on a file system of type %s, where appends and locks of several processes cannot be"
+          "is on a file system of type %s, where appends and locks are not reliable between"
                   .formatted(type)
-              + " trusted. Use a local directory, or postgresql://host/database or zookeeper://host:2181/name for several machines.",
+              + " processes. Use a local directory. For several machines, use postgresql://host/database or zookeeper://host:2181/name.",
           null);
     }
     if (type.equals("overlay")) {
       LOG.warn(
-          "{} is in the layers of a container image: other containers do not see it. "
-              + "Use a volume or a bind mount.",
+          "The store {} is on this container's own file system, where other containers cannot see it."
+              + " Use a volume or a bind mount.",
           Passwords.mask(root.toString()));
     }
   }

@@ -59,7 +59,10 @@ final class FileWatchNotifier extends QueuedNotifier {
               watch, StandardWatchEventKinds.ENTRY_MODIFY, StandardWatchEventKinds.ENTRY_CREATE);
       spaces.put(key, space);
     } catch (IOException | ClosedWatchServiceException e) {
-      LOG.warn("{} cannot be watched; changes are noticed within a second", directory, e);
+      LOG.warn(
+          "The directory {} cannot be watched. Changes may take up to a second to be noticed.",
+          directory,
+          e);
     }
   }
 
@@ -70,7 +73,7 @@ final class FileWatchNotifier extends QueuedNotifier {
         watch.close();
       }
     } catch (IOException e) {
-      LOG.warn("a file watch could not be closed", e);
+      LOG.warn("The file watcher could not be closed.", e);
     }
   }
 
@@ -85,7 +88,7 @@ final class FileWatchNotifier extends QueuedNotifier {
         key = service.take();
       }
     } catch (ClosedWatchServiceException e) {
-      LOG.debug("no longer watching", e);
+      LOG.debug("The file watcher has stopped.", e);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
@@ -110,7 +113,8 @@ final class FileWatchNotifier extends QueuedNotifier {
           .flatMap(file -> DirectoryLayout.journalIn(space, file).stream())
           .forEach(this::changed);
     } catch (StoreException e) {
-      LOG.warn("changes in {} were missed; they are noticed within a second", space, e);
+      LOG.warn(
+          "The file watcher missed changes in {}. They will be noticed within a second.", space, e);
     }
   }
 
@@ -125,7 +129,10 @@ final class FileWatchNotifier extends QueuedNotifier {
         watch(space);
       }
     } catch (StoreException e) {
-      LOG.warn("{} is no longer watched; changes are noticed within a second", space, e);
+      LOG.warn(
+          "The directory {} is no longer being watched. Changes may take up to a second to be noticed.",
+          space,
+          e);
     }
   }
 
@@ -133,7 +140,10 @@ final class FileWatchNotifier extends QueuedNotifier {
     try {
       return root.getFileSystem().newWatchService();
     } catch (IOException e) {
-      LOG.warn("{} cannot be watched; changes are noticed within a second", root, e);
+      LOG.warn(
+          "The directory {} cannot be watched. Changes may take up to a second to be noticed.",
+          root,
+          e);
       return null;
     }
   }

@@ -188,7 +188,7 @@ final class JournalArchive {
       // Another process has deleted or moved it.
     } catch (IOException e) {
       if (!touch(file)) {
-        throw FileErrors.of(file, "cannot be dated", e);
+        throw FileErrors.of(file, "cannot have its modification time set", e);
       }
     }
   }

@@ -136,7 +136,7 @@ final class LivenessLock {
     } catch (NoSuchFileException e) {
       return Life.UNKNOWN;
     } catch (IOException e) {
-      throw FileErrors.of(file, "cannot be probed", e);
+      throw FileErrors.of(file, "cannot be checked for a lock", e);
     }
   }
 

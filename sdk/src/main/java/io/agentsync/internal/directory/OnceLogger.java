@@ -8,21 +8,24 @@ final class OnceLogger {
 
   private final Logger log;
   private final String failure;
+  private final String recovery;
   private volatile boolean lasts;
 
   /**
    * Creates a logger for a failure that has not begun.
    *
-   * @param failure what does not work, and the consequence
+   * @param failure the warning: what does not work, and the consequence
+   * @param recovery the message to log when it works again
    */
-  OnceLogger(Logger log, String failure) {
+  OnceLogger(Logger log, String failure, String recovery) {
     this.log = log;
     this.failure = Passwords.mask(failure);
+    this.recovery = Passwords.mask(recovery);
   }
 
   void begins(Exception cause) {
     if (lasts) {
-      log.debug("{}: still so", failure, cause);
+      log.debug("{} The problem persists.", failure, cause);
     } else {
       lasts = true;
       log.warn("{}", failure, cause);
@@ -32,7 +35,7 @@ final class OnceLogger {
   void ends() {
     if (lasts) {
       lasts = false;
-      log.info("{}: over", failure);
+      log.info("{}", recovery);
     }
   }
 }

@@ -129,7 +129,7 @@ record SessionFiles(Path directory, Optional<String> boot) {
     try {
       return read.get();
     } catch (StoreException e) {
-      LOG.debug("session {} cannot be read", id, e);
+      LOG.debug("The files of session {} cannot be read.", id, e);
       return unreadable;
     }
   }

@@ -61,7 +61,10 @@ final class SocketNotifier implements Notifier {
     this.failure =
         new OnceLogger(
             LOG,
-            "notifications at " + socket + " do not work; changes are noticed within a second");
+            "The socket "
+                + socket
+                + " cannot receive notifications. Changes may take up to a second to be noticed.",
+            "The socket " + socket + " is receiving notifications again.");
     this.selector = Selector.open();
     this.server = listen(socket, selector);
     this.accepting = server.register(selector, SelectionKey.OP_ACCEPT);
@@ -89,7 +92,7 @@ final class SocketNotifier implements Notifier {
     Path socket = socket(directory, session);
     if (socket.toString().getBytes(StandardCharsets.UTF_8).length > MAX_PATH_BYTES) {
       LOG.info(
-          "{} is too long for a socket; changes are noticed by watching files",
+          "The path {} is too long for a socket. This process will watch files for changes instead.",
           Passwords.mask(socket.toString()));
       return Optional.empty();
     }
@@ -97,7 +100,7 @@ final class SocketNotifier implements Notifier {
       return Optional.of(new SocketNotifier(directory, socket));
     } catch (IOException | UnsupportedOperationException e) {
       LOG.info(
-          "no socket at {}; changes are noticed by watching files",
+          "The socket {} could not be opened. This process will watch files for changes instead.",
           Passwords.mask(socket.toString()),
           e);
       return Optional.empty();
@@ -212,7 +215,7 @@ final class SocketNotifier implements Notifier {
       }
       text.read(buffer.flip(), changed);
     } catch (IOException e) {
-      LOG.debug("a connection to {} broke off", socket, e);
+      LOG.debug("A connection to {} was lost.", socket, e);
       PeerSockets.close(peer);
     }
   }
@@ -269,7 +272,7 @@ final class SocketNotifier implements Notifier {
           channel.close();
         }
       } catch (IOException e) {
-        LOG.debug("a connection could not be closed", e);
+        LOG.debug("A connection could not be closed.", e);
       }
     }
 
@@ -278,12 +281,12 @@ final class SocketNotifier implements Notifier {
       try {
         connection = connection(session);
         if (connection != null && (connection.write(text) == 0 || text.hasRemaining())) {
-          LOG.debug("{} does not read its notifications", session);
+          LOG.debug("Session {} is not reading its notifications.", session);
           connections.remove(session);
           connection.close();
         }
       } catch (IOException | StoreException e) {
-        LOG.debug("{} cannot be notified", session, e);
+        LOG.debug("Session {} cannot be notified.", session, e);
         connections.remove(session);
         close(connection);
       }

@@ -90,7 +90,7 @@ final class StateFiles {
     if (found.get().size() > maxBytes) {
       throw new StoreException(
           file.toString(),
-          "is %d MiB long, so another program must have written to it. Move it away."
+          "is too large for a journal (%d MiB), so another program must have written to it. Move it out of the store."
               .formatted(found.get().size() >> 20),
           null);
     }
@@ -104,11 +104,12 @@ final class StateFiles {
     if (found.isPresent() && found.get().isSymbolicLink()) {
       throw new StoreException(
           directory.toString(),
-          "is a link, and may lead out of the store. Put a real directory in its place.",
+          "is a symbolic link, which could lead outside the store. Replace it with a real directory.",
           null);
     }
     if (found.isPresent() && !found.get().isDirectory()) {
-      throw new StoreException(directory.toString(), "is not a directory; move it away", null);
+      throw new StoreException(
+          directory.toString(), "is not a directory. Move it out of the store.", null);
     }
     return directory;
   }
@@ -117,7 +118,8 @@ final class StateFiles {
   static Optional<BasicFileAttributes> regularFile(Path file) {
     Optional<BasicFileAttributes> found = attributes(file);
     if (found.isPresent() && !found.get().isRegularFile()) {
-      throw new StoreException(file.toString(), "is not a regular file; move it away", null);
+      throw new StoreException(
+          file.toString(), "is not a regular file. Move it out of the store.", null);
     }
     return found;
   }
@@ -134,7 +136,7 @@ final class StateFiles {
     } catch (NoSuchFileException e) {
       return Optional.empty();
     } catch (IOException e) {
-      throw FileErrors.of(path, "cannot be looked at", e);
+      throw FileErrors.of(path, "cannot be accessed", e);
     }
   }
 
@@ -145,7 +147,9 @@ final class StateFiles {
     Optional<byte[]> content = read(file, MAX_BYTES + 1);
     if (content.isPresent() && content.get().length > MAX_BYTES) {
       throw new StoreException(
-          file.toString(), "is too long to belong to the store. Move it away.", null);
+          file.toString(),
+          "is too large to be one of the store's files. Move it out of the store.",
+          null);
     }
     return content;
   }
@@ -274,7 +278,7 @@ final class StateFiles {
     } catch (NoSuchFileException e) {
       return true;
     } catch (IOException e) {
-      throw FileErrors.of(path, "cannot be made durable", e);
+      throw FileErrors.of(path, "cannot be flushed to disk", e);
     }
   }
 
@@ -333,7 +337,7 @@ final class StateFiles {
   private static Path parent(Path file) {
     Path parent = file.getParent();
     if (parent == null) {
-      throw new IllegalArgumentException(file + " has no directory");
+      throw new IllegalArgumentException(file + " has no parent directory");
     }
     return parent;
   }

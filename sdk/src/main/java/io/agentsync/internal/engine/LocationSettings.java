@@ -37,7 +37,7 @@ public final class LocationSettings {
     int sign = setting.indexOf('=');
     if (sign <= 0) {
       // Does not repeat it: it may be a password.
-      throw refused.apply("one of its settings has no name, or no value");
+      throw refused.apply("one of its settings is not of the form name=value");
     }
     String name = decode(setting.substring(0, sign));
     String value = decode(setting.substring(sign + 1));
@@ -71,12 +71,13 @@ public final class LocationSettings {
     Duration duration = Durations.parse(value).orElse(Duration.ZERO);
     if (duration.compareTo(Duration.ofMillis(1)) < 0) {
       throw refused.apply(
-          "\"%s=%s\" is not a duration of 1ms or more, such as 10s or 500ms"
+          "\"%s=%s\" is not a duration of at least 1ms, such as 10s or 500ms"
               .formatted(name, value));
     }
     if (duration.compareTo(LONGEST) > 0) {
       throw refused.apply(
-          "\"%s=%s\" is longer than %d days".formatted(name, value, LONGEST.toDays()));
+          "\"%s=%s\" is longer than the maximum of %s"
+              .formatted(name, value, Durations.format(LONGEST)));
     }
     return duration;
   }
@@ -86,14 +87,15 @@ public final class LocationSettings {
     try {
       return Optional.ofNullable(value).map(Path::of);
     } catch (InvalidPathException e) {
-      throw refused.apply("\"%s\" names no file: %s".formatted(name, e.getReason()));
+      throw refused.apply("\"%s\" is not a valid file name: %s".formatted(name, e.getReason()));
     }
   }
 
   /** Refuses the settings that have not been taken. */
   public void requireNoOthers() {
     if (!values.isEmpty()) {
-      throw refused.apply("\"%s\" is not a setting".formatted(values.keySet().iterator().next()));
+      throw refused.apply(
+          "\"%s\" is not a known setting".formatted(values.keySet().iterator().next()));
     }
   }
 }

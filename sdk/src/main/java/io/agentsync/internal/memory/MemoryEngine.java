@@ -25,7 +25,7 @@ public final class MemoryEngine implements JournalEngine {
   public JournalStore open(String location, Durability durability) {
     if (Passwords.areIn(location)) {
       throw new InvalidRequestException(
-          "A store in memory takes no password. Name it like memory://test.");
+          "An in-memory store does not take a password. Use a location such as memory://test.");
     }
     return STORES.computeIfAbsent(location, name -> new MemoryStore(name, durability));
   }

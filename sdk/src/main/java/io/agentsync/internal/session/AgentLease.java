@@ -46,7 +46,7 @@ public final class AgentLease implements Withdrawable, AutoCloseable {
   /** Makes the agent active, if its last execution has left another status. */
   public void activate() {
     if (before != AgentStatus.ACTIVE) {
-      update(AgentStatus.ACTIVE, "executed again");
+      update(AgentStatus.ACTIVE, "running again");
     }
   }
 
@@ -79,7 +79,10 @@ public final class AgentLease implements Withdrawable, AutoCloseable {
     try {
       deregister();
     } catch (AgentSyncException e) {
-      LOG.warn("stopped agent {}, but could not deregister it: it will seem dead", agent, e);
+      LOG.warn(
+          "Agent {} was stopped but could not be deregistered, so it will be reported as DEAD.",
+          agent,
+          e);
     }
   }
 

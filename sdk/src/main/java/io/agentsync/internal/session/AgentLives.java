@@ -222,7 +222,7 @@ final class AgentLives {
     }
 
     static final AgentLife UNREGISTERED =
-        new AgentLife(State.UNREGISTERED, Optional.empty(), false, "is not registered");
+        new AgentLife(State.UNREGISTERED, Optional.empty(), false, "it is not registered");
 
     static AgentLife alive(boolean livedAfter, String evidence) {
       return new AgentLife(State.ALIVE, Optional.empty(), livedAfter, evidence);
@@ -233,7 +233,8 @@ final class AgentLives {
     }
 
     static AgentLife deregistered(Moment since, boolean livedAfter) {
-      return new AgentLife(State.DEREGISTERED, Optional.of(since), livedAfter, "was deregistered");
+      return new AgentLife(
+          State.DEREGISTERED, Optional.of(since), livedAfter, "it was deregistered");
     }
   }
 }

@@ -105,7 +105,7 @@ final class AgentTransaction {
     try {
       journal.archive(Duration.ZERO, () -> close(true, registered));
     } catch (StoreBusyException e) {
-      LOG.debug("the journal is rotated later", e);
+      LOG.debug("The store is locked, so the journal will be rotated later.", e);
     }
   }
 

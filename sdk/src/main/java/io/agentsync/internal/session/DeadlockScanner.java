@@ -84,7 +84,7 @@ final class DeadlockScanner {
     } catch (RuntimeException e) {
       newest.remove(space);
       if (!unreadable) {
-        LOG.warn("cannot read which agents wait for each other; tries again", e);
+        LOG.warn("The deadlock check could not read the store. Retrying.", e);
       }
       unreadable = true;
     } finally {

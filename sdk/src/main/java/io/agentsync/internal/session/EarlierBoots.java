@@ -16,7 +16,7 @@ import java.util.Optional;
 public final class EarlierBoots {
 
   private static final String REASON =
-      "the machine was booted again, and no process of the waiting agents lives";
+      "the machine was rebooted, and none of the waiting agents is still running";
 
   private final JournalStore store;
 

@@ -280,9 +280,13 @@ final class Heartbeats {
     } catch (RuntimeException | Error e) {
       if (!failing && e instanceof StoreUnreachableException) {
         // That passes, such as when a suspended process has to connect again.
-        LOG.warn("cannot write heartbeats, and tries again each second: {}", e.getMessage());
+        LOG.warn(
+            "Heartbeats cannot be written and will be retried every second: {}", e.getMessage());
       } else if (!failing) {
-        BestEffort.log(LOG, "cannot write heartbeats: agents of this process will seem late", e);
+        BestEffort.log(
+            LOG,
+            "Heartbeats cannot be written. This process's agents will be reported as LATE.",
+            e);
       }
       failing = true;
     }

@@ -76,7 +76,7 @@ final class JournalRotation {
     try {
       archive(true, generation -> true, Duration.ZERO);
     } catch (StoreBusyException e) {
-      LOG.debug("the journal is rotated later", e);
+      LOG.debug("The store is locked, so the journal will be rotated later.", e);
     }
     // All processes try again at the same length. One that tries alone is too slow: the others
     // arrive while it takes the lock.
@@ -103,7 +103,7 @@ final class JournalRotation {
     if (open != null && open.hasSeen(arrival.agent())) {
       throw new StoreException(
           journal.place(),
-          "is %d MiB long, as agents have arrived in generation %d again and again; end it with force or abort, then call again"
+          "is full (%d MiB), because agents keep arriving in generation %d. Force or abort that generation, then retry."
               .formatted(journal.bytes() >> 20, open.number()),
           null);
     }

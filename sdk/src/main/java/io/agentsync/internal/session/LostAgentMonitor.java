@@ -163,7 +163,9 @@ final class LostAgentMonitor {
           : Optional.empty();
     } catch (StoreException e) {
       if (!unreadable) {
-        LOG.warn("cannot read whether missing agents are lost; tries again", e);
+        LOG.warn(
+            "The registry could not be read to check whether the missing agents are alive. Retrying.",
+            e);
       }
       unreadable = true;
       return Optional.empty();
@@ -199,8 +201,8 @@ final class LostAgentMonitor {
       anyGone |= life.goneSince().isPresent();
       if ((life.livedAfter() || (failFast && life.state() == AgentLife.State.DEAD))
           && goneFor(life, open.left(agent), now).compareTo(grace) >= 0) {
-        String since = life.goneSince().map(known -> known.wall().toString()).orElse("now");
-        gone.put(agent, "%s, known since %s".formatted(life.evidence(), since));
+        Moment since = life.goneSince().orElse(now);
+        gone.put(agent, "%s, as detected at %s".formatted(life.evidence(), since.wall()));
       }
     }
     return gone;
@@ -209,7 +211,7 @@ final class LostAgentMonitor {
   private static Lost record(Generation open, Map<String, String> gone, String id, Moment now) {
     String reason =
         gone.entrySet().stream()
-            .map(lost -> lost.getKey() + " is lost: " + lost.getValue())
+            .map(lost -> lost.getKey() + " was lost: " + lost.getValue())
             .collect(Collectors.joining("; "));
     return new Lost(id, open.number(), open.nonce(), gone.keySet(), reason, Optional.empty(), now);
   }

@@ -183,7 +183,9 @@ final class Notifications implements Runnable {
       return call.isSettled();
     } catch (RuntimeException | Error e) {
       BestEffort.log(
-          LOG, "unexpected error while an agent listened; another thread listens now", e);
+          LOG,
+          "An unexpected error occurred while an agent was listening for notifications. Another thread has taken over.",
+          e);
       return false;
     } finally {
       blocked.remove(call);
@@ -260,7 +262,9 @@ final class Notifications implements Runnable {
         // Goes on whatever happens: calls that do not block have no other thread to end them.
         if (!failing) {
           BestEffort.log(
-              LOG, "unexpected error while waiting for notifications; looks once a second", e);
+              LOG,
+              "An unexpected error occurred while waiting for notifications. This process will poll once a second.",
+              e);
         }
         failing = true;
         LockSupport.parkNanos(this, PAUSE.toNanos());

@@ -169,7 +169,7 @@ final class OutcomePublisher {
     }
     others.remove(session);
     if (!others.isEmpty()) {
-      LOG.debug("notifies sessions {}", others);
+      LOG.debug("Notifying sessions {}.", others);
       notifications.notifySessions(others, point);
     }
   }
@@ -197,7 +197,11 @@ final class OutcomePublisher {
       journal.appendUnconfirmed(ended);
     } catch (AgentSyncException e) {
       // Such as a full disk, or too many agents for one record: it has ended all the same.
-      LOG.warn("generation {} ended, but that could not be announced", generation.number(), e);
+      LOG.warn(
+          "Generation {} of {} has ended, but its \"ended\" record could not be written. The outcome is not affected.",
+          generation.number(),
+          point.id(),
+          e);
     }
   }
 }

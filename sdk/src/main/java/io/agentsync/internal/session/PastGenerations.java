@@ -88,7 +88,8 @@ final class PastGenerations {
     if (found.isEmpty()) {
       throw new StoreException(
           store.location() + ": " + name,
-          "generation %d was deleted a moment ago; call again".formatted(ended.number()),
+          "no longer has generation %d, which was deleted from the history while it was being read. Try again."
+              .formatted(ended.number()),
           null);
     }
     return found.get(0);

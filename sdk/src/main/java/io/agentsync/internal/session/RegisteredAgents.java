@@ -352,7 +352,8 @@ public final class RegisteredAgents {
           run(agent, RegisterAgent.of(agent, store.location(), holder, any -> held.profile())));
       run(agent, UpdateAgent.repeat(held));
     } catch (AgentConflictException e) {
-      LOG.warn("another process registered {} after the session had expired", agent, e);
+      LOG.warn(
+          "Another process took over agent {} after this process's session expired.", agent, e);
       release(agent);
     }
   }

@@ -115,7 +115,8 @@ public final class StoreHandle {
     try {
       if (closed) {
         throw new AgentSyncException(
-            "What was opened on %s has been closed; open it again.".formatted(store.location()));
+            "The synchronizer or registry for %s has been closed. Open a new one."
+                .formatted(store.location()));
       }
       StoreSession mine = session;
       if (mine == null) {
@@ -171,7 +172,7 @@ public final class StoreHandle {
     } catch (IllegalStateException exiting) {
       shared.session.close();
       throw new AgentSyncException(
-          "This process is ending, and can no longer take part in %s."
+          "The store %s cannot be used, because the JVM is shutting down."
               .formatted(shared.store.location()));
     }
   }

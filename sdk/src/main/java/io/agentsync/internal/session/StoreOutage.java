@@ -90,7 +90,11 @@ final class StoreOutage {
       // Such as a heap that is full for a moment: the journal is read again from its beginning.
       // Without Formatter, which stays unusable if the heap was full when it was first needed.
       notAnswered(
-          new StoreException(journal.place(), "could not be read (" + error + ")", error), now);
+          new StoreException(
+              journal.place(),
+              "could not be read because of an unexpected error (" + error + ")",
+              error),
+          now);
     }
   }
 

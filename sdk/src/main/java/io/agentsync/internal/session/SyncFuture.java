@@ -139,7 +139,7 @@ public final class SyncFuture extends AwaitedFuture<SyncResult>
       return arrival.get();
     } catch (CancellationException e) {
       throw new AgentSyncException(
-          "The agent %s has ended while it waited at %s.".formatted(agent, syncId), e);
+          "Agent %s was stopped while it was waiting at %s.".formatted(agent, syncId), e);
     } catch (ExecutionException e) {
       if (e.getCause() instanceof AgentSyncException failure) {
         throw failure;

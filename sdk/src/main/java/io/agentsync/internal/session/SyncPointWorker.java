@@ -48,7 +48,8 @@ import org.slf4j.LoggerFactory;
 final class SyncPointWorker {
 
   private static final Logger LOG = LoggerFactory.getLogger(SyncPointWorker.class);
-  private static final String UNEXPECTED = "unexpected error at a sync point; it is read again";
+  private static final String UNEXPECTED =
+      "An unexpected error occurred at a sync point. Its journal will be read again.";
   private static final int RETIRED = Integer.MIN_VALUE;
   private static final long SHORTEST_PAUSE_NANOS = 1_000_000;
   private static final Duration LONG_LOCK_WAIT = JournalFollower.LOCK_TIMEOUT;

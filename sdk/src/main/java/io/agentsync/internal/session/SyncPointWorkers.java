@@ -99,7 +99,7 @@ final class SyncPointWorkers {
       release = worker.release();
     } catch (StoreException e) {
       // This must not fail a call for another sync point.
-      LOG.warn("an unused journal could not be closed", e);
+      LOG.warn("An unused journal could not be closed.", e);
     } finally {
       if (release == Release.FORGETTABLE) {
         all.remove(point);

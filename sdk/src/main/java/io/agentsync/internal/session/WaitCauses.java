@@ -133,7 +133,8 @@ final class WaitCauses {
   }
 
   private void log(Cause cause) {
-    LOG.warn("still waiting at {}: {}", point.id(), String.join(" ", cause.summary()));
+    LOG.warn(
+        "This process is still waiting at {}: {}", point.id(), String.join(" ", cause.summary()));
   }
 
   private void tell(Answer answer, ToldCauses logged) {
@@ -193,7 +194,7 @@ final class WaitCauses {
     if (call != null && cause.urgent() && !(replay && replayLogged)) {
       replayLogged |= replay;
       LOG.warn(
-          "{}: {}#{} ended with {}: {}",
+          "Agent {}'s wait at {}#{} ended with {}: {}",
           call.agent(),
           point.id(),
           result.generation(),

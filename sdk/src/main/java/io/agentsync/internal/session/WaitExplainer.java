@@ -265,7 +265,7 @@ final class WaitExplainer {
       cost = surroundings.cost();
       listed = surroundings.listed();
     } catch (RuntimeException e) {
-      LOG.debug("cannot find the causes of waits", e);
+      LOG.debug("The causes of this process's waits could not be determined.", e);
     } finally {
       // Their waits end without a cause, and readers explain them.
       due.forEach(each -> each.answer().cancel(false));

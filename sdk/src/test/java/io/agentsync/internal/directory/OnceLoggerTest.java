@@ -21,7 +21,7 @@ class OnceLoggerTest {
 
   @Test
   void aFailureIsLoggedWhenItBeginsAndWhenItIsOver() {
-    OnceLogger once = new OnceLogger(log, "notifications do not work");
+    OnceLogger once = new OnceLogger(log, "It has failed.", "It works again.");
     once.ends();
     for (int round = 0; round < 2; round++) {
       for (int i = 0; i < 1000; i++) {
