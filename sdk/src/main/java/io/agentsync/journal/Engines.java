@@ -6,17 +6,21 @@ import java.util.List;
 import java.util.ServiceLoader;
 import java.util.TreeSet;
 
-/** Finds the engine for a location. A plain path belongs to the embedded engine. */
+/**
+ * Opens a store with the engine that matches its location. A path selects the built-in directory
+ * engine. A URI selects the {@link JournalEngine} that is registered for its scheme with {@link
+ * ServiceLoader}.
+ */
 public final class Engines {
 
   private Engines() {}
 
   /**
-   * Opens the store at a location.
+   * Opens the store at the given location.
    *
-   * @param location a path, or a URI with the scheme of an engine
-   * @param durability the durability if the store has to be created
-   * @throws InvalidRequestException if the location cannot be read, or no engine has that scheme
+   * @param location a path, or a URI whose scheme identifies an engine
+   * @param durability the durability to use if the store has to be created
+   * @throws InvalidRequestException if the location is not valid, or no engine supports its scheme
    */
   public static JournalStore open(String location, Durability durability) {
     Location read = Location.read(location, System.getenv());
@@ -24,7 +28,7 @@ public final class Engines {
     return engine.open(read.address(), durability);
   }
 
-  /** Names the class, because a {@link ServiceLoader} takes 10 ms to find it. */
+  /** Loads the directory engine by name, because a {@link ServiceLoader} lookup takes 10 ms. */
   private static JournalEngine embedded() {
     try {
       return Class.forName("io.agentsync.internal.directory.DirectoryEngine")
@@ -53,14 +57,15 @@ public final class Engines {
           "The store location has an unknown scheme, \"%s\". For PostgreSQL, start the location with postgresql://."
               .formatted(scheme));
     }
-    // Does not repeat the location, which may contain a password.
+    // Do not quote the location, which may contain a password.
     throw new InvalidRequestException(
         "The store location has an unknown scheme, \"%s\". Use a path or one of the available schemes: %s. A path that contains a colon must start with / or ./. If the engine is in a shaded jar, merge the META-INF/services files when you build the jar."
             .formatted(scheme, String.join(", ", known)));
   }
 
   /**
-   * Lets the engines of this project use what they share, on the class path and the module path.
+   * Exports the shared internal packages to this project's own engines, so that they work on the
+   * module path as well as on the class path.
    */
   private static void shareInternals(Class<?> engine) {
     if (engine.getName().startsWith("io.agentsync.")) {

@@ -6,121 +6,139 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * An open journal: a list of records that only grows, and has the same order for every process.
+ * An open journal: an append-only list of records that every process reads in the same order. Each
+ * {@code Journal} object has its own read position, which starts at the first record.
  *
- * <p>The object belongs to one journal, not to a name. After that journal has been removed, it can
- * still be read, and a new journal of the same name is another one.
+ * <p>The object is bound to one particular journal, not to its name. After the journal has been
+ * {@linkplain JournalStore#remove removed}, the object can still read it. A journal that is later
+ * created under the same name is a different journal and has to be opened separately.
  *
- * <p>Only one thread uses an object at a time.
+ * <p>Implementations need not be thread-safe, because only one thread uses an object at a time.
  */
 public interface Journal extends AutoCloseable {
 
   /** Returns the name under which the journal was opened. */
   JournalName name();
 
-  /** Returns the location, for messages. */
+  /** Returns a description of where the journal is stored, for use in messages. */
   String place();
 
   /**
-   * Returns the position of a record, for messages, such as {@code byte 600}. By default {@link
-   * Entry#position} is a number that counts from 0, and the message counts from 1.
+   * Describes a record's position for use in messages, for example {@code byte 600}. The default
+   * implementation treats {@link Entry#position} as a zero-based index and describes the first
+   * record as {@code position 1}.
    */
   default String describePosition(Entry entry) {
     return "position %d".formatted(entry.position() + 1);
   }
 
   /**
-   * Returns the next records: those after the ones that earlier calls returned.
+   * Returns the records that follow the ones already returned by this object.
    *
-   * <p>The result includes every record that any process had appended before this call: its {@link
-   * #append} had returned. A record that is being written is left out until it is complete. The
-   * result may end early if there are many records; it is empty only if there are no more.
+   * <p>A read sees every record whose {@link #append} returned, in any process, before the read
+   * began. A record that is still being written is omitted until it is complete. If there are many
+   * records, a call may return only the first of them, but the result is empty only if there are no
+   * more.
    *
-   * <p>After an exception, the next call returns the same records.
+   * <p>A call that throws an exception does not advance the read position, so no record is skipped.
    *
-   * @throws JournalAlteredException if records that were read before have been changed or deleted
+   * @throws JournalAlteredException if records that were read earlier have been changed or deleted
    */
   List<Entry> read();
 
   /**
-   * Returns the next records after a notification for this journal.
+   * Returns the next records after a notification for this journal has been received.
    *
-   * <p>The result has to include only the records that the notifying process had appended before it
-   * sent the notification. A distant engine can save a request.
+   * <p>This is a weaker form of {@link #read}: it has to see only the records that the notifying
+   * process appended before it sent the notification. That can save a remote engine one request.
    */
   default List<Entry> readAfterNotification() {
     return read();
   }
 
   /**
-   * Returns whether the last read reached the end of the journal, so that the caller need not read
-   * again at once. False is always correct.
+   * Returns whether the last read reached the end of the journal, in which case the caller need not
+   * read again immediately. It is always safe to return {@code false}.
    */
   default boolean reachedEnd() {
     return false;
   }
 
   /**
-   * Appends records. When the call returns, every process reads them complete and in this order.
+   * Appends records to the journal. Once the call has returned, every process reads them in full
+   * and in the given order.
    *
-   * <p>After an exception, or if the journal was removed meanwhile, the records may or may not be
-   * in it. The caller finds out by reading.
+   * <p>If the call throws an exception, or the journal was removed in the meantime, the records may
+   * or may not have been appended. The caller finds out by reading the journal.
    *
-   * @param records the records; none contains a line feed
-   * @return {@link #isCurrent} after the append
+   * @param records the records to append, none of which contains a line feed
+   * @return the value of {@link #isCurrent} after the append
    */
   boolean append(List<byte[]> records);
 
-  /** Appends records, then returns the next ones. A distant engine does both in one request. */
+  /**
+   * Appends records and then reads the next records. A remote engine can override this method to do
+   * both in one request.
+   */
   default AppendResult appendAndRead(List<byte[]> records) {
     boolean current = append(records);
     return new AppendResult(current, read());
   }
 
   /**
-   * Appends records that no caller depends on. A distant engine does not wait for the answer, and
-   * only logs a failure.
+   * Appends records on which no caller depends. A remote engine need not wait for the server's
+   * response, and only logs a failure.
    *
-   * <p>Records that this process appends later come after them. Notifications that it sends later
-   * arrive after them.
+   * <p>Ordering still applies: records that this process appends later come after these records,
+   * and notifications that it sends later arrive after them.
    */
   default void appendUnconfirmed(List<byte[]> records) {
     append(records);
   }
 
-  /** Returns {@link #isCurrent} as of the last read; an engine that does not know it looks now. */
+  /**
+   * Returns the value that {@link #isCurrent} had at the time of the last read. The default
+   * implementation checks the current value instead.
+   */
   default boolean wasCurrentWhenRead() {
     return isCurrent();
   }
 
-  /** Returns whether the name still stands for this journal, which has not been removed. */
+  /**
+   * Returns whether the name still refers to this journal, that is, the journal has not been
+   * removed.
+   */
   boolean isCurrent();
 
   /**
-   * Makes all records that were read outlive a power cut. May be called again after a failure.
+   * Makes every record that has been read durable, so that it survives a power failure. The method
+   * may be called again after it has failed.
    *
-   * @throws NotDurableException if the disk has lost some of them. {@link JournalStore#remove} can
-   *     still save the journal, if no process appends any more
+   * @throws NotDurableException if the disk has lost some of the records. {@link
+   *     JournalStore#remove} can still save the journal, provided that no process appends to it
+   *     anymore.
    */
   void sync();
 
   /**
-   * Explains why the journal contains no valid record; empty if a process may be about to write the
-   * first one. The caller then reads again.
+   * Explains why the journal contains no valid record. Returns an empty optional if a process may
+   * be about to write the first record. Callers read the journal again before they report the
+   * damage.
    */
   default Optional<String> damage() {
     return Optional.empty();
   }
 
-  /** Closes this object; the journal stays as it is. */
+  /** Releases the resources of this object. The stored journal is not affected. */
   @Override
   void close();
 
   /**
    * The result of {@link #appendAndRead}.
    *
-   * @param current what {@link #append} returned
-   * @param entries what {@link #read} returned
+   * @param current whether the journal was still current after the append, as returned by {@link
+   *     #append}
+   * @param entries the records that were read, as returned by {@link #read}
    */
   record AppendResult(boolean current, List<Entry> entries) {}
 }

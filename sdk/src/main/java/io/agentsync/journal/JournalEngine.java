@@ -4,22 +4,25 @@ import io.agentsync.model.Durability;
 import io.agentsync.model.StoreException;
 
 /**
- * Opens stores of one kind. Found by {@link java.util.ServiceLoader}.
+ * The entry point of a storage engine, which opens the stores of one URI scheme. Engines are
+ * discovered with {@link java.util.ServiceLoader}.
  *
- * <p>An engine implements this, {@link JournalStore} with its sessions and locks, {@link Journal}
- * and {@link Notifier}. {@link StoreCheckup} is optional.
+ * <p>An engine implements this interface, {@link JournalStore} with its sessions and locks, {@link
+ * Journal} and {@link Notifier}. It may also implement {@link StoreCheckup}.
  */
 public interface JournalEngine {
 
-  /** Returns the URI scheme of its locations, such as {@code file}. */
+  /** Returns the URI scheme that selects this engine, such as {@code file}. */
   String scheme();
 
   /**
-   * Opens a store, and creates nothing: the first session, lock or journal creates it.
+   * Opens a store without creating anything. A store that does not exist yet is created along with
+   * its first session, lock or journal.
    *
-   * @param location the URI as given by the user; an absolute path if the scheme is {@code file}
-   * @param durability the durability if the store has to be created; an existing one keeps its own
-   * @throws StoreException if the location cannot be a store
+   * @param location the URI as the user gave it, or an absolute path if the scheme is {@code file}
+   * @param durability the durability to use if the store has to be created. An existing store keeps
+   *     its own.
+   * @throws StoreException if the location cannot hold a store
    */
   JournalStore open(String location, Durability durability);
 }

@@ -1,14 +1,16 @@
 package io.agentsync.journal;
 
 /**
- * The name of a journal.
+ * Identifies a journal within a store. Names are ordered by space and then by ID.
  *
- * @param space the journals among which the id is unique
- * @param id the id of the sync point or agent, by the rule of {@link io.agentsync.model.Names}
+ * @param space the space that contains the journal
+ * @param id the ID of the sync point or agent, which is unique within the space and follows the
+ *     rules of {@link io.agentsync.model.Names}
  */
 public record JournalName(Space space, String id) implements Comparable<JournalName> {
 
-  // By hand: Java links the equals of a record when it is first called, which takes milliseconds.
+  // Written by hand, because the JVM takes milliseconds to link a record's generated equals on
+  // first use.
   @Override
   public boolean equals(Object other) {
     return this == other

@@ -17,140 +17,167 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /**
- * A store of journals that any number of processes share. An engine promises to all of them:
+ * A collection of {@linkplain Journal journals} shared by any number of processes. This is the main
+ * interface that an engine implements.
+ *
+ * <p>Each sync point and each registered agent has one journal, identified by a {@link
+ * JournalName}. {@linkplain #remove Removing} a journal moves it to the name's <em>history</em> and
+ * leaves a <em>tombstone</em>: a small record that tells the next journal of that name where to
+ * continue.
+ *
+ * <p>Each participating process also opens a {@link Session}, which lets other processes find out
+ * whether it is still running. A session carries <em>notes</em>, small values such as heartbeats
+ * that change too often to be kept in a journal. A {@link Notifier} wakes other sessions when a
+ * journal has changed, and a {@linkplain #lock lock} serializes removals.
+ *
+ * <p>An engine gives every process the following guarantees:
  *
  * <ul>
- *   <li>A journal only grows, and has the same order of records for every process.
- *   <li>A name stands for at most one journal at a time. After it has been removed, a journal that
- *       is created under its name is another one.
- *   <li>An empty result means that there is certainly nothing. Any doubt is a {@link
- *       StoreException} that names the location and the reason.
- *   <li>Any thread may call any method, and the call may wait for the disk or the network. An
- *       interrupt does not cut it short, and stays set.
+ *   <li>A journal is append-only, and every process sees its records in the same order.
+ *   <li>A name refers to at most one journal at a time. A journal created after a removal is a
+ *       different journal, even though it has the same name.
+ *   <li>An empty result means that there is definitely nothing there. If the engine cannot tell, it
+ *       throws a {@link StoreException} that gives the location and the reason.
+ *   <li>Any thread may call any method, and any call may block on the disk or the network. An
+ *       interrupt does not abort the call, and the thread's interrupt status is preserved.
  * </ul>
  */
 public interface JournalStore extends AutoCloseable {
 
-  /** Returns the location, for messages. */
+  /**
+   * Returns the location of the store, for use in messages and suggested commands. It must open the
+   * same store again, and must not contain a password.
+   */
   String location();
 
   /** Returns whether the store has been created. */
   boolean exists();
 
   /**
-   * Returns whether there is anything at the location: the store, or a place where it can be
+   * Returns whether anything exists at the location: either the store or a place in which it can be
    * created.
    */
   boolean locationExists();
 
   /**
-   * Returns whether all processes that use the store run on the same machine. If so, records of
-   * another boot are from an earlier one.
+   * Returns whether all processes that use the store run on the same machine. If they do, a record
+   * with a different boot ID must have been written before a reboot.
    */
   default boolean onOneMachine() {
     return false;
   }
 
-  /** Returns what the store's records outlive. */
+  /** Returns the store's durability, which says what kind of failure its records survive. */
   Durability durability();
 
-  /** Opens the journal of a name; empty if there is none. */
+  /** Opens the journal with the given name, or returns an empty optional if there is none. */
   Optional<Journal> open(JournalName name);
 
   /**
-   * Returns a number for each of some journals in a space, which changes whenever the journal or
-   * its tombstone does. Returns none if finding out would cost as much as reading the journals.
+   * Returns a version number for each of the given journals in a space. The number changes whenever
+   * the journal or its tombstone changes. Returns an empty array if finding the versions would cost
+   * as much as reading the journals.
    */
   default long[] versions(Space space, List<JournalName> names) {
     return new long[0];
   }
 
   /**
-   * Returns a number that changes whenever a journal of a kind does, in any run. Waiting processes
-   * ask every few seconds: returns none if finding out would cost much. It is a hint: if it changes
-   * late, only causes are told late.
+   * Returns a version number that changes whenever any journal of the given kind changes, in any
+   * run. Waiting processes call this method every few seconds, so it returns an empty optional if
+   * the number would be expensive to find.
+   *
+   * <p>The number is only a hint. If it changes late, the only effect is that the causes of waits
+   * are reported late.
    */
   default OptionalLong version(String kind) {
     return OptionalLong.empty();
   }
 
   /**
-   * Returns some journals of a space, the one that has changed last first. Leaves their order as it
-   * is if finding out would cost as much as reading them.
+   * Returns the given journals of a space with the most recently changed first. Leaves the order
+   * unchanged if sorting the journals would cost as much as reading them.
    */
   default List<JournalName> newestFirst(Space space, List<JournalName> names) {
     return names;
   }
 
   /**
-   * Opens the journal of a name, and creates it if there is none. Processes that call this at once
-   * get the same journal.
+   * Opens the journal with the given name, creating it if necessary. Processes that call this
+   * method concurrently get the same journal.
    */
   Journal create(JournalName name);
 
   /**
-   * Returns the tombstone that the last {@link #remove} left under a name; empty if there is none.
-   * After {@link #open}, the result is at least as new as the journal that was found.
+   * Returns the tombstone that the most recent {@link #remove} left under the given name, or an
+   * empty optional if there is none. When this method is called after {@link #open}, the result is
+   * at least as recent as the journal that was opened.
    */
   Optional<byte[]> tombstone(JournalName name);
 
-  /** Returns the names of the journals in a space, sorted. Removed ones are not among them. */
+  /** Returns the sorted names of the journals in a space, excluding removed journals. */
   List<JournalName> list(Space space);
 
   /**
-   * Lists as {@link #list(Space)} does, and reports what looks like a journal of the space, but has
-   * a name that no process looks for.
+   * Lists journals like {@link #list(Space)}, and also reports strays to the given consumer. A
+   * stray looks like a journal of the space, but is stored under a name that no process would use.
    */
   default List<JournalName> list(Space space, Consumer<Problem> strays) {
     return list(space);
   }
 
   /**
-   * Returns the spaces of a kind that contain a journal, an archived journal or a tombstone;
-   * sorted.
+   * Returns the spaces of the given kind that contain a journal, an archived journal or a
+   * tombstone, in sorted order.
    */
   List<Space> spaces(String kind);
 
   /**
-   * Removes a journal from its name and archives it. Does nothing if it has been removed before.
+   * Detaches a journal from its name and moves it to the history. Does nothing if the journal has
+   * already been removed.
    *
-   * <p>Readers see this as one step: they find either the journal or its tombstone. Open {@link
-   * Journal}s stay readable.
+   * <p>The removal is atomic: a reader finds either the journal or its tombstone. {@link Journal}
+   * objects that are already open remain readable.
    *
-   * <p>The caller holds the {@link #lock} for removals.
+   * <p>The caller must hold the {@linkplain #lock lock} for removals.
    *
-   * @param tombstone left under the name, for {@link #tombstone}
+   * @param tombstone the content to leave under the name, which {@link #tombstone} returns
+   *     afterward
    */
   void remove(Journal journal, byte[] tombstone);
 
   /**
-   * Passes the archived journals of a name to a reader, the oldest first. Each is open, at its
-   * beginning, until the reader returns. A journal that is being removed may be missing.
+   * Passes the archived journals of a name to a reader, oldest first. Each journal is positioned at
+   * its first record and stays open until the reader returns. A journal that is being removed at
+   * the time may be omitted.
    *
-   * <p>An exception of the reader ends the call.
+   * <p>If the reader throws an exception, the call ends with that exception.
    */
   void history(JournalName name, Consumer<Journal> reader);
 
   /**
-   * As {@link #history(JournalName, Consumer)}, but may leave out all except the newest journals.
-   * An agent that is a little late waits for this call, and needs only those.
+   * Reads the history like {@link #history(JournalName, Consumer)}, but may skip all except the
+   * newest journals. An agent that is slightly late waits for this call and needs only the newest
+   * journals.
    *
-   * @param newest how many to pass on at least
+   * @param newest the minimum number of journals to pass to the reader, if there are that many
    */
   default void history(JournalName name, int newest, Consumer<Journal> reader) {
     history(name, reader);
   }
 
-  /** Returns the names in a space that have archived journals, sorted. */
+  /** Returns the sorted names in a space that have archived journals. */
   List<JournalName> archived(Space space);
 
-  /** Returns the names in a space that have a tombstone, sorted. */
+  /** Returns the sorted names in a space that have a tombstone. */
   List<JournalName> tombstones(Space space);
 
   /**
-   * Returns the tombstones of some names in a space, leaving out the names that have none. Every
-   * listing of sync points calls this, perhaps with thousands of names, so an engine with a server
-   * should read them in few requests.
+   * Returns the tombstones of the given names in a space, omitting names that have none.
+   *
+   * <p>Every listing of sync points calls this method, possibly with thousands of names. The
+   * default implementation reads the tombstones one at a time, so a remote engine should override
+   * it to use fewer requests.
    */
   default Map<JournalName, byte[]> readTombstones(Space space, List<JournalName> names) {
     Map<JournalName, byte[]> found = new HashMap<>();
@@ -158,133 +185,156 @@ public interface JournalStore extends AutoCloseable {
     return found;
   }
 
-  /** Deletes a tombstone, if there is one. The caller holds the {@link #lock} for removals. */
+  /**
+   * Deletes the tombstone of a name, if there is one. The caller must hold the {@linkplain #lock
+   * lock} for removals.
+   */
   void deleteTombstone(JournalName name);
 
   /**
-   * Takes a lock that only one thread of all processes can hold. It is freed when its process ends.
+   * Acquires a lock that only one thread, across all processes, can hold at a time. The lock is
+   * released automatically if its process exits.
    *
-   * @param purpose names the lock: a lower-case word
-   * @param maxWait the maximum wait
-   * @throws StoreBusyException if the lock was held by others all that time
+   * @param purpose the name of the lock, a lowercase word
+   * @param maxWait how long to wait for the lock
+   * @throws StoreBusyException if the lock could not be acquired within that time
    */
   StoreLock lock(String purpose, Duration maxWait);
 
   /**
-   * Opens a session. It lives as long as this process, or until it is closed.
+   * Opens a session, which stays alive until it is closed or this process exits.
    *
    * @param began when the process began to use the store
    */
   Session openSession(Moment began);
 
   /**
-   * Returns all sessions that have not been deleted, dead ones included. A session with unreadable
-   * data is {@link Life#UNKNOWN}, and does not hide the others.
+   * Returns all sessions that have not been deleted, including dead ones. A session whose data
+   * cannot be read is listed as {@link Life#UNKNOWN} and does not prevent the others from being
+   * listed.
    */
   List<SessionInfo> sessions();
 
-  /** Returns whether a session lives. Never guesses, and never harms the session. */
+  /**
+   * Checks whether a session is alive. The result is {@link Life#UNKNOWN} unless the engine has
+   * proof, and the check never affects the session.
+   */
   Life probe(String session);
 
   /**
-   * Returns the notes of a session by slot, even after its end. Slots without a note are empty
-   * arrays; the list is empty if there are no notes or no such session.
+   * Returns the notes of a session, indexed by slot, even after the session has ended. A slot
+   * without a note is an empty array. The list is empty if the session has no notes or does not
+   * exist.
    *
-   * <p>A note that is being written may be read half old and half new.
+   * <p>Reads are not atomic: a note that is being written may come back partly old and partly new.
    */
   List<byte[]> notes(String session);
 
-  /** Deletes all data of a session, with its notes, if it is {@link Life#DEAD}. */
+  /**
+   * Deletes all data of a session, including its notes. Does nothing unless the session is {@link
+   * Life#DEAD}.
+   */
   void deleteSession(String session);
 
-  /** Opens the notifier of a session of this process. The caller closes it. */
+  /** Opens a notifier for one of this process's sessions. The caller must close it. */
   Notifier notifier(Session session);
 
   /**
-   * Deletes archived journals by their age. {@link Retention} decides which.
+   * Deletes archived journals that have reached the given age. Implementations let {@link
+   * Retention} decide which ones.
    *
-   * @param where the spaces to clean up
-   * @param dryRun whether to change nothing, and only return what would be deleted
+   * @param age the minimum age of a journal to delete
+   * @param where selects the spaces to clean up
+   * @param dryRun if {@code true}, nothing is changed, and the result lists what would be deleted
    */
   PrunedHistory prune(Duration age, Predicate<Space> where, boolean dryRun);
 
   /**
-   * Deletes data older than {@code age} that processes left when they were killed, and what is left
-   * of empty runs.
+   * Deletes data older than {@code age} that killed processes have left behind, and the remains of
+   * empty runs.
    *
-   * @return the deleted data, for messages
+   * @return a description of each deleted item, for use in messages
    */
   List<String> deleteLeftovers(Duration age);
 
   /**
-   * Returns the same store for callers that retry by themselves. If it is unreachable, calls throw
-   * a {@link StoreUnreachableException} within about a second. It is closed with this one.
+   * Returns a view of this store for callers that do their own retrying. If the store is
+   * unreachable, calls on the view throw a {@link StoreUnreachableException} within about a second.
+   * Closing this store also closes the view.
    */
   default JournalStore withShortTimeout() {
     return this;
   }
 
-  /** Frees what the store itself holds. Callers close its journals, locks and sessions first. */
+  /**
+   * Releases the resources of the store itself. Callers must close its journals, locks and sessions
+   * first.
+   */
   @Override
   void close();
 
-  /** A lock, held until it is closed. */
+  /** A lock acquired with {@link JournalStore#lock}. Closing it releases the lock. */
   interface StoreLock extends AutoCloseable {
     @Override
     void close();
   }
 
-  /** A sign that a process is alive, with notes that other processes can read. */
+  /**
+   * A process's presence in the store. Other processes use it to check whether the process is
+   * alive, and can read its notes.
+   */
   interface Session extends AutoCloseable {
-    /** The maximum length of a note. */
+    /** The maximum length of a note, in bytes. */
     int MAX_NOTE_BYTES = 255;
 
-    /** The number of slots, which are counted from 0. */
+    /** The number of note slots in a session. Slots are numbered from 0. */
     int MAX_NOTES = 100_000;
 
     /**
-     * Returns the id: letters, digits and {@code -}, never used by another session.
+     * Returns the session ID, which consists of letters, digits and {@code -} and is never reused.
      *
-     * <p>In some engines a session can expire although its process lives. The engine then opens
-     * another one before it writes anything further, and copies the notes to it. This method
-     * returns the new id from then on; the expired session stays {@link Life#DEAD}.
+     * <p>In some engines, a session can expire while its process is still running. Such an engine
+     * opens a new session before it writes anything else, and copies the notes to it. From then on,
+     * this method returns the new ID, and the expired session remains {@link Life#DEAD}.
      */
     String id();
 
     /**
-     * Replaces notes, and leaves other slots as they are. Notes are for facts that change too often
-     * for a journal, such as heartbeats. They need not outlive a power cut.
+     * Replaces the notes in the given slots and leaves the other slots unchanged. Notes hold values
+     * that change too often for a journal, such as heartbeats. They need not survive a power
+     * failure.
      *
-     * <p>Any thread may call this. Does nothing after the end of the session.
+     * <p>Any thread may call this method. It does nothing once the session has ended.
      *
-     * @param notes by slot. A note has at most {@link #MAX_NOTE_BYTES} bytes, no line feed, and no
-     *     blank at its end
-     * @throws IllegalArgumentException if one of them breaks these rules; then none is written
+     * @param notes the new notes, by slot. A note is at most {@link #MAX_NOTE_BYTES} bytes long,
+     *     contains no line feed, and does not end with a space or a NUL byte.
+     * @throws IllegalArgumentException if a note breaks these rules, in which case none is written
      */
     void note(SortedMap<Integer, byte[]> notes);
 
     /**
-     * Ends the session and records that. Until {@link JournalStore#deleteSession}, it is {@link
-     * Life#DEAD} and not {@link Life#UNKNOWN}, and its notes can be read. Does nothing after the
-     * end.
+     * Ends the session and records that it has ended. Until {@link JournalStore#deleteSession} is
+     * called, the session is reported as {@link Life#DEAD} rather than {@link Life#UNKNOWN}, and
+     * its notes remain readable. Does nothing if the session has already ended.
      *
-     * @param at the present
+     * @param at the current time
      */
     void end(Moment at);
 
-    /** Ends the session and deletes its data. Does nothing after the end. */
+    /** Ends the session and deletes its data. Does nothing if the session has already ended. */
     @Override
     void close();
   }
 
   /**
-   * What is known of a session.
+   * A snapshot of what is known about a session.
    *
-   * @param id its id
-   * @param began when it began; empty if that cannot be read
-   * @param ended when it ended, if it recorded that; only with {@link Life#DEAD}
-   * @param holder its process; empty if that cannot be read
-   * @param life whether it lives
+   * @param id the session ID
+   * @param began when the session began, or empty if that cannot be read
+   * @param ended when the session ended, if it recorded its end. Present only if the session is
+   *     {@link Life#DEAD}.
+   * @param holder the process that opened the session, or empty if that cannot be read
+   * @param life whether the session is alive
    */
   record SessionInfo(
       String id,
@@ -294,19 +344,20 @@ public interface JournalStore extends AutoCloseable {
       Life life) {}
 
   /**
-   * The process of a session, for people. The process id is valid only on its host.
+   * Identifies the process behind a session, for display.
    *
-   * @param pid its process id
-   * @param host its host name
+   * @param pid the process ID, which is meaningful only on that host
+   * @param host the name of the host on which the process runs
    */
   record Holder(long pid, String host) {}
 
-  /** Whether a session lives. */
+  /** Whether a session is alive, as far as the engine can prove. */
   enum Life {
+    /** The session is open and its process is running. */
     ALIVE,
-    /** Proven: the session or its process has ended. It never lives again. */
+    /** The session or its process has provably ended. A dead session never becomes alive again. */
     DEAD,
-    /** Nothing is proven. */
+    /** The engine cannot prove that the session is either alive or dead. */
     UNKNOWN
   }
 }

@@ -18,19 +18,20 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * The place of a store, read from text. Every process has to read the same text as the same place,
- * whether it comes from a command line, a variable, a settings file or a program.
+ * A parsed store location. Every process must resolve the same text to the same store, whether the
+ * text comes from a command line, an environment variable, a configuration file or a program.
  *
  * <p>A location is a URI, an absolute path, a path that starts with {@code ./} or {@code ../}, or a
- * relative path made of ordinary names, such as {@code data/agents}. Any other text is refused
- * unless a store of that name already exists. It is far more likely to be the address of a server
- * or an unexpanded placeholder than the name of a directory, and taken literally it would give each
- * working directory a store of its own.
+ * relative path made of ordinary names, such as {@code data/agents}. Any other text is rejected
+ * unless a store with that name already exists. Such text is far more likely to be a server address
+ * or an unexpanded placeholder than a directory name. Taking it literally would silently create a
+ * separate store in each working directory, and the agents would never meet.
  *
- * <p>Shell syntax such as {@code ~/agents} is refused, too, with the form to write instead.
+ * <p>Shell syntax such as {@code ~/agents} is also rejected, with an error that shows what to write
+ * instead.
  *
- * @param scheme the scheme of an engine; {@code file} for a directory
- * @param address the absolute path of a directory, or the URI for another engine
+ * @param scheme the scheme that selects the engine, which is {@code file} for a directory
+ * @param address the absolute path of the directory, or the URI for any other engine
  */
 public record Location(String scheme, String address) {
 
@@ -42,26 +43,29 @@ public record Location(String scheme, String address) {
       "Use a directory such as /srv/agents/shared-state, or a server such as"
           + " postgresql://user@host:5432/database or zookeeper://host:2181/team.";
 
-  /** Java has it in the place of characters that its locale does not know. */
+  /** The character that Java substitutes for input that it cannot decode in the current locale. */
   private static final String LOST = "\uFFFD";
 
-  /** Compiled only for a text that is no plain path, since that slows the start of a process. */
+  /** A holder class, so that a plain path does not pay for compiling these patterns at startup. */
   private static final class Forms {
     /** As in RFC 3986, a relative path with a colon in its first part has to begin with "./". */
     static final Pattern URI = Pattern.compile("([A-Za-z][A-Za-z0-9+.-]+):(.*)", Pattern.DOTALL);
 
-    /** RFC 8089: a path alone, or behind the name of this machine. */
+    /** RFC 8089: a path, optionally preceded by the name of this machine. */
     static final Pattern FILE_URI =
         Pattern.compile("(?://(?:localhost)?(?=/))?((?!//[^/]).*)", Pattern.DOTALL);
 
     /**
-     * Blanks, invisible characters and quotes around a text come from copying and settings files.
+     * Spaces, invisible characters and quotes that come from pasting or from configuration files.
      */
     static final Pattern AROUND =
         Pattern.compile(
             "^[\\s\\p{Z}\\p{Cf}\\p{Pi}\\p{Pf}„\"'`]+|[\\s\\p{Z}\\p{Cf}\\p{Pi}\\p{Pf}\"'`]+$");
 
-    /** A variable, or the home directory in a shell, in systemd, and in Java if there is none. */
+    /**
+     * A variable, or a home directory: {@code ~} in a shell, {@code %h} in systemd, and {@code ?}
+     * in Java for a user who has none.
+     */
     static final Pattern UNEXPANDED =
         Pattern.compile("\\$\\{?(\\w[\\w.]*)}?|\\$\\(|(?<=^|^file:)(~[^/]*|%h|\\?)(?=/|$)");
 
@@ -88,10 +92,12 @@ public record Location(String scheme, String address) {
   }
 
   /**
-   * Reads a text.
+   * Parses a location.
    *
-   * @param environment the environment variables, by which a refusal names the form to write
-   * @throws InvalidRequestException if it is empty, or does not name one place to all processes
+   * @param environment the environment variables, which are used only to suggest the expanded form
+   *     in an error message
+   * @throws InvalidRequestException if the text is empty, or might not mean the same store to every
+   *     process
    */
   public static Location read(String text, Map<String, String> environment) {
     if (isPlainPath(text)) {
@@ -133,11 +139,13 @@ public record Location(String scheme, String address) {
   }
 
   /**
-   * Checks a path that a user has given by the rules for text, and returns it as {@link #of} does.
-   * The rules do not apply to an existing store, or to the part of an absolute path that exists.
+   * Validates a user-supplied path by the same rules as {@link #read}, and returns its location as
+   * {@link #of} does. The rules do not apply to an existing store, or to the part of an absolute
+   * path that already exists.
    *
-   * @param environment the environment variables, by which a refusal names the form to write
-   * @throws InvalidRequestException if the path would be refused as text, or is a URI
+   * @param environment the environment variables, which are used only to suggest the expanded form
+   *     in an error message
+   * @throws InvalidRequestException if the path is really a URI, or {@link #read} would reject it
    */
   public static String ofChecked(Path directory, Map<String, String> environment) {
     String text = directory.toString();
@@ -229,7 +237,11 @@ public record Location(String scheme, String address) {
     return text.startsWith("/");
   }
 
-  /** Returns the text that names a directory to every process, whatever its name is. */
+  /**
+   * Returns a location that every process resolves to the given directory, whatever characters its
+   * name contains. The result is the absolute path if {@link #read} accepts it, and a {@code file:}
+   * URI otherwise.
+   */
   public static String of(Path directory) {
     Path absolute = directory.toAbsolutePath();
     // Its name may end with a space, for example.
@@ -240,7 +252,7 @@ public record Location(String scheme, String address) {
     return directory.toUri().toString().replace("$", "%24").replace("'", "%27");
   }
 
-  /** Returns the URI of a place that is really named like this, if there is one. */
+  /** Returns the URI of the file that literally has this name, if there is one. */
   private static Optional<String> existing(String text) {
     return realPath(text).map(Location::uri);
   }
@@ -254,8 +266,9 @@ public record Location(String scheme, String address) {
   }
 
   /**
-   * Returns the home directory: {@code $HOME} as for shells, else that of the user; empty if there
-   * is none, as for a number without a user in a container.
+   * Returns the home directory. As in a shell, {@code $HOME} takes precedence over the user
+   * account's directory. The result is empty if there is neither, as in a container that runs under
+   * a numeric user ID without an account.
    */
   public static Optional<String> home(Map<String, String> environment) {
     return Stream.of(environment.getOrDefault("HOME", ""), System.getProperty("user.home", ""))
@@ -297,18 +310,20 @@ public record Location(String scheme, String address) {
           Optional.of("file:///" + rest.replaceFirst("^/+", "")));
     }
     try {
-      // Unlike in a form, a plus sign means itself.
+      // In a URI path, unlike in an HTML form, a plus sign is literal.
       String path = URLDecoder.decode(file.group(1).replace("+", "%2B"), StandardCharsets.UTF_8);
       if (!path.contains(LOST)) {
         return path;
       }
     } catch (IllegalArgumentException e) {
-      // A percent sign begins no escape.
+      // A percent sign is not followed by a valid escape.
     }
     throw refused(text, "contains a percent escape that is not valid UTF-8", Optional.empty());
   }
 
-  /** Removes "." and "..", as the system does: it follows a link before the ".." behind it. */
+  /**
+   * Removes "." and ".." as the operating system does: a link is followed before the ".." after it.
+   */
   private static Path withoutDots(Path path) {
     Path found = path.getRoot();
     for (Path name : path) {
@@ -328,7 +343,7 @@ public record Location(String scheme, String address) {
     }
   }
 
-  /** Returns what a shell makes of a text; empty if a variable is not known. */
+  /** Expands the text as a shell would. Returns an empty optional if a variable is not set. */
   private static Optional<String> expand(String text, Map<String, String> environment) {
     String expanded =
         Forms.UNEXPANDED

@@ -3,16 +3,16 @@ package io.agentsync.journal;
 import io.agentsync.journal.JournalStore.Session;
 import java.util.SortedMap;
 
-/** Checks the notes of a session. Engines call it before they write any. */
+/** Validates session notes. Engines call {@link #require} before they write any note. */
 public final class NoteRules {
 
   private NoteRules() {}
 
   /**
-   * Checks notes by the rules of {@link Session#note}.
+   * Checks that the notes follow the rules of {@link Session#note}.
    *
-   * @param notes by slot
-   * @throws IllegalArgumentException if one of them breaks a rule
+   * @param notes the notes, by slot
+   * @throws IllegalArgumentException if a slot is out of range or a note breaks a rule
    */
   public static void require(SortedMap<Integer, byte[]> notes) {
     notes.forEach(

@@ -4,39 +4,42 @@ import java.time.Duration;
 import java.util.Set;
 
 /**
- * Sends and receives notifications between sessions: "this journal has changed, read it".
+ * Sends and receives notifications between sessions. A notification says only that a journal has
+ * changed and should be read.
  *
- * <p>Notifications are only hints. One may be lost, late or repeated, so a process that waits also
- * reads the journal once a second.
+ * <p>Notifications make waits end sooner, but correctness never depends on them. They may be lost,
+ * delayed or duplicated, so a waiting process also polls the journal once a second.
  */
 public interface Notifier extends AutoCloseable {
 
   /**
-   * Notifies sessions that a journal has changed. Any thread may call this. It does not wait for
-   * the sessions, does not fail, and skips those that are dead or unknown.
+   * Notifies the given sessions that a journal has changed. Any thread may call this method. It
+   * does not wait for the recipients, never fails, and skips sessions that are dead or unknown.
    */
   void notifySessions(Set<String> sessions, JournalName journal);
 
   /**
-   * Includes the journals of a space in what {@link #await} reports. Only engines that watch
-   * journals themselves need this.
+   * Asks {@link #await} to report changes to the journals in a space. This matters only for engines
+   * that watch journals instead of sending notifications.
    */
   void watch(Space space);
 
   /**
-   * Waits for a notification, for {@link #wake}, or for the end of the time. Only one thread calls
-   * this.
+   * Blocks until a notification arrives, {@link #wake} is called, or {@code maxWait} has elapsed.
+   * Only one thread calls this method at a time.
    *
-   * <p>An interrupt may end this wait early, and stays set. A wait that begins with the flag set
-   * has its full length, so a thread that waits in a loop does not spin.
+   * <p>An interrupt may end the wait early, and the interrupt status is preserved. If the status is
+   * already set on entry, it does not shorten the wait, so a thread that calls this method in a
+   * loop does not spin.
    *
-   * @return the journals that may have changed; may be empty
+   * @return the journals that may have changed, possibly none
    */
   Set<JournalName> await(Duration maxWait);
 
-  /** Ends the present {@link #await}, or else the next one. */
+  /** Makes the current call to {@link #await} return, or the next call if none is in progress. */
   void wake();
 
+  /** Stops receiving notifications and releases the notifier's resources. */
   @Override
   void close();
 }

@@ -7,22 +7,27 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Decides by age which archived journals are deleted.
+ * Decides which archived journals are old enough to delete. An engine creates one instance for each
+ * call to {@link JournalStore#prune}.
  *
- * <p>The age comes from the wall clock, which may have been set since the last cleanup. Signs of
- * that are a clock behind the last cleanup, and a long gap between the dates in the store. In that
- * case no journal is deleted because of its age.
+ * <p>Ages are measured with the wall clock, which may have been changed since the last cleanup. A
+ * clock that jumps forward would make the whole history look old. This class therefore distrusts
+ * the clock if it is earlier than the last cleanup, or if there is a gap of more than {@link
+ * #LONGEST_GAP} between the timestamps in the store. In that case, no journal is deleted because of
+ * its age.
  */
 public final class Retention {
 
-  /** A longer gap may mean that the clock was set; shorter steps are not noticed. */
+  /** The longest gap between timestamps that is trusted. Smaller clock jumps go undetected. */
   public static final Duration LONGEST_GAP = Duration.ofDays(10);
 
-  /** The decision about an archived journal. */
+  /** What to do with an archived journal. */
   public enum Fate {
+    /** Delete the journal. */
     DELETE,
+    /** Keep the journal unchanged. */
     KEEP,
-    /** Keep it and date it from now, since its date may be wrong. */
+    /** Keep the journal and reset its timestamp to now, because the timestamp may be wrong. */
     DATE_ANEW
   }
 
@@ -32,12 +37,12 @@ public final class Retention {
   private boolean spared;
 
   /**
-   * Checks the clock.
+   * Creates a retention policy for one cleanup, and checks whether the clock can be trusted.
    *
-   * @param age the least age of journals to delete; zero needs no clock
-   * @param last the time of the last cleanup, or else of the store's creation
-   * @param removals the dates of all archived journals
-   * @param now the present
+   * @param age the minimum age of a journal to delete. An age of zero does not depend on the clock.
+   * @param last the time of the last cleanup, or of the store's creation if there has been none
+   * @param removals the times at which all the archived journals were archived
+   * @param now the current time
    */
   public Retention(Duration age, Instant last, Collection<Instant> removals, Instant now) {
     this.age = age;
@@ -46,9 +51,10 @@ public final class Retention {
   }
 
   /**
-   * Decides about one journal.
+   * Decides what to do with one archived journal.
    *
-   * @param wanted whether the caller wants it deleted when it is old enough
+   * @param removed when the journal was archived
+   * @param wanted whether the caller wants the journal deleted once it is old enough
    */
   public Fate of(Instant removed, boolean wanted) {
     Duration since = Duration.between(removed, now);
@@ -60,12 +66,15 @@ public final class Retention {
     return old ? Fate.DELETE : since.isNegative() ? Fate.DATE_ANEW : Fate.KEEP;
   }
 
-  /** Returns whether the dates in the store may be wrong. */
+  /** Returns whether the timestamps in the store may be wrong. */
   public boolean inDoubt() {
     return doubt.isPresent();
   }
 
-  /** Returns why journals were kept that looked old; empty if there were none. */
+  /**
+   * Returns a warning if {@link #of} has kept journals that appeared old enough to delete, and an
+   * empty list otherwise.
+   */
   public List<String> warnings() {
     return spared ? doubt.stream().toList() : List.of();
   }

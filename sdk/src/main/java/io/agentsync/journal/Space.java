@@ -3,25 +3,29 @@ package io.agentsync.journal;
 import java.util.Optional;
 
 /**
- * The journals of one kind, such as those of all sync points. Each run has spaces of its own.
+ * A namespace for journals of one kind, such as sync points. Each run has its own spaces. Spaces
+ * are ordered by kind and then by run.
  *
- * @param kind a lower-case word such as {@code syncpoints}
- * @param run the run, by the rule of {@link io.agentsync.model.Names}; empty for the spaces outside
- *     of runs
+ * @param kind a lowercase word such as {@code syncpoints}
+ * @param run the name of the run, which follows the rules of {@link io.agentsync.model.Names}, or
+ *     empty for a space outside any run
  */
 public record Space(String kind, Optional<String> run) implements Comparable<Space> {
 
-  /** Returns the space of a kind outside of runs. */
+  /** Returns the space of the given kind that is outside any run. */
   public static Space of(String kind) {
     return new Space(kind, Optional.empty());
   }
 
-  /** Returns the name of a journal in this space. */
+  /** Returns the name of the journal with the given ID in this space. */
   public JournalName journal(String id) {
     return new JournalName(this, id);
   }
 
-  /** Returns a location with the run, if there is one, for messages. */
+  /**
+   * Describes this space for use in messages: {@code run <run> of <location>}, or just the location
+   * if the space is outside any run.
+   */
   public String in(String location) {
     return run.isPresent() ? "run " + run.get() + " of " + location : location;
   }

@@ -5,19 +5,24 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Checks whether a store's location is suitable, for {@code sync-diag doctor}. A {@link
- * JournalStore} may implement it. Checks that are the same for all engines are not part of it.
+ * The engine-specific checks that {@code sync-diag doctor} runs to find out whether a location is
+ * suitable for a store. A {@link JournalStore} may implement this interface. The checks that apply
+ * to every engine are run separately.
  */
 public interface StoreCheckup {
 
   /**
-   * Runs the checks. They may write temporary data, which they delete, but create no store.
+   * Runs the checks. They may write temporary data, which they must delete again, but they must not
+   * create the store. A check that cannot be run is reported as a problem rather than thrown.
    *
-   * @return the results, in the order of display; a check that fails to run is a problem among them
+   * @return the results, in display order
    */
   List<Check> checkUp();
 
-  /** Returns a script by which an operator can create the store, without reaching its location. */
+  /**
+   * Returns a script that an operator can run to create the store, or an empty optional if the
+   * engine has none. This method does not connect to the store.
+   */
   default Optional<String> setupScript() {
     return Optional.empty();
   }

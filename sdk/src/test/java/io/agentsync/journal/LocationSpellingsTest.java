@@ -101,7 +101,7 @@ class LocationSpellingsTest {
   void whatCameAlongIsRefused_withTheFormToWrite(String text, String right) {
     assertThatThrownBy(() -> Location.read(text, ENVIRONMENT))
         .isInstanceOf(InvalidRequestException.class)
-        .hasMessageEndingWith("Write " + right + ".");
+        .hasMessageEndingWith("Use " + right + " instead.");
     assertThat(Location.read(right, ENVIRONMENT)).isNotNull();
   }
 
@@ -120,7 +120,7 @@ class LocationSpellingsTest {
       })
   void whereNoFormIsRight_theWholePathIsAskedFor(String text) {
     assertThatThrownBy(() -> Location.read(text, ENVIRONMENT))
-        .hasMessageContainingAll(text, "Write the whole path, such as /srv/");
+        .hasMessageContainingAll(text, "Use an absolute path, such as /srv/");
   }
 
   @ParameterizedTest
@@ -132,7 +132,7 @@ class LocationSpellingsTest {
   @Test
   void aLineEndOfWindowsIsNoPartOfTheName() {
     assertThatThrownBy(() -> Location.read("/srv/a\r", ENVIRONMENT))
-        .hasMessageEndingWith("Write /srv/a.");
+        .hasMessageEndingWith("Use /srv/a instead.");
   }
 
   @Test

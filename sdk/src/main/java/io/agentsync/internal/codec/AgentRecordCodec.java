@@ -23,7 +23,7 @@ import java.util.Optional;
  * Converts the records of an agent's journal, and the heartbeats in the cells of sessions, to JSON
  * and back. Each kind is read and written in the same order of fields.
  *
- * <p>Safe for any number of threads.
+ * <p>This class is thread-safe.
  */
 public final class AgentRecordCodec {
 
@@ -54,7 +54,7 @@ public final class AgentRecordCodec {
   /**
    * Returns the record in those bytes.
    *
-   * @throws DamagedRecordException if they are no valid record, which all processes ignore
+   * @throws DamagedRecordException if they are not a valid record, which all processes ignore
    * @throws UnknownFormatException if they begin a journal in another format
    */
   public static AgentRecord decode(byte[] bytes)
@@ -66,7 +66,7 @@ public final class AgentRecordCodec {
         return record;
       }
     } catch (DamagedRecordException | UnknownFormatException e) {
-      // Not decided yet: the line may only be written in another way.
+      // The line may still be valid JSON in a different layout, so try the general parser.
     }
     AgentRecord record = read(FieldReader.of(Json.read(bytes)));
     if (tooLong(bytes, record)) {

@@ -1,6 +1,6 @@
 package io.agentsync.internal.codec;
 
-/** Says that a record does not conform to the format. All processes ignore such a record. */
+/** Indicates that a record does not conform to the format. All processes ignore such a record. */
 public final class DamagedRecordException extends Exception {
   private static final long serialVersionUID = 1L;
 

@@ -117,7 +117,7 @@ abstract class FieldReader {
     return value != null && value;
   }
 
-  /** Returns the id of an operation or a session, or a nonce: 1 to 128 characters. */
+  /** Returns the ID of an operation or a session, or a nonce: 1 to 128 characters. */
   String id(String name) throws DamagedRecordException {
     return requireId(name, text(name));
   }

@@ -27,7 +27,10 @@ import tools.jackson.core.exc.StreamConstraintsException;
 import tools.jackson.core.exc.UnexpectedEndOfInputException;
 import tools.jackson.core.json.JsonFactory;
 
-/** Converts a JSON object to a map of JDK values and back. Refuses everything that is dubious. */
+/**
+ * Converts a JSON object to a map of JDK values and back. Rejects anything ambiguous, such as a
+ * duplicate field.
+ */
 final class Json {
 
   /** The maximum length of a record in bytes. */

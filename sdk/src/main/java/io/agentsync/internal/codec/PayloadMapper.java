@@ -45,7 +45,7 @@ import tools.jackson.databind.module.SimpleModule;
 import tools.jackson.databind.ser.BeanPropertyWriter;
 import tools.jackson.databind.ser.ValueSerializerModifier;
 
-/** Writes and reads payloads that are no values of the JDK, by the JSON library's mapper. */
+/** Writes and reads payloads that are not JDK types, using the JSON library's mapper. */
 final class PayloadMapper {
 
   /**
@@ -164,7 +164,7 @@ final class PayloadMapper {
      * Converts JDK values that were read from a journal.
      *
      * @throws IllegalArgumentException if the value has another form
-     * @throws java.time.DateTimeException if it should be a time, and is none
+     * @throws java.time.DateTimeException if it should be a time but is not
      * @throws UnsupportedOperationException if only the mapper knows the type
      */
     static @Nullable Object read(Type type, @Nullable Object value) {

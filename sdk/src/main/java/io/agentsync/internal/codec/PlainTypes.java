@@ -11,8 +11,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Tells which enums and records {@link ValueWriter} can write. Types with annotations of the JSON
- * library, and records with further getters, need the library's mapper.
+ * Determines which enums and records {@link ValueWriter} can write. Types with annotations of the
+ * JSON library, and records with further getters, need the library's mapper.
  */
 final class PlainTypes {
 

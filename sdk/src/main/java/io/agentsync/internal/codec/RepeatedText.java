@@ -9,8 +9,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A piece of text that line after line contains, with its value. Keeping it spares reading and
- * writing it anew. A race only costs another copy.
+ * A piece of text that recurs in line after line, cached with its parsed value so that it need not
+ * be parsed or formatted again. A race costs only an extra copy.
  */
 final class RepeatedText<T> {
 
@@ -23,7 +23,7 @@ final class RepeatedText<T> {
   /** The last spec, as an object. */
   static RepeatedText<Optional<Spec>> spec = new RepeatedText<>(new byte[0], Optional.empty());
 
-  /** All names of fields by their hash. There are less than a hundred. */
+  /** All names of fields by their hash. There are fewer than a hundred. */
   private static final @Nullable RepeatedText<?>[] NAMES = new RepeatedText<?>[256];
 
   final byte[] text;

@@ -35,7 +35,7 @@ import java.util.TreeMap;
  * Converts the records of a sync point's journal to JSON and back. Each kind is read and written in
  * the same order of fields.
  *
- * <p>Safe for any number of threads.
+ * <p>This class is thread-safe.
  */
 public final class SyncRecordCodec {
 
@@ -67,7 +67,7 @@ public final class SyncRecordCodec {
   /**
    * Returns the record in those bytes.
    *
-   * @throws DamagedRecordException if they are no valid record, which all processes ignore
+   * @throws DamagedRecordException if they are not a valid record, which all processes ignore
    * @throws UnknownFormatException if they begin a journal in another format
    */
   public static SyncRecord decode(byte[] bytes)
@@ -79,7 +79,7 @@ public final class SyncRecordCodec {
         return record;
       }
     } catch (DamagedRecordException | UnknownFormatException e) {
-      // Not decided yet: the line may only be written in another way.
+      // The line may still be valid JSON in a different layout, so try the general parser.
     }
     return read(FieldReader.of(Json.read(bytes)));
   }
@@ -345,7 +345,7 @@ public final class SyncRecordCodec {
     }
 
     /**
-     * Reads the cause; none if it is not understood. Its record counts all the same, as it does for
+     * Reads the cause; none if it is not understood. Its record still counts, as it does for
      * processes that do not know the field.
      */
     static Optional<CauseFacts> read(FieldReader record) throws DamagedRecordException {

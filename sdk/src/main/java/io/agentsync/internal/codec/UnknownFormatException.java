@@ -1,6 +1,6 @@
 package io.agentsync.internal.codec;
 
-/** Says that a newer version wrote the journal. This version must not take part in it. */
+/** Indicates that a newer version wrote the journal, so this version must not use it. */
 public final class UnknownFormatException extends Exception {
   private static final long serialVersionUID = 1L;
 

@@ -1,6 +1,11 @@
 /**
- * Converts records to JSON and back. This is the only package that uses the JSON library. {@code
- * shared-state/README.md} specifies the format.
+ * Converts journal records and payloads to and from JSON, in the format that {@code
+ * shared-state/README.md} specifies.
+ *
+ * <p>Start with {@link io.agentsync.internal.codec.SyncRecordCodec} and {@link
+ * io.agentsync.internal.codec.AgentRecordCodec}. Most records are simple enough for this package's
+ * own reader and writer, which are faster than loading and running Jackson. Everything else goes
+ * through Jackson, which no other package in the library uses.
  */
 @NullMarked
 package io.agentsync.internal.codec;

@@ -12,17 +12,24 @@ import java.util.OptionalLong;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Tells waiting processes cheaply whether any journal has changed. A small store shows it by the
- * lengths of its files. For a large one, writers set the time of a directory, once a second.
+ * Gives waiting processes a cheap way to find out whether any journal has changed. In a small
+ * store, readers compare the file lengths. For a large store, writers update a directory's
+ * modification time, at most once a second.
  *
- * <p>Uses {@link File}, which needs no exception for what is missing.
+ * <p>Uses {@link File}, which reports a missing file without the cost of an exception.
  */
 final class DirectoryChanges {
 
+  /** Caps the number of files whose lengths a waiting process reads on each check. */
   private static final int FEW_FILES = 250;
+
+  /** Keeps a busy writer from making an extra system call for each append. */
   private static final long PAUSE_MILLIS = 1_000;
 
-  /** Other programs set no time, and only the owner of a directory may. */
+  /**
+   * Forces a periodic recheck, because other programs do not update the time, and only the
+   * directory's owner can.
+   */
   private static final long TRUST_MILLIS = 300_000;
 
   private final File root;

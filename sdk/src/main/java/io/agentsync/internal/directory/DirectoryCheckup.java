@@ -44,7 +44,9 @@ final class DirectoryCheckup {
     this.root = layout.root();
   }
 
-  /** One check. An exception means that it could not be made, which is reported as a problem. */
+  /**
+   * One check. An exception means that the check could not be run, which is reported as a problem.
+   */
   private interface Checker {
     Check check(String name) throws IOException;
   }
@@ -89,7 +91,7 @@ final class DirectoryCheckup {
         name, "the check failed: " + reason, "fix the error and run the check again");
   }
 
-  /** Unsuitable file systems are refused before, by {@link FileSystems}. */
+  /** {@link FileSystems} has already rejected unsuitable file systems. */
   private Check fileSystem(String name) {
     String type = FileSystems.typeOf(root).orElse("");
     return switch (type) {
@@ -159,7 +161,7 @@ final class DirectoryCheckup {
         : Check.ok(name, "socket paths are %d bytes long (limit %d)".formatted(length, max));
   }
 
-  /** Looks for files that processes left when they were killed. */
+  /** Checks for files that killed processes have left behind. */
   Check leftovers(String name) {
     List<Path> old = new Leftovers(layout).old();
     return old.isEmpty()
@@ -280,7 +282,7 @@ final class DirectoryCheckup {
         StandardOpenOption.APPEND);
   }
 
-  /** Locks a file, and lets another process try to lock it too. */
+  /** Locks a file and has a second process try to lock it too. */
   private Check locks(String name) throws IOException {
     try (TemporaryDirectory directory = new TemporaryDirectory(root);
         FileChannel channel =

@@ -23,15 +23,19 @@ import java.util.zip.CRC32;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A journal that is one file, held open: an append is one write at its end, and a read continues
- * where the last one stopped.
+ * A journal stored as one file, with one record per line.
+ *
+ * <p>Each append is a single write to the end of the file, so the kernel orders concurrent appends
+ * and no lock is needed. The file stays open, and each read continues where the previous one
+ * stopped. An open journal therefore remains readable after {@link JournalArchive} has moved it.
+ * {@link JournalFile} makes the system calls.
  */
 final class DirectoryJournal implements Journal {
 
   /** Journals are rotated at 4 MiB, but one generation may need more. */
   private static final long MAX_FILE_BYTES = 1024L * 1024 * 1024;
 
-  /** Read by one call at most, unless a single record is longer. */
+  /** The most that one call reads, unless a single record is longer. */
   private static final int MAX_READ_BYTES = 1024 * 1024;
 
   /** The most that the JDK reads from a file without allocating memory outside of the heap. */
@@ -40,10 +44,10 @@ final class DirectoryJournal implements Journal {
   /** The buffer of the last read, for the next one. A process may hold thousands of journals. */
   private static final AtomicReference<byte @Nullable []> SPARE = new AtomicReference<>();
 
-  /** Each read begins with this many bytes of the one before, to notice that they have changed. */
+  /** Each read repeats this many bytes of the previous read, to detect an overwritten file. */
   private static final int OVERLAP = 64;
 
-  /** A process writes its first record sooner than this after creating the file. */
+  /** A process normally writes its first record within this time of creating the file. */
   private static final Duration FIRST_WRITE = Duration.ofMillis(100);
 
   /** Opens the files of journals. */
@@ -102,7 +106,7 @@ final class DirectoryJournal implements Journal {
     }
   }
 
-  /** Marks each append among the changes of a store from now on. */
+  /** Reports every later append to the store's {@link DirectoryChanges}. */
   DirectoryJournal marking(DirectoryChanges ofStore) {
     changes = ofStore;
     return this;
@@ -142,7 +146,7 @@ final class DirectoryJournal implements Journal {
       if (entries.isEmpty()) {
         throw FileErrors.of(path, "cannot be read", e);
       }
-      // Records are returned once, so those that were read are; the next call fails again.
+      // Each record is returned only once, so return what was read. The next call will fail again.
     }
     SPARE.set(buffer);
     return entries;
@@ -245,9 +249,9 @@ final class DirectoryJournal implements Journal {
   }
 
   /**
-   * Replaces this journal by a copy, and returns that. After the disk has refused a write, only
-   * another file can be made durable. Records that are appended meanwhile are lost, so none of them
-   * may count.
+   * Replaces this journal with a copy, and returns the copy. After a failed write, only a new file
+   * can be made durable. Records that are appended in the meantime are lost, so the caller must
+   * ensure that none of them counts.
    */
   DirectoryJournal replacedByCopy() {
     byte[] content = content();
@@ -293,8 +297,8 @@ final class DirectoryJournal implements Journal {
   }
 
   /**
-   * Returns whether no process can be about to write the first record. A process writes it at once
-   * after creating the file, but may be suspended in between.
+   * Returns whether no process can be about to write the first record. A process writes it
+   * immediately after creating the file, but may be suspended in between.
    */
   private static boolean isAbandoned(BasicFileAttributes found) {
     FileTime written = found.lastModifiedTime();
@@ -361,7 +365,7 @@ final class DirectoryJournal implements Journal {
       }
     }
 
-    /** Returns whether a line has only what JSON calls blank, such as the CR between two CR LF. */
+    /** Returns whether a line has only JSON whitespace, such as the CR between two CR LF. */
     private static boolean isBlank(byte[] line) {
       for (byte character : line) {
         if (character != ' ' && character != '\t' && character != '\r') {

@@ -65,7 +65,8 @@ record DirectoryLayout(Path root) {
   boolean hasTombstone(JournalName name) {
     Space space = name.space();
     Path all = base(space).resolve("tombstones");
-    // A File needs no exception for what is missing, but would hide why it cannot look further in.
+    // A File needs no exception for what is missing, but would hide why it cannot access a
+    // subdirectory.
     return all.toFile().exists()
         && StateFiles.isThere(
             all.resolve(space.kind() + "/" + FileNames.encode(name.id()) + TOMBSTONE));
@@ -126,7 +127,10 @@ record DirectoryLayout(Path root) {
     return StateFiles.requireDirectory(above.resolve(name));
   }
 
-  /** Returns the runs with journals of a kind that have a name which no process looks for. */
+  /**
+   * Returns the runs with journals of a kind that are stored under a name that no process would
+   * use.
+   */
   List<Problem> strayRuns(Space space) {
     return space.run().isPresent()
         ? List.of()
@@ -136,7 +140,7 @@ record DirectoryLayout(Path root) {
             .toList();
   }
 
-  /** Returns a problem if a file that is no journal looks like one. */
+  /** Returns a problem if a file looks like a journal but is not one. */
   static Optional<Problem> strayJournal(Path file) {
     return file.toString().endsWith(JOURNAL)
         ? Optional.of(misnamed(file, JOURNAL))
@@ -156,22 +160,22 @@ record DirectoryLayout(Path root) {
         true);
   }
 
-  /** Returns which journal a file is; empty if it is none. */
+  /** Returns the name of the journal in a file; empty if the file is not a journal. */
   static Optional<JournalName> journalIn(Space space, Path file) {
     return named(space, file, JOURNAL);
   }
 
-  /** Returns the journal of a tombstone; empty if the file is none. */
+  /** Returns the journal of a tombstone; empty if the file is not a tombstone. */
   static Optional<JournalName> tombstoneIn(Space space, Path file) {
     return named(space, file, TOMBSTONE);
   }
 
-  /** Returns which journal a directory of history belongs to; empty if it is none. */
+  /** Returns which journal a directory of history belongs to; empty if there is none. */
   static Optional<JournalName> historyIn(Space space, Path directory) {
     return named(space, directory, "");
   }
 
-  /** Returns which run a directory belongs to; empty if it is none. */
+  /** Returns which run a directory belongs to; empty if there is none. */
   static Optional<String> runIn(Path directory) {
     return id(directory, "");
   }
@@ -193,10 +197,10 @@ record DirectoryLayout(Path root) {
   }
 
   /**
-   * Turns ids into file names and back. The names are readable, and different ids have different
+   * Turns IDs into file names and back. The names are readable, and different IDs have different
    * names on every file system, even if it ignores case.
    *
-   * <p>{@code /} becomes {@code ,} and {@code :} becomes {@code ;}. An id with capitals gets a
+   * <p>{@code /} becomes {@code ,} and {@code :} becomes {@code ;}. An ID with capitals gets a
    * suffix: {@code ~} and a hexadecimal number in which bit <i>i</i> is set if character <i>i</i>
    * is a capital. Names that Windows reserves for devices, and names that end with a dot, get
    * {@code ~0}.

@@ -25,8 +25,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A session of this process. Its files are written in an order that is right at every step: the
- * process may be killed between any two, and other processes then judge the session by its files.
+ * One of this process's sessions. Its files are written in an order that leaves them consistent
+ * after every step, because the process may be killed at any point, and other processes then judge
+ * the session by its files.
  */
 final class DirectorySession implements Session {
 
@@ -52,7 +53,9 @@ final class DirectorySession implements Session {
     this.lockKey = StateFiles.key(files.unpublishedLock(id)).orElseThrow();
   }
 
-  /** Takes the lock before it writes the properties, so a living session always seems alive. */
+  /**
+   * Takes the lock before it writes the properties, so that a running session never appears dead.
+   */
   static DirectorySession open(SessionFiles files, Moment began) {
     String id = Long.toUnsignedString(Machine.random() | Long.MIN_VALUE, 36);
     SessionDescription properties =

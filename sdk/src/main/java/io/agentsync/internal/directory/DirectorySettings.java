@@ -10,7 +10,10 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.Properties;
 
-/** The file that makes a directory a store. It holds the format and the durability, for good. */
+/**
+ * The file that marks a directory as a store. It records the format and the durability, which never
+ * change.
+ */
 final class DirectorySettings {
 
   static final String FORMAT = "1";

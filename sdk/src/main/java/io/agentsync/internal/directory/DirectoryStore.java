@@ -37,14 +37,18 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A directory as a store. Each journal is one file ({@link DirectoryJournal}), and each process
- * that takes part has a lock file ({@link DirectorySession}) and a socket ({@link SocketNotifier}).
+ * The {@link JournalStore} for a local directory. Processes coordinate through the file system
+ * alone, without a server.
+ *
+ * <p>Each journal is one file ({@link DirectoryJournal}). Each participating process has a lock
+ * file that proves it is alive ({@link DirectorySession}) and a socket for notifications ({@link
+ * SocketNotifier}). {@link DirectoryLayout} defines the paths.
  */
 final class DirectoryStore implements JournalStore, StoreCheckup {
 
   private static final Logger LOG = LoggerFactory.getLogger(DirectoryStore.class);
 
-  /** The number of journals from which on a look at each takes long. */
+  /** With this many journals, checking them in parallel is worth the overhead. */
   private static final int MANY = 1_000;
 
   /** The directories with a password in their path that this process has opened. */
@@ -64,7 +68,7 @@ final class DirectoryStore implements JournalStore, StoreCheckup {
    * Opens a directory.
    *
    * @param wanted the durability if this process creates the store
-   * @param boot the boot id of the machine, if it is known
+   * @param boot the boot ID of the machine, if it is known
    */
   DirectoryStore(DirectoryLayout layout, Durability wanted, Optional<String> boot) {
     this(layout, wanted, boot, JournalFile::new, InstantSource.system());

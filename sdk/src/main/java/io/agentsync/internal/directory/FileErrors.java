@@ -10,7 +10,7 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.NotDirectoryException;
 import java.nio.file.Path;
 
-/** Turns errors of the system into exceptions that name the file and the reason. */
+/** Turns I/O errors into exceptions that name the file and give the reason in plain words. */
 final class FileErrors {
 
   private FileErrors() {}

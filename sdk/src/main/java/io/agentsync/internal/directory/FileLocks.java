@@ -99,7 +99,7 @@ final class FileLocks {
       try {
         FileLock taken = opened().tryLock();
         while (taken != null && !StateFiles.key(file).equals(key)) {
-          // The file was deleted, so other processes lock another one by now.
+          // The file was deleted, so other processes are now locking a different file.
           taken.acquiredBy().close();
           taken = opened().tryLock();
         }

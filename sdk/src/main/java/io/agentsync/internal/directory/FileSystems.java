@@ -55,7 +55,7 @@ final class FileSystems {
     }
   }
 
-  /** Returns a directory or, if it does not exist yet, the next one above. */
+  /** Returns a directory or, if it does not exist yet, its nearest existing ancestor. */
   static Path existing(Path root) {
     Path existing = root;
     while (existing.getParent() != null && !Files.exists(existing)) {

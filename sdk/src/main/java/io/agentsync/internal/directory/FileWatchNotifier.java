@@ -22,8 +22,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Notices changes by watching files, where no socket can be opened. Every append wakes every
- * process that watches its space.
+ * The fallback for {@link SocketNotifier}, used when a socket cannot be opened, for example because
+ * the store's path is too long. It detects changes by watching the journal directories. That is
+ * less efficient, because every append wakes every process that is watching the space.
  */
 final class FileWatchNotifier extends QueuedNotifier {
 

@@ -14,9 +14,11 @@ import java.util.SortedMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes and reads the notes of a session, which are the heartbeats of its agents, in a file that
- * only its process writes. Each note is a line of fixed length, rewritten in place; neighbouring
- * notes take one write.
+ * The file that holds a session's notes, which are the heartbeats of its agents. Only the session's
+ * own process writes to it.
+ *
+ * <p>Each note is a fixed-length line that is overwritten in place, so heartbeats never make the
+ * file grow. Adjacent notes are written with one system call.
  */
 final class HeartbeatFile implements AutoCloseable {
 

@@ -29,12 +29,12 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /**
- * Archives finished journals by moving their files to the history, and deletes old ones.
+ * Moves finished journals into the history, and deletes old ones. {@link DirectoryStore#remove}
+ * delegates to this class, because for an engine, removing a journal means archiving it.
  *
- * <p>The time of an archived file says when that was, and the time of the settings when the last
- * cleanup was. Setting a file time needs no space on the disk.
- *
- * <p>{@link DirectoryStore#remove} moves a journal here: for an engine, to remove is to archive.
+ * <p>An archived file's modification time records when it was archived, and the settings file's
+ * modification time records the last cleanup. File times are used because setting them works even
+ * on a full disk.
  */
 final class JournalArchive {
 
@@ -48,7 +48,7 @@ final class JournalArchive {
     this.clock = clock;
   }
 
-  /** Archives a journal. Does nothing if its name already stands for another one or none. */
+  /** Archives a journal. Does nothing if its name no longer refers to it. */
   void add(Journal journal, byte[] tombstone, boolean durable) {
     if (!journal.isCurrent()) {
       return;
@@ -169,7 +169,10 @@ final class JournalArchive {
     }
   }
 
-  /** Returns the present, or the last cleanup if the clock has gone back behind it. */
+  /**
+   * Returns the current time, or the time of the last cleanup if the clock is now earlier than
+   * that.
+   */
   private Instant dateOfArchiving() {
     Instant last = date(layout.settings());
     Instant now = clock.instant();
@@ -193,7 +196,7 @@ final class JournalArchive {
     }
   }
 
-  /** Only its owner may set the date of a file, but any writer can move it to the present. */
+  /** Only a file's owner may set its modification time, but any writer can update it to now. */
   private static boolean touch(Path file) {
     try (FileChannel channel =
         FileChannel.open(file, StandardOpenOption.READ, StandardOpenOption.WRITE)) {

@@ -13,11 +13,11 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes the system calls of a {@link DirectoryJournal}. It uses streams, also those of {@link
- * Files}, because an interrupt does not close them.
+ * Makes the system calls for a {@link DirectoryJournal}. It uses streams rather than channels,
+ * because an interrupt closes a channel.
  *
- * <p>The descriptor that reads also syncs, and is opened before anything is appended: Linux reports
- * a failed write once, to each descriptor that was open by then.
+ * <p>The read descriptor is also used for fsync, and is opened before anything is appended. Linux
+ * reports a failed write only once, and only to the descriptors that were open at the time.
  */
 class JournalFile implements Closeable {
 
@@ -40,8 +40,8 @@ class JournalFile implements Closeable {
       try {
         return new RandomAccessFile(path.toFile(), "r");
       } catch (FileNotFoundException e) {
-        // Thrown for every reason. Opening the file by another call gives the real one, unless
-        // another process has created the file since.
+        // This exception is thrown whatever the reason. Opening the file through another API
+        // reveals the real reason, unless another process has just created the file.
         Files.newInputStream(path).close();
         if (attempt == MAX_ATTEMPTS) {
           throw e;
@@ -50,7 +50,9 @@ class JournalFile implements Closeable {
     }
   }
 
-  /** Reads from a position on; returns the number of bytes, 0 or less at the end of the file. */
+  /**
+   * Reads from the given position; returns the number of bytes, 0 or less at the end of the file.
+   */
   int read(long from, byte[] buffer) throws IOException {
     in.seek(from);
     return in.read(buffer);

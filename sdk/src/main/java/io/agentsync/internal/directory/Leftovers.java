@@ -75,7 +75,7 @@ final class Leftovers {
         String id = name.substring(0, name.length() - suffix.length());
         Path lock = layout.sessions().resolve(id + SessionFiles.LOCK);
         Path properties = layout.sessions().resolve(id + SessionFiles.PROPERTIES);
-        // A session that recorded its end is deleted by name, when no record refers to it any more.
+        // A session that recorded its end is deleted by name, when no record refers to it anymore.
         if (!LivenessLock.isOwn(id) && !StateFiles.isThere(lock) && !hasEnded(properties)) {
           found.add(file);
         }

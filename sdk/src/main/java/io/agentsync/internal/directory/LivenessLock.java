@@ -19,13 +19,14 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.ReentrantLock;
 
 /**
- * Proves that the process of a session is alive or dead, as {@code docs/internals/engines.md} lists
- * it. A process holds a lock on a file for each of its sessions, and the kernel frees it when that
- * process ends, whatever ends it.
+ * Proves whether a session's process is alive or dead (R-2). A process holds a file lock for each
+ * of its sessions, and the kernel releases the lock when the process exits, even after SIGKILL. If
+ * another process can acquire the lock, the owner has died. No timeout is involved.
  *
- * <p>The kernel also frees a lock when its process closes any other descriptor of the file. So a
- * process must not open the lock files of its own sessions. It looks them up in a table here, and
- * those of other copies of this library in the system properties, which all class loaders share.
+ * <p>The kernel also releases a lock when its process closes <em>any</em> descriptor of the file,
+ * so a process must never open the lock files of its own sessions. It recognizes them through a
+ * table in this class. Sessions opened by other copies of this library in the same JVM are listed
+ * in the system properties, which all class loaders share.
  */
 final class LivenessLock {
 

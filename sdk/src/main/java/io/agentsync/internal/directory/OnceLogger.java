@@ -3,7 +3,7 @@ package io.agentsync.internal.directory;
 import io.agentsync.model.text.Passwords;
 import org.slf4j.Logger;
 
-/** Logs a failure that may last long: once when it begins, and once when it is over. */
+/** Logs a failure that may persist: once when it starts, and once when it ends. */
 final class OnceLogger {
 
   private final Logger log;

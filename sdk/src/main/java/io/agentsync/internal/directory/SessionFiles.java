@@ -16,14 +16,14 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Names, lists and deletes the files of the sessions of all processes. They are all in one
- * directory and named by the session's id.
+ * directory and named by the session's ID.
  *
  * @param directory where they are
- * @param boot the boot id of the machine, if it is known
+ * @param boot the boot ID of the machine, if it is known
  */
 record SessionFiles(Path directory, Optional<String> boot) {
 
-  /** The property with the boot id at the beginning of a session. */
+  /** The property with the boot ID at the beginning of a session. */
   static final String KERNEL = "kernel";
 
   private static final int MAX_DESCRIPTION_BYTES = 64 * 1024;
@@ -33,7 +33,7 @@ record SessionFiles(Path directory, Optional<String> boot) {
   static final String PROPERTIES = ".properties";
   static final String NOTES = ".notes";
 
-  /** Returns whether a session can have that id. Ids come from records, which may be forged. */
+  /** Returns whether a session can have that ID. IDs come from records, which may be forged. */
   static boolean isId(String id) {
     return !id.isEmpty()
         && id.length() <= 128
@@ -70,7 +70,7 @@ record SessionFiles(Path directory, Optional<String> boot) {
     return checked().resolve(id + NOTES);
   }
 
-  /** Returns the ids of the sessions that have a lock file or properties, sorted. */
+  /** Returns the IDs of the sessions that have a lock file or properties, sorted. */
   private Set<String> ids() {
     Set<String> ids = new TreeSet<>();
     for (Path file : StateFiles.list(checked())) {

@@ -31,8 +31,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Notifies sessions through Unix domain sockets. Each session listens on a socket in the store, and
- * {@link PeerSockets} connects to those of other sessions.
+ * Sends and receives notifications over Unix domain sockets. Each session listens on its own socket
+ * in the store's {@code bells} directory, and {@link PeerSockets} connects to the sockets of other
+ * sessions. A notification goes only to the sessions that are waiting, so unrelated processes stay
+ * asleep. If the socket cannot be opened, the store uses a {@link FileWatchNotifier} instead.
  */
 final class SocketNotifier implements Notifier {
 
@@ -199,7 +201,7 @@ final class SocketNotifier implements Notifier {
       }
       failure.ends();
     } catch (IOException e) {
-      // A lack of file descriptors lasts, and would keep this thread busy.
+      // Running out of file descriptors tends to persist, and would make this thread spin.
       accepting.interestOps(0);
       acceptsAgainAt = System.nanoTime() + RETRY_AFTER.toNanos();
       failure.begins(e);
@@ -224,7 +226,7 @@ final class SocketNotifier implements Notifier {
    * Connections to the sockets of other sessions, for sending notifications.
    *
    * <p>No call blocks, so a suspended process cannot hold up others. A notification that cannot be
-   * sent is dropped: its session looks for changes once a second.
+   * sent is dropped: the recipient also polls once a second.
    */
   static final class PeerSockets {
 

@@ -168,7 +168,7 @@ final class StateFiles {
     }
   }
 
-  /** Replaces a file in one step, by renaming a new one. */
+  /** Replaces a file atomically, by renaming a new one. */
   static void replace(Path file, byte[] content, boolean durable) {
     Path temporary = writeTemporary(file, content, durable);
     try {
@@ -181,7 +181,7 @@ final class StateFiles {
     }
   }
 
-  /** Creates a file with its content in one step; does nothing if it exists. */
+  /** Creates a file with its content atomically; does nothing if it exists. */
   static void createWhole(Path file, byte[] content) {
     Path temporary = writeTemporary(file, content, true);
     try {

@@ -1,23 +1,22 @@
 /**
- * The embedded engine: a store is a shared directory, without a server. {@code
- * docs/internals/engines.md} lists what it relies on. Only this package writes files.
+ * The directory engine, which keeps a store in a local directory and needs no server. This is the
+ * only package in the library that writes files. {@code docs/internals/engines.md} lists the
+ * operating system guarantees that it relies on.
  *
  * <ul>
- *   <li><b>How a record gets to the disk:</b> {@link
- *       io.agentsync.internal.directory.DirectoryJournal} appends it to the journal's file in one
- *       write, by {@link io.agentsync.internal.directory.JournalFile}. {@code sync} makes it
- *       outlive a power cut.
- *   <li><b>How a waiting process is notified:</b> {@link
- *       io.agentsync.internal.directory.SocketNotifier} sends the name of the journal to the socket
- *       of the other session. Its process then reads the journal.
- *   <li><b>What proves a death:</b> the kernel frees the {@code LivenessLock} of the process.
- *   <li><b>Where heartbeats are written:</b> to the {@code HeartbeatFile} of the session.
- *   <li><b>What archives a journal:</b> {@code JournalArchive}.
- *   <li><b>What happens if the disk is full:</b> the append fails with a {@link
- *       io.agentsync.model.StoreException}. Part of the record may be in the file; the next append
- *       begins with a line feed, so that readers skip it. A journal that the disk refuses to sync
- *       is replaced by a copy ({@link
- *       io.agentsync.internal.directory.DirectoryJournal#replacedByCopy}).
+ *   <li><b>Writing a record.</b> {@code DirectoryJournal} appends the record to the journal's file
+ *       in a single write, through {@code JournalFile}. {@code sync} then makes it survive a power
+ *       failure.
+ *   <li><b>Waking a waiting process.</b> {@code SocketNotifier} sends the journal's name to the
+ *       other session's socket, and that process reads the journal.
+ *   <li><b>Detecting a death.</b> When a process dies, the kernel releases its {@code
+ *       LivenessLock}.
+ *   <li><b>Heartbeats.</b> Each session writes them to its own {@code HeartbeatFile}.
+ *   <li><b>Archiving.</b> {@code JournalArchive} moves a finished journal into the history.
+ *   <li><b>A full disk.</b> The append fails with a {@link io.agentsync.model.StoreException} and
+ *       may leave part of the record in the file. Every append starts with a line feed, so the
+ *       fragment ends up on a line of its own, which readers skip. A journal that cannot be flushed
+ *       to disk is replaced with a copy ({@code DirectoryJournal.replacedByCopy}).
  * </ul>
  */
 @NullMarked

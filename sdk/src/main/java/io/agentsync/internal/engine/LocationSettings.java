@@ -13,7 +13,10 @@ import java.util.Optional;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** The settings at the end of a location. Each refusal names the setting. */
+/**
+ * The {@code name=value} settings at the end of a store location. Errors name the offending
+ * setting.
+ */
 public final class LocationSettings {
 
   /** Servers count milliseconds in 31 bits. */
@@ -22,7 +25,7 @@ public final class LocationSettings {
   private final Function<String, InvalidRequestException> refused;
   private final Map<String, String> values = new LinkedHashMap<>();
 
-  /** Parses the text behind the question mark of a location, if there is one. */
+  /** Parses the text after the question mark of a location, if there is one. */
   public LocationSettings(
       @Nullable String text, Function<String, InvalidRequestException> refused) {
     this.refused = refused;
@@ -36,7 +39,7 @@ public final class LocationSettings {
   private void add(String setting) {
     int sign = setting.indexOf('=');
     if (sign <= 0) {
-      // Does not repeat it: it may be a password.
+      // Do not quote the setting, which may be a password.
       throw refused.apply("one of its settings is not of the form name=value");
     }
     String name = decode(setting.substring(0, sign));
@@ -49,12 +52,12 @@ public final class LocationSettings {
     }
   }
 
-  /** Removes blanks around, and decodes sequences such as {@code %20}. */
+  /** Strips surrounding spaces and decodes sequences such as {@code %20}. */
   public static String decode(String text) {
     try {
       return URLDecoder.decode(text.strip().replace("+", "%2B"), StandardCharsets.UTF_8);
     } catch (IllegalArgumentException e) {
-      // The percent sign means itself.
+      // The percent sign is literal.
       return text.strip();
     }
   }

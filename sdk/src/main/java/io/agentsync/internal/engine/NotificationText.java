@@ -8,8 +8,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * The text of notifications: a line for each changed journal, with its kind, its id and, if it is
- * in one, its run. None of the three can contain the blank that separates them.
+ * The text of notifications: a line for each changed journal, with its kind, its ID and, if it is
+ * in one, its run. None of the three can contain the space that separates them.
  *
  * <p>An instance reads the text of one connection, which may arrive in any number of parts.
  */

@@ -18,7 +18,7 @@ import java.util.function.Predicate;
 public record OldJournal(
     Space space, String place, Instant date, Runnable delete, Runnable dateAnew) {
 
-  /** Returns at most so many of the newest journals, from a list that begins with the oldest. */
+  /** Returns the newest journals, up to a limit, from a list that begins with the oldest. */
   public static <J> List<J> newest(int most, List<J> all) {
     return all.subList(Math.max(0, all.size() - most), all.size());
   }

@@ -11,7 +11,7 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 
-/** A notifier that is told of changes by another thread, and keeps them for {@link #await}. */
+/** A notifier that receives changes from another thread and queues them for {@link #await}. */
 public abstract class QueuedNotifier implements Notifier {
 
   /** Empty for a {@link #wake}. */

@@ -1,4 +1,8 @@
-/** What the engines of this project share. Not for users, nor for other engines. */
+/**
+ * Helper classes shared by this project's engines: parsing location settings, describing sessions,
+ * encoding notifications and pruning history. They are not public API, and third-party engines must
+ * not depend on them.
+ */
 @NullMarked
 package io.agentsync.internal.engine;
 

@@ -8,7 +8,7 @@ import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.Optional;
 
-/** What this process knows of the machine or container that it runs on. */
+/** Facts about the machine or container on which this process runs. */
 public final class Machine {
 
   private static final Path RANDOM = Path.of("/proc/sys/kernel/random/uuid");
@@ -18,25 +18,22 @@ public final class Machine {
 
   private Machine() {}
 
-  /**
-   * Returns the kernel's boot id, which is another one after every start of the machine; empty
-   * where it is not known.
-   */
+  /** Returns the kernel's boot ID, which changes at every boot; empty where it is not known. */
   public static Optional<String> bootId() {
     try {
       return bootId(Files.readString(Path.of(BOOT_ID)), Files.readString(Path.of("/proc/mounts")));
     } catch (IOException e) {
-      // Not Linux: the life of a session is then known by its lock alone.
+      // Not Linux: only a session's lock then shows whether it is alive.
       return Optional.empty();
     }
   }
 
-  /** Ignores an id that is mounted over the kernel's own one, as LXC does for each container. */
+  /** Ignores an ID that is mounted over the kernel's own, as LXC does for each container. */
   public static Optional<String> bootId(String bootId, String mounts) {
     return mounts.contains(" " + BOOT_ID + " ") ? Optional.empty() : Optional.of(bootId.strip());
   }
 
-  /** Returns the id of this process. */
+  /** Returns the ID of this process. */
   public static long pid() {
     try {
       return Long.parseLong(Files.readSymbolicLink(SELF).toString());
@@ -46,7 +43,10 @@ public final class Machine {
     }
   }
 
-  /** Returns at least 62 random bits, if possible by the kernel: Java takes 30 ms to begin. */
+  /**
+   * Returns at least 62 random bits, from the kernel if possible: SecureRandom takes 30 ms to
+   * start.
+   */
   public static long random() {
     try {
       String uuid = Files.readString(RANDOM).replace("-", "");
@@ -56,7 +56,7 @@ public final class Machine {
     }
   }
 
-  /** Returns the host name, for people. */
+  /** Returns the host name, for display. */
   public static String hostName() {
     try {
       // Asking the network may take seconds where the name server does not answer.

@@ -20,8 +20,12 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The processes that this one can see, by {@code /proc}. Elsewhere than on Linux it knows none, and
- * the liveness of agents follows from their heartbeats.
+ * Checks whether a process is still running, by reading {@code /proc}. This is how the death of a
+ * script or a coding agent is proven, since such an agent holds no session of its own.
+ *
+ * <p>A process is identified by its ID together with its start time, boot and namespaces, so a
+ * reused ID is not mistaken for the original process. On systems other than Linux, nothing is known
+ * about any process, and an agent's liveness is judged by its heartbeats.
  */
 public final class ProcessTable {
 
@@ -29,13 +33,13 @@ public final class ProcessTable {
 
   private static final Optional<Space> SPACE = space();
 
-  /** This process and those above it at its start. No other one can get there later. */
+  /** This process and its ancestors at startup. No other process can become an ancestor later. */
   private static final Set<Long> ABOVE = above().collect(Collectors.toSet());
 
   private ProcessTable() {}
 
   /**
-   * What the kernel tells of a process.
+   * What the kernel reports about a process.
    *
    * @param ended whether it has ended, and only its parent has not asked for its exit code yet
    * @param started when it started, in ticks since the boot
@@ -52,7 +56,7 @@ public final class ProcessTable {
     }
   }
 
-  /** The space in which process ids and start times can be compared. */
+  /** The space in which process IDs and start times can be compared. */
   private record Space(Domain domain, String pidNamespace) {
     String text() {
       return String.join(" ", domain.boot(), domain.timeNamespace().orElse("-"), pidNamespace, "");
@@ -60,7 +64,7 @@ public final class ProcessTable {
   }
 
   /**
-   * Describes a process of this machine, so that others recognise it.
+   * Describes a process of this machine, so that others recognize it.
    *
    * @return empty if this system has no means for that
    */
@@ -76,7 +80,7 @@ public final class ProcessTable {
                 false));
   }
 
-  /** Returns a text for {@link #isGone} by which others recognise this process. */
+  /** Returns a text for {@link #isGone} by which others recognize this process. */
   public static Optional<String> identity() {
     return describe(Machine.pid())
         .filter(self -> self.started() > 0)
@@ -95,7 +99,7 @@ public final class ProcessTable {
         && life(Long.parseLong(its.group(1)), Long.parseLong(its.group(2))) == ProcessLife.GONE;
   }
 
-  /** Returns whether a process runs. */
+  /** Returns whether a process is running. */
   public static ProcessLife life(AgentProcess process) {
     Space its = new Space(process.domain(), process.pidNamespace());
     return SPACE.filter(its::equals).isEmpty()
@@ -113,7 +117,7 @@ public final class ProcessTable {
       boolean runs = entry.filter(it -> !it.ended() && it.started() == started).isPresent();
       return runs ? running(pid) : ProcessLife.GONE;
     } catch (IOException e) {
-      // No permission, or it ends at this very moment.
+      // No permission, or it is exiting right now.
       return ProcessLife.UNKNOWN;
     }
   }
@@ -170,7 +174,7 @@ public final class ProcessTable {
     try {
       return entry(pid).map(Entry::started).orElse(0L);
     } catch (IOException e) {
-      // It ends at this very moment.
+      // It is exiting right now.
       return 0;
     }
   }

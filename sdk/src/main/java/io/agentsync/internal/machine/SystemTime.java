@@ -55,7 +55,8 @@ public final class SystemTime implements TimeSource {
     try {
       Process process =
           new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.DISCARD).start();
-      // Unlike waitFor, this goes on in an interrupted thread: the domain is read only once.
+      // Unlike waitFor, this is not interruptible, which matters because the domain is read only
+      // once.
       process.onExit().completeOnTimeout(process, maxWait.toMillis(), TimeUnit.MILLISECONDS).join();
       if (process.isAlive()) {
         process.destroyForcibly();

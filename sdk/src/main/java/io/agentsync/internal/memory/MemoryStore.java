@@ -45,7 +45,7 @@ final class MemoryStore implements JournalStore {
   private final Map<String, MemoryNotifier> notifiers = new ConcurrentHashMap<>();
   private final AtomicLong sessionCount = new AtomicLong();
 
-  /** An archived journal, and when that was. */
+  /** An archived journal, and when it was archived. */
   private record Archived(JournalName name, Records records, long nanos) {
     Duration age(long now) {
       return Duration.ofNanos(now - nanos);
@@ -226,7 +226,7 @@ final class MemoryStore implements JournalStore {
 
   @Override
   public void close() {
-    // Other callers in this JVM go on using the store.
+    // Other callers in this JVM may still be using the store.
   }
 
   private static List<JournalName> in(Space space, Map<JournalName, ?> names) {
@@ -300,7 +300,7 @@ final class MemoryStore implements JournalStore {
     }
   }
 
-  /** A session in memory. It lives until it is ended, as its JVM does. */
+  /** A session in memory. It is alive until it is ended, because it cannot outlast its JVM. */
   private final class MemorySession implements Session {
 
     private final String id;

@@ -1,6 +1,6 @@
 /**
- * An engine for tests, which keeps stores in the memory of one JVM. It is the shortest example of
- * an engine.
+ * The in-memory engine behind {@code memory://} locations. It is meant for tests, since its stores
+ * exist only within one JVM. It is also the shortest example of how to write an engine.
  */
 @NullMarked
 package io.agentsync.internal.memory;

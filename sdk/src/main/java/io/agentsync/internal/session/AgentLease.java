@@ -68,7 +68,7 @@ public final class AgentLease implements Withdrawable, AutoCloseable {
     }
   }
 
-  /** Returns whether the owner of the execution was closed, or the JVM exits. */
+  /** Returns whether the owner of the execution was closed, or the JVM is exiting. */
   public boolean stopped() {
     return withdrawn || work.isExiting();
   }
@@ -86,7 +86,7 @@ public final class AgentLease implements Withdrawable, AutoCloseable {
     }
   }
 
-  /** Allows the next execution. The agent has no automatic heartbeats any more. */
+  /** Allows the next execution. The agent has no automatic heartbeats anymore. */
   @Override
   public void close() {
     work.end(this);

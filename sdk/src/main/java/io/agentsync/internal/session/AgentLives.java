@@ -24,17 +24,18 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tells whether agents live: by the registry, and by what this process has seen at earlier calls.
+ * Determines whether agents are alive, from the registry and from what this process has observed
+ * earlier.
  */
 final class AgentLives {
 
-  /** All sync points ask once a second, one after the other, and often for the same agent. */
+  /** Avoids repeated reads when many sync points ask about the same agent in the same tick. */
   private static final Duration PROBE_CACHE_TIME = Duration.ofMillis(250);
 
   /** On average, {@link #noteAlive} reads an agent once in this time, so that loops stay fast. */
   private static final Duration PROBE_INTERVAL = Duration.ofSeconds(1);
 
-  /** So many reads may follow each other without that interval. */
+  /** Lets this many reads happen back to back, so that a few quick waits are all probed. */
   private static final int PROBE_BURST = 8;
 
   /** Bounds the memory of a process whose jobs keep using new agent names. */
@@ -78,9 +79,9 @@ final class AgentLives {
   }
 
   /**
-   * Notes whether an agent is alive as a wait for it begins. A death has no timestamp, so only this
-   * tells a death early in the wait from one before it. If the agent has just been read many times,
-   * it counts as alive unless it was found dead.
+   * Notes whether an agent is alive as a wait for it begins. A death has no timestamp, so this is
+   * the only way to distinguish a death early in the wait from one before it. If the agent has just
+   * been read many times, it counts as alive unless it was found dead.
    *
    * @param sessions shares the probes of sessions among the agents of one wait
    * @throws io.agentsync.model.StoreException if the registry cannot be read
@@ -115,8 +116,8 @@ final class AgentLives {
   /**
    * Reads what is known of an agent.
    *
-   * @param since when the wait began, by one or more clocks: an agent that has not lived since is
-   *     not lost
+   * @param since when the wait began, by one or more clocks: an agent that has not been alive since
+   *     then is not lost
    * @throws io.agentsync.model.StoreException if the registry cannot be read
    */
   AgentLife of(String agent, Moment... since) {

@@ -21,11 +21,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Changes the registration of one agent: steps an operation, appends its record, reads the journal,
- * and steps it again until it is done.
+ * Applies one change to an agent's registration. It asks the operation for its next step, appends
+ * the resulting record, reads the journal back, and repeats until the operation is done. It also
+ * rotates the agent's journal when that has grown too long.
  *
- * <p>Each transaction opens the journal for itself, so several threads and processes may change the
- * same agent.
+ * <p>Each transaction opens the journal separately, so several threads and processes can change the
+ * same agent concurrently. The order of the records decides who wins.
  */
 final class AgentTransaction {
 
@@ -124,7 +125,7 @@ final class AgentTransaction {
     return append.then();
   }
 
-  /** After a failure the record may be there all the same; if not, the operation asks again. */
+  /** After a failure the record may have been written anyway; if not, the operation asks again. */
   private void append(AgentRecord record) {
     if (appendFailure != null) {
       throw appendFailure;

@@ -16,7 +16,7 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A future that is cancelled when nothing waits for it any more. Threads wait for it in {@link
+ * A future that is canceled when nothing is waiting for it anymore. Threads wait for it in {@link
  * #get()} and {@link #join}; so do the futures derived from it by {@link #thenApply} and the like.
  */
 class AwaitedFuture<T> extends CompletableFuture<T> implements Threads.Wait {
@@ -34,7 +34,7 @@ class AwaitedFuture<T> extends CompletableFuture<T> implements Threads.Wait {
     this.source = source;
   }
 
-  /** Blocks for at most so many nanoseconds; returns whether the future is done. */
+  /** Blocks for at most the given number of nanoseconds; returns whether the future is done. */
   boolean block(long nanos) throws InterruptedException {
     try {
       super.get(nanos, TimeUnit.NANOSECONDS);
@@ -66,7 +66,7 @@ class AwaitedFuture<T> extends CompletableFuture<T> implements Threads.Wait {
     return super.get();
   }
 
-  /** Waits for the result, also while interrupted. */
+  /** Waits for the result, even if the thread is interrupted. */
   @Override
   public final T join() {
     threads.incrementAndGet();

@@ -28,7 +28,7 @@ final class BlockingCall<T> implements Withdrawable, PendingOperation.Sink<T> {
   }
 
   /**
-   * Runs an operation, and waits until it is done, also while interrupted.
+   * Runs an operation, and waits until it is done, even if the thread is interrupted.
    *
    * @throws AgentSyncException if it is refused, or the store fails
    */

@@ -21,16 +21,22 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Reads all sync points of a space to find out which agents wait for each other.
+ * Reads all sync points in a space to find out which agents are waiting for each other.
  *
- * <p>Only works while an agent waits with {@code failFast}: once a second at most, for at most a
- * tenth of the time, and on its own thread, so that no agent waits for it.
+ * <p>It runs only while an agent is waiting with {@code failFast}. It scans at most once a second,
+ * uses at most a tenth of the time, and has its own thread so that it never delays an agent.
  */
 final class DeadlockScanner {
 
   private static final Logger LOG = LoggerFactory.getLogger(DeadlockScanner.class);
+
+  /** The minimum pause between scans, which keeps a small store from being read in a tight loop. */
   private static final long PAUSE_NANOS = Duration.ofSeconds(1).toNanos();
+
+  /** Pause for this many times the length of a scan, to cap this thread at 10% of a core. */
   private static final int REST = 9;
+
+  /** Bounds the memory that is held for runs in which no agent is waiting anymore. */
   private static final Duration FORGOTTEN_AFTER = Duration.ofMinutes(10);
 
   private final WaitingAgentsReader reader;
@@ -65,7 +71,7 @@ final class DeadlockScanner {
 
   private void runScan(Space space) {
     if (notBefore - System.nanoTime() > 0) {
-      // Another space was looked at in between.
+      // Another space was scanned in between.
       scheduleScan(space);
       return;
     }

@@ -12,8 +12,8 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Remembers which outcomes the agents of this session were told since they began: an agent is told
- * each generation once.
+ * Remembers which outcomes each agent in this session has received since it began, so that an agent
+ * receives each generation's outcome only once (SP-3).
  */
 final class DeliveredOutcomes {
 
@@ -51,8 +51,8 @@ final class DeliveredOutcomes {
   }
 
   /**
-   * The outcomes that one agent was told at one sync point since it began. Each call keeps this
-   * object, so that a late result changes nothing for an agent that has begun anew.
+   * The outcomes that one agent has received at one sync point since it began. Each call keeps this
+   * object, so that a late result changes nothing for an agent that has restarted.
    */
   static final class Told {
     private final Beginning since;
@@ -89,7 +89,7 @@ final class DeliveredOutcomes {
     return known != null && known.since == since ? known : begin(key, since);
   }
 
-  /** Several calls of an agent may come at once, and share one object. */
+  /** Several calls of an agent may be concurrent, and share one object. */
   private synchronized Told begin(AgentAtPoint key, Beginning since) {
     Told known = told.get(key);
     if (known == null || known.since != since) {
@@ -99,7 +99,7 @@ final class DeliveredOutcomes {
     return known;
   }
 
-  /** Forgets what an agent was told at the sync points of a run, or of no run. */
+  /** Forgets what an agent has received at the sync points of a run, or of no run. */
   void beginAnew(Space run, String agent, Moment now) {
     beginnings.put(new AgentInRun(run, agent), new Beginning(now));
   }

@@ -10,8 +10,8 @@ import io.agentsync.model.Moment;
 import java.util.Optional;
 
 /**
- * Finds generations that are open only because the machine was booted again: all agents arrived in
- * an earlier boot, and none of their processes lives.
+ * Finds generations that were left open by a reboot: every arrival is from an earlier boot, and
+ * none of the arriving processes is still running (SP-14).
  */
 public final class EarlierBoots {
 
@@ -24,7 +24,7 @@ public final class EarlierBoots {
     this.store = store;
   }
 
-  /** Returns the record that ends such a generation; empty if it is none. */
+  /** Returns the record that ends such a generation; empty for any other generation. */
   public Optional<Abort> end(Generation open, String id, Moment now) {
     return left(open, now)
         ? Optional.of(
@@ -32,7 +32,7 @@ public final class EarlierBoots {
         : Optional.empty();
   }
 
-  /** Returns whether an earlier boot has left the generation. */
+  /** Returns whether the generation is left over from an earlier boot. */
   public boolean left(Generation open, Moment now) {
     if (!store.onOneMachine()) {
       return false;

@@ -19,14 +19,19 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Finds out whether an open generation has to end without all of its agents: its deadline has
- * passed, the machine was booted again, a missing agent is lost, or the agents wait for each other.
+ * Decides whether an open generation has to end without all of its agents. {@link SyncPointWorker}
+ * asks on every turn, and appends the record that this class returns. There are four reasons,
+ * checked in this order: the deadline has passed, the machine was rebooted, a missing agent is
+ * lost, or the agents are deadlocked.
  *
- * <p>One thread at a time may use it.
+ * <p>Every waiting process runs its own monitor, so no coordinator is needed. If several of them
+ * append a record, the first valid one ends the generation.
+ *
+ * <p>This class is not thread-safe.
  */
 final class GenerationMonitor {
 
-  /** Most generations are complete by then: looking for a deadlock costs a read of all journals. */
+  /** Most generations complete within this time, and so avoid a deadlock scan of all journals. */
   private static final Duration YOUNG = Duration.ofSeconds(1);
 
   private final JournalName name;
@@ -61,7 +66,7 @@ final class GenerationMonitor {
     losses.beforeAppending(records, point);
   }
 
-  /** Returns the record that ends the generation; empty if it goes on. */
+  /** Returns the record that ends the generation; empty if it stays open. */
   Optional<? extends SyncRecord> endingRecord(
       Generation open, OperationRunner operations, Moment now) {
     Duration left = deadlines.untilNext(open, now).orElse(null);
@@ -98,7 +103,7 @@ final class GenerationMonitor {
         : Optional.empty();
   }
 
-  /** Returns whether a cause is that of a lost agent, or of a wait that it was in. */
+  /** Returns whether a cause concerns a lost agent, or a wait that the agent was in. */
   private static boolean explains(CauseFacts cause, Lost lost) {
     return RootCauses.explainsLoss(cause.kind())
         && Stream.concat(

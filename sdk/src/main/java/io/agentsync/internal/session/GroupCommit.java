@@ -4,14 +4,16 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * Lets agents of one process share an append, as the group commit of databases does. Agents that
- * have met often arrive again at once: the first ones leave their records to the last one, without
- * which they could not meet anyway.
+ * Lets the agents in one process share an append, like group commit in a database. Agents that have
+ * just met often arrive again immediately. The first ones queue their records and the last one
+ * writes them all. This delays nobody, because the generation cannot complete without the last
+ * agent.
  *
- * <p>Safe for many threads. Times are by {@link System#nanoTime}.
+ * <p>This class is thread-safe. Times are {@link System#nanoTime} values.
  */
 final class GroupCommit {
 
+  /** Bounds how long an arrival stays unwritten if an expected agent does not come back. */
   private static final long LONGEST_DELAY = TimeUnit.MILLISECONDS.toNanos(5);
 
   private final AtomicInteger expected = new AtomicInteger();
@@ -21,7 +23,7 @@ final class GroupCommit {
     until = now;
   }
 
-  /** Notes that so many agents of this process have met. */
+  /** Notes that this many agents of this process have met. */
   void met(int agents, long now) {
     until = now + LONGEST_DELAY;
     expected.set(agents);

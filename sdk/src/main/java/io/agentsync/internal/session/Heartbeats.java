@@ -31,18 +31,20 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Writes the heartbeats of the agents that a session holds into its notes: together, and at most
- * once a second.
+ * Writes the heartbeats of a session's agents to the session's notes (R-3). Heartbeats are batched
+ * and written at most once a second, so their cost does not depend on how often agents report.
  *
- * <p>An agent has an automatic heartbeat every ten seconds while it waits, or has an {@link
- * AgentLease}. Other agents have one for each call of {@link #record}. The <em>cell</em> of an
- * agent is the slot of its note.
+ * <p>An agent gets an automatic heartbeat every ten seconds while it is waiting or has an {@link
+ * AgentLease}. Other agents get one for each call to {@link #record}. An agent's <em>cell</em> is
+ * the note slot that holds its heartbeat.
  */
 final class Heartbeats {
 
   private static final Logger LOG = LoggerFactory.getLogger(Heartbeats.class);
   private static final long NEVER = -1;
   private static final long EVERY = AgentLiveness.HEARTBEAT.toNanos();
+
+  /** Caps heartbeat writes at one a second, however often agents report. */
   private static final long PACE = Duration.ofSeconds(1).toNanos();
 
   /** How long a registration counts as valid without being read again. */
@@ -55,7 +57,7 @@ final class Heartbeats {
   private final ScheduledExecutorService thread;
   private final Runnable followSession;
 
-  /** The calls that wait, also those of agents that the session does not hold yet. */
+  /** The waiting calls, including calls by agents that the session does not hold yet. */
   private final Map<Object, Wait> waits = new ConcurrentHashMap<>();
 
   private final ReentrantLock writing = new ReentrantLock();
@@ -72,7 +74,7 @@ final class Heartbeats {
   /**
    * Creates heartbeats without agents.
    *
-   * @param followSession registers the agents anew if the session has expired
+   * @param followSession registers the agents again if the session has expired
    */
   Heartbeats(
       Session session, TimeSource time, ScheduledExecutorService thread, Runnable followSession) {
@@ -203,7 +205,7 @@ final class Heartbeats {
     change(agent, held -> held.alwaysAutomatic = automatic);
   }
 
-  /** Begins a wait. Its agent has automatic heartbeats, which tell where it waits. */
+  /** Begins a wait. Its agent has automatic heartbeats, which show where it is waiting. */
   void waitAt(Object call, String agent, String point) {
     Wait wait = new Wait(agent, point);
     waits.put(call, wait);
@@ -252,7 +254,7 @@ final class Heartbeats {
    * Writes the heartbeats that are due, unless it has done so within the last second.
    *
    * @return the time until the next round; empty if no heartbeat is expected
-   * @throws io.agentsync.model.StoreException if they cannot be written; the next round tries again
+   * @throws io.agentsync.model.StoreException if they cannot be written; the next round retries
    */
   Optional<Duration> round() {
     woken.set(false);
@@ -279,7 +281,7 @@ final class Heartbeats {
       failing = false;
     } catch (RuntimeException | Error e) {
       if (!failing && e instanceof StoreUnreachableException) {
-        // That passes, such as when a suspended process has to connect again.
+        // This is usually temporary, for example while a suspended process reconnects.
         LOG.warn(
             "Heartbeats cannot be written and will be retried every second: {}", e.getMessage());
       } else if (!failing) {

@@ -18,25 +18,29 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Decides when the journal of a sync point is archived: when it has grown long, when it can no
- * longer be made durable, or when the sync point is removed. A journal with an open generation
- * stays. A long journal is rotated only when the next generation opens, so that the newest
- * generation remains in the current journal, where the pruning of history cannot reach it.
+ * Decides when a sync point's journal is archived: when it has grown too long, when it can no
+ * longer be made durable, or when the sync point is removed (J-7, J-8). A journal with an open
+ * generation is never archived. A long journal is rotated only when the next generation opens. That
+ * keeps the newest generation in the current journal, where pruning the history cannot delete it.
  *
- * <p>It appends the last record. {@link JournalFollower#archive} then has the engine move the
- * journal into its history ({@code JournalArchive} in a directory); if this process dies in
- * between, the next one that uses the journal does. {@link AgentTransaction} does the same for the
- * journal of an agent.
+ * <p>This class appends the closing record. {@link JournalFollower#archive} then has the engine
+ * move the journal into the history ({@code JournalArchive} for a directory). If the process dies
+ * in between, the next process that uses the journal finishes the job. {@link AgentTransaction}
+ * does the same for an agent's journal.
  */
 final class JournalRotation {
 
   private static final Logger LOG = LoggerFactory.getLogger(JournalRotation.class);
 
   /**
-   * A journal with an open generation cannot be rotated. At this many times the length it is full.
+   * A journal with an open generation cannot be rotated, so this multiple of the limit caps its
+   * growth.
    */
   private static final int FULL_FACTOR = 16;
 
+  /**
+   * Spaces out the retries of a postponed rotation, so that not every arrival pays for the lock.
+   */
   private static final int TRIES_PER_LENGTH = 64;
 
   private final JournalFollower<SyncRecord, SyncPoint> journal;
@@ -84,7 +88,7 @@ final class JournalRotation {
     rotateAtBytes = (journal.bytes() / step + 1) * step;
   }
 
-  /** Begins anew, with another journal. */
+  /** Starts over with a new journal. */
   void reset() {
     rotateAtBytes = longest;
   }
@@ -159,7 +163,7 @@ final class JournalRotation {
   /**
    * Closes and archives the journal if its newest generation has ended and is wanted.
    *
-   * @param rotated whether the sync point goes on in a new journal
+   * @param rotated whether the sync point continues in a new journal
    * @return whether this call did
    */
   private boolean archive(boolean rotated, Predicate<Generation> wanted, Duration maxWait) {

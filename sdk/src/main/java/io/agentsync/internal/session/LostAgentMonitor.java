@@ -23,11 +23,18 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Finds out whether a generation waits for an agent that is gone, by asking the registry. */
+/**
+ * Checks the registry to find out whether a generation is waiting for an agent that is gone
+ * (SP-13).
+ */
 final class LostAgentMonitor {
 
   private static final Logger LOG = LoggerFactory.getLogger(LostAgentMonitor.class);
+
+  /** Limits registry checks to one a second, and spares short waits any check. */
   private static final Duration PAUSE = Duration.ofSeconds(1);
+
+  /** With a grace period this long, skipping a few checks barely delays the detection of a loss. */
   private static final Duration LONG_GRACE = Duration.ofSeconds(10);
 
   /** Keeps a turn short where very many agents are missing. */
@@ -59,7 +66,7 @@ final class LostAgentMonitor {
 
   /**
    * Notes which of the agents that an arrival will wait for are alive. This comes after the arrival
-   * got its time and before it is appended, so these agents have lived during the wait, however
+   * got its time and before it is appended, so these agents were alive during the wait, however
    * soon they die (SP-13).
    */
   void beforeAppending(List<SyncRecord> records, SyncPoint point) {
@@ -125,8 +132,8 @@ final class LostAgentMonitor {
   }
 
   /**
-   * Returns whether to leave out this look. If the grace is long and no agent is gone, every second
-   * look is enough; every fourth if none is registered.
+   * Returns whether to skip this check. If the grace period is long and no agent is gone, every
+   * second check is enough, or every fourth if no agent is registered.
    */
   boolean rests(Duration grace) {
     boolean calm = !anyGone && grace.compareTo(LONG_GRACE) >= 0;
@@ -154,7 +161,7 @@ final class LostAgentMonitor {
       suspects.removeAll(next);
       suspects.addAll(gone(open, next, grace, failFast, now).keySet());
       suspects.retainAll(open.missing());
-      // Suspects of an earlier look may have come back since.
+      // Suspects of an earlier check may have come back since.
       Map<String, String> gone =
           open.hopelessWithout(suspects) ? gone(open, suspects, grace, failFast, now) : Map.of();
       unreadable = false;
@@ -172,7 +179,7 @@ final class LostAgentMonitor {
     }
   }
 
-  /** Returns the missing agents to ask for at this look; the next look asks for the next ones. */
+  /** Returns the missing agents to check now. The next call continues with the following ones. */
   private Set<String> nextMissing(Generation open) {
     TreeSet<String> missing = new TreeSet<>(open.missing());
     Set<String> next = new TreeSet<>();
@@ -220,7 +227,7 @@ final class LostAgentMonitor {
     return then.until(now).orElse(PAUSE).compareTo(PAUSE) >= 0;
   }
 
-  /** An agent that has arrived and withdrawn is waited for anew. */
+  /** An agent that has arrived and withdrawn gets a new grace period. */
   private static Duration goneFor(AgentLife life, Optional<Moment> left, Moment now) {
     Duration gone =
         life.goneSince().flatMap(since -> since.until(now)).orElse(Duration.ofSeconds(-1));

@@ -22,18 +22,23 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Notifies other processes, and listens to them. The thread that listens is the leader: it wakes
- * the {@link SyncPointWorker} of a sync point when it was notified, when a deadline passes, when a
- * queued arrival has waited long enough ({@link GroupCommit}), and once a second while an agent
- * waits there.
+ * Sends notifications to other processes and listens for theirs, using the leader/follower pattern.
+ * The one thread that is listening is the <em>leader</em>. It runs a sync point's {@link
+ * SyncPointWorker} when a notification arrives, when a deadline passes, when a queued arrival has
+ * waited long enough ({@link GroupCommit}), and once a second while an agent is waiting there.
  *
- * <p>An agent that blocks becomes the leader if there is none, so that a notification wakes it
- * directly. For all other calls, a thread of this class is the leader.
+ * <p>A blocked agent becomes the leader if there is none. A notification then wakes the agent's own
+ * thread, which saves a handoff between threads. For all other calls, this class has a background
+ * thread that acts as the leader.
  */
 final class Notifications implements Runnable {
 
   private static final Logger LOG = LoggerFactory.getLogger(Notifications.class);
+
+  /** The polling interval, which bounds the delay that a lost notification can cause (W-1). */
   private static final Duration PAUSE = Duration.ofSeconds(1);
+
+  /** How often {@link #stop} checks whether the leader has left, so that closing is quick. */
   private static final long CLOSING_NANOS = Duration.ofMillis(1).toNanos();
 
   private final JournalStore store;
@@ -93,12 +98,12 @@ final class Notifications implements Runnable {
     return opened;
   }
 
-  /** Makes sure that the listening thread wakes when a worker has to look next. */
+  /** Makes sure that the listening thread wakes when a worker next has to poll. */
   void schedule(SyncPointWorker worker) {
     OptionalLong poll = worker.nextPollAt();
     if (poll.isPresent() && poll.getAsLong() - wakesAt < 0) {
       expectedSooner = true;
-      // A thread that is not the leader yet plans anew by itself.
+      // A thread that is not the leader yet will recompute its wake-up time anyway.
       if (leader.get() != null) {
         wakeLeader();
       }
@@ -122,12 +127,12 @@ final class Notifications implements Runnable {
     LockSupport.unpark(thread);
   }
 
-  /** Tells other processes that a journal has changed, without waiting for them. */
+  /** Notifies other processes that a journal has changed, without waiting for them. */
   void notifySessions(Set<String> sessions, JournalName journal) {
     notifier().notifySessions(sessions, journal);
   }
 
-  /** Ends the present {@link #listen}, or else the next one. */
+  /** Ends the current {@link #listen}, or else the next one. */
   private void wakeLeader() {
     Notifier open = notifier;
     if (open != null) {
@@ -259,7 +264,7 @@ final class Notifications implements Runnable {
         listenOrRest();
         failing = false;
       } catch (RuntimeException | Error e) {
-        // Goes on whatever happens: calls that do not block have no other thread to end them.
+        // Keep running whatever happens: calls that do not block have no other thread to end them.
         if (!failing) {
           BestEffort.log(
               LOG,
@@ -272,7 +277,7 @@ final class Notifications implements Runnable {
     }
   }
 
-  /** Listens while calls wait without a leader. Otherwise, looks once a second for its agents. */
+  /** Listens while calls wait without a leader. Otherwise, polls once a second for its agents. */
   private void listenOrRest() {
     boolean needed = waits.get() > 0 && leader.get() == null && !wakeNextLeader();
     if (!needed && agents != null) {
@@ -290,8 +295,7 @@ final class Notifications implements Runnable {
   }
 
   /**
-   * Waits for a notification or the next time to look, and wakes workers. Only the leader calls
-   * this.
+   * Waits for a notification or the next poll, and wakes workers. Only the leader calls this.
    *
    * @param maxWait the maximum wait
    */
@@ -314,7 +318,7 @@ final class Notifications implements Runnable {
       done = true;
     } finally {
       if (!done) {
-        // The time of the next look may be unknown.
+        // The time of the next poll may be unknown.
         expectedSooner = true;
       }
       pollWhereDue();

@@ -36,7 +36,7 @@ final class OngoingWork {
   private volatile boolean exiting;
   private volatile boolean closed;
 
-  /** Lets the work of an owner go on for a while after the JVM has begun to exit. */
+  /** Lets the work of an owner continue for a grace period after the JVM has begun to exit. */
   void allowGrace(Object owner, Duration grace) {
     graces.put(owner, grace);
   }
@@ -75,7 +75,9 @@ final class OngoingWork {
     withdraw(owner -> true);
   }
 
-  /** Withdraws the work of each owner when its grace is over, and returns when none is left. */
+  /**
+   * Withdraws the work of each owner when its grace period is over, and returns when none is left.
+   */
   void exit() {
     long start = System.nanoTime();
     exiting = true;
@@ -85,7 +87,7 @@ final class OngoingWork {
     }
   }
 
-  /** Returns whether the JVM exits. */
+  /** Returns whether the JVM is exiting. */
   boolean isExiting() {
     return exiting;
   }
@@ -94,7 +96,7 @@ final class OngoingWork {
     return closed || closedOwners.contains(owner) || (exiting && !graces.containsKey(owner));
   }
 
-  /** Waits until a grace is over; returns false if all owners that had one have left. */
+  /** Waits until a grace period is over; returns false if all owners that had one have left. */
   private boolean awaitEndOfGrace(long start) {
     lock.lock();
     try {

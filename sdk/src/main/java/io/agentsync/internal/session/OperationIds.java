@@ -2,16 +2,16 @@ package io.agentsync.internal.session;
 
 import java.util.concurrent.atomic.AtomicLong;
 
-/** Makes unique ids for the records of one session. */
+/** Makes unique IDs for the records of one session. */
 final class OperationIds {
 
   private final String prefix;
   private final AtomicLong count = new AtomicLong();
 
   /**
-   * Creates ids.
+   * Creates IDs.
    *
-   * @param session the id of the session, which no other session of the store ever has
+   * @param session the ID of the session, which no other session of the store ever has
    */
   OperationIds(String session) {
     this.prefix = session + "-";
@@ -21,7 +21,7 @@ final class OperationIds {
     return prefix + Long.toString(count.incrementAndGet(), 36);
   }
 
-  /** Returns whether a record of this session has the id. */
+  /** Returns whether a record of this session has the ID. */
   boolean isOwn(String id) {
     return id.startsWith(prefix);
   }

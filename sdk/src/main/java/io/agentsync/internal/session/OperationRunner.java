@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Runs the operations of one sync point step by step. Active operations have steps to take; waiting
- * ones become active when the generation has ended that they wait for.
+ * ones become active when the generation that they are waiting for has ended.
  *
  * <p>One thread at a time may use it; {@link #submit} and {@link #cancel} are for all threads.
  */
@@ -50,7 +50,7 @@ final class OperationRunner {
   /** By the generation that they wait for; no list is empty. */
   private final Map<Long, List<PendingOperation<?>>> waiting = new HashMap<>();
 
-  /** Spares each arrival a look at all waiting operations, as few callers ask for it. */
+  /** Saves each arrival a scan of all waiting operations, since few callers use failFast. */
   private boolean failFastUsed;
 
   private @Nullable String unusedId;
@@ -291,7 +291,7 @@ final class OperationRunner {
     }
   }
 
-  /** Returns an id for the next record. Most steps append none, and leave it to the next step. */
+  /** Returns an ID for the next record. Most steps append none, and leave it to the next step. */
   private String unusedId() {
     String id = unusedId == null ? ids.next() : unusedId;
     unusedId = id;
@@ -317,7 +317,7 @@ final class OperationRunner {
 
   /**
    * Completes the operations that have their result in a journal that is about to be left. The
-   * others begin anew in the next one, which may not refuse what this one refuses.
+   * others start over in the next one, which may not refuse what this one refuses.
    */
   void finishBeforeLeaving(Moment now) {
     for (Iterator<PendingOperation<?>> all = active.iterator(); all.hasNext(); ) {
@@ -342,7 +342,7 @@ final class OperationRunner {
     return false;
   }
 
-  /** Lets all operations begin anew, in another journal. */
+  /** Lets all operations start over, in another journal. */
   void restart() {
     for (long generation : List.copyOf(waiting.keySet())) {
       resume(generation);
@@ -381,6 +381,7 @@ final class OperationRunner {
 
     static final RecordBatch NONE = new RecordBatch(0);
 
+    /** Bounds the size of one append when very many agents in this process arrive together. */
     private static final int MOST_RECORDS = 512;
 
     private final List<SyncRecord> records = new ArrayList<>();

@@ -24,10 +24,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Publishes how generations ended, in this order: makes the end durable, appends {@code ended},
- * notifies other processes, and completes futures.
+ * Publishes the outcome of a generation. It makes the end durable, appends the {@code ended}
+ * record, notifies other processes and completes the local futures, in that order. The order
+ * ensures that no agent acts on an outcome that could still be lost (W-2).
  *
- * <p>A process that reads {@code ended} need not make the end durable again.
+ * <p>A process that reads {@code ended} knows that the end is already durable, and skips the fsync.
  */
 final class OutcomePublisher {
 
@@ -70,7 +71,7 @@ final class OutcomePublisher {
     }
   }
 
-  /** Returns how many agents are about to be told an outcome, and may then arrive again. */
+  /** Returns how many agents are about to receive an outcome, and may then arrive again. */
   int returning() {
     return publication == null ? 0 : publication.returning;
   }
@@ -110,7 +111,7 @@ final class OutcomePublisher {
     return settled;
   }
 
-  /** Begins anew, with another journal. */
+  /** Starts over with a new journal. */
   void reset() {
     settled = 0;
   }
@@ -120,7 +121,7 @@ final class OutcomePublisher {
    *
    * @return whether a generation has ended since the last call
    * @throws io.agentsync.model.StoreException if an end cannot be made durable. The next call tries
-   *     again; until then, no agent may be told the outcome
+   *     again; until then, no agent may receive the outcome
    */
   boolean settle(Moment now) {
     List<Generation> ended = endedSince();
@@ -157,7 +158,7 @@ final class OutcomePublisher {
 
   /**
    * If a record of this process has ended a generation, notifies its sessions. So exactly one
-   * process notifies, also if another one reads the end sooner and announces it.
+   * process notifies, even if another one reads the end sooner and announces it.
    */
   private void notifyIfOwn(Generation generation) {
     if (!ids.isOwn(generation.end().orElseThrow().op())) {
@@ -196,7 +197,7 @@ final class OutcomePublisher {
     try {
       journal.appendUnconfirmed(ended);
     } catch (AgentSyncException e) {
-      // Such as a full disk, or too many agents for one record: it has ended all the same.
+      // Such as a full disk, or too many agents for one record: the generation has still ended.
       LOG.warn(
           "Generation {} of {} has ended, but its \"ended\" record could not be written. The outcome is not affected.",
           generation.number(),

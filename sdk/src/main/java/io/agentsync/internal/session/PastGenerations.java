@@ -19,9 +19,10 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Reads the generations of a sync point that a process does not keep in memory: those of archived
- * journals, and the records of those that have ended. Agents wait meanwhile, and a history may be
- * 64 MiB long: so it reads the newest journals first, and older ones only if those do not suffice.
+ * Reads the parts of a sync point's past that a process does not keep in memory: generations in
+ * archived journals, and the records of ended generations. Agents are blocked in the meantime, and
+ * the history may be 64 MiB long, so it reads the newest journals first and older ones only if
+ * necessary.
  */
 final class PastGenerations {
 
@@ -46,8 +47,8 @@ final class PastGenerations {
   }
 
   /**
-   * Adds generations of archived journals to the state of the current one: with each call more, and
-   * at last all.
+   * Adds generations of archived journals to the state of the current one: more with each call, and
+   * eventually all of them.
    *
    * @param ofOpening the number of the current journal, by {@link JournalFollower#openings}
    * @throws StoreException if an archived journal cannot be read
@@ -57,7 +58,7 @@ final class PastGenerations {
       attempts = 0;
       opening = ofOpening;
     }
-    // A state that was read anew first gets what is known.
+    // A state that was reread first gets what is known.
     if (attempts == 0 || point.hasRecalledAny()) {
       RemovedGenerations read = new RemovedGenerations();
       reader.history(name, REACH.get(attempts), read::add);

@@ -126,7 +126,7 @@ final class PendingOperation<T> implements Runnable {
     appendFailure = null;
   }
 
-  /** Begins anew in another journal. */
+  /** Starts over in another journal. */
   void restart() {
     operation = operation.restarted();
   }

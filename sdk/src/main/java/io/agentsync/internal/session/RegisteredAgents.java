@@ -37,15 +37,24 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Changes the registry on behalf of one session: registers agents, holds them, and sends their
- * heartbeats.
+ * Updates the registry on behalf of one session. It registers agents, changes their status and
+ * deregisters them, each in an {@link AgentTransaction}.
+ *
+ * <p>An agent that is registered with this session is <em>held</em> by it: other processes cannot
+ * take the name while the session may be alive, and the agent is reported as dead when the session
+ * dies (R-1, R-2). {@link Heartbeats} writes the heartbeats of held agents. If the engine replaces
+ * an expired session, this class registers the agents again under the new one.
  */
 public final class RegisteredAgents {
 
   private static final Logger LOG = LoggerFactory.getLogger(RegisteredAgents.class);
 
+  /**
+   * Keeps an agent's journal short, because every change and every liveness check reads all of it.
+   */
   private static final long LONGEST_JOURNAL = 256L * 1024;
 
+  /** Keeps a cleanup from hanging while another process holds the lock for removals. */
   private static final Duration REMOVAL_TIMEOUT = Duration.ofSeconds(5);
 
   private final JournalStore store;
@@ -94,9 +103,9 @@ public final class RegisteredAgents {
   }
 
   /**
-   * Registers an agent as held by this session; if it is that already, anew.
+   * Registers an agent as held by this session; if it already is, renews the registration.
    *
-   * @throws io.agentsync.model.AgentConflictException if another session holds it that may live
+   * @throws io.agentsync.model.AgentConflictException if another session that may be alive holds it
    */
   public Registration register(String agent, Profile profile) {
     return hold(agent, any -> profile);
@@ -130,7 +139,7 @@ public final class RegisteredAgents {
    * Registers an agent that is a process of its own, if that process can be described: each process
    * may speak for it.
    *
-   * @param profile the next profile, given the present one if there is any
+   * @param profile the next profile, given the current one if there is any
    * @throws io.agentsync.model.AgentConflictException if another session or process holds it
    */
   public Registration register(
@@ -159,7 +168,8 @@ public final class RegisteredAgents {
     try {
       register(agent, ProcessTable.describe(started.pid()), profile::or);
     } catch (AgentSyncException e) {
-      // The process runs already, so the call succeeds. This process goes on standing for it.
+      // The process is already running, so the call succeeds. This process continues to stand in
+      // for it.
     }
     return started;
   }
@@ -182,7 +192,7 @@ public final class RegisteredAgents {
   /**
    * Registers an agent for one execution, until {@link #endLease}. It has heartbeats all along.
    *
-   * @param profile the next profile, given the present one if there is any
+   * @param profile the next profile, given the current one if there is any
    * @throws io.agentsync.model.AgentConflictException if it is executed already, or held by another
    *     session
    */
@@ -293,7 +303,7 @@ public final class RegisteredAgents {
     return transaction(agent).remove(wanted, REMOVAL_TIMEOUT);
   }
 
-  /** Notes that an agent waits at a sync point, for its heartbeats to tell. */
+  /** Notes that an agent waits at a sync point, so that its heartbeats can report it. */
   void waitAt(Object call, String agent, String point) {
     heartbeats.waitAt(call, agent, point);
   }
@@ -319,7 +329,7 @@ public final class RegisteredAgents {
     return !heartbeats.heldAgents().isEmpty();
   }
 
-  /** Registers the agents anew after the session has expired and another one has begun. */
+  /** Registers the agents again after the session has expired and another one has begun. */
   private void moveToPresentSession() {
     if (session.id().equals(heldBy)) {
       return;

@@ -57,7 +57,7 @@ public final class SpecCache {
   /**
    * Returns the spec that an agent expects. The agent always belongs to its own set.
    *
-   * @throws io.agentsync.model.InvalidRequestException if an id breaks the rule, or the set is
+   * @throws io.agentsync.model.InvalidRequestException if an ID breaks the rule, or the set is
    *     empty
    */
   public Spec of(String agent, Set<String> agents, CompletionRule rule, Duration timeout) {

@@ -21,10 +21,10 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The use that one synchronizer or registry makes of the session of its process.
+ * One synchronizer's or registry's reference to the process's {@link StoreSession}.
  *
- * <p>All handles of a store share one session. It begins with the first that takes part, and ends
- * with the last that is closed, or when the JVM exits.
+ * <p>All handles for a store share one session. The session starts when the first handle needs it,
+ * and ends when the last handle is closed or the JVM exits. This class owns the shutdown hook.
  */
 public final class StoreHandle {
 
@@ -60,9 +60,9 @@ public final class StoreHandle {
   private volatile boolean closed;
 
   /**
-   * Creates a handle that does not take part yet.
+   * Creates a handle that has no session yet.
    *
-   * @param shutdownGrace how long its waits may go on after the JVM has begun to exit
+   * @param shutdownGrace how long its waits may continue after the JVM has begun to exit
    * @param results receives each result that an agent gets through this handle
    */
   public StoreHandle(

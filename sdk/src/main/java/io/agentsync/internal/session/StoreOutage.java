@@ -17,22 +17,26 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides which operations of a sync point fail when its store has ended a turn with an error. The
- * others stay, and the next turn tries again.
+ * Decides which operations at a sync point fail when a worker's turn ends with a store error. The
+ * other operations stay pending and are retried on the next turn, so agents can ride out a short
+ * outage (SP-12).
  *
  * <ul>
- *   <li>Where a store refuses, such as with an unreadable file, operations with steps to take fail
- *       at once. Agents that have arrived wait on until shortly after their deadline.
- *   <li>Where a store does not answer, agents wait for it until shortly after their deadline, and
- *       all other operations for ten seconds.
+ *   <li>If the store reports an error, such as an unreadable file, operations that still have steps
+ *       to take fail immediately. Agents that have already arrived keep waiting until a second
+ *       after their deadline.
+ *   <li>If the store does not respond, agents wait for it until a second after their deadline. All
+ *       other operations wait for ten seconds.
  * </ul>
  */
 final class StoreOutage {
 
-  /** How long after its deadline an agent waits for a failing store to tell the outcome. */
+  /**
+   * Gives a failing store time to deliver the outcome, yet ends the wait within the limit of SP-12.
+   */
   private static final Duration GRACE = Duration.ofSeconds(1);
 
-  /** As a rule, a ZooKeeper ensemble that has lost its leader is back before that. */
+  /** Long enough for a ZooKeeper ensemble to elect a new leader, in most cases. */
   private static final Duration LONGEST_OUTAGE = Duration.ofSeconds(10);
 
   private final JournalFollower<SyncRecord, SyncPoint> journal;

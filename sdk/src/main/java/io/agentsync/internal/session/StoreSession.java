@@ -37,14 +37,16 @@ import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 
 /**
- * The presence of this process in one store. All synchronizers of the process that use the store
- * share it.
+ * Represents this process in one store. All synchronizers in the process that use the store share
+ * one session, each through its own {@link StoreHandle}.
  *
- * <p>It keeps a {@link SyncPointWorker} for each sync point in use, the {@link Notifications} that
- * wake them, and the heartbeats of the {@link RegisteredAgents}.
+ * <p>The session owns a {@link SyncPointWorker} for each sync point in use, the {@link
+ * Notifications} that wake the workers, and the {@link RegisteredAgents} with their heartbeats. It
+ * also holds the engine's {@link Session}, which shows other processes that this one is alive.
  */
 public final class StoreSession {
 
+  /** Bounds how much a process has to read before its first arrival at a sync point (J-8). */
   private static final long LONGEST_JOURNAL = 4L * 1024 * 1024;
 
   // What the workers and calls of this session share.
@@ -96,12 +98,12 @@ public final class StoreSession {
     this.agents = new RegisteredAgents(store, signOfLife, time, ids, notifications);
   }
 
-  /** Returns the id by which other processes know this one at present. */
+  /** Returns the ID by which other processes currently know this one. */
   String id() {
     return signOfLife.id();
   }
 
-  /** Lets the waits of an owner go on for a while after the JVM has begun to exit. */
+  /** Lets the waits of an owner continue for a grace period after the JVM has begun to exit. */
   public void allowGrace(Object owner, Duration grace) {
     work.allowGrace(owner, grace);
   }
@@ -115,7 +117,7 @@ public final class StoreSession {
    * Registers an agent for one execution.
    *
    * @param owner ends the execution by {@link #withdrawAll}
-   * @param profile the next profile, given the present one if there is any
+   * @param profile the next profile, given the current one if there is any
    * @throws io.agentsync.model.AgentConflictException if the agent is executed in this process
    *     already, or another process holds it
    */
@@ -126,7 +128,7 @@ public final class StoreSession {
     return lease;
   }
 
-  /** Forgets which outcomes an agent was told in a run, as if its process had just started. */
+  /** Forgets which outcomes an agent has received in a run, as if its process had just started. */
   public void beginAnew(Space run, String agent) {
     delivered.beginAnew(run, agent, time.now());
   }
@@ -162,7 +164,7 @@ public final class StoreSession {
    * @param begun receives the future before the thread blocks, so that others can cancel it
    * @return the result; with the interrupt flag set if the end was faster than the interrupt
    * @throws InterruptedException if the arrival was withdrawn
-   * @throws AgentSyncException if the store failed, or the future was cancelled
+   * @throws AgentSyncException if the store failed, or the future was canceled
    */
   public SyncResult joinAndWait(
       StoreHandle owner,
@@ -226,8 +228,8 @@ public final class StoreSession {
   }
 
   /**
-   * Waits at a sync point without taking part. An interrupt, the end of the maximum wait or {@link
-   * #withdrawAll} ends the wait.
+   * Waits at a sync point without participating. An interrupt, the end of the maximum wait or
+   * {@link #withdrawAll} ends the wait.
    *
    * @param owner ends the wait by {@link #withdrawAll}
    * @param maxWait how long to wait; empty for no limit
@@ -284,7 +286,7 @@ public final class StoreSession {
     work.leave(owner);
   }
 
-  /** Ends the session as the JVM exits: at once, except for owners that have a grace. */
+  /** Ends the session as the JVM exits: immediately, unless an owner has a grace period. */
   void exit() {
     work.exit();
     close();
@@ -292,7 +294,7 @@ public final class StoreSession {
 
   /**
    * Withdraws everything, and ends the session. If the exit of the JVM and the application call
-   * this at once, the second call waits for the first.
+   * this concurrently, the second call waits for the first.
    */
   void close() {
     closing.lock();

@@ -27,11 +27,12 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The future of one arrival at a sync point. If it ends before the generation does, the arrival is
- * withdrawn.
+ * The future result of one arrival at a sync point. Canceling or completing the future before the
+ * generation ends withdraws the arrival (SP-6).
  *
- * <p>A thread that blocks on the future is woken directly. Dependent futures complete on a thread
- * kept for that, or on the thread of a caller that asks, so that no callback delays other agents.
+ * <p>A thread that is blocked on the future is woken directly. Dependent futures complete on a
+ * dedicated callback thread, or on the thread of a caller that asks for the result, so that a slow
+ * callback cannot delay other agents.
  */
 public final class SyncFuture extends AwaitedFuture<SyncResult>
     implements PendingOperation.Sink<SyncResult>, Withdrawable {
@@ -92,7 +93,7 @@ public final class SyncFuture extends AwaitedFuture<SyncResult>
 
   /**
    * Lets the agent arrive. The arrival of a blocking call is written by {@link #await}, any other
-   * at once.
+   * immediately.
    */
   void arrive() {
     session.work.begin(this, owner);
@@ -124,7 +125,7 @@ public final class SyncFuture extends AwaitedFuture<SyncResult>
    *
    * @return the result; with the interrupt flag set if the end was faster than the interrupt
    * @throws InterruptedException if the arrival was withdrawn
-   * @throws AgentSyncException if the store failed, or another thread cancelled the call
+   * @throws AgentSyncException if the store failed, or another thread canceled the call
    */
   SyncResult await() throws InterruptedException {
     worker.runQueuedUnlessOthersFollow();

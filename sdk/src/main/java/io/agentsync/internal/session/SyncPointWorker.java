@@ -29,21 +29,26 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Does all that this process does at one sync point. Callers submit operations, such as the arrival
- * of an agent. The thread that gets the lock takes a turn for all of them ({@link #work}):
+ * Does all of this process's work at one sync point. The worker has no thread of its own. Callers
+ * submit operations, such as an agent's arrival, and whichever thread gets the lock takes a
+ * <em>turn</em> on behalf of all of them ({@link #work}):
  *
  * <ol>
- *   <li>Reads the journal.
- *   <li>Ends the open generation if the {@link GenerationMonitor} says so, as at its deadline.
- *   <li>Lets the {@link OutcomePublisher} make ends durable, and notify other processes.
- *   <li>Lets each operation take a step, {@link #append appends} their records, and goes on at 2.
+ *   <li>It reads the journal.
+ *   <li>It ends the open generation if {@link GenerationMonitor} says so, for example at the
+ *       deadline.
+ *   <li>It has {@link OutcomePublisher} make any outcome durable and notify other processes.
+ *   <li>It lets each operation take a step, {@linkplain #append appends} the resulting records, and
+ *       repeats from step 2.
  * </ol>
  *
- * <p>Futures complete after the lock is released. {@link Notifications} asks for the next turn.
+ * <p>Futures are completed after the lock is released, so user code never runs under it. {@link
+ * Notifications} triggers the next turn.
  *
- * <p>With a full disk, a call that cannot append its record fails with the engine's {@code
- * StoreException}, which names the place and the reason. Agents that have arrived wait on; if no
- * end can be written, {@link StoreOutage} gives them that exception a second after their deadline.
+ * <p>If the disk is full, a call that cannot append its record fails with the engine's {@code
+ * StoreException}. Agents that have already arrived keep waiting. If the end of the generation
+ * cannot be written either, {@link StoreOutage} fails them with that exception a second after their
+ * deadline.
  */
 final class SyncPointWorker {
 
@@ -51,13 +56,18 @@ final class SyncPointWorker {
   private static final String UNEXPECTED =
       "An unexpected error occurred at a sync point. Its journal will be read again.";
   private static final int RETIRED = Integer.MIN_VALUE;
+
+  /** Keeps the listening thread from spinning when a poll is already overdue. */
   private static final long SHORTEST_PAUSE_NANOS = 1_000_000;
+
   private static final Duration LONG_LOCK_WAIT = JournalFollower.LOCK_TIMEOUT;
 
-  /** A thread that works for many sync points waits no longer for another process. */
+  /**
+   * Keeps another process's lock from stalling the listening thread, which serves every sync point.
+   */
   private static final Duration SHORT_LOCK_WAIT = Duration.ofMillis(10);
 
-  /** The time after a read in which arrivals are appended without reading first. */
+  /** A read this recent is fresh enough to append an arrival without reading again first. */
   private static final Duration JUST_NOW = Duration.ofMillis(10);
 
   private final JournalFollower<SyncRecord, SyncPoint> journal;
@@ -117,11 +127,13 @@ final class SyncPointWorker {
 
   /** Queues an operation, so that one append can hold the records of several agents. */
   void enqueue(PendingOperation<?> operation) {
-    // Requests no turn: the thread that has just woken this agent would take it at once.
+    // Requests no turn: the thread that has just woken this agent would take it immediately.
     operations.submit(operation);
   }
 
-  /** Runs all queued operations, or leaves them to an agent that follows, or else to a look. */
+  /**
+   * Runs all queued operations, or leaves them to an agent that follows, or else to the next poll.
+   */
   void runQueuedUnlessOthersFollow() {
     if (groupCommit.othersFollow(System.nanoTime())) {
       session.notifications.schedule(this);
@@ -138,7 +150,7 @@ final class SyncPointWorker {
     takeTurns(LONG_LOCK_WAIT);
   }
 
-  /** Gives an operation up; its sink is told what came of it. */
+  /** Gives an operation up; its sink receives the result. */
   void cancel(PendingOperation<?> operation) {
     operations.cancel(operation);
     requested = true;
@@ -152,7 +164,7 @@ final class SyncPointWorker {
     takeTurns(SHORT_LOCK_WAIT);
   }
 
-  /** Reads the journal, and looks whether it is still the current one. */
+  /** Reads the journal, and checks whether it is still the current one. */
   void poll() {
     // Queued arrivals need not wait for that: their append finds it out.
     if (!operations.anySubmitted()) {
@@ -248,7 +260,9 @@ final class SyncPointWorker {
     }
   }
 
-  /** Tells the session that the journal is about to be opened, so that it is closed when unused. */
+  /**
+   * Notifies the session that the journal is about to be opened, so that it is closed when unused.
+   */
   private void holdJournal() {
     if (journalClosed) {
       journalClosed = false;
@@ -340,13 +354,13 @@ final class SyncPointWorker {
       journal.appendAndRead(batch.records());
       now = time.now();
     } catch (StoreUnreachableException e) {
-      // Once the store is back, the operations look for their records, and append them again.
+      // Once the store is back, the operations check for their records, and append them again.
       throw e;
     } catch (AgentSyncException e) {
       if (e instanceof InvalidRequestException && batch.records().size() > 1) {
         appendOneByOne(batch);
       } else {
-        // Such as a full disk. A record may be there all the same: if not, its operation fails.
+        // Such as a full disk. A record may have been written anyway: if not, its operation fails.
         batch.writers().forEach(operation -> operation.appendFailed(e));
         journal.readOn();
       }
@@ -357,14 +371,14 @@ final class SyncPointWorker {
   private void appendOneByOne(RecordBatch batch) {
     int before = journal.openings();
     for (RecordBatch single : batch.oneByOne()) {
-      // In another journal, the operations that are left begin anew.
+      // In another journal, the operations that are left start over.
       if (journal.openings() == before) {
         append(single);
       }
     }
   }
 
-  /** Leaves a journal that was closed or removed, and begins anew in the next one. */
+  /** Leaves a journal that was closed or removed, and starts over in the next one. */
   private void moveToNextJournal() {
     while (journal.over()) {
       // A generation may have ended in it since it was read.

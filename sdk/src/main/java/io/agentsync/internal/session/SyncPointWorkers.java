@@ -17,7 +17,7 @@ import org.slf4j.LoggerFactory;
  */
 final class SyncPointWorkers {
 
-  /** How many journals may stay open without being needed. */
+  /** Bounds the file descriptors and memory that idle journals hold. */
   static final int MANY = 256;
 
   private static final Logger LOG = LoggerFactory.getLogger(SyncPointWorkers.class);

@@ -42,34 +42,48 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Tells the agents of this process why they wait at one sync point (SP-21):
+ * Reports why this process's agents are waiting at one sync point (SP-21).
  *
  * <ol>
- *   <li>While they wait, asks the {@link WaitExplainer} every few seconds, and logs what is new.
- *   <li>Asks once more just before the deadline, so that the end need not wait for its cause.
- *   <li>Adds the cause to their results.
+ *   <li>While they wait, it asks {@link WaitExplainer} every few seconds and logs each new cause.
+ *   <li>It asks once more just before the deadline, so that finding the cause does not delay the
+ *       timeout.
+ *   <li>It attaches the cause to the agents' results.
  * </ol>
  *
- * <p>One thread at a time may use it.
+ * <p>This class is not thread-safe.
  */
 final class WaitCauses {
 
   private static final Logger LOG = LoggerFactory.getLogger(WaitCauses.class);
 
-  /** Workers call once a second: the first question comes after 2 to 4 s, the others every 4 s. */
+  /**
+   * Spares short waits a diagnosis. Workers call once a second, so the first comes after 2 to 4 s.
+   */
   private static final Duration FIRST = Duration.ofMillis(1_500);
 
-  /** With more generations or sync points, a look costs so much that it comes as late as it may. */
+  /** Above this many generations or sync points, a diagnosis is costly enough to postpone. */
   private static final int MANY = 250;
 
+  /** Postpones a costly first diagnosis, while still reporting the cause within a few seconds. */
   private static final Duration FIRST_OF_MANY = Duration.ofSeconds(3);
 
+  /** Limits the cost of a long wait to one diagnosis every 4 s. */
   private static final Duration PAUSE = Duration.ofMillis(3_500);
 
-  /** Within this time before the deadline, the worker is sure to call. */
+  /**
+   * Long enough that the worker, which polls once a second, calls at least once before the
+   * deadline.
+   */
   private static final Duration NEAR = Duration.ofMillis(2_500);
 
+  /** Keeps an outdated answer from being stored as the cause of a failure. */
   private static final Duration FRESH = Duration.ofSeconds(5);
+
+  /**
+   * Keeps an agent that returns for its outcome after a non-blocking arrival from being reported as
+   * reusing a run.
+   */
   private static final Duration TIME_TO_COLLECT = Duration.ofMinutes(10);
 
   private final JournalName point;
@@ -176,7 +190,7 @@ final class WaitCauses {
   /**
    * Returns a result with its cause, if it has one, and logs that for an agent.
    *
-   * @param call the call of the agent; null for an onlooker
+   * @param call the call of the agent; null for an observer
    */
   SyncResult explain(SyncResult result, @Nullable JoinRequest call, SyncPoint state, Moment now) {
     Generation generation = state.generation(result.generation()).orElse(null);
@@ -255,7 +269,9 @@ final class WaitCauses {
             .anyMatch(claim -> claim.agent().equals(agent) && !claim.blocking());
   }
 
-  /** Finds an agent that several processes have arrived as. One that was killed is no copy. */
+  /**
+   * Finds an agent that several processes have arrived as. One that was killed is not a duplicate.
+   */
   private Optional<CauseFacts> copies(Generation ended) {
     Map<String, Set<String>> sessions = new TreeMap<>();
     for (Arrive claim : ended.claims()) {

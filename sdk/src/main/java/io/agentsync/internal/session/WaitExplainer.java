@@ -41,33 +41,38 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Finds the causes of the waits of this process, on a thread of its own, so that no worker reads
- * other journals. {@link WaitCauses} says when.
+ * Finds the causes of this process's waits. It runs on its own thread, so that no worker is delayed
+ * by reading other journals. {@link WaitCauses} decides when to ask.
  *
- * <p>To save CPU time, its view of the other sync points may be old or partial. Such a view may
- * make a cause late or vague, but never false (SP-22).
+ * <p>To save CPU time, its view of the other sync points may be stale or incomplete. Such a view
+ * may make a cause late or vague, but never false (SP-22). Cost is measured in file checks, each of
+ * which takes about 10 µs.
  */
 final class WaitExplainer {
 
   private static final Logger LOG = LoggerFactory.getLogger(WaitExplainer.class);
 
-  /**
-   * A look at a file takes about 10 µs. This rest after each keeps them at a thousandth of the
-   * time.
-   */
+  /** Pause this long for each file checked, to cap this thread at 0.1% of a core. */
   private static final long REST_NANOS = 10_000_000;
 
-  /** So many looks may come before their rest, so that a large store is late only if it is busy. */
+  /**
+   * Lets this many scans run before their pause is due, so that causes are late only in a store
+   * that is both large and busy.
+   */
   private static final int CHECKS_AHEAD = 4;
 
-  /** The rest for a wait that is about to end. */
+  /** The pause per file when a wait is about to end: a current cause is worth 10% of a core. */
   private static final long SHORT_REST_NANOS = 100_000;
 
-  /** For a wait that ended longer ago, the present state of processes proves nothing. */
+  /** Keeps the current state of processes from being blamed for a wait that ended longer ago. */
   private static final Duration JUST_NOW = Duration.ofSeconds(2);
 
   private static final String KIND = "syncpoints";
+
+  /** Bounds how long the search for a cause can delay the end of a wait. */
   private static final Duration MAX_WAIT = Duration.ofMillis(500);
+
+  /** The minimum head start, so that the cause is ready at the deadline even in a small store. */
   private static final Duration LEAD = Duration.ofMillis(250);
 
   /** The causes that claim that an agent has not been seen at any sync point. */
@@ -103,7 +108,7 @@ final class WaitExplainer {
   /** The answers that still hold, if neither a sync point nor an agent has changed. */
   private final Map<Wait, Answer> answers = new HashMap<>();
 
-  /** What tells one state of a wait from another. */
+  /** What distinguishes one state of a wait from another. */
   record Wait(JournalName point, String nonce, Set<String> missing, int arrivals, int refusals) {
     static Wait of(JournalName point, Generation generation) {
       return new Wait(
@@ -123,7 +128,7 @@ final class WaitExplainer {
    * The causes of a wait at one moment.
    *
    * @param validUntil when time alone may change the causes
-   * @param news what its agents should be told
+   * @param news what to report to its agents
    * @param ofFailure what to store if it fails; empty if that is not certain
    */
   record Answer(
@@ -175,7 +180,7 @@ final class WaitExplainer {
   }
 
   /**
-   * Asks what to tell the agents of a wait.
+   * Asks what to report to the agents of a wait.
    *
    * @param told the causes that they know already
    */
@@ -193,7 +198,7 @@ final class WaitExplainer {
     Runnable enqueue =
         () -> {
           if (!question.answer().isDone()) {
-            // All questions that are due share one look.
+            // All questions that are due share one scan.
             questions.add(question);
             thread.execute(this::answerAll);
           }
@@ -201,19 +206,23 @@ final class WaitExplainer {
     try {
       Future<?> unused = thread.schedule(enqueue, delay.toNanos(), TimeUnit.NANOSECONDS);
     } catch (OutOfMemoryError noThread) {
-      // The wait goes on without its cause.
+      // The wait continues without its cause.
       question.answer().completeExceptionally(noThread);
     }
     return question.answer();
   }
 
-  /** Asks about a wait that has ended, and waits a moment, unless that has just been in vain. */
+  /**
+   * Asks about a wait that has ended, and waits briefly for the answer, unless such a wait has just
+   * timed out.
+   */
   Optional<Answer> askNow(Wait wait, Instant end) {
     if (System.nanoTime() - mayBlockFrom < 0) {
       return Optional.empty();
     }
     CompletableFuture<Answer> answer = askAboutEnd(wait, end, Duration.ZERO);
     if (!Threads.await(MAX_WAIT.toNanos(), answer)) {
+      // Back off, so that a slow store blocks the workers for at most a tenth of the time.
       mayBlockFrom = System.nanoTime() + 10 * MAX_WAIT.toNanos();
       return Optional.empty();
     }
@@ -225,7 +234,10 @@ final class WaitExplainer {
     return cost < 0;
   }
 
-  /** Returns how long before a deadline to ask. */
+  /**
+   * Returns how long before a deadline to ask, so that the answer is ready in time. It allows 25 µs
+   * for each file, which is 2.5 times the usual cost of checking one.
+   */
   Duration lead() {
     return LEAD.plusNanos(Math.max(0, cost) * SHORT_REST_NANOS / 4);
   }
@@ -302,6 +314,7 @@ final class WaitExplainer {
   private boolean refreshIfDue(List<Question> due) {
     boolean ending = due.stream().anyMatch(each -> each.end().isPresent());
     long now = System.nanoTime();
+    // The first 1,000 files take about 10 ms, so a small store is always reread before a deadline.
     long shortRest = SHORT_REST_NANOS * Math.max(0, cost - 1_000);
     if (!isCold() && !(ending ? now - refreshed >= shortRest : isWorthChecking())) {
       return false;

@@ -1,8 +1,10 @@
 /**
- * Takes part in sync points on behalf of one process.
+ * Participates in sync points and in the registry on behalf of one process. The protocol itself is
+ * in the pure {@code syncpoint} and {@code registry} packages. This package supplies the threads,
+ * clocks and store access that drive it.
  *
- * <p>{@link io.agentsync.internal.session.StoreSession} is the presence of this process in a store.
- * Its {@link io.agentsync.internal.session.SyncPointWorker} tells how an agent arrives and is
+ * <p>Start with {@link io.agentsync.internal.session.StoreSession}, which represents this process
+ * in one store. Then read {@code SyncPointWorker}, which shows how an agent arrives and is
  * released.
  */
 @NullMarked

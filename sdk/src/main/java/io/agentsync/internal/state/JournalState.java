@@ -19,7 +19,7 @@ public interface JournalState<R> {
   /** Returns whether the journal was closed. */
   boolean closed();
 
-  /** Returns whether the record with that operation id has closed the journal. */
+  /** Returns whether the record with that operation ID has closed the journal. */
   boolean closedBy(String op);
 
   /** Returns whether anything is known of the sync point or agent. */

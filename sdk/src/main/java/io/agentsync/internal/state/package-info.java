@@ -1,4 +1,7 @@
-/** Defines what the journals of sync points and those of agents have in common. */
+/**
+ * The interface that the state of a sync point and the state of an agent have in common. It lets
+ * the {@code follow} package read, close and rotate both kinds of journal with the same code.
+ */
 @NullMarked
 package io.agentsync.internal.state;
 

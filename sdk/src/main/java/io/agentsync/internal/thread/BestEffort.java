@@ -8,7 +8,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
-/** Runs several pieces of work, of which an error in one must not keep the others from running. */
+/** Runs several tasks so that a failure in one does not prevent the others from running. */
 public final class BestEffort {
 
   private static final int MOST_ATTEMPTS = 100;
@@ -89,7 +89,7 @@ public final class BestEffort {
     try {
       log.error(message, error);
     } catch (OutOfMemoryError | LinkageError again) {
-      // There is no memory left to say it, or was none to load the logger.
+      // There is no memory left to log it, or there was none to load the logger.
     }
   }
 }

@@ -13,7 +13,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
-/** Creates daemon threads, and waits in spite of interrupts. */
+/** Creates daemon threads, and provides waits that ignore interrupts. */
 public final class Threads {
 
   private static final long IDLE_SECONDS = 10;
@@ -25,7 +25,7 @@ public final class Threads {
 
   /** A wait that an interrupt ends. */
   public interface Wait {
-    /** Waits for at most so long; returns false if that was in vain. */
+    /** Waits for at most the given time, and returns false if it timed out. */
     boolean await(long time, TimeUnit unit) throws InterruptedException;
   }
 
@@ -75,7 +75,7 @@ public final class Threads {
         (work, closed) -> work.run());
   }
 
-  /** Waits also while the thread is interrupted, and keeps the interrupt for the caller. */
+  /** Waits even if the thread is interrupted, and preserves the interrupt status. */
   public static boolean uninterruptibly(long nanos, Wait wait) {
     long start = System.nanoTime();
     boolean interrupted = false;
@@ -110,7 +110,7 @@ public final class Threads {
         });
   }
 
-  /** Lets time pass, also while the thread is interrupted. */
+  /** Sleeps, even if the thread is interrupted. */
   public static void pause(long nanos) {
     uninterruptibly(nanos, new CountDownLatch(1)::await);
   }

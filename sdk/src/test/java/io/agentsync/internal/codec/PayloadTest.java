@@ -227,7 +227,7 @@ class PayloadTest {
         List.of(huge, List.of(huge.negate()), Map.of("n", huge), new Bean().with(huge))) {
       assertThatThrownBy(() -> SyncRecordCodec.payload("a", value))
           .isInstanceOf(InvalidRequestException.class)
-          .hasMessageContaining("number");
+          .hasMessageContaining("too large for a double");
     }
   }
 

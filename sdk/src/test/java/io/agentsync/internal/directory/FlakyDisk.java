@@ -79,7 +79,7 @@ public final class FlakyDisk implements AutoCloseable {
     return store(root);
   }
 
-  /** Returns a copy of the store as it would be after a power cut at this moment. */
+  /** Returns a copy of the store as it would be after a power failure at this moment. */
   public JournalStore afterPowerCut(Path copy) throws IOException {
     try (Stream<Path> all = Files.walk(root)) {
       for (Path path : all.toList()) {

@@ -142,7 +142,9 @@ class ForeignOwnerTest {
 
     assertThat(FileErrors.of(denied, "cannot be read", new AccessDeniedException("")))
         .hasMessageContainingAll(
-            directory + " belongs to nobody, and you are root", "as one user", "AGENT_SYNC_STORE");
+            directory + " is owned by nobody, but you are root",
+            "as the same user",
+            "AGENT_SYNC_STORE");
   }
 
   @Test

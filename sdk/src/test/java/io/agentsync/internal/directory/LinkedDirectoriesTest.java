@@ -121,7 +121,7 @@ class LinkedDirectoriesTest {
     }
 
     assertThat(content(outside)).isEqualTo(before);
-    assertThat(said).anyMatch(complaint -> complaint.contains(link + ": is a link"));
+    assertThat(said).anyMatch(complaint -> complaint.contains(link + ": is a symbolic link"));
   }
 
   @ParameterizedTest
@@ -150,7 +150,7 @@ class LinkedDirectoriesTest {
       }
       assertThat(content(outside)).isEqualTo(before);
     } catch (AgentSyncException e) {
-      assertThat(e).hasMessageContaining("is a link");
+      assertThat(e).hasMessageContaining("is a symbolic link");
     }
   }
 
@@ -237,7 +237,7 @@ class LinkedDirectoriesTest {
             path, FileTime.from(Instant.parse("2025-01-01T00:00:00Z").minus(Duration.ofDays(60))));
       }
     }
-    // In one step: a living process puts back what it misses.
+    // Atomically, because a running process restores what is missing.
     Files.move(place, root.resolve("moved"));
     return Files.createSymbolicLink(place, outside);
   }

@@ -12,12 +12,16 @@ import org.slf4j.Logger;
 class OnceLoggerTest {
 
   private final List<String> logged = new ArrayList<>();
+  private List<Object> lastArguments = List.of();
   private final Logger log =
       (Logger)
           Proxy.newProxyInstance(
               Logger.class.getClassLoader(),
               new Class<?>[] {Logger.class},
-              (proxy, method, arguments) -> logged.add(method.getName()));
+              (proxy, method, arguments) -> {
+                lastArguments = List.of(arguments);
+                return logged.add(method.getName());
+              });
 
   @Test
   void aFailureIsLoggedWhenItBeginsAndWhenItIsOver() {
@@ -33,5 +37,14 @@ class OnceLoggerTest {
     logged.removeIf("debug"::equals);
 
     assertThat(logged).containsExactly("warn", "info", "warn", "info");
+  }
+
+  @Test
+  void theEndOfAFailureHasAMessageOfItsOwn() {
+    OnceLogger once = new OnceLogger(log, "It has failed.", "It works again.");
+    once.begins(new IOException("Too many open files"));
+    once.ends();
+
+    assertThat(lastArguments).containsExactly("{}", "It works again.");
   }
 }

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
-/** The sync points of a process share their look for an agent that is not registered. */
+/** The sync points of a process share their lookup of an agent that is not registered. */
 class AgentLivesTest {
 
   private final ManualClock time = new ManualClock("here");

@@ -12,7 +12,7 @@ import io.agentsync.model.SyncResult;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
-/** An agent that returns at once arrives before the journal is read, with the same outcome. */
+/** An agent that returns immediately arrives before the journal is read, with the same outcome. */
 class ArrivalBeforeReadingTest {
 
   private static final Duration LATER = Duration.ofMillis(10);

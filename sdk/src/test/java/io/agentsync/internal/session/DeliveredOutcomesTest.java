@@ -8,7 +8,7 @@ import io.agentsync.model.SyncOptions;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** What an agent that begins anew has been told (SP-3, SP-4). */
+/** What an agent has received after it restarts (SP-3, SP-4). */
 class DeliveredOutcomesTest {
 
   private static final Space RUN = new Space("syncpoints", Optional.of("r"));

@@ -35,8 +35,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * What other programs say about agents may hold any value, too. The registry goes on, and an agent
- * that was deregistered can be registered again.
+ * What other programs say about agents may hold any value, too. The registry keeps working, and an
+ * agent that was deregistered can be registered again.
  */
 @Timeout(value = 300, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class ForgedAgentRecordsTest {

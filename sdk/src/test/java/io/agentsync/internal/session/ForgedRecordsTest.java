@@ -34,7 +34,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Other programs write records, too, and any field of theirs may hold any value. Whatever it is,
- * all that reads the store goes on, and every wait ends by its deadline.
+ * everything that reads the store keeps working, and every wait ends by its deadline.
  */
 class ForgedRecordsTest {
 
@@ -119,7 +119,7 @@ class ForgedRecordsTest {
         });
   }
 
-  /** One that is no head is refused; what counts is that the wait does not go on. */
+  /** A record that is not a head is rejected. What matters is that the wait ends. */
   @Test
   void j07_oneThatIsTheTombstone() {
     assertHarmless(
@@ -268,7 +268,7 @@ class ForgedRecordsTest {
           .hasSizeLessThan(2);
     }
 
-    /** Other processes have to see what an agent was told. */
+    /** Other processes have to see what an agent has received. */
     private void assertSeen(SyncResult told) {
       for (SyncStatus seen : observer.admin().survey().syncPoints()) {
         if (told.outcome().ofGeneration() && told.generation() == seen.generation()) {

@@ -77,7 +77,7 @@ class GenerationMonitorTest {
     Abort abort = boots(true, Life.UNKNOWN).end(open, "op", nextBoot()).orElseThrow();
 
     assertThat(abort.generation()).isEqualTo(1);
-    assertThat(abort.reason().orElseThrow()).contains("booted again");
+    assertThat(abort.reason().orElseThrow()).contains("rebooted");
   }
 
   @Test

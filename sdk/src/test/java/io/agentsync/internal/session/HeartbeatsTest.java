@@ -24,7 +24,7 @@ import java.util.SortedMap;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import org.junit.jupiter.api.Test;
 
-/** When a session writes the heartbeats of its agents, and what they tell. */
+/** When a session writes the heartbeats of its agents, and what they report. */
 class HeartbeatsTest {
 
   private static final Duration SECOND = Duration.ofSeconds(1);

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A journal that has grown long goes on in another one, with all that binds it (J-8). */
+/** A journal that has grown long continues in another one, with all that binds it (J-8). */
 class JournalRotationTest {
 
   private static final long SHORT = 1;

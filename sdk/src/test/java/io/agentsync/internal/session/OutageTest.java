@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Calls and waits go on after a short outage of the store, and fail after a long one. */
+/** Calls and waits continue after a short outage of the store, and fail after a long one. */
 class OutageTest {
 
   private static final Duration OUTAGE = Duration.ofSeconds(10);

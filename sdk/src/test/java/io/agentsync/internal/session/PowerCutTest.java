@@ -23,8 +23,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * No told end is taken back by a power cut, whichever write the disk refuses (W-2). Each case plays
- * the same generations again, with the next sync as the first that is refused.
+ * A power failure never undoes a delivered outcome, whichever write the disk refuses (W-2). Each
+ * case plays the same generations again, with the next sync as the first that is refused.
  */
 class PowerCutTest {
 
@@ -66,7 +66,7 @@ class PowerCutTest {
     }
   }
 
-  /** Returns whether both agents go on. */
+  /** Returns whether both agents continue. */
   private boolean complete(List<TestProcess> crew, int first, FlakyDisk disk) throws IOException {
     RecordingSink<SyncResult> one = call(crew.get(first), first);
     RecordingSink<SyncResult> other = call(crew.get(1 - first), 1 - first);

@@ -160,7 +160,7 @@ public final class ScriptedStore {
     play(new Cue(call, number, true));
     Object result = wrapped(invoke(behind, method, passedOn(call, arguments)));
     play(new Cue(call, number, false));
-    // An append looks last whether the journal is still the current one.
+    // An append ends by checking whether the journal is still the current one.
     return call.equals("append") ? ((Journal) behind).isCurrent() : result;
   }
 

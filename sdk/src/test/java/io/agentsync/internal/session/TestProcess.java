@@ -200,7 +200,7 @@ public final class TestProcess {
     return recorded;
   }
 
-  /** As {@link #call}, of an agent that goes on with some of the others at the deadline. */
+  /** As {@link #call}, of an agent that continues with some of the others at the deadline. */
   RecordingSink<SyncResult> callAtLeast(int least, String agent, String... others) {
     RecordingSink<SyncResult> recorded =
         enqueue(

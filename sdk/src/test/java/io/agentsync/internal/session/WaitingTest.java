@@ -113,7 +113,7 @@ class WaitingTest {
     assertThat(a.result().outcome()).isEqualTo(SyncOutcome.TIMED_OUT);
     assertThat(a.result().missing()).containsExactly("b");
 
-    // The agent goes on in the next generation, and is told which one it missed.
+    // The agent continues in the next generation, and learns which one it missed.
     mine.call("a", "b").result();
     other.poll();
     assertThat(b.result().generation()).isEqualTo(2);
