@@ -13,10 +13,10 @@
   <artifactId>agent-sync-postgresql</artifactId>
 
   <name>agent-sync postgresql</name>
-  <description>An engine for agents on several machines: a store in a PostgreSQL database.</description>
+  <description>The PostgreSQL engine, which lets agents on several machines share a store.</description>
 
   <properties>
-    <!-- The servers of the tests. Try another one by -Dpostgres.oldest=17.12.0. -->
+    <!-- The server versions that the tests use. Override one with, for example, -Dpostgres.oldest=17.12.0. -->
     <postgres.oldest>14.25.0</postgres.oldest>
     <postgres.newest>19.0.0</postgres.newest>
     <postgres.platform>linux-amd64</postgres.platform>

@@ -13,7 +13,7 @@
   <artifactId>agent-sync-zookeeper</artifactId>
 
   <name>agent-sync zookeeper</name>
-  <description>The engine for agents on several machines: a store in an Apache ZooKeeper ensemble.</description>
+  <description>The Apache ZooKeeper engine, which lets agents on several machines share a store.</description>
 
   <dependencies>
     <dependency>
@@ -108,7 +108,7 @@
         <artifactId>maven-dependency-plugin</artifactId>
         <executions>
           <execution>
-            <!-- What a server for trying out is started from: scripts/zookeeper. -->
+            <!-- The class path from which scripts/zookeeper starts a trial server. -->
             <id>server-class-path</id>
             <phase>package</phase>
             <goals>

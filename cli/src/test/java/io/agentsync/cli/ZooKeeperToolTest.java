@@ -128,8 +128,8 @@ class ZooKeeperToolTest {
     assertThat(ran.out()).isEmpty();
     assertThat(ran.err().lines()).hasSize(1);
     assertThat(ran.err())
-        .startsWith("sync-diag: zookeeper://" + hosts + "/ns: no server of the ensemble answers")
-        .contains("tried: " + hosts.replace(",", ", "));
+        .startsWith("sync-diag: zookeeper://" + hosts + "/ns: no ZooKeeper server is responding")
+        .contains("tried " + hosts.replace(",", ", "));
   }
 
   @Test
@@ -139,10 +139,10 @@ class ZooKeeperToolTest {
     assertThat(ran.code()).isEqualTo(4);
     assertThat(ran.lines()).hasSizeLessThan(24);
     for (String host : hosts.split(",", -1)) {
-      assertThat(ran.out()).contains(host + " is not reached: Connection refused");
+      assertThat(ran.out()).contains(host + " is unreachable: Connection refused");
     }
     assertThat(ran.lastLine()).isEqualTo("UNFIT: 3 problems");
-    assertThat(ran.err()).contains("no server of the ensemble answers");
+    assertThat(ran.err()).contains("no ZooKeeper server is responding");
   }
 
   @Test
@@ -177,7 +177,7 @@ class ZooKeeperToolTest {
   void anInvalidLocationExitsWith2() {
     Ran ran = run("zookeeper://127.0.0.1:2181", "list");
     assertThat(ran.code()).isEqualTo(2);
-    assertThat(ran.err()).contains("no namespace", "zookeeper://HOST[:PORT]");
+    assertThat(ran.err()).contains("the namespace is missing", "zookeeper://HOST[:PORT]");
   }
 
   @Test

@@ -16,21 +16,35 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Runs the statements of a process in their order, on one link and a thread of its own. So callers
- * can give up in time, interrupts close no socket, and a read comes after each earlier append, also
- * one that was never answered.
+ * Runs all of a process's statements in order, on one connection and a dedicated thread, and
+ * replaces the connection when it is lost.
+ *
+ * <p>The dedicated thread lets callers time out, and keeps their interrupts from closing the
+ * socket. It also orders each read after all earlier appends, including those that never got a
+ * response.
  */
 final class Database {
 
-  /** The maximum wait of callers that retry by themselves. They share it during an outage. */
+  /**
+   * The timeout for callers that do their own retrying. During an outage it runs from the start of
+   * the outage, so later calls fail immediately.
+   */
   static final Duration SHORT = Duration.ofMillis(900);
 
   private static final Logger LOG = LoggerFactory.getLogger(Database.class);
+
+  /** How often a waiting caller checks its timeout, and the pause between attempts. */
   private static final long STEP = Duration.ofMillis(100).toNanos();
+
+  /** Caps the local work, such as loading the driver, that does not count against a timeout. */
   private static final long LONGEST_START = Duration.ofMinutes(1).toNanos();
+
   private static final SecureRandom KEYS = new SecureRandom();
 
-  /** Statements that may run again after a lost connection, and after their caller has given up. */
+  /**
+   * Statements that are safe to run again after a lost connection, and after their caller has timed
+   * out.
+   */
   interface Work<T> {
     T run(DatabaseConnection connection) throws SQLException;
   }
@@ -59,7 +73,7 @@ final class Database {
     return call(location.connectTimeout(), work);
   }
 
-  /** Runs work, again and again while the server cannot be reached and the maximum wait lasts. */
+  /** Runs the work, retrying while the server is unreachable, for up to {@code maxWait}. */
   <T> T call(Duration maxWait, Work<T> work) {
     long start = System.nanoTime();
     Outage known = maxWait.equals(SHORT) ? outage : null;
@@ -71,7 +85,8 @@ final class Database {
     StoreUnreachableException reason = null;
     CompletableFuture<T> answer = submit(work);
     long forItself = maxWait.equals(SHORT) ? 0 : LONGEST_START;
-    // Counts steps: the time in which this process is suspended or busy is no fault of the server.
+    // Count steps rather than elapsed time, so that the server is not blamed for time during which
+    // this process was suspended or busy.
     while (left > 0) {
       try {
         if (Threads.await(STEP, answer)) {
@@ -95,14 +110,19 @@ final class Database {
     if (reason == null) {
       reason =
           new StoreUnreachableException(
-              location.text(), "does not answer. Check the server, and the way to it", null);
+              location.text(),
+              "the server is not responding. Check that it is running and reachable",
+              null);
     }
     noteFailure();
     outage = new Outage(known == null ? start : known.since(), reason);
     throw reason;
   }
 
-  /** Returns whether work runs and is not waiting for the network, as while the driver loads. */
+  /**
+   * Returns whether the thread is doing local work, such as loading the driver, rather than waiting
+   * for the network.
+   */
   private boolean isBusy() {
     Thread now = working;
     return now != null
@@ -117,12 +137,12 @@ final class Database {
           try {
             run(work);
           } catch (StoreException e) {
-            LOG.debug("a statement that no caller waits for has failed", e);
+            LOG.debug("A background statement failed.", e);
           }
         });
   }
 
-  /** Finds out in the background whether an outage is over. */
+  /** Checks in the background whether an outage is over. */
   void reconnect() {
     if (outage != null && System.nanoTime() - failedAt > STEP) {
       Optional.ofNullable(connection).ifPresent(open -> open.abortAfter(location.connectTimeout()));
@@ -140,7 +160,10 @@ final class Database {
     failedAt = System.nanoTime();
   }
 
-  /** Returns whether the server was out of reach so recently that others may not be back yet. */
+  /**
+   * Returns whether the server was unreachable so recently that other processes may not have
+   * reconnected yet.
+   */
   boolean hasJustFailed() {
     return System.nanoTime() - failedAt < location.sessionTimeout().toNanos();
   }
@@ -153,7 +176,7 @@ final class Database {
   }
 
   private StoreException closed() {
-    return new StoreException(location.text(), "has been closed; open it again", null);
+    return new StoreException(location.text(), "the store has been closed. Open it again", null);
   }
 
   private <T> T run(Work<T> work) {
@@ -192,7 +215,7 @@ final class Database {
     }
   }
 
-  /** Runs a task after all earlier work, whatever happens to that, and waits a moment for it. */
+  /** Runs a task after all earlier work, even if that work fails, and waits briefly for it. */
   void finish(Runnable task) {
     Threads.await(outage == null ? SHORT.toNanos() : 0, thread.submit(task));
   }

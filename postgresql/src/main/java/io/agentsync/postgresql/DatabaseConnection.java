@@ -25,13 +25,21 @@ import org.postgresql.PGNotification;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** One connection to the server, set up as the promises need it. For one thread at a time. */
+/**
+ * A single JDBC connection, configured with the settings that the engine's guarantees depend on.
+ *
+ * <p>It never reconnects. After a failure, its owner ({@link Database} or {@link
+ * ReconnectingLivenessConnection}) opens a new one. Only one thread may use it at a time.
+ */
 final class DatabaseConnection implements AutoCloseable {
 
   private static final Logger LOG = LoggerFactory.getLogger(DatabaseConnection.class);
   private static final int OLDEST_SERVER = 14;
 
-  /** Roles and servers may have other defaults. Plans made for empty tables must hold later. */
+  /**
+   * Overrides the defaults of the role and the server. The planner settings keep plans that were
+   * made for empty tables efficient as the tables grow.
+   */
   private static final String SETTINGS =
       """
       SET search_path = "%s"; SET default_transaction_isolation = 'read committed';
@@ -44,8 +52,9 @@ final class DatabaseConnection implements AutoCloseable {
       """;
 
   /**
-   * Spares a commit that waits for a replica: ending it would show what no replica has. Only the
-   * role that has logged in may end its connections.
+   * Terminates the backend that holds an advisory lock, unless it is waiting for a replica to
+   * confirm a commit: terminating it then would expose data that no replica has. The role is reset
+   * first, because only the login role may terminate its own connections.
    */
   private static final String END_HOLDER =
       """
@@ -63,7 +72,9 @@ final class DatabaseConnection implements AutoCloseable {
   private final Connection jdbc;
   private final Map<String, PreparedStatement> statements = new HashMap<>();
 
-  /** When the running statement was sent, by {@link System#nanoTime}; 0 if none runs. */
+  /**
+   * When the running statement was sent, in {@link System#nanoTime} units, or 0 if none is running.
+   */
   private volatile long sentAt;
 
   private DatabaseConnection(Connection jdbc) {
@@ -71,14 +82,14 @@ final class DatabaseConnection implements AutoCloseable {
   }
 
   /**
-   * Connects, and takes the advisory lock of a key. An earlier link with that key is ended first,
-   * so that none of its statements takes effect later.
+   * Connects and takes the advisory lock for {@code key}. Any earlier connection that holds the
+   * same lock is terminated first, so that none of its statements can take effect later.
    *
-   * @param silence after which the server counts as lost
+   * @param silence how long the server may stay silent before the connection counts as lost
    */
   static DatabaseConnection open(DatabaseLocation location, long key, Duration silence)
       throws SQLException {
-    // The driver would let one silent server use up the time of all.
+    // Try the servers one by one. The driver would let one silent server use up the whole timeout.
     List<Server> servers = location.servers();
     for (Server server : servers.subList(0, servers.size() - 1)) {
       try {
@@ -120,14 +131,15 @@ final class DatabaseConnection implements AutoCloseable {
     if (!is("SELECT pg_backend_pid() = ?", jdbc.unwrap(PGConnection.class).getBackendPID())) {
       throw new StoreException(
           location.text(),
-          "is a connection pooler such as PgBouncer, which in transaction mode loses locks and notifications. Name the port of PostgreSQL itself",
+          "this address belongs to a connection pooler such as PgBouncer, which can lose locks and notifications. Connect directly to the PostgreSQL port",
           null);
     }
     int version = jdbc.getMetaData().getDatabaseMajorVersion();
     if (version < OLDEST_SERVER) {
       throw new StoreException(
           location.text(),
-          "is PostgreSQL %s. Use %s or later".formatted(version, OLDEST_SERVER),
+          "PostgreSQL %s is not supported. Use version %s or later"
+              .formatted(version, OLDEST_SERVER),
           null);
     }
     Duration timeout = location.sessionTimeout();
@@ -139,7 +151,8 @@ final class DatabaseConnection implements AutoCloseable {
     String lock = "SELECT pg_try_advisory_lock(?)";
     if (!is(lock, key) && !is(END_HOLDER + ";" + lock, key, key)) {
       throw new SQLException(
-          "An earlier connection has not ended, and may wait for a replica.", "08000");
+          "an earlier connection from this process is still open, and may be waiting for a replica",
+          "08000");
     }
   }
 
@@ -192,7 +205,10 @@ final class DatabaseConnection implements AutoCloseable {
         .collect(Collectors.joining());
   }
 
-  /** Aborts a statement that takes longer: sockets have no timeout for writing. */
+  /**
+   * Aborts the connection if a statement has been running for too long. This is needed because
+   * sockets have no write timeout.
+   */
   void abortAfter(Duration longest) {
     long since = sentAt;
     if (since != 0 && System.nanoTime() - since > longest.toNanos()) {
@@ -205,7 +221,7 @@ final class DatabaseConnection implements AutoCloseable {
     try {
       jdbc.abort(Runnable::run);
     } catch (SQLException e) {
-      LOG.debug("cannot abort a connection", e);
+      LOG.debug("A database connection could not be aborted.", e);
     }
   }
 
@@ -214,11 +230,17 @@ final class DatabaseConnection implements AutoCloseable {
     try {
       jdbc.close();
     } catch (SQLException e) {
-      LOG.debug("cannot close a connection", e);
+      LOG.debug("A database connection could not be closed.", e);
     }
   }
 
-  /** Returns the error for users. After an unreachable server, another link may do better. */
+  /**
+   * Translates a driver error into an exception for users. The result is a {@link
+   * StoreUnreachableException} if a new connection might succeed.
+   *
+   * <p>The remedy must be a single sentence, because {@link PostgresCheckup} splits it off at the
+   * last period.
+   */
   static StoreException explain(DatabaseLocation location, SQLException error) {
     String state = String.valueOf(error.getSQLState());
     String said =
@@ -228,29 +250,37 @@ final class DatabaseConnection implements AutoCloseable {
             .orElse("")
             .replaceAll("^(ERROR|FATAL): |\\. Check that.*|\\.$", "");
     if (error.getCause() instanceof UnknownHostException unknown) {
-      said = "the host " + unknown.getMessage() + " is unknown";
+      said = "unknown host " + unknown.getMessage();
     } else if (said.contains("targetServerType")) {
-      said = "it is a replica, or read-only";
+      said = "it is a replica or is read-only";
       state = "25006";
     }
+    boolean unreachable = state.matches("08(?!004)...|57P..|53300|25006");
     String remedy =
         switch (said.contains("SSL") && state.startsWith("08") ? "TLS" : state) {
           case "TLS" -> "Check sslmode and the certificates";
           case "28P01", "08004" ->
-              "Check the user, and its password in the service file, else PGPASSWORD, else ~/.pgpass";
-          case "28000" -> "Check the user, and that pg_hba.conf lets it in";
-          case "25006" -> "Name the primary server, and turn default_transaction_read_only off";
-          case "3D000" -> "Create the database, or correct its name";
+              "Check the user name and the password, which is read from the service file, PGPASSWORD or ~/.pgpass, in that order";
+          case "28000" -> "Check that the user exists and that pg_hba.conf allows it to connect";
+          case "25006" ->
+              "Connect to the primary server, and make sure that default_transaction_read_only is off";
+          case "3D000" -> "Create the database, or correct its name in the store location";
           case "42501" ->
-              "Let the owner of the tables, or else of the database, run what sync-diag doctor --sql prints for this store";
-          case "42P01", "42P07", "42883" -> "Name a schema that no other program changes";
-          case "53100" -> "Make room on the disk of the server, then run sync-diag cleanup";
-          case "53300" -> "Raise max_connections: each process needs two";
-          default -> "Check the server, and the way to it";
+              "Have the owner of the tables (or of the database, if there are no tables yet) run the script that sync-diag doctor --sql prints for this store";
+          case "42P01", "42P07", "42883" -> "Use a schema that no other program modifies";
+          case "53100" -> "Free some disk space on the server, then run sync-diag cleanup";
+          case "53300" -> "Raise max_connections, allowing two connections for each process";
+          default ->
+              unreachable
+                  ? "Check that the server is running and reachable"
+                  : "Check the server log";
         };
-    return state.matches("08(?!004)...|57P..|53300|25006")
+    return unreachable
         ? new StoreUnreachableException(
-            location.text(), "cannot be reached (%s). %s".formatted(said, remedy), error)
-        : new StoreException(location.text(), "refuses (%s). %s".formatted(said, remedy), error);
+            location.text(), "the server is unavailable (%s). %s".formatted(said, remedy), error)
+        : new StoreException(
+            location.text(),
+            "the server rejected the request (%s). %s".formatted(said, remedy),
+            error);
   }
 }

@@ -1,6 +1,7 @@
 package io.agentsync.postgresql;
 
 import io.agentsync.internal.engine.LocationSettings;
+import io.agentsync.model.Durations;
 import io.agentsync.model.InvalidRequestException;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
@@ -19,10 +20,10 @@ import org.postgresql.PGProperty;
 import org.postgresql.jdbcurlresolver.PgPassParser;
 
 /**
- * Where a store is, and how to log in.
+ * A parsed store location: where the store is and how to log in.
  *
- * @param text the location as it was given; never with a password
- * @param login the settings of the driver, perhaps with a password
+ * @param text the location as the user wrote it, which never contains a password
+ * @param login the driver settings, which may include a password
  */
 record DatabaseLocation(
     String text,
@@ -46,26 +47,32 @@ record DatabaseLocation(
   private static final Pattern SCHEMA = Pattern.compile("(?!pg_|public$)[a-z_][a-z0-9_]{0,62}");
   private static final Duration SHORTEST_SESSION = Duration.ofSeconds(2);
 
-  /** The settings of the driver that users may choose. */
+  /** The driver settings that users may set. */
   private static final List<String> LOGIN =
       Stream.of(PGProperty.values())
           .map(PGProperty::getName)
           .filter(it -> it.matches("user|channelBinding|requireAuth|(ssl|gss|kerberos|jaas).*"))
           .toList();
 
-  /** What psql takes from PGUSER and so on. Not the server: one text names one store. */
+  /**
+   * The settings that are read from PGUSER and similar variables, as in psql. The server is not
+   * among them, so that a location always refers to the same store.
+   */
   private static final List<String> FROM_VARIABLES =
       List.of("user", "password", "sslmode", "sslrootcert", "sslcert", "sslkey");
 
-  /** Reads a location. As for psql, it comes before a service file, and that before variables. */
+  /**
+   * Parses a location. As in psql, the location overrides the service file, which overrides
+   * environment variables.
+   */
   static DatabaseLocation parse(String text, Map<String, String> environment) {
     if (PASSWORD.matcher(text.replaceAll("(?<=[/@,])\\[[\\w:.%]+]", "ipv6")).find()) {
       throw new InvalidRequestException(
-          "The location of the store has a password, which process lists would show. Put it into ~/.pgpass, PGPASSWORD or a service file.");
+          "The store location contains a password, which would be visible in process listings. Put the password in ~/.pgpass, PGPASSWORD or a service file instead.");
     }
     Matcher parts = FORM.matcher(text);
     if (!parts.matches()) {
-      throw refused("it has another form");
+      throw refused("it is not a well-formed PostgreSQL URI");
     }
     LocationSettings settings = new LocationSettings(parts.group(4), DatabaseLocation::refused);
     Map<String, String> login = new HashMap<>();
@@ -89,10 +96,13 @@ record DatabaseLocation(
     settings.requireNoOthers();
     if (!SCHEMA.matcher(schema).matches()) {
       throw refused(
-          "\"%s\" is not a schema of its own, of small letters, digits and _".formatted(schema));
+          "\"%s\" cannot be used as the schema. A schema name has up to 63 lowercase letters, digits and underscores, does not start with a digit or pg_, and is not \"public\""
+              .formatted(schema));
     }
     if (session.compareTo(SHORTEST_SESSION) < 0) {
-      throw refused("its session-timeout is shorter than 2s");
+      throw refused(
+          "a session-timeout of %s is shorter than the minimum of %s"
+              .formatted(Durations.format(session), Durations.format(SHORTEST_SESSION)));
     }
     List<Server> servers =
         servers(
@@ -102,16 +112,21 @@ record DatabaseLocation(
         given(parts.group(3))
             .map(LocationSettings::decode)
             .or(() -> given(section.get("dbname")))
-            .orElseThrow(() -> refused("it names no database"));
+            .orElseThrow(() -> refused("the database name is missing"));
     return new DatabaseLocation(
         text, servers, database, service, Map.copyOf(login), schema, session, connect);
   }
 
-  /** Returns the driver's name for a setting of psql. Refuses to pass over one for TLS. */
+  /**
+   * Returns the driver's name for a psql setting. An unsupported TLS setting is an error, because
+   * ignoring it could weaken security.
+   */
   private static Optional<String> loginSetting(String key) {
     Optional<String> name = LOGIN.stream().filter(key.replace("_", "")::equalsIgnoreCase).findAny();
     if (name.isEmpty() && key.startsWith("ssl")) {
-      throw refused("the driver lacks the setting \"%s\" of its service".formatted(key));
+      throw refused(
+          "its service uses the setting \"%s\", which the JDBC driver does not support"
+              .formatted(key));
     }
     return name;
   }
@@ -124,14 +139,15 @@ record DatabaseLocation(
       String port = address.matches() ? address.group("port") : "";
       port = given(port).orElse(ports[all.size() % ports.length]);
       if (!address.matches() || !port.matches("[1-9]\\d{0,4}") || Integer.parseInt(port) > 65_535) {
-        throw refused("it names no server as HOST or HOST:PORT, nor by ?service=NAME");
+        throw refused(
+            "the server address is missing or malformed (use HOST, HOST:PORT or ?service=NAME)");
       }
       all.add(new Server(address.group("host").replaceAll("[\\[\\]]", ""), port));
     }
     return all;
   }
 
-  /** Returns the address of the database on one server, for the driver. */
+  /** Returns the JDBC URL of the database on one server. */
   String url(Server server) {
     return (server.host().contains(":")
             ? "jdbc:postgresql://[%s]:%s/%s"
@@ -140,7 +156,10 @@ record DatabaseLocation(
             server.host(), server.port(), URLEncoder.encode(database, StandardCharsets.UTF_8));
   }
 
-  /** Reads the password for one server anew, since it may have been changed. */
+  /**
+   * Returns the password for one server. The files are read each time, because the password may
+   * have changed.
+   */
   Optional<String> password(Server server) {
     return service
         .flatMap(it -> given(it.read().get("password")))
@@ -154,7 +173,7 @@ record DatabaseLocation(
 
   private static InvalidRequestException refused(String reason) {
     return new InvalidRequestException(
-        "The location of the store cannot be used: %s. Write it like postgresql://user@db.example.org:5432/agents?schema=team."
+        "The store location is not valid: %s. A valid location looks like postgresql://user@db.example.org:5432/agents?schema=team."
             .formatted(reason));
   }
 

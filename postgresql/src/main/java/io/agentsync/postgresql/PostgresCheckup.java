@@ -6,7 +6,10 @@ import java.sql.SQLException;
 import java.util.List;
 import java.util.Objects;
 
-/** Checks a database for {@code sync-diag doctor}, and creates nothing. */
+/**
+ * The checks that {@code sync-diag doctor} runs on a PostgreSQL store. They create nothing in the
+ * database.
+ */
 record PostgresCheckup(Database database, Schema schema) {
 
   private static final String MISSING_RIGHTS =
@@ -38,7 +41,7 @@ record PostgresCheckup(Database database, Schema schema) {
       """;
 
   private static final String RUN_SCRIPT =
-      "let the owner of the tables, or else of the database, run what sync-diag doctor --sql prints";
+      "have the owner of the tables (or of the database, if there are no tables yet) run the script that sync-diag doctor --sql prints";
 
   List<Check> run() {
     Check server =
@@ -47,7 +50,7 @@ record PostgresCheckup(Database database, Schema schema) {
             connection ->
                 Check.ok(
                     "server",
-                    "PostgreSQL %s answers, without a pooler"
+                    "connected directly to PostgreSQL %s"
                         .formatted(
                             text(
                                 connection,
@@ -84,14 +87,14 @@ record PostgresCheckup(Database database, Schema schema) {
     String version =
         text(connection, "SELECT version FROM pg_stat_ssl WHERE pid = pg_backend_pid()");
     if (!version.isEmpty()) {
-      return Check.ok("tls", "the connection is encrypted by " + version);
+      return Check.ok("tls", "the connection is encrypted with " + version);
     }
     return connection.is("SELECT inet_client_addr() = inet_server_addr()")
-        ? Check.ok("tls", "not used, on the machine of the server")
+        ? Check.ok("tls", "not used, but the server is on this machine")
         : Check.warning(
             "tls",
-            "records cross the network as plain text",
-            "turn ssl on in the server, and add sslmode=verify-full to the location");
+            "the connection is not encrypted",
+            "enable ssl on the server, and add sslmode=verify-full to the store location");
   }
 
   private Check tables(DatabaseConnection connection) throws SQLException {
@@ -100,7 +103,7 @@ record PostgresCheckup(Database database, Schema schema) {
       return Check.ok("schema", name + " has no tables yet");
     }
     String found =
-        "%s has version %s, and %s of records"
+        "%s is at format version %s and holds %s of records"
             .formatted(
                 name,
                 Schema.VERSION,
@@ -108,45 +111,56 @@ record PostgresCheckup(Database database, Schema schema) {
     return connection.is("SELECT current_setting('autovacuum')::boolean")
         ? Check.ok("schema", found)
         : Check.warning(
-            "schema", found + "; what a cleanup deletes is not freed", "turn autovacuum on");
+            "schema",
+            found + ", but autovacuum is off, so cleanups do not free any space",
+            "turn autovacuum on");
   }
 
   private Check rights(DatabaseConnection connection) throws SQLException {
     String user = database.location.user();
     if (connection.is("SELECT current_setting('is_superuser')::boolean")) {
       return Check.warning(
-          "rights", user + " is a superuser", "give the agents a role of their own");
+          "rights",
+          user + " is a superuser",
+          "create a separate, unprivileged role for the agents");
     }
     if (!schema.exists(connection)) {
       return connection.is(MAY_CREATE, database.location.schema())
-          ? Check.ok("rights", user + " may create the tables")
-          : Check.problem("rights", user + " may not create the tables", RUN_SCRIPT);
+          ? Check.ok("rights", user + " can create the tables")
+          : Check.problem("rights", user + " is not allowed to create the tables", RUN_SCRIPT);
     }
     String missing = String.join(", ", connection.query(MISSING_RIGHTS, row -> row.getString(1)));
     return missing.isEmpty()
-        ? Check.ok("rights", user + " may use all tables")
-        : Check.problem("rights", user + " lacks rights such as " + missing, RUN_SCRIPT);
+        ? Check.ok("rights", user + " has all the required privileges")
+        : Check.problem(
+            "rights", user + " is missing privileges, including " + missing, RUN_SCRIPT);
   }
 
   private static Check connections(DatabaseConnection connection) throws SQLException {
     int processes = Math.max(0, Integer.parseInt(text(connection, FREE_CONNECTIONS)) / 2);
-    String found = "enough for %s more processes, with two each".formatted(processes);
+    String found =
+        "there is room for %s more %s (each needs two connections)"
+            .formatted(processes, processes == 1 ? "process" : "processes");
     return processes >= 5
         ? Check.ok("connections", found)
-        : Check.warning("connections", found, "raise max_connections, or the limit of the role");
+        : Check.warning(
+            "connections", found, "raise max_connections or the role's connection limit");
   }
 
   private static Check durability(DatabaseConnection connection) throws SQLException {
     if (!connection.is("SELECT current_setting('fsync')::boolean")) {
-      return Check.warning("durability", "a power cut may take back outcomes", "turn fsync on");
+      return Check.warning(
+          "durability",
+          "fsync is off, so a power failure can lose recent outcomes",
+          "turn fsync on");
     }
     return connection.run(
             "SELECT FROM pg_stat_replication WHERE current_setting('synchronous_standby_names') = ''")
         ? Check.warning(
             "durability",
-            "a failover to an asynchronous replica may take back outcomes",
-            "name a replica in synchronous_standby_names")
-        : Check.ok("durability", "records are on the disk before they are read");
+            "a failover to an asynchronous replica can lose recent outcomes",
+            "add a replica to synchronous_standby_names")
+        : Check.ok("durability", "records are flushed to disk before they become visible");
   }
 
   private static Check notifications(DatabaseConnection connection) throws SQLException {
@@ -154,10 +168,10 @@ record PostgresCheckup(Database database, Schema schema) {
     boolean arrived = !connection.notifications(Database.SHORT.toNanos()).isEmpty();
     connection.run("UNLISTEN agent_sync_doctor");
     return arrived
-        ? Check.ok("notifications", "a notification arrived")
+        ? Check.ok("notifications", "a test notification arrived")
         : Check.warning(
             "notifications",
-            "none arrived: agents go on up to a second late",
-            "connect without a proxy");
+            "a test notification did not arrive, so waits may end up to a second late",
+            "connect to the server directly, without a proxy");
   }
 }

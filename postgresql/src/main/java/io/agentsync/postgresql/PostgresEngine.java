@@ -4,10 +4,20 @@ import io.agentsync.journal.JournalEngine;
 import io.agentsync.journal.JournalStore;
 import io.agentsync.model.Durability;
 
-/** Opens stores in PostgreSQL; found by {@link java.util.ServiceLoader}. */
+/**
+ * The engine for stores in PostgreSQL, which agents on several machines can share.
+ *
+ * <p>Applications do not call this class. Put the module on the class path, where {@link
+ * java.util.ServiceLoader} finds it, and open a location such as {@code
+ * postgresql://user@db.example.org/agents?schema=team}. The first agent creates the tables. The
+ * engine needs PostgreSQL 14 or later, and two direct connections for each process.
+ *
+ * <p>The password is read from the service file, {@code PGPASSWORD} or {@code ~/.pgpass}. A
+ * location that contains a password is rejected.
+ */
 public final class PostgresEngine implements JournalEngine {
 
-  /** For {@link java.util.ServiceLoader}. */
+  /** Creates the engine. {@link java.util.ServiceLoader} calls this constructor. */
   public PostgresEngine() {}
 
   @Override
@@ -15,7 +25,15 @@ public final class PostgresEngine implements JournalEngine {
     return "postgresql";
   }
 
-  /** Ignores {@code durability}: each append is committed, which is {@link Durability#POWER}. */
+  /**
+   * Opens the store at a PostgreSQL location. The connection is made on first use.
+   *
+   * <p>The {@code durability} argument is ignored. Every append is committed, so the store always
+   * provides {@link Durability#POWER}.
+   *
+   * @throws io.agentsync.model.InvalidRequestException if the location is not valid or contains a
+   *     password
+   */
   @Override
   public JournalStore open(String location, Durability durability) {
     return PostgresStore.open(DatabaseLocation.parse(location, System.getenv()));

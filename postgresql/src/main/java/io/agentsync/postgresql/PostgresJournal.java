@@ -16,15 +16,17 @@ import org.jspecify.annotations.Nullable;
 /** A journal as rows of the table {@code records}: one row for each append. */
 final class PostgresJournal implements Journal {
 
-  /** Also a slow network carries that much within {@link Database#SHORT}. */
+  /** Limits one read to what even a slow network can deliver within {@link Database#SHORT}. */
   private static final long READ_BYTES = 128 << 10;
 
-  /** Fits into the buffer of a socket, so that a suspended process holds up no commit. */
+  /** Small enough for the socket buffer, so that a suspended process cannot hold up a commit. */
   private static final long BYTES_AFTER_APPEND = 8 << 10;
 
   private static final String APPEND = "SELECT append_records(?, ?, ?, ?, ?, ?);";
 
-  /** Begins with the token of the row that was read last, which a failover may have taken back. */
+  /**
+   * Also returns the token of the last row already read, to detect a failover that lost that row.
+   */
   private static final String READ =
       """
       SELECT archived IS NULL, length, start, token, CASE WHEN start >= ? THEN lines END
@@ -93,7 +95,7 @@ final class PostgresJournal implements Journal {
   @Override
   public List<Entry> read() {
     long known = position;
-    // A waiting process reads once a second, and this question costs the server less than a fetch.
+    // A waiting process polls once a second, and this query costs the server less than a fetch.
     boolean unchanged = idle && store.call(connection -> connection.run(UNCHANGED, id, known));
     if (!unchanged && (current || !reachedEnd)) {
       fetch();
@@ -124,7 +126,7 @@ final class PostgresJournal implements Journal {
               try {
                 return connection.query(APPEND_AND_READ, PostgresJournal::rows, values);
               } finally {
-                // The next attempt looks for the token first.
+                // A retry must first check whether this attempt's token was written.
                 values[4] = true;
               }
             }));
@@ -226,11 +228,11 @@ final class PostgresJournal implements Journal {
 
   @Override
   public void sync() {
-    // The server shows only what it has flushed.
+    // The server makes a record visible only after flushing it.
   }
 
   @Override
   public void close() {
-    // It holds nothing in the server.
+    // A journal holds no resources on the server.
   }
 }

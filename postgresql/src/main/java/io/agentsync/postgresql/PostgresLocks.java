@@ -10,8 +10,9 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * The locks of a store, as advisory locks on the link that also does the guarded writes. So a
- * process that has lost a lock with its connection cannot write under it.
+ * Implements the store's locks as advisory locks. They are held on the same connection that
+ * performs the writes they guard, so a process that loses the connection, and with it the lock,
+ * cannot complete those writes.
  */
 final class PostgresLocks {
 
@@ -22,7 +23,7 @@ final class PostgresLocks {
   private final Database database;
   private final int store;
 
-  /** Belongs to the thread of the database. */
+  /** Accessed only on the database thread. */
   private final Map<String, Held> held = new HashMap<>();
 
   PostgresLocks(Database database) {
@@ -38,12 +39,12 @@ final class PostgresLocks {
         if (Duration.ofNanos(System.nanoTime() - start).compareTo(maxWait) >= 0) {
           throw new StoreBusyException(
               database.location.text(),
-              "is locked for a %s by another process or thread. Try again.".formatted(purpose));
+              "another process or thread holds the %s lock. Try again".formatted(purpose));
         }
         Threads.pause(PAUSE_NANOS);
       }
     } catch (StoreUnreachableException e) {
-      // The attempt may succeed after all.
+      // The attempt may still succeed after this caller has given up.
       unlock(purpose, owner);
       throw e;
     }
@@ -72,7 +73,9 @@ final class PostgresLocks {
         });
   }
 
-  /** Returns whether a lock was taken on an earlier link, and so is no longer held. */
+  /**
+   * Returns whether any lock was taken on an earlier connection, and is therefore no longer held.
+   */
   boolean anyLost(DatabaseConnection connection) {
     return held.values().stream().anyMatch(lock -> lock.connection() != connection);
   }

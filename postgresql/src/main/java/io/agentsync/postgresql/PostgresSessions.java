@@ -21,12 +21,16 @@ import java.util.concurrent.ConcurrentSkipListMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps the sessions of this process, and judges those of others.
+ * Maintains the sessions of this process, and decides whether the sessions of other processes are
+ * alive. This is how the engine proves that a process has died.
  *
- * <p>A session is ALIVE while the {@link ReconnectingLivenessConnection} of its process is
- * connected. A lost connection proves nothing, since a restart of the server ends them all. It is
- * DEAD once its process is gone from this machine, or has given no sign for its timeout ({@code
- * expire} in the schema). A process that comes back after that goes on in a new session.
+ * <p>A session is ALIVE while its process's {@link ReconnectingLivenessConnection} is connected. A
+ * lost connection alone proves nothing, because a server restart drops every connection, so the
+ * session is UNKNOWN at first. It becomes DEAD when an observer on the same machine sees that the
+ * process is gone, or when the process has sent no sign of life for the session timeout (see {@code
+ * expire} in {@code schema.sql}).
+ *
+ * <p>DEAD is final. A process that reconnects after being declared dead continues in a new session.
  */
 final class PostgresSessions {
 
@@ -53,13 +57,13 @@ final class PostgresSessions {
   private final Duration timeout;
   private final Set<Own> own = ConcurrentHashMap.newKeySet();
 
-  /** What an outage has held up. It is tried again with each sign of life. */
+  /** Work that an outage has delayed. It is retried with each sign of life. */
   private final Set<Database.Work<?>> unfinished = ConcurrentHashMap.newKeySet();
 
   private volatile @Nullable DatabaseConnection signedOn;
   private @Nullable DatabaseConnection renewedOn;
 
-  /** Until then, no observer can declare a session of this process dead. */
+  /** Until this time, no observer can declare a session of this process dead. */
   private volatile long safeUntil = System.nanoTime();
 
   PostgresSessions(Database database) {
@@ -88,13 +92,17 @@ final class PostgresSessions {
     return notifications;
   }
 
-  /** Replaces the sessions that have expired, if any can have; returns whether it had to look. */
+  /**
+   * Replaces any sessions that have expired. Returns false if none can have expired, in which case
+   * the server is not asked.
+   */
   boolean renew(DatabaseConnection connection) throws SQLException {
     long start = System.nanoTime();
     if (own.isEmpty() || (start - safeUntil < 0 && connection == renewedOn)) {
       return false;
     }
-    // First the sign, which waits for an observer that is about to judge.
+    // Send the sign of life first. It blocks while an observer is about to declare this process
+    // dead.
     connection.run(SIGN, liveness.process);
     for (Own session : own) {
       if (!connection.is("SELECT NOT dead FROM session WHERE id = ?", session.id)) {
@@ -119,7 +127,10 @@ final class PostgresSessions {
     return session;
   }
 
-  /** Returns one session, or else all. Records the deaths that it can prove, which are for ever. */
+  /**
+   * Returns the given session, or all sessions. Any death that can be proven is recorded
+   * permanently.
+   */
   List<SessionInfo> read(DatabaseConnection connection, Optional<String> only) throws SQLException {
     List<SessionInfo> all = new ArrayList<>();
     for (Found found : find(connection, only)) {
@@ -153,7 +164,7 @@ final class PostgresSessions {
     return !database.hasJustFailed() && connection.run("SELECT expire(?)", found.id());
   }
 
-  /** A session of this process. Only the thread of the database changes its id. */
+  /** A session of this process. Only the database thread changes its ID. */
   private final class Own implements Session {
     private final SessionDescription description;
     private final SortedMap<Integer, byte[]> notes = new ConcurrentSkipListMap<>();
@@ -161,7 +172,7 @@ final class PostgresSessions {
         connection -> write(connection, id(), new TreeMap<>(notes));
     private volatile String id = "";
 
-    /** Stays the same while an insertion is repeated. */
+    /** The next session ID. It stays the same while an insert is being retried. */
     private String next = "";
 
     Own(SessionDescription description) {
@@ -237,7 +248,10 @@ final class PostgresSessions {
       }
     }
 
-    /** Neither a heartbeat nor an exit waits long for the server. */
+    /**
+     * Tries briefly and otherwise defers the work, so that an outage cannot block a heartbeat or an
+     * exit.
+     */
     private void nowOrLater(Database.Work<?> now, Database.Work<?> later) {
       try {
         database.call(Database.SHORT, now);

@@ -29,7 +29,10 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** A store in a schema. All that a process opens at one location share its two connections. */
+/**
+ * A store in one PostgreSQL schema. All stores that a process opens at the same location share two
+ * connections.
+ */
 final class PostgresStore implements JournalStore, StoreCheckup {
 
   private static final Map<DatabaseLocation, Shared> OPEN = new HashMap<>();
@@ -63,7 +66,9 @@ final class PostgresStore implements JournalStore, StoreCheckup {
       ON CONFLICT (kind, run, name) DO UPDATE SET bytes = excluded.bytes
       """;
 
-  /** The archived journals of a name beyond 64 MiB, except for the newest. */
+  /**
+   * Selects the archived journals of a name that exceed the 64 MiB limit, but never the newest one.
+   */
   private static final String TOO_MANY =
       "SELECT id FROM (SELECT id, length, sum(length) OVER (ORDER BY number DESC) FROM journal"
           + NAMED
@@ -117,7 +122,7 @@ final class PostgresStore implements JournalStore, StoreCheckup {
     shared.database.send(work);
   }
 
-  /** Creates the store and replaces expired sessions first. */
+  /** Runs a write, after creating the tables and replacing expired sessions if necessary. */
   <T> T write(Work<T> work) {
     return call(
         connection -> {
@@ -127,7 +132,7 @@ final class PostgresStore implements JournalStore, StoreCheckup {
         });
   }
 
-  /** Finds nothing in a store that has not been created. */
+  /** Runs a query, or returns an empty list if the store has not been created. */
   private <T> List<T> find(Work<List<T>> work) {
     return call(connection -> shared.schema.exists(connection) ? work.run(connection) : List.of());
   }
@@ -144,7 +149,9 @@ final class PostgresStore implements JournalStore, StoreCheckup {
                 : connection.query(sql, row -> true, values);
     if (find(guarded).contains(false)) {
       throw new StoreUnreachableException(
-          location(), "has lost a connection, and a lock with it. Try again", null);
+          location(),
+          "the connection was lost, which released a lock that this operation needs. Try again",
+          null);
     }
   }
 
@@ -314,8 +321,8 @@ final class PostgresStore implements JournalStore, StoreCheckup {
     long id = row.getLong("id");
     Space space = space(row.getString("kind"), row.getString("run"));
     String place = "history/" + space.journal(row.getString("name"));
-    Runnable dateAnew = () -> change("UPDATE journal SET archived = now() WHERE id = ?", id);
-    return new OldJournal(space, place, time(row, "archived"), () -> delete(id), dateAnew);
+    Runnable resetDate = () -> change("UPDATE journal SET archived = now() WHERE id = ?", id);
+    return new OldJournal(space, place, time(row, "archived"), () -> delete(id), resetDate);
   }
 
   private static Instant time(ResultSet row, String column) throws SQLException {

@@ -9,12 +9,16 @@ import java.net.SocketTimeoutException;
 import javax.net.SocketFactory;
 
 /**
- * Makes sockets on which a read with a timeout of 1 ms ends at once. The driver makes such a read
- * after each notification, before it passes that on. Public only for the driver.
+ * Creates sockets on which a read with a 1 ms timeout returns immediately. The JDBC driver performs
+ * such a read after each notification, before delivering it, which would otherwise delay every
+ * notification.
+ *
+ * <p>This class is public only so that the driver can instantiate it. Applications should not use
+ * it.
  */
 public final class QuickSockets extends SocketFactory {
 
-  /** For the driver. */
+  /** Creates the factory. The JDBC driver calls this constructor. */
   public QuickSockets() {}
 
   @Override

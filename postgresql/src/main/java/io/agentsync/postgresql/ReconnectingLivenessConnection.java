@@ -23,19 +23,22 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The link by which a process is alive and can be notified. It holds the advisory lock of the
- * process, gives signs of life, listens, and comes back after an outage.
+ * The connection that shows that this process is alive, and on which it receives notifications. It
+ * holds the process's advisory lock and sends signs of life. When its {@link DatabaseConnection}
+ * fails, it keeps opening new ones until the outage is over.
  *
- * <p>PostgreSQL may wake all listeners of a database for each notification. So while others notify
- * very often, a process that has been idle all the while does not listen. Its agents then notice an
- * outcome within a second.
+ * <p>PostgreSQL may wake every listener in a database for each notification. While other processes
+ * are sending many notifications, an idle process therefore stops listening, and its agents notice
+ * outcomes by polling once a second.
  */
 final class ReconnectingLivenessConnection implements Runnable {
 
   private static final Logger LOG = LoggerFactory.getLogger(ReconnectingLivenessConnection.class);
   private static final long RETRY_NANOS = Duration.ofMillis(500).toNanos();
 
+  /** A store is busy when notifications average less than this far apart (20 per second). */
   private static final long OFTEN_NANOS = Duration.ofMillis(50).toNanos();
+
   private static final Pattern SESSION = Pattern.compile("([0-9a-z]{1,13})-[0-9]{1,19}");
 
   final long process = Database.newKey();
@@ -52,9 +55,10 @@ final class ReconnectingLivenessConnection implements Runnable {
   private volatile boolean closed;
 
   /**
-   * Creates a lifeline that is not connected.
+   * Creates an instance that is not connected yet.
    *
-   * @param sign gives a sign of life, and returns how many notifications the store has had
+   * @param sign sends a sign of life, and returns the total number of notifications sent in the
+   *     store
    */
   ReconnectingLivenessConnection(Database database, Database.Work<Long> sign) {
     this.database = database;
@@ -62,7 +66,10 @@ final class ReconnectingLivenessConnection implements Runnable {
     this.interval = database.location.sessionTimeout().dividedBy(3);
   }
 
-  /** Returns an id that names the channel of this process. Connects at the first call. */
+  /**
+   * Returns a new session ID, which also identifies this process's notification channel. The first
+   * call connects.
+   */
   String newSession() throws SQLException {
     if (connection == null) {
       connect();
@@ -91,11 +98,15 @@ final class ReconnectingLivenessConnection implements Runnable {
         serve(open);
       } catch (SQLException | RuntimeException | OutOfMemoryError e) {
         if (!closed && !failure.equals(e.toString())) {
-          LOG.info("has no lifeline to {}; tries again: {}", database.location, e.toString());
+          LOG.info(
+              "Lost the liveness connection to {}. Reconnecting. Cause: {}",
+              database.location,
+              Objects.requireNonNullElse(e.getMessage(), e.toString()));
         }
         failure = e.toString();
         database.noteFailure();
-        // The other link may work, as when the server allows no further one.
+        // The main connection may still work, for example when the server has run out of
+        // connections.
         database.sendIfIdle(sign);
         Threads.pause(closed ? 0 : RETRY_NANOS);
       }
@@ -118,7 +129,7 @@ final class ReconnectingLivenessConnection implements Runnable {
         if (listening != (!noisy || activeAt - noisySince >= 0)) {
           listening = !listening;
           open.run((listening ? "LISTEN" : "UNLISTEN") + " agent_sync_" + name);
-          // Its notification may have come too early.
+          // The notification for the last append may have been sent before LISTEN took effect.
           Optional.ofNullable(written).ifPresent(this::deliver);
         }
         if (listening) {
@@ -136,7 +147,7 @@ final class ReconnectingLivenessConnection implements Runnable {
     notifiers.forEach(notifier -> notifier.changed(journal));
   }
 
-  /** Notes that this process appends to a journal, and so may be notified soon. */
+  /** Records that this process is appending to a journal, and may therefore be notified soon. */
   void expect(JournalName journal) {
     written = journal;
     activeAt = System.nanoTime();

@@ -9,7 +9,7 @@ import java.sql.SQLException;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** Finds and creates the tables of a store. Only the thread of the {@link Database} uses it. */
+/** Finds and creates the tables of a store. Used only on the {@link Database} thread. */
 final class Schema {
 
   static final int VERSION = 1;
@@ -35,7 +35,7 @@ final class Schema {
     this.name = quoted(location.schema());
   }
 
-  /** Asks the catalog, in which missing rights do not look like missing tables. */
+  /** Checks the system catalog, so that missing privileges are not mistaken for missing tables. */
   boolean exists(DatabaseConnection connection) throws SQLException {
     if (foundOn == connection) {
       return true;
@@ -54,7 +54,7 @@ final class Schema {
     if (version != VERSION) {
       throw new StoreException(
           location.text(),
-          "has tables of version %s, and this agent-sync knows version %s. Upgrade agent-sync"
+          "the store has format version %s, but this release of agent-sync supports only version %s. Upgrade agent-sync"
               .formatted(version, VERSION),
           null);
     }
@@ -67,7 +67,7 @@ final class Schema {
     if (exists(connection)) {
       return;
     }
-    // Even with IF NOT EXISTS, creating a schema needs a right that its owner may lack.
+    // Even with IF NOT EXISTS, creating a schema needs a privilege that its owner may lack.
     boolean there = connection.run("SELECT FROM pg_namespace WHERE nspname = ?", location.schema());
     try {
       connection.run(
@@ -82,8 +82,8 @@ final class Schema {
   }
 
   /**
-   * Returns a script that creates the tables if necessary, and gives the user of the location its
-   * rights.
+   * Returns a script that creates the tables if necessary, and grants the location's user the
+   * privileges that an agent needs.
    */
   String script() {
     return """

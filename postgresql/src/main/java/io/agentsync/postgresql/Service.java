@@ -11,8 +11,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A section of psql's service file. The driver has a reader for that, but it refuses many settings
- * of psql, and logs the lines that it refuses, passwords included.
+ * A section of psql's service file. The driver has its own parser, but it rejects many psql
+ * settings and logs the rejected lines, including passwords.
  */
 record Service(Path file, String name) {
 
@@ -23,12 +23,12 @@ record Service(Path file, String name) {
     return new Service(file.isEmpty() ? Path.of(home, ".pg_service.conf") : Path.of(file), name);
   }
 
-  /** Reads its settings. As for psql, the first value of each counts. */
+  /** Reads the settings in this section. As in psql, the first value of each setting wins. */
   Map<String, String> read() {
     List<String> lines = lines();
     int heading = lines.indexOf("[" + name + "]");
     if (heading < 0) {
-      throw refused("it has no section of that name");
+      throw refused("the file has no section with that name");
     }
     Map<String, String> settings = new HashMap<>();
     for (int i = heading + 1; i < lines.size() && !lines.get(i).startsWith("["); i++) {
@@ -37,7 +37,9 @@ record Service(Path file, String name) {
         settings.putIfAbsent(
             line.substring(0, line.indexOf('=')), line.substring(line.indexOf('=') + 1));
       } else if (!line.isEmpty() && !line.startsWith("#")) {
-        throw refused("line %s is not NAME=VALUE without blanks".formatted(i + 1));
+        throw refused(
+            "line %s must have the form NAME=VALUE, with no spaces around the equals sign"
+                .formatted(i + 1));
       }
     }
     return settings;
@@ -51,13 +53,13 @@ record Service(Path file, String name) {
           .map(String::strip)
           .toList();
     } catch (IOException e) {
-      throw refused(Files.exists(file) ? "it cannot be read" : "it does not exist");
+      throw refused(Files.exists(file) ? "the file is not readable" : "the file does not exist");
     }
   }
 
   private InvalidRequestException refused(String reason) {
     return new InvalidRequestException(
-        "The service \"%s\" cannot be taken from %s: %s. Correct that, or name another file in PGSERVICEFILE."
+        "Cannot read the service \"%s\" from %s: %s. Fix the file, or set PGSERVICEFILE to a different one."
             .formatted(name, file, reason));
   }
 }

@@ -4,7 +4,7 @@ CREATE TABLE store_format (
 );
 INSERT INTO store_format VALUES (1);
 
--- Ids are random, so that none is used twice after a failover. Outside of runs, run is ''.
+-- IDs are random, so that none is reused after a failover. Outside a run, the run column is ''.
 CREATE TABLE journal (
   id bigint PRIMARY KEY,
   number bigint GENERATED ALWAYS AS IDENTITY,
@@ -18,7 +18,7 @@ CREATE TABLE journal (
 CREATE UNIQUE INDEX ON journal (kind, run, name) WHERE archived IS NULL;
 CREATE INDEX ON journal (kind, run, name) WHERE archived IS NOT NULL;
 
--- The records of one append, each with a line feed. start counts the bytes before them.
+-- One row per append. Each record ends with a line feed; start is the byte offset in the journal.
 CREATE TABLE records (
   journal bigint,
   start bigint,
@@ -35,7 +35,7 @@ CREATE TABLE tombstone (
   PRIMARY KEY (kind, run, name)
 );
 
--- process is the key of the advisory lock that a process holds while it is connected.
+-- The process column is the key of the advisory lock that a process holds while it is connected.
 CREATE TABLE session (
   id text PRIMARY KEY,
   process bigint NOT NULL,
@@ -51,7 +51,7 @@ CREATE TABLE note (
   PRIMARY KEY (session, slot)
 ) WITH (fillfactor = 50);
 
--- Unlogged, and so empty after a crash or a failover.
+-- This table is unlogged, so it is empty after a crash or a failover.
 CREATE UNLOGGED TABLE sign_of_life (
   process bigint PRIMARY KEY,
   seen timestamptz NOT NULL DEFAULT now()
@@ -59,8 +59,8 @@ CREATE UNLOGGED TABLE sign_of_life (
 
 CREATE SEQUENCE notifications;
 
--- Appends, unless an earlier attempt with the same token has, or the records that the caller read
--- last are gone. The lock of the journal's row orders appends.
+-- Appends records, unless an earlier attempt with the same token succeeded or the last records that
+-- the caller read are gone. The lock on the journal's row serializes appends.
 CREATE FUNCTION append_records(
   target bigint, last_start bigint, last_token bigint, new_token bigint, again boolean, new_lines bytea
 ) RETURNS VOID LANGUAGE plpgsql AS $$
@@ -82,9 +82,10 @@ CREATE FUNCTION is_connected(process bigint) RETURNS boolean LANGUAGE sql AS $$
     THEN NOT pg_advisory_unlock_shared(process) ELSE true END
 $$;
 
--- Declares a session dead if its process is not connected, and has given no sign for its timeout.
--- After a restart or a failover that counts from 30 s after the first look: for so long, a JVM keeps
--- the old address of a name. The lock of the sign's row orders this with a process that comes back.
+-- Declares a session dead if its process is disconnected and has been silent for its timeout.
+-- After a restart or a failover, the timeout starts 30 seconds after the first check, because a JVM
+-- caches DNS lookups for that long. The lock on the sign_of_life row prevents a race with a process
+-- that is reconnecting.
 CREATE FUNCTION expire(target text) RETURNS VOID LANGUAGE plpgsql AS $$
 DECLARE
   last_seen timestamptz;

@@ -70,10 +70,10 @@ class DatabaseLocationTest {
 
   @ParameterizedTest
   @CsvSource({
-    "db,no database",
-    "/agents,no server",
-    "db:99999/agents,no server",
-    "db/agents/more,another form",
+    "db,database name is missing",
+    "/agents,server address is missing or malformed",
+    "db:99999/agents,server address is missing or malformed",
+    "db/agents/more,not a well-formed",
     "db/agents?schema=Team,Team",
     "db/agents?schema=public,public",
     "db/agents?shema=team,shema",

@@ -146,7 +146,7 @@ class NamespacesTest {
 
       assertThatThrownBy(() -> sync.meet("p", "far", BOTH, large))
           .isInstanceOf(StoreException.class)
-          .hasMessageContaining("Make room on the disk");
+          .hasMessageContaining("Free some disk space");
 
       Files.delete(disk.resolve("filler"));
       assertThat(List.of(sync.meet("p", "far", BOTH, large), wait.get()))

@@ -71,7 +71,7 @@ class ServerFailureTest {
     }
   }
 
-  /** Leaves the session of a process that lives, but has been out of reach for its timeout. */
+  /** Leaves the session of a process that is running, but has been unreachable for its timeout. */
   private String silentSession() {
     try (JournalStore store = open(location)) {
       return store.openSession(new ManualTime().now()).id();
@@ -269,9 +269,9 @@ class ServerFailureTest {
   void theTimeThatAProcessTakesItselfIsNoSilenceOfTheServer() {
     Database database = new Database(DatabaseLocation.parse(apart(location), Map.of()));
     Database.Work<Boolean> slowToBegin =
-        link -> {
+        connection -> {
           Threads.pause(Duration.ofSeconds(4).toNanos());
-          return link.is("SELECT true");
+          return connection.is("SELECT true");
         };
     try {
       assertThat(database.call(Duration.ofSeconds(2), slowToBegin)).isTrue();

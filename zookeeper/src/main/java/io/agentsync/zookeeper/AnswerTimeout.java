@@ -4,11 +4,11 @@ import java.time.Duration;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Limits how long a request waits for an answer. The limit counts from the beginning of an outage,
- * not from each request: requests made late in a long outage fail almost at once.
+ * Limits how long a request waits for a response. The timeout runs from the start of an outage
+ * rather than from each request, so requests made late in a long outage fail almost immediately.
  *
- * <p>The short limit is one second. It is for callers that try again by themselves, and for
- * notifications, on which all waits of the process depend.
+ * <p>The short timeout is one second. It is for callers that do their own retrying, and for
+ * notifications, which all waits in the process depend on.
  */
 final class AnswerTimeout {
 
@@ -19,7 +19,7 @@ final class AnswerTimeout {
   private final long nanos;
   private final boolean shortened;
 
-  /** The beginning of the present outage by {@link System#nanoTime}; 0 if there is none. */
+  /** When the current outage began, in {@link System#nanoTime} units, or 0 if there is none. */
   private final AtomicLong outageStart;
 
   AnswerTimeout(Duration timeout) {
@@ -32,18 +32,18 @@ final class AnswerTimeout {
     this.outageStart = outageStart;
   }
 
-  /** Returns the short limit for the same outages. */
+  /** Returns the short timeout, which shares this one's record of outages. */
   AnswerTimeout shortened() {
     return new AnswerTimeout(nanos, true, outageStart);
   }
 
-  /** Ends an outage: an answer or a connection is there. */
+  /** Ends the outage, because a response has arrived or a connection has been made. */
   void answered() {
     outageStart.set(0);
   }
 
   /**
-   * Begins an outage, unless there is one.
+   * Starts an outage, unless one is already in progress.
    *
    * @param start when the unanswered request began, by {@link System#nanoTime}
    */
@@ -51,7 +51,10 @@ final class AnswerTimeout {
     outageStart.compareAndSet(0, start == 0 ? 1 : start);
   }
 
-  /** Returns how many nanoseconds a request may still wait; always some, even in an outage. */
+  /**
+   * Returns how many more nanoseconds a request may wait. The result is positive even during an
+   * outage.
+   */
   long nanosLeft(long start) {
     return Math.max(nanosUntilEnd(start), shortened ? MIN_SHORT_NANOS : MIN_NANOS);
   }

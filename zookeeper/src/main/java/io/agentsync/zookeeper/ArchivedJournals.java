@@ -29,7 +29,7 @@ import org.apache.zookeeper.Op;
  */
 final class ArchivedJournals {
 
-  /** History is in the memory of the servers, so each name has a limit. */
+  /** The servers keep all history in memory, so each name has a size limit. */
   private static final long MAX_BYTES_PER_NAME = 16L * 1024 * 1024;
 
   private final EnsembleClient client;
@@ -71,7 +71,7 @@ final class ArchivedJournals {
   void remove(Journal journal, byte[] tombstone) {
     if (journal instanceof ZooKeeperJournal current) {
       while (current.isCurrent() && !tryRemove(current, tombstone)) {
-        // A parent did not exist, or the tombstone came or went: the next attempt takes that in.
+        // A parent was missing, or the tombstone was created or deleted concurrently. Retry.
       }
       deleteOverLimit(current.name());
     }
@@ -104,7 +104,10 @@ final class ArchivedJournals {
     }
   }
 
-  /** Shows the newest archived journals of a name in order, without those being deleted. */
+  /**
+   * Passes the newest archived journals of a name to the reader in order, skipping any that are
+   * being deleted.
+   */
   void history(JournalName name, int newest, Consumer<Journal> reader) {
     List<Removal> all = List.copyOf(removals(name).values());
     for (Removal removal : OldJournal.newest(newest, all)) {
@@ -137,8 +140,8 @@ final class ArchivedJournals {
   }
 
   /**
-   * Deletes an archived journal, its entry in the history last: if this process dies in between,
-   * the next cleanup finishes the deletion.
+   * Deletes an archived journal. Its history entry goes last, so that the next cleanup can finish
+   * the job if this process dies partway through.
    */
   void delete(JournalName name, String historyPath, Removal removal) {
     String journal = paths.journals(name) + "/" + removal.token();

@@ -21,8 +21,8 @@ import org.apache.zookeeper.client.ZKClientConfig;
 import org.apache.zookeeper.data.ACL;
 
 /**
- * The settings of ZooKeeper's client for TLS and SASL, from system properties and a file. Only the
- * file may also contain a name and password for digest authentication; they are never shown.
+ * The ZooKeeper client's TLS and SASL settings, from system properties and a configuration file.
+ * Digest credentials can come only from the file, and are never displayed.
  */
 final class ClientSettings {
 
@@ -34,7 +34,7 @@ final class ClientSettings {
 
   private static final String OUR_PREFIX = "agentsync.";
 
-  /** The answer to {@link Znodes#MAX_READS} reads of the longest records fits into it. */
+  /** Large enough for the response to {@link Znodes#MAX_READS} reads of maximum-size records. */
   private static final int MAX_ANSWER_BYTES = 48 * 1024 * 1024;
 
   private final ZKClientConfig config;
@@ -47,7 +47,10 @@ final class ClientSettings {
     this.file = file;
   }
 
-  /** Loads the file that the location names, or else {@link #VARIABLE}; without one, no file. */
+  /**
+   * Loads the file named by the location or, failing that, by {@link #VARIABLE}. The file is
+   * optional.
+   */
   static ClientSettings load(EnsembleLocation location, Map<String, String> environment) {
     Optional<Path> file =
         location
@@ -69,7 +72,8 @@ final class ClientSettings {
       } else if (!name.equals(DIGEST) || properties.getProperty(name).isBlank()) {
         throw new StoreException(
             file.orElseThrow().toString(),
-            "\"%s\" is unknown or empty. Write %s=NAME:PASSWORD".formatted(name, DIGEST),
+            "the property \"%s\" is unknown or has no value. Give the credentials as %s=NAME:PASSWORD"
+                .formatted(name, DIGEST),
             null);
       }
     }
@@ -91,23 +95,26 @@ final class ClientSettings {
     return digest.isPresent();
   }
 
-  /** Returns where the credentials are, or how to name their file; for messages. */
+  /** Returns the configuration file's path for use in messages, or says how to specify one. */
   String source() {
-    return file.map(Path::toString).orElse("the file that " + VARIABLE + " or config= names");
+    return file.map(Path::toString).orElse("the file named by " + VARIABLE + " or config=");
   }
 
-  /** Returns where the credentials are that a client logs in with; for messages. */
+  /** Returns the source of the client's login credentials, for use in messages. */
   String loginSource() {
     return hasDigest()
         ? source()
-        : "section \"%s\" of the JAAS file; for an ensemble without logins, set zookeeper.sasl.client=false"
+        : "section \"%s\" of the JAAS file, or set zookeeper.sasl.client=false if the ensemble does not use authentication"
             .formatted(
                 config.getProperty(
                     ZKClientConfig.LOGIN_CONTEXT_NAME_KEY,
                     ZKClientConfig.LOGIN_CONTEXT_NAME_KEY_DEFAULT));
   }
 
-  /** Returns the access rights of new znodes: with a digest, only clients with the same one. */
+  /**
+   * Returns the ACL for new znodes. With a digest, only clients that have the same digest get
+   * access.
+   */
   List<ACL> acl() {
     return hasDigest() ? ZooDefs.Ids.CREATOR_ALL_ACL : ZooDefs.Ids.OPEN_ACL_UNSAFE;
   }
@@ -133,7 +140,8 @@ final class ClientSettings {
       return Path.of(name);
     } catch (InvalidPathException e) {
       throw new InvalidRequestException(
-          "%s names no file: %s. Correct it.".formatted(VARIABLE, e.getReason()));
+          "%s is not a valid file path: %s. Correct or unset the variable."
+              .formatted(VARIABLE, e.getReason()));
     }
   }
 
@@ -145,14 +153,15 @@ final class ClientSettings {
     } catch (NoSuchFileException e) {
       throw new StoreException(
           file.toString(),
-          "the file with the settings of ZooKeeper's client does not exist. Create it, or correct "
+          "the ZooKeeper client configuration file does not exist. Create it, or correct the path in "
               + VARIABLE
               + " or config=",
           e);
     } catch (IOException | IllegalArgumentException e) {
       throw new StoreException(
           file.toString(),
-          "cannot be read as settings of ZooKeeper's client: " + e.getMessage(),
+          "cannot read the ZooKeeper client configuration (%s). Check that it is a readable properties file in UTF-8"
+              .formatted(e.getMessage()),
           e);
     }
   }

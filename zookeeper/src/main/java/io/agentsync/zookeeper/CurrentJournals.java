@@ -66,7 +66,7 @@ final class CurrentJournals {
       if (absentSession != null && absentSession != client.sessionId()) {
         throw new StoreUnreachableException(
             client.addressOf(paths.currentJournal(name)),
-            "the session of this process expired before it could create the journal. Try again",
+            "the ZooKeeper session expired before this process could create the journal. Try again",
             null);
       }
       createUnlessExists(name);

@@ -1,10 +1,12 @@
 package io.agentsync.zookeeper;
 
 import io.agentsync.model.Check;
+import io.agentsync.model.Durations;
 import io.agentsync.model.StoreException;
 import io.agentsync.zookeeper.EnsembleClient.UnansweredException;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -18,7 +20,10 @@ import org.apache.zookeeper.Watcher.Event.EventType;
 import org.apache.zookeeper.common.X509Exception.SSLContextException;
 import org.apache.zookeeper.data.Stat;
 
-/** Checks whether agents can use a store: its servers, a session, the namespace, and a write. */
+/**
+ * The checks that {@code sync-diag doctor} runs on a ZooKeeper store: the servers, a session, the
+ * namespace and a test write.
+ */
 record EnsembleCheckup(
     EnsembleLocation location, ClientSettings settings, Znodes znodes, ZnodePaths paths) {
 
@@ -38,8 +43,8 @@ record EnsembleCheckup(
       return List.of(
           Check.problem(
               "tls",
-              "cannot be set up: " + rootMessage(e),
-              "see the key store and trust store in " + settings.source()));
+              "TLS cannot be set up: " + rootMessage(e),
+              "check the key store and trust store settings in " + settings.source()));
     }
     try {
       checks.add(checkSession());
@@ -50,7 +55,7 @@ record EnsembleCheckup(
               e.reason(),
               znodes.client().refused()
                   ? remedyForRefusal()
-                  : "start the servers, then look again"));
+                  : "start the servers, then run sync-diag doctor again"));
       return checks;
     }
     try {
@@ -64,7 +69,7 @@ record EnsembleCheckup(
   }
 
   private static String remedyForRefusal() {
-    return "correct the credentials of this client, then look again";
+    return "correct this client's credentials, then run sync-diag doctor again";
   }
 
   static String rootMessage(Throwable failure) {
@@ -85,13 +90,13 @@ record EnsembleCheckup(
   private Check checkSession() {
     Duration requested = location.sessionTimeout();
     Duration granted = znodes.client().sessionTimeout();
-    String found = "a session ends after %s of silence".formatted(seconds(granted));
+    String found = "the session timeout is " + format(granted);
     return granted.equals(requested)
         ? Check.ok(SESSION, found)
         : Check.warning(
             SESSION,
-            found + ", though %s was asked for".formatted(seconds(requested)),
-            "name a session-timeout that the servers allow, or set minSessionTimeout and maxSessionTimeout there");
+            found + ", although %s was requested".formatted(format(requested)),
+            "choose a session-timeout that the servers allow, or change minSessionTimeout and maxSessionTimeout on the servers");
   }
 
   private Optional<String> longestExistingPath() {
@@ -108,14 +113,17 @@ record EnsembleCheckup(
       return Check.problem(
           NAMESPACE,
           root + " does not exist",
-          "check its name; the first agent that uses it creates it");
+          "check the path for a typo; if it is correct, the first agent will create it");
     }
     return znodes.read(paths.settings()).isPresent()
         ? Check.ok(NAMESPACE, root + " is a store")
-        : Check.ok(NAMESPACE, root + " exists; no store yet, the first agent creates it");
+        : Check.ok(NAMESPACE, root + " exists, and the first agent will create a store in it");
   }
 
-  /** Writes a record of the longest size to an ephemeral znode, and compares the clocks by it. */
+  /**
+   * Writes a maximum-size record to an ephemeral znode, and uses its timestamp to compare the
+   * clocks.
+   */
   private List<Check> checkWriting(String parent) {
     EnsembleClient client = znodes.client();
     String path = (parent.equals("/") ? "" : parent) + "/checkup-" + Znodes.newToken();
@@ -132,8 +140,7 @@ record EnsembleCheckup(
       Check writing =
           Check.ok(
               WRITING,
-              "below %s works, with a record of the longest size; it took %d ms"
-                  .formatted(parent, took.toMillis()));
+              "wrote a maximum-size record under %s in %s".formatted(parent, format(took)));
       Check clock = checkClock(Instant.ofEpochMilli(stat.getCtime()), before, before.plus(took));
       Check notifications = checkNotifications(watches, created);
       znodes.delete(path);
@@ -143,18 +150,21 @@ record EnsembleCheckup(
       return List.of(
           Check.problem(
               WRITING,
-              "the connection was lost over a record of %d KiB".formatted(record.length / 1024),
-              "see that jute.maxbuffer of the servers is not below its default of 1 MiB"));
+              "the connection was lost while writing a %d KiB record"
+                  .formatted(record.length / 1024),
+              "make sure that jute.maxbuffer on the servers is at least the default of 1 MiB"));
     } catch (KeeperException e) {
       return List.of(
           Check.problem(
               WRITING,
               client.failure(parent, e).reason(),
-              "agents need to create and delete nodes below " + parent));
+              "allow the agents to create and delete znodes under " + parent));
     }
   }
 
-  /** Watches for the creation of a znode; returns the name of the watches that the server has. */
+  /**
+   * Watches for the creation of a znode, and returns the kind of watch that the server supports.
+   */
   private String watch(String path, CompletableFuture<Boolean> created) throws KeeperException {
     EnsembleClient client = znodes.client();
     Watcher watcher =
@@ -180,12 +190,12 @@ record EnsembleCheckup(
       throws KeeperException {
     try {
       EnsembleClient.await(created, () -> location.connectTimeout().toNanos());
-      return Check.ok(NOTIFICATIONS, "arrive, by " + watches);
+      return Check.ok(NOTIFICATIONS, "a test notification arrived, using " + watches);
     } catch (TimeoutException e) {
       return Check.warning(
           NOTIFICATIONS,
-          "do not arrive, so agents notice the arrival of others a second later",
-          "see watchManagerName of the servers, and what is between them and this machine");
+          "a test notification did not arrive, so waits may end up to a second late",
+          "check watchManagerName on the servers, and any proxy between them and this machine");
     }
   }
 
@@ -196,21 +206,16 @@ record EnsembleCheckup(
     } else if (server.isAfter(after)) {
       difference = Duration.between(after, server);
     }
-    String found = "differs from the one here by %s".formatted(seconds(difference));
+    String found = "the server's clock differs from this machine's by " + format(difference);
     return difference.compareTo(MAX_CLOCK_DIFFERENCE) > 0
         ? Check.warning(
             CLOCK,
             found,
-            "synchronize the clocks (NTP), so that times in reports can be compared; outcomes do not depend on them")
+            "synchronize the clocks with NTP so that the times in reports are comparable (outcomes are not affected)")
         : Check.ok(CLOCK, found);
   }
 
-  private static String seconds(Duration time) {
-    if (time.toMillis() < 1000) {
-      return time.toMillis() + " ms";
-    }
-    return time.toMillis() % 1000 == 0
-        ? time.toSeconds() + " s"
-        : "%.1f s".formatted(time.toMillis() / 1000.0);
+  private static String format(Duration time) {
+    return Durations.format(time.truncatedTo(ChronoUnit.MILLIS));
   }
 }

@@ -16,7 +16,7 @@ import org.apache.zookeeper.ZooKeeper;
 import org.apache.zookeeper.data.ACL;
 import org.jspecify.annotations.Nullable;
 
-/** Sends the requests of one store to its ensemble, and waits for the answers. */
+/** Sends a store's requests to its ensemble and waits for the responses. */
 final class EnsembleClient implements AutoCloseable {
 
   private final EnsembleLocation location;
@@ -44,12 +44,15 @@ final class EnsembleClient implements AutoCloseable {
     this.timeout = timeout;
   }
 
-  /** The connection was lost before an answer came: the request may or may not have been done. */
+  /**
+   * The connection was lost before the response arrived, so the request may or may not have been
+   * applied.
+   */
   static final class UnansweredException extends Exception {
     private static final long serialVersionUID = 1L;
 
     UnansweredException(@Nullable Throwable cause) {
-      super("The connection was lost before an answer came.", cause);
+      super("The connection was lost before the server responded.", cause);
     }
   }
 
@@ -58,7 +61,7 @@ final class EnsembleClient implements AutoCloseable {
     return new EnsembleClient(location, settings, connection, timeout.shortened());
   }
 
-  /** Runs a listener whenever a connection is made, also after each loss. */
+  /** Adds a listener that runs on every connection and reconnection. */
   void addConnectionListener(Runnable listener) {
     connection.addListener(listener);
   }
@@ -72,12 +75,12 @@ final class EnsembleClient implements AutoCloseable {
     return location.connectString() + path;
   }
 
-  /** Returns the access rights of new znodes in the namespace. */
+  /** Returns the ACL for new znodes in the namespace. */
   List<ACL> acl() {
     return settings.acl();
   }
 
-  /** Returns the access rights of a new znode. Those above the namespace are open to all. */
+  /** Returns the ACL for a new znode. Znodes above the namespace are open to everyone. */
   List<ACL> acl(String path) {
     String root = location.root();
     return path.equals(root) || path.startsWith(root + "/")
@@ -85,7 +88,7 @@ final class EnsembleClient implements AutoCloseable {
         : ZooDefs.Ids.OPEN_ACL_UNSAFE;
   }
 
-  /** Returns the id of the present ZooKeeper session; it changes when the old one has expired. */
+  /** Returns the ID of the current ZooKeeper session. It changes after a session expires. */
   long sessionId() {
     return connected(System.nanoTime()).getSessionId();
   }
@@ -106,8 +109,8 @@ final class EnsembleClient implements AutoCloseable {
   }
 
   /**
-   * Sends a request, again after each lost connection. Only for reads, and for changes that may be
-   * done twice.
+   * Sends a request, and retries it after each lost connection. Use it only for reads and
+   * idempotent changes.
    *
    * @throws KeeperException if the ensemble refuses the request
    * @throws StoreUnreachableException if no answer comes in time
@@ -134,7 +137,7 @@ final class EnsembleClient implements AutoCloseable {
   <T> T callOnce(ZnodeRequest<T> request, long start) throws KeeperException, UnansweredException {
     ZooKeeper client = connected(start);
     try {
-      // Also an answer that comes too late for its caller ends the outage.
+      // A response ends the outage even if it comes too late for its caller.
       return await(request.send(client).thenApply(this::answered), () -> timeout.nanosLeft(start));
     } catch (KeeperException e) {
       connection.dropIfDisconnected(client);
@@ -153,7 +156,8 @@ final class EnsembleClient implements AutoCloseable {
   /**
    * Sends a request without waiting for the answer.
    *
-   * @param callback gets the answer or the failure; without a connection, the failure at once
+   * @param callback receives the response or the failure, which is immediate if there is no
+   *     connection
    */
   @SuppressWarnings("FutureReturnValueIgnored") // The callback gets the failure.
   <T> void callAsync(ZnodeRequest<T> request, BiConsumer<T, Throwable> callback) {
@@ -200,7 +204,7 @@ final class EnsembleClient implements AutoCloseable {
     ZooKeeper client = connection.awaitClient(() -> timeout.nanosLeft(start));
     if (client == null) {
       if (refused()) {
-        // The servers answer, so the next login gets all of its time.
+        // The servers are responding, so the next login gets the full timeout.
         timeout.answered();
       } else {
         timeout.unanswered(start);
@@ -218,7 +222,7 @@ final class EnsembleClient implements AutoCloseable {
     if (refused()) {
       return new StoreException(
           location.toString(),
-          "the ensemble refused our credentials; asked: %s. They are in %s"
+          "the ensemble rejected the credentials (tried %s). Check %s"
               .formatted(hosts, settings.loginSource()),
           null);
     }
@@ -226,18 +230,18 @@ final class EnsembleClient implements AutoCloseable {
     if (failure != null) {
       return new StoreUnreachableException(
           location.toString(),
-          "ZooKeeper's client cannot start: %s. See its settings in %s"
+          "the ZooKeeper client cannot start (%s). Check its settings in %s"
               .formatted(EnsembleCheckup.rootMessage(failure), settings.source()),
           failure);
     }
     return new StoreUnreachableException(
         location.toString(),
-        "no server of the ensemble answers; tried: %s. See that they run and can be reached from here"
+        "no ZooKeeper server is responding (tried %s). Check that the servers are running and reachable"
             .formatted(hosts),
         cause);
   }
 
-  /** Returns whether an answer never came; else the ensemble has refused the request. */
+  /** Returns true if the connection failed, and false if the ensemble rejected the request. */
   static boolean isAboutConnection(KeeperException e) {
     return switch (e.code()) {
       case CONNECTIONLOSS, SESSIONEXPIRED, SESSIONMOVED, OPERATIONTIMEOUT, REQUESTTIMEOUT -> true;
@@ -249,16 +253,19 @@ final class EnsembleClient implements AutoCloseable {
     return switch (cause.code()) {
       case NOAUTH ->
           settings.hasDigest()
-              ? "the ensemble refused our credentials here: this node was created with another name and password than those in "
+              ? "access was denied because this znode was created with different credentials. Check agentsync.digest in "
                   + settings.source()
-              : "may be used only with the name and password that it was made with. Put them into "
+              : "access was denied because this znode requires the credentials that it was created with. Set agentsync.digest in "
                   + settings.source();
       case AUTHFAILED, SESSIONCLOSEDREQUIRESASLAUTH ->
-          "the ensemble refused our credentials. They are in " + settings.loginSource();
-      case NOTREADONLY -> "the server is read-only: its ensemble has lost its majority";
-      case QUOTAEXCEEDED -> "the ensemble's quota for this path is used up";
-      case UNIMPLEMENTED -> "the server does not know this request. Use ZooKeeper 3.6 or later";
-      default -> "the ensemble answered " + cause.code();
+          "the ensemble rejected the credentials. Check " + settings.loginSource();
+      case NOTREADONLY ->
+          "the server is read-only because the ensemble has lost its quorum. Start the other servers";
+      case QUOTAEXCEEDED ->
+          "the ZooKeeper quota for this path has been exceeded. Run sync-diag cleanup, or raise the quota";
+      case UNIMPLEMENTED -> "the server does not support this request. Use ZooKeeper 3.6 or later";
+      default ->
+          "the ensemble returned the error %s. Check the server logs".formatted(cause.code());
     };
   }
 }

@@ -20,11 +20,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The connection of a store to its ensemble. It is made on first use and restored by Curator;
- * callers wait here until it is there.
+ * A store's connection to its ensemble. It is opened on first use, and Curator restores it after a
+ * loss. Callers wait here until it is available.
  *
- * <p>A client ends for good if the ensemble refuses its credentials. After a pause, the next caller
- * makes a new one.
+ * <p>A ZooKeeper client stops permanently if the ensemble rejects its credentials. After a backoff
+ * period, the next caller creates a new client.
  */
 final class EnsembleConnection implements AutoCloseable {
 
@@ -58,7 +58,7 @@ final class EnsembleConnection implements AutoCloseable {
     this.settings = settings;
   }
 
-  /** Runs a listener whenever a connection is made, also after each loss. */
+  /** Adds a listener that runs on every connection and reconnection. */
   void addListener(Runnable listener) {
     listeners.add(listener);
   }
@@ -76,7 +76,10 @@ final class EnsembleConnection implements AutoCloseable {
     return refused;
   }
 
-  /** Returns why ZooKeeper's client cannot be made, such as for a wrong setting; null if it can. */
+  /**
+   * Returns the reason why the ZooKeeper client cannot be created, such as an invalid setting, or
+   * null if it can.
+   */
   @Nullable Exception failureToStart() {
     CuratorFramework present = curator;
     try {
@@ -155,7 +158,7 @@ final class EnsembleConnection implements AutoCloseable {
     }
   }
 
-  /** Returns the pause after a refusal: it grows while the clients before were refused too. */
+  /** Returns the backoff after a rejected login. It doubles with each consecutive rejection. */
   static Duration pauseAfter(Duration lastPause, Duration lifeOfClient) {
     Duration longer = lastPause.multipliedBy(2);
     if (longer.isZero() || lifeOfClient.compareTo(LONGEST_PAUSE) > 0) {
@@ -215,7 +218,7 @@ final class EnsembleConnection implements AutoCloseable {
     try {
       return from.getZookeeperClient().getZooKeeper();
     } catch (Exception e) {
-      LOG.debug("There is no client for {}", location, e);
+      LOG.debug("No ZooKeeper client is available for {}.", location, e);
       return null;
     }
   }
@@ -224,7 +227,8 @@ final class EnsembleConnection implements AutoCloseable {
     try {
       listener.run();
     } catch (StoreException e) {
-      LOG.warn("Work after a new connection to {} is postponed: {}", location, e.reason());
+      LOG.warn(
+          "Reconnected to {}, but recovery failed and will be retried: {}", location, e.reason());
     }
   }
 
@@ -236,9 +240,9 @@ final class EnsembleConnection implements AutoCloseable {
   }
 
   /**
-   * Notes if the client has ended because its login was refused. Only its state tells: the event
-   * also comes when the client finds no login, and goes on without one; after other refusals there
-   * is none.
+   * Records whether the client has stopped because its login was rejected. Only the client's state
+   * is reliable: the {@code AuthFailed} event also fires when the client finds no login
+   * configuration and continues without one, and some rejections fire no event.
    */
   private void noteRefusal() {
     lock.lock();

@@ -30,7 +30,7 @@ record EnsembleLocation(
 
   private static final String SYNTAX =
       "zookeeper://HOST[:PORT][,HOST[:PORT]…]/NAMESPACE, optionally followed by"
-          + " ?session-timeout=10s, connect-timeout=5s or config=FILE";
+          + " ?session-timeout=10s&connect-timeout=5s&config=FILE";
   private static final Pattern LOCATION =
       Pattern.compile("(?i:zookeeper)://([^/?]+)((?:/[^/?]+)+)/*(?:\\?(.*))?", Pattern.DOTALL);
   private static final Pattern HOST =
@@ -43,21 +43,21 @@ record EnsembleLocation(
   private static final String DEFAULT_PORT = "2181";
   private static final int MAX_PORT = 65535;
 
-  /** Parses a location, also one with blanks around its parts. */
+  /** Parses a location, ignoring spaces around its parts. */
   static EnsembleLocation parse(String text) {
     if (text.replaceFirst("\\?.*", "").contains("@")) {
       throw refused(
-          "it contains a name or password, which belong in the file that config= or %s names"
+          "it contains credentials, which belong in the file named by config= or %s"
               .formatted(ClientSettings.VARIABLE));
     }
     Matcher whole = LOCATION.matcher(text.strip());
     if (!whole.matches()) {
-      throw refused("it names no hosts, or no namespace");
+      throw refused("the host list or the namespace is missing");
     }
     List<String> hosts = Stream.of(whole.group(1).split(",", -1)).map(host -> host(host)).toList();
     String root = whole.group(2);
     if (!NAMESPACE.matcher(root).matches() || RESERVED.matcher(root).matches()) {
-      throw refused("\"%s\" cannot be a namespace".formatted(withoutValues(root.substring(1))));
+      throw refused("\"%s\" is not a valid namespace".formatted(withoutValues(root.substring(1))));
     }
     LocationSettings settings = new LocationSettings(whole.group(3), EnsembleLocation::refused);
     EnsembleLocation location =
@@ -87,13 +87,13 @@ record EnsembleLocation(
     Matcher named = HOST.matcher(host);
     if (!named.matches() || (named.group(2) != null && !isPort(named.group(2)))) {
       throw refused(
-          "\"%s\" is not a host with a port, such as h1:2181 or [::1]:2181"
+          "\"%s\" is not a valid server address, such as h1:2181 or [::1]:2181"
               .formatted(withoutValues(host)));
     }
     return named.group(2) == null ? host + ":" + DEFAULT_PORT : host;
   }
 
-  /** Cuts a text after its first colon or equals sign, since a password may follow. */
+  /** Truncates text after its first colon or equals sign, because a password may follow. */
   private static String withoutValues(String text) {
     return text.replaceFirst("(?s)([:=]).*", "$1…");
   }
@@ -103,10 +103,12 @@ record EnsembleLocation(
     return port > 0 && port <= MAX_PORT;
   }
 
-  /** Does not repeat the location: it may contain a password by mistake. */
+  /**
+   * Returns the error for an invalid location. It does not quote the location, which might contain
+   * a password.
+   */
   static InvalidRequestException refused(String reason) {
     return new InvalidRequestException(
-        "The location of the store in ZooKeeper is not valid: %s. Write it as %s."
-            .formatted(reason, SYNTAX));
+        "The store location is not valid: %s. The format is %s.".formatted(reason, SYNTAX));
   }
 }

@@ -11,9 +11,9 @@ import org.apache.zookeeper.KeeperException.NoNodeException;
 import org.apache.zookeeper.data.Stat;
 
 /**
- * Appends records to a journal, each exactly once, and reads a snapshot in the same trip. If the
- * connection is lost before the answer, the appender looks for the token of its znode, and creates
- * it again only if it is missing (J-6).
+ * Appends records to a journal exactly once, and reads a snapshot in the same round trip. If the
+ * connection is lost before the response, the appender searches for its znode's token, and creates
+ * the znode again only if the token is missing (J-6).
  *
  * @param journal the path of the journal
  * @param beforeAppend runs before records are sent
@@ -28,8 +28,8 @@ record JournalAppender(
   private static final int MAX_ATTEMPTS = 5;
 
   /**
-   * Appends record znodes one after the other: the client sends what it gets behind a loss on its
-   * next connection, where it would overtake what was lost.
+   * Appends record znodes one at a time. If they were pipelined, the client could send a later
+   * znode on its next connection, where it would overtake one that was lost.
    *
    * @param known how many znodes the journal is known to have; they are not searched for tokens
    * @return the journal after the append
@@ -105,7 +105,7 @@ record JournalAppender(
   private StoreUnreachableException unanswered(UnansweredException cause) {
     return new StoreUnreachableException(
         client.addressOf(journal),
-        "the connection was lost during an append, and no server answers since. The records may or may not have been written",
+        "the connection was lost during a write, and no server has responded since. The records may or may not have been written. Check that the servers are running and reachable",
         cause);
   }
 }

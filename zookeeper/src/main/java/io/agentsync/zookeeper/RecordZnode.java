@@ -8,8 +8,9 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * A new znode with records of a journal. Its data is a unique token, then a line feed and a record,
- * once or more. If the answer to its creation is lost, its token tells whether it was created.
+ * A new znode that holds journal records. Its data is a unique token followed by one or more
+ * records, each preceded by a line feed. If the response to the create request is lost, the token
+ * shows whether the znode was created.
  */
 final class RecordZnode {
 
@@ -48,7 +49,7 @@ final class RecordZnode {
       if (record.length > MAX_RECORD_BYTES) {
         throw new StoreException(
             journal,
-            "a record of %d bytes is longer than the limit of %d bytes. Shorten its payload or metadata"
+            "a record of %d bytes exceeds the limit of %d bytes. Reduce the size of its payload or metadata"
                 .formatted(record.length, MAX_RECORD_BYTES),
             null);
       }

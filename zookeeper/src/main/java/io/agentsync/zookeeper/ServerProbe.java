@@ -1,5 +1,6 @@
 package io.agentsync.zookeeper;
 
+import io.agentsync.model.Durations;
 import io.agentsync.zookeeper.ServersCheck.ServerStatus;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -22,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * Asks single servers for their state with the command {@code srvr}.
  *
  * <p>ZooKeeper's own {@code FourLetterWordMain} ignores TLS settings from a file, does not check
- * host names, and can wait for a TLS handshake for ever.
+ * host names, and can wait forever for a TLS handshake.
  */
 final class ServerProbe {
 
@@ -73,7 +74,7 @@ final class ServerProbe {
       byte[] answer = socket.getInputStream().readNBytes(MAX_ANSWER_BYTES);
       return ServerStatus.parse(host, new String(answer, StandardCharsets.UTF_8));
     } catch (SocketTimeoutException e) {
-      return ServerStatus.notZooKeeper(host, "no answer within %d ms".formatted(timeoutMillis));
+      return ServerStatus.notZooKeeper(host, noResponse());
     }
   }
 
@@ -89,18 +90,22 @@ final class ServerProbe {
     return socket;
   }
 
+  private String noResponse() {
+    return "no response within " + Durations.format(Duration.ofMillis(timeoutMillis));
+  }
+
   private String reason(Exception e) {
     if (e instanceof UnknownHostException) {
-      return "its name has no address";
+      return "unknown host";
     }
     if (e instanceof SocketTimeoutException) {
-      return "no answer within %d ms".formatted(timeoutMillis);
+      return noResponse();
     }
     if (e instanceof SSLException) {
-      return "TLS fails: " + e.getMessage();
+      return "TLS error: " + e.getMessage();
     }
     return e instanceof NoRouteToHostException
-        ? "there is no route to it"
+        ? "no route to host"
         : String.valueOf(e.getMessage());
   }
 }

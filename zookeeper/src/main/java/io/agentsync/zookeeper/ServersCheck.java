@@ -8,7 +8,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** Checks the named servers by their answers to {@code srvr}: each one, and the whole ensemble. */
+/** Checks each listed server, and the ensemble as a whole, from the responses to {@code srvr}. */
 record ServersCheck(List<ServerStatus> servers) {
 
   private static final String SERVER = "server";
@@ -50,7 +50,7 @@ record ServersCheck(List<ServerStatus> servers) {
       }
       return answer.contains("not currently serving")
           ? new ServerStatus(host, Kind.WITHOUT_MAJORITY, "", Optional.empty())
-          : notZooKeeper(host, answer.isEmpty() ? "no answer" : "an unknown answer");
+          : notZooKeeper(host, answer.isEmpty() ? "empty response" : "unrecognized response");
     }
 
     static ServerStatus notZooKeeper(String host, String reason) {
@@ -83,21 +83,23 @@ record ServersCheck(List<ServerStatus> servers) {
           Check.ok(
               SERVER,
               host
-                  + " is ZooKeeper; its version and mode are unknown, as \"srvr\" is not in its 4lw.commands.whitelist");
+                  + " is ZooKeeper, but its version and mode are unknown because \"srvr\" is not in its 4lw.commands.whitelist");
       case WITHOUT_MAJORITY ->
           missing(
-              host + " is ZooKeeper, but does not serve: it has no contact to a majority",
-              "start the other servers of %s, and see that they reach each other".formatted(host));
+              host + " is ZooKeeper, but is not serving requests because it cannot reach a quorum",
+              "start the other servers in the ensemble of %s, and check that they can reach each other"
+                  .formatted(host));
       case NOT_ZOOKEEPER ->
           missing(
-              "%s is reached, but does not answer as ZooKeeper does: %s"
+              "%s is reachable, but does not respond like a ZooKeeper server: %s"
                   .formatted(host, server.detail()),
-              "see that %s is the port for clients, and that both sides use TLS, or none"
+              "check that %s is the client port, and that TLS is enabled on both sides or on neither"
                   .formatted(host));
       case UNREACHABLE ->
           missing(
-              "%s is not reached: %s".formatted(host, server.detail()),
-              "see that the server at %s runs, and that no firewall is in between".formatted(host));
+              "%s is unreachable: %s".formatted(host, server.detail()),
+              "check that the server at %s is running, and that no firewall is blocking it"
+                  .formatted(host));
     };
   }
 
@@ -112,7 +114,7 @@ record ServersCheck(List<ServerStatus> servers) {
         ? Check.problem(
             SERVER,
             found,
-            "start the other servers: it has no contact to a majority, and cannot write")
+            "start the other servers, because this one cannot accept writes without a quorum")
         : Check.ok(SERVER, found);
   }
 
@@ -134,18 +136,25 @@ record ServersCheck(List<ServerStatus> servers) {
     if (leaders.size() > 1) {
       return Check.warning(
           ENSEMBLE,
-          "%s each lead: unless they are names of one server, they are different ensembles with different data"
+          "%s each claim to be the leader: either they are aliases of one server, or they belong to separate ensembles with different data"
               .formatted(
                   leaders.stream().map(ServerStatus::host).collect(Collectors.joining(", "))),
-          "name servers of one ensemble only, each once");
+          "list the servers of only one ensemble, and list each server once");
     }
     if (servers.stream().anyMatch(server -> server.hasMode("standalone"))) {
       return Check.warning(
           ENSEMBLE,
-          "a single server: while it is down no sync point completes, and its data is on one disk",
-          "use three servers, unless this is a trial");
+          "there is only a single server, so its data is not replicated and no sync point can complete while it is down",
+          "use three servers in production");
     }
     long serving = servers.stream().filter(server -> server.kind() == Kind.SERVING).count();
-    return Check.ok(ENSEMBLE, "%d of %d named servers serve".formatted(serving, servers.size()));
+    return Check.ok(
+        ENSEMBLE,
+        "%d of %d listed %s %s serving requests"
+            .formatted(
+                serving,
+                servers.size(),
+                servers.size() == 1 ? "server" : "servers",
+                serving == 1 ? "is" : "are"));
   }
 }

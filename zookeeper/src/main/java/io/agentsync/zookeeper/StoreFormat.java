@@ -65,7 +65,7 @@ final class StoreFormat {
     if (!format.equals(FORMAT)) {
       throw new StoreException(
           znodes.client().addressOf(paths.settings()),
-          "the store has the format \"%s\", but this version of agent-sync knows only \"%s\". Use the version that created the store, or another namespace"
+          "the store has the format \"%s\", but this release of agent-sync supports only \"%s\". Use the release that created the store, or a different namespace"
               .formatted(format.length() > 40 ? format.substring(0, 40) + "…" : format, FORMAT),
           null);
     }

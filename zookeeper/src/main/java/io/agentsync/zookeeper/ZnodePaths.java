@@ -8,8 +8,8 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * The paths of all znodes of a store. In their names, {@code /} in an id is written as {@code ,},
- * which no id contains.
+ * The paths of all znodes in a store. In znode names, a {@code /} in an ID is written as {@code ,},
+ * which IDs cannot contain.
  *
  * @param root the namespace
  */
@@ -55,7 +55,10 @@ record ZnodePaths(String root) {
     return session(id) + "/notes";
   }
 
-  /** Returns whether a text can be the id of a session. Ids come from records of any program. */
+  /**
+   * Returns whether the text is a valid session ID. IDs come from records, which any program may
+   * have written.
+   */
   static boolean isSessionId(String id) {
     return SESSION.matcher(id).matches();
   }
@@ -118,7 +121,7 @@ record ZnodePaths(String root) {
     return id.replace('/', ',');
   }
 
-  /** Returns the id in the name of a znode; empty if it is none. */
+  /** Returns the ID encoded in a znode name, or empty if the name is not a valid ID. */
   static Optional<String> decode(String znode) {
     return Optional.of(znode.replace(',', '/')).filter(Names::allowed);
   }

@@ -200,7 +200,10 @@ interface ZnodeRequest<T> {
     };
   }
 
-  /** Sends several reads at once. Each has its own result, and sees its own moment. */
+  /**
+   * Sends several reads in one request. Each has its own result, and they do not form an atomic
+   * snapshot.
+   */
   static ZnodeRequest<List<OpResult>> reads(List<Op> reads) {
     return client -> {
       Answer<List<OpResult>> answer = new Answer<>();

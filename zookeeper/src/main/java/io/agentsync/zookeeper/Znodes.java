@@ -21,7 +21,10 @@ import org.apache.zookeeper.OpResult;
 import org.apache.zookeeper.OpResult.GetChildrenResult;
 import org.apache.zookeeper.OpResult.GetDataResult;
 
-/** Reads, creates and deletes znodes. All of it may be done twice, so it survives lost answers. */
+/**
+ * Reads, creates and deletes znodes. Every operation is idempotent, so it can be retried after a
+ * lost response.
+ */
 record Znodes(EnsembleClient client) {
 
   /** How many znodes one request reads at most. */

@@ -111,7 +111,7 @@ final class ZooKeeperJournal implements Journal {
     return path;
   }
 
-  /** Returns the text that tells this journal from others of the same name. */
+  /** Returns the token that distinguishes this journal from others with the same name. */
   String token() {
     return path.substring(path.lastIndexOf('/') + 1);
   }
@@ -184,7 +184,9 @@ final class ZooKeeperJournal implements Journal {
           (created, failure) -> {
             if (failure != null) {
               LOG.info(
-                  "An optional record was not appended to {}: {}", place(), failure.toString());
+                  "An optional record could not be appended to {}: {}",
+                  place(),
+                  failure.getMessage());
             }
           });
     }
@@ -208,7 +210,7 @@ final class ZooKeeperJournal implements Journal {
 
   @Override
   public void sync() {
-    // All that an ensemble shows is on the disks of its majority.
+    // An ensemble makes a record visible only after a quorum has written it to disk.
   }
 
   @Override
@@ -226,7 +228,7 @@ final class ZooKeeperJournal implements Journal {
     if (next + znodes.size() > MAX_ZNODES) {
       throw new StoreException(
           place(),
-          "the journal is full: it has the limit of %d nodes. Abort this generation, and use another sync point"
+          "the journal has reached its limit of %d znodes. Abort this generation and use a different sync point"
               .formatted(MAX_ZNODES),
           null);
     }
@@ -255,7 +257,7 @@ final class ZooKeeperJournal implements Journal {
     }
     reachedEnd = next >= snapshot.end();
     int found = next - first;
-    // To request a missing znode costs little; to request one too few costs a trip.
+    // Requesting a missing znode is cheap, but requesting one too few costs a round trip.
     readAhead =
         Math.min(MAX_READ_AHEAD, Math.max(found + 1 + found / 4, readAhead * READ_AHEAD_DECAY));
     return incomplete ? List.of() : entries;

@@ -127,7 +127,10 @@ final class ZooKeeperLocks {
     } catch (KeeperException e) {
       throw client.failure(lock, e);
     } catch (UnansweredException e) {
-      LOG.debug("The next look at {} shows whether this process is in its queue", lock, e);
+      LOG.debug(
+          "The request to queue for the lock {} got no response. Checking the queue again.",
+          lock,
+          e);
     }
   }
 
@@ -138,7 +141,7 @@ final class ZooKeeperLocks {
       client.call(ZnodeRequest.exists(znode, event -> changed.complete(true)));
       EnsembleClient.await(changed, () -> deadline - System.nanoTime());
     } catch (NoNodeException | TimeoutException e) {
-      // The caller looks at the queue again, and at its deadline.
+      // The caller checks the queue and its deadline again.
     } catch (KeeperException e) {
       throw client.failure(znode, e);
     }
@@ -156,7 +159,7 @@ final class ZooKeeperLocks {
       unreleased.remove(token);
     } catch (StoreException e) {
       LOG.warn(
-          "{} is released when the connection is back, or when the session expires: {}",
+          "The lock {} will be released when the connection is restored or the session expires. It could not be released now: {}",
           lock,
           e.reason());
     }
@@ -190,7 +193,7 @@ final class ZooKeeperLocks {
             .orElse("another process");
     return new StoreBusyException(
         client.addressOf(lock),
-        "locked by %s. Try again; if it stays locked, look for a suspended process"
+        "the lock is held by %s. Try again, and if it is still held, check whether that process is suspended"
             .formatted(holder));
   }
 }

@@ -33,7 +33,7 @@ final class ZooKeeperNotifier extends QueuedNotifier {
 
   private static final Logger LOG = LoggerFactory.getLogger(ZooKeeperNotifier.class);
 
-  /** The name of a znode: kind, run if there is one, and id. None of them contains a {@code =}. */
+  /** The name of a znode: kind, run if there is one, and ID. None of them contains a {@code =}. */
   private static final Pattern ZNODE = Pattern.compile("([a-z]+)(?:=([^=]+))?==([^=]+)");
 
   private static final int MAX_WRITES = 256;
@@ -50,7 +50,7 @@ final class ZooKeeperNotifier extends QueuedNotifier {
 
   private volatile String watchedPath = "";
 
-  /** The id of the ZooKeeper session that has the watch; 0 if it failed. */
+  /** The ID of the ZooKeeper session that holds the watch, or 0 if setting the watch failed. */
   private volatile long watchedIn;
 
   private volatile boolean closed;
@@ -102,7 +102,7 @@ final class ZooKeeperNotifier extends QueuedNotifier {
           }
           if (failure != null) {
             watchedIn = 0;
-            LOG.info("{} has no persistent watch: {}", path, failure.toString());
+            LOG.info("A persistent watch could not be set on {}: {}", path, failure.getMessage());
           }
         });
   }

@@ -17,9 +17,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A session of this process in the store. It is alive as long as its ephemeral znode, which ends
- * with the ZooKeeper session of the process. After that it stays dead, and the process begins
- * another one with the same notes (R-2).
+ * A session of this process in the store. It is alive for as long as its ephemeral znode exists,
+ * which is until the process's ZooKeeper session ends. After that it stays dead, and the process
+ * starts a new session with the same notes (R-2).
  */
 final class ZooKeeperSession implements Session {
 
@@ -37,7 +37,7 @@ final class ZooKeeperSession implements Session {
   private final ReentrantLock lock = new ReentrantLock();
   private volatile String id = Znodes.newToken();
 
-  /** The id of the ZooKeeper session that keeps this one alive. */
+  /** The ID of the ZooKeeper session that keeps this one alive. */
   private volatile long zooKeeperSession;
 
   private boolean ended;
@@ -69,7 +69,7 @@ final class ZooKeeperSession implements Session {
   /**
    * Begins another session if this one has expired.
    *
-   * @param present the id of the present ZooKeeper session
+   * @param present the ID of the current ZooKeeper session
    */
   void renewIfExpired(long present) {
     if (present == zooKeeperSession) {
@@ -86,7 +86,8 @@ final class ZooKeeperSession implements Session {
         notes.copyTo(paths.sessionNotes(next));
         // The ensemble may not have noticed yet that the old ZooKeeper session is over.
         znodes.delete(paths.sessionAlive(expired));
-        LOG.warn("Session {} has expired in the ensemble; session {} replaces it", expired, next);
+        LOG.warn(
+            "Session {} expired in ZooKeeper and has been replaced by session {}.", expired, next);
       }
     } finally {
       lock.unlock();
@@ -130,7 +131,7 @@ final class ZooKeeperSession implements Session {
         }
       }
     } catch (NoNodeException e) {
-      LOG.debug("Session {} had expired before it was ended", id, e);
+      LOG.debug("Session {} had already expired when this process ended it.", id, e);
     } catch (KeeperException e) {
       throw client.failure(paths.session(id), e);
     } finally {
@@ -138,7 +139,7 @@ final class ZooKeeperSession implements Session {
     }
   }
 
-  /** Creates the znodes of a session; returns the id of the ZooKeeper session that did it. */
+  /** Creates the znodes of a session; returns the ID of the ZooKeeper session that did it. */
   private long create(String newId) {
     while (true) {
       long present = client.sessionId();
@@ -149,7 +150,7 @@ final class ZooKeeperSession implements Session {
             znodes.creation(paths.sessionNotifications(newId), new byte[0], CreateMode.PERSISTENT),
             znodes.creation(paths.sessionNotes(newId), new byte[0], CreateMode.PERSISTENT));
       } catch (NodeExistsException e) {
-        LOG.debug("Session {} was begun before the answer was lost", newId, e);
+        LOG.debug("Session {} was already created by a request whose response was lost.", newId, e);
       } catch (NoNodeException e) {
         znodes.createWithParents(paths.sessions());
         continue;

@@ -15,10 +15,13 @@ import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Begins sessions, and tells whether those of all processes are alive.
+ * Starts the sessions of this process, and decides whether the sessions of other processes are
+ * alive. This is how the engine proves that a process has died.
  *
- * <p>The znodes of a session are created in one transaction. If only the ephemeral one is gone, and
- * the session has not recorded its end, its process has expired.
+ * <p>All the znodes of a session are created in one transaction. One of them is ephemeral, so
+ * ZooKeeper deletes it when the process has been silent for the session timeout. A session that has
+ * lost its ephemeral znode but still has the others is therefore DEAD. A session that is closed
+ * cleanly deletes all its znodes and becomes UNKNOWN.
  */
 final class ZooKeeperSessions {
 
@@ -41,7 +44,7 @@ final class ZooKeeperSessions {
   /**
    * Replaces the expired sessions of this process.
    *
-   * @param present the id of the present ZooKeeper session
+   * @param present the ID of the current ZooKeeper session
    */
   void renewExpired(long present) {
     own.forEach(session -> session.renewIfExpired(present));
@@ -88,7 +91,7 @@ final class ZooKeeperSessions {
     if (description.ended().isPresent()) {
       return Life.DEAD;
     }
-    // The session may have begun only after the first look at its ephemeral znode.
+    // The session may have started after the first check of its ephemeral znode.
     if (isAlive(id)) {
       return Life.ALIVE;
     }

@@ -21,7 +21,10 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** A store in a namespace of a ZooKeeper ensemble. Passes each call on to the class for it. */
+/**
+ * A store in one namespace of a ZooKeeper ensemble. It delegates each call to the class responsible
+ * for it.
+ */
 final class ZooKeeperStore implements JournalStore, StoreCheckup {
 
   private final EnsembleLocation location;

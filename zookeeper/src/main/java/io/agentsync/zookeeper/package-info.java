@@ -1,9 +1,10 @@
 /**
- * The engine for agents on several machines. A store is part of the tree of an Apache ZooKeeper
- * ensemble; Apache Curator keeps the connection.
+ * The ZooKeeper engine, which lets agents on several machines share a store. Each store is a
+ * subtree of an Apache ZooKeeper ensemble, and Apache Curator maintains the connection. {@link
+ * io.agentsync.zookeeper.ZooKeeperEngine} explains how to use it.
  *
- * <p>{@code ZooKeeperStore} brings the parts together. All requests go through {@code
- * EnsembleClient}, and {@code ZnodePaths} lists all znodes.
+ * <p>{@code ZooKeeperStore} is the place to start reading. All requests go through {@code
+ * EnsembleClient}, and {@code ZnodePaths} defines the layout of the znodes.
  */
 @NullMarked
 package io.agentsync.zookeeper;

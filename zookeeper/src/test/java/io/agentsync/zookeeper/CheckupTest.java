@@ -53,9 +53,10 @@ class CheckupTest {
             "notifications",
             "server-clock");
     assertThat(named(found, "ensemble").found()).contains("a single server");
-    assertThat(named(found, "session").found()).isEqualTo("a session ends after 2 s of silence");
+    assertThat(named(found, "session").found()).isEqualTo("the session timeout is 2s");
     assertThat(named(found, "namespace").found()).endsWith("is a store");
-    assertThat(named(found, "notifications").found()).isEqualTo("arrive, by persistent watches");
+    assertThat(named(found, "notifications").found())
+        .isEqualTo("a test notification arrived, using persistent watches");
     assertThat(named(found, "server-clock").grade()).isEqualTo(Grade.OK);
   }
 
@@ -72,8 +73,7 @@ class CheckupTest {
   void aChangedSessionTimeoutIsAWarning() {
     Check session = named(check(TestEnsemble.freshLocation().replace("=2s", "=60s")), "session");
     assertThat(session.grade()).isEqualTo(Grade.WARNING);
-    assertThat(session.found())
-        .isEqualTo("a session ends after 4 s of silence, though 60 s was asked for");
+    assertThat(session.found()).isEqualTo("the session timeout is 4s, although 1m was requested");
   }
 
   @Test
@@ -83,9 +83,9 @@ class CheckupTest {
     List<Check> found = check("zookeeper://%s,%s/ns?connect-timeout=500ms".formatted(one, other));
     assertThat(found).extracting(Check::grade).containsOnly(Grade.PROBLEM);
     assertThat(found).extracting(Check::name).containsExactly("server", "server", "session");
-    assertThat(found.get(0).found()).startsWith(one + " is not reached");
-    assertThat(found.get(1).found()).startsWith(other + " is not reached");
-    assertThat(found.get(2).found()).contains("no server of the ensemble answers");
+    assertThat(found.get(0).found()).startsWith(one + " is unreachable");
+    assertThat(found.get(1).found()).startsWith(other + " is unreachable");
+    assertThat(found.get(2).found()).contains("no ZooKeeper server is responding");
   }
 
   @Test
@@ -96,7 +96,7 @@ class CheckupTest {
               "zookeeper://127.0.0.1:%d/ns?connect-timeout=300ms&session-timeout=2s"
                   .formatted(silent.getLocalPort()));
       assertThat(found.get(0).found())
-          .contains("is reached, but does not answer as ZooKeeper does", "within 300 ms");
+          .contains("is reachable, but does not respond like a ZooKeeper server", "within 300ms");
     }
   }
 

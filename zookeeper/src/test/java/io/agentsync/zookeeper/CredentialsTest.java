@@ -97,10 +97,10 @@ class CredentialsTest {
     }
 
     StoreException wrong = refusal(with(location, "others.conf", "agentsync.digest=team:" + OTHER));
-    assertThat(wrong.reason()).contains("the ensemble refused our credentials", "others.conf");
+    assertThat(wrong.reason()).contains("created with different credentials", "others.conf");
     assertThat(stackTraceOf(wrong)).doesNotContain(OTHER, SECRET);
     StoreException none = refusal(location);
-    assertThat(none.reason()).contains("only with the name and password", ClientSettings.VARIABLE);
+    assertThat(none.reason()).contains("requires the credentials", ClientSettings.VARIABLE);
   }
 
   @Test
@@ -132,7 +132,7 @@ class CredentialsTest {
         (ZooKeeperStore) open(with(location, "b", "agentsync.digest=team:" + OTHER))) {
       List<Check> found = store.checkUp();
       assertThat(found.get(found.size() - 1).found())
-          .contains("the ensemble refused our credentials here");
+          .contains("created with different credentials");
       assertThat(found.toString()).doesNotContain(SECRET, OTHER);
     }
   }
@@ -161,12 +161,12 @@ class CredentialsTest {
       StoreException wrong =
           refusal(with(location, "wrong", "zookeeper.sasl.clientconfig=Wrong", NO_FIPS));
       assertThat(wrong.getMessage())
-          .contains("the ensemble refused our credentials", "127.0.0.1:" + server.port())
+          .contains("the ensemble rejected the credentials", "127.0.0.1:" + server.port())
           .contains("section \"Wrong\" of the JAAS file")
-          .doesNotContain("no server");
+          .doesNotContain("no ZooKeeper server");
       assertThat(stackTraceOf(wrong)).doesNotContain(SECRET, OTHER);
       StoreException none = refusal(with(location, "none", "zookeeper.sasl.client=false"));
-      assertThat(none.reason()).contains("the ensemble refused our credentials");
+      assertThat(none.reason()).contains("the ensemble rejected the credentials");
     }
   }
 
@@ -177,7 +177,7 @@ class CredentialsTest {
     String location = TestEnsemble.freshLocation();
     try (JournalStore inFipsMode = open(location)) {
       assertThatThrownBy(inFipsMode::exists)
-          .hasMessageContainingAll("refused our credentials", "zookeeper.sasl.client=false");
+          .hasMessageContainingAll("rejected the credentials", "zookeeper.sasl.client=false");
     }
   }
 
@@ -186,7 +186,7 @@ class CredentialsTest {
     logins.put("Client", OTHER);
     try (ServerProcess server = serverWithLogins();
         JournalStore store = open(with(location(server), "ours", NO_FIPS))) {
-      assertThatThrownBy(store::exists).hasMessageContaining("refused our credentials");
+      assertThatThrownBy(store::exists).hasMessageContaining("rejected the credentials");
       logins.put("Client", SECRET);
 
       assertThat(Eventually.so(() -> !store.exists())).isTrue();

@@ -85,7 +85,7 @@ class EnsembleLocationTest {
   void whatIsNoHostIsRefusedWithTheCleanForm(String host) {
     assertThatThrownBy(() -> EnsembleLocation.parse("zookeeper://" + host + "/ns"))
         .isInstanceOf(InvalidRequestException.class)
-        .hasMessageContainingAll("is not a host with a port", "[::1]:2181");
+        .hasMessageContainingAll("is not a valid server address", "[::1]:2181");
   }
 
   @Test
@@ -94,7 +94,7 @@ class EnsembleLocationTest {
         .isEqualTo("/zookeeper-apps/team");
     for (String reserved : List.of("zookeeper", "zookeeper/quota")) {
       assertThatThrownBy(() -> EnsembleLocation.parse("zookeeper://h1/" + reserved))
-          .hasMessageContaining("\"%s\" cannot be a namespace".formatted(reserved));
+          .hasMessageContaining("\"%s\" is not a valid namespace".formatted(reserved));
     }
   }
 

@@ -5,7 +5,7 @@ import java.time.Duration;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 
-/** Waits for a condition, but not for ever. */
+/** Waits for a condition, but not forever. */
 final class Eventually {
 
   /** Long enough for several calls, each of which may wait ten seconds for a lost server. */

@@ -41,7 +41,7 @@ class ServersCheckTest {
             serves("c:1", "3.8.4", "follower"));
     assertThat(grades(found)).containsOnly(Grade.OK);
     assertThat(found.get(0).found()).isEqualTo("a:1 is ZooKeeper 3.9.5, leader");
-    assertThat(found.get(3).found()).isEqualTo("3 of 3 named servers serve");
+    assertThat(found.get(3).found()).isEqualTo("3 of 3 listed servers are serving requests");
   }
 
   @Test
@@ -50,14 +50,14 @@ class ServersCheckTest {
     assertThat(grades(check(serves("a:1", "3.9.5", "leader"), missing)))
         .containsExactly(Grade.OK, Grade.WARNING, Grade.OK);
     assertThat(grades(check(missing))).containsExactly(Grade.PROBLEM);
-    assertThat(check(missing).get(0).found()).isEqualTo("b:1 is not reached: Connection refused");
+    assertThat(check(missing).get(0).found()).isEqualTo("b:1 is unreachable: Connection refused");
   }
 
   @Test
   void aServerWithoutMajorityIsAProblem() {
     ServerStatus withoutMajority =
         ServerStatus.parse("a:1", "This ZooKeeper instance is not currently serving requests\n");
-    assertThat(check(withoutMajority).get(0).found()).contains("has no contact to a majority");
+    assertThat(check(withoutMajority).get(0).found()).contains("cannot reach a quorum");
     List<Check> readOnly = check(serves("a:1", "3.9.5", "read-only"));
     assertThat(readOnly.get(0).grade()).isEqualTo(Grade.PROBLEM);
   }
@@ -78,7 +78,7 @@ class ServersCheckTest {
     List<Check> found =
         check(serves("a:1", "3.9.5", "standalone"), serves("b:1", "3.9.5", "standalone"));
     assertThat(found.get(2).grade()).isEqualTo(Grade.WARNING);
-    assertThat(found.get(2).found()).startsWith("a:1, b:1 each lead");
+    assertThat(found.get(2).found()).startsWith("a:1, b:1 each claim to be the leader");
   }
 
   @Test
@@ -91,7 +91,7 @@ class ServersCheckTest {
   @Test
   void anUnknownAnswerIsNotFromZooKeeper() {
     assertThat(check(ServerStatus.parse("a:1", "HTTP/1.1 400 Bad Request")).get(0).found())
-        .contains("does not answer as ZooKeeper does");
-    assertThat(check(ServerStatus.parse("a:1", "")).get(0).found()).contains("no answer");
+        .contains("does not respond like a ZooKeeper server");
+    assertThat(check(ServerStatus.parse("a:1", "")).get(0).found()).contains("empty response");
   }
 }

@@ -102,7 +102,7 @@ class TlsTest {
         StoreException failure = catchThrowableOfType(StoreException.class, store::exists);
         assertThat(failure.reason()).contains("127.0.0.1:" + server.port());
         List<Check> found = store.checkUp();
-        assertThat(found.get(0).found()).contains("TLS fails");
+        assertThat(found.get(0).found()).contains("TLS error");
         assertThat(found.toString() + failure).doesNotContain(PASSWORD);
       }
       try (ZooKeeperStore store = (ZooKeeperStore) open(location(server, "missing.p12", "2s"))) {
