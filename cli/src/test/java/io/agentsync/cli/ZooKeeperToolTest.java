@@ -164,13 +164,13 @@ class ZooKeeperToolTest {
       Ran refused = run(location + "&config=" + wrong, call, "-v");
       assertThat(refused.code()).isEqualTo(4);
       assertThat(refused.out() + refused.err())
-          .contains("the ensemble refused our credentials")
+          .contains("created with different credentials")
           .doesNotContain("sesame");
       Ran allowed = run(location + "&config=" + ours, call, "-v");
       assertThat(allowed.code()).as(allowed.err()).isZero();
       assertThat(allowed.out() + allowed.err()).doesNotContain("sesame");
     }
-    assertThat(run(location, "list").err()).contains("only with the name and password");
+    assertThat(run(location, "list").err()).contains("requires the credentials");
   }
 
   @Test
