@@ -13,7 +13,7 @@
   <artifactId>agent-sync-spring-boot-starter</artifactId>
 
   <name>agent-sync spring boot starter</name>
-  <description>Agents as beans, health and metrics for applications with Spring Boot 3 or 4.</description>
+  <description>Runs agents as beans in Spring Boot 3 or 4, with a health indicator and metrics.</description>
 
   <dependencyManagement>
     <dependencies>
@@ -122,7 +122,7 @@
         <configuration>
           <annotationProcessorPaths combine.children="append">
             <path>
-              <!-- Describes the properties for IDEs. That of 3.2 takes no descriptions from records. -->
+              <!-- Describes the properties for IDEs. The 3.2 processor cannot read descriptions from records. -->
               <groupId>org.springframework.boot</groupId>
               <artifactId>spring-boot-configuration-processor</artifactId>
               <version>${spring-boot-4.version}</version>

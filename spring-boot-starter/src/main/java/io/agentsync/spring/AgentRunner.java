@@ -3,6 +3,7 @@ package io.agentsync.spring;
 import io.agentsync.SynchronizedAgent;
 import io.agentsync.SynchronizedAgentRegistry;
 import io.agentsync.model.AgentConflictException;
+import io.agentsync.model.Durations;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -17,10 +18,12 @@ import org.springframework.boot.context.event.ApplicationReadyEvent;
 import org.springframework.context.ApplicationListener;
 
 /**
- * Executes agents, each on its own thread, from when the application is ready until it stops. While
- * another process holds the name of an agent, as in a rolling deployment, that agent waits.
+ * Runs each agent bean on its own thread, from the time the application is ready until it stops. If
+ * another process holds an agent's name, as happens in a rolling deployment, that agent waits for
+ * the name to be released.
  *
- * <p>Stops them as a bean is destroyed and not earlier, since the last requests may wait for them.
+ * <p>The agents are stopped only when this bean is destroyed, because the last web requests may
+ * still be waiting for them.
  */
 final class AgentRunner implements ApplicationListener<ApplicationReadyEvent>, AutoCloseable {
 
@@ -40,7 +43,7 @@ final class AgentRunner implements ApplicationListener<ApplicationReadyEvent>, A
 
   @Override
   public void onApplicationEvent(ApplicationReadyEvent event) {
-    // The event of a child context arrives here, too.
+    // Events from child contexts also arrive here.
     if (!threads.isShutdown()) {
       agents.forEach(agent -> threads.execute(() -> execute(agent)));
       // An application that has nothing else to do ends with its last agent.
@@ -56,10 +59,10 @@ final class AgentRunner implements ApplicationListener<ApplicationReadyEvent>, A
       agent.execute();
     } catch (Throwable failure) {
       if (stopping) {
-        LOG.debug("agent {} was stopped", name, failure);
+        LOG.debug("Agent {} was stopped because the application is shutting down.", name, failure);
       } else {
         failures.put(name, failure.toString());
-        LOG.error("agent {} failed", name, failure);
+        LOG.error("Agent {} failed.", name, failure);
       }
     }
   }
@@ -67,11 +70,11 @@ final class AgentRunner implements ApplicationListener<ApplicationReadyEvent>, A
   private void noteRefusal(String name, AgentConflictException refusal) {
     AgentConflictException last = refusals.put(name, refusal);
     if (last == null || !last.since().equals(refusal.since())) {
-      LOG.info("agent {} waits until its name is free: {}", name, refusal.getMessage());
+      LOG.info("Agent {} is waiting for its name to be released: {}", name, refusal.getMessage());
     }
   }
 
-  /** Returns why agents do not run that should, by name. */
+  /** Returns the agents that should be running but are not, each with the reason. */
   Map<String, String> notRunning(SynchronizedAgentRegistry registry) {
     Map<String, String> reasons = new TreeMap<>(failures);
     refusals.forEach(
@@ -89,7 +92,9 @@ final class AgentRunner implements ApplicationListener<ApplicationReadyEvent>, A
     stopping = true;
     threads.shutdownNow();
     if (!threads.awaitTermination(grace.toNanos(), TimeUnit.NANOSECONDS)) {
-      LOG.warn("some agents did not end within {} after they were interrupted", grace);
+      LOG.warn(
+          "Some agents are still running {} after being interrupted. Make sure that they respond to interrupts, or raise agent-sync.shutdown-grace.",
+          Durations.format(grace));
     }
   }
 }

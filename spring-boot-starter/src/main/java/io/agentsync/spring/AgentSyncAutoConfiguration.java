@@ -19,7 +19,17 @@ import org.springframework.boot.context.properties.PropertyMapper;
 import org.springframework.context.annotation.Bean;
 import org.springframework.core.env.Environment;
 
-/** Provides the synchronizer and its registry, and executes the agents of an application. */
+/**
+ * Auto-configuration for agent-sync.
+ *
+ * <p>It defines an {@link AgentSynchronizer} bean, configured by {@link AgentSyncProperties}, and a
+ * {@link SynchronizedAgentRegistry} bean, unless the application defines its own. Every {@link
+ * SyncListener} bean is added to the auto-configured synchronizer.
+ *
+ * <p>Once the application is ready, each {@link SynchronizedAgent} bean is executed on its own
+ * thread, and it is interrupted when the application stops. Set {@code agent-sync.agents.start} to
+ * {@code false} to keep the agents from starting, for example in tests.
+ */
 @AutoConfiguration
 @EnableConfigurationProperties(AgentSyncProperties.class)
 public class AgentSyncAutoConfiguration {

@@ -8,15 +8,18 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
 import org.springframework.boot.convert.DurationUnit;
 
 /**
- * The settings of an application.
+ * The configuration properties under {@code agent-sync}. An unknown property with that prefix
+ * prevents the application from starting.
  *
- * @param store Directory or URI of the store. Found as by sync-diag if not set.
- * @param run Run that the sync points belong to. None if neither this nor AGENT_SYNC_RUN is set.
- * @param timeout Maximum time from the first arrival at a sync point to the last, in seconds if it
- *     has no unit.
- * @param shutdownGrace Maximum time for agents and waits to end when the application stops, in
- *     seconds if it has no unit.
- * @param agents Agent beans.
+ * @param store Directory or URI of the store. If not set, the store is located in the same way as
+ *     by sync-diag.
+ * @param run Run that the sync points belong to. If neither this property nor AGENT_SYNC_RUN is
+ *     set, they belong to no run.
+ * @param timeout Maximum time between the first and the last arrival at a sync point. A number
+ *     without a unit means seconds.
+ * @param shutdownGrace Maximum time to let agents and pending waits finish when the application
+ *     stops. A number without a unit means seconds.
+ * @param agents Settings for agent beans.
  */
 @ConfigurationProperties(prefix = "agent-sync", ignoreUnknownFields = false)
 public record AgentSyncProperties(
@@ -27,9 +30,9 @@ public record AgentSyncProperties(
     @DefaultValue Agents agents) {
 
   /**
-   * The settings of agent beans.
+   * The configuration properties under {@code agent-sync.agents}.
    *
-   * @param start Whether to execute all agent beans once the application is ready.
+   * @param start Whether to start all SynchronizedAgent beans once the application is ready.
    */
   public record Agents(@DefaultValue("true") boolean start) {}
 }

@@ -7,7 +7,7 @@ import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Reads the store at most once in five seconds, however many gauges ask. */
+/** Caches a read of the store for five seconds, so that all gauges share it. */
 final class RecentReading<T> {
 
   private static final long VALID_NANOS = Duration.ofSeconds(5).toNanos();
@@ -20,7 +20,7 @@ final class RecentReading<T> {
     this.store = store;
   }
 
-  /** Returns a number from the latest reading; not a number if it has failed. */
+  /** Computes a value from the latest read, or returns NaN if that read failed. */
   synchronized double number(ToLongFunction<Stream<T>> number) {
     if (System.nanoTime() - validUntil >= 0) {
       latest = null;

@@ -8,10 +8,11 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The condition of a store, for the health indicators of both generations of Spring Boot.
+ * The health of a store, shared by the health indicators for Spring Boot 3 and 4.
  *
- * @param readable whether it can be read
- * @param details its location, and why agents wait in vain or do not run, or it cannot be read
+ * @param readable whether the store can be read
+ * @param details the store's location, and either why it cannot be read or why agents are blocked
+ *     or not running
  */
 record StoreCondition(boolean readable, Map<String, Object> details) {
 

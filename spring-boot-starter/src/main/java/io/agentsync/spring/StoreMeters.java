@@ -28,21 +28,21 @@ final class StoreMeters implements MeterBinder {
   public void bindTo(MeterRegistry registry) {
     for (SyncState state : SyncState.values()) {
       gauge("sync.points", syncPoints, all -> all.filter(each -> each.state() == state).count())
-          .description("Sync points by state.")
+          .description("Number of sync points, by state.")
           .tag("state", label(state))
           .register(registry);
     }
     gauge("waiting.agents", syncPoints, StoreMeters::waiting)
-        .description("Agents that wait.")
+        .description("Number of agents that are waiting at a sync point.")
         .register(registry);
     for (CauseKind kind : CauseKind.values()) {
       gauge("causes", causes, all -> all.filter(each -> each.kind() == kind).count())
-          .description("Why agents wait or have waited in vain, by kind.")
+          .description("Number of diagnosed causes of current and failed waits, by kind.")
           .tag("kind", label(kind))
           .register(registry);
     }
     gauge("blocked.agents", causes, StoreMeters::blocked)
-        .description("Agents that wait in vain.")
+        .description("Number of waiting agents that are blocked by a problem that needs attention.")
         .register(registry);
   }
 

@@ -10,7 +10,7 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.springframework.core.env.Environment;
 
-/** Refuses settings that Spring reads as another text than the one in their file. */
+/** Rejects properties that Spring would read differently from how they were written. */
 final class WrittenText {
 
   private static final Pattern PLACEHOLDER = Pattern.compile("placeholder ('[\\w.-]+')");
@@ -18,21 +18,23 @@ final class WrittenText {
   private WrittenText() {}
 
   /**
-   * Checks a setting.
+   * Checks one property.
    *
-   * @throws InvalidRequestException if its text was another one, with the way to write it
+   * @throws InvalidRequestException if Spring has misread the value; the message explains how to
+   *     write it
    */
   static void check(Environment environment, String property) {
     Object value = read(environment, property);
     if (value instanceof Boolean || value instanceof Double) {
       throw new InvalidRequestException(
-          "YAML reads %s as %s, which is no text. Put it in quotes.".formatted(property, value));
+          "The value of %s was parsed by YAML as %s rather than as a string. Put the value in quotes."
+              .formatted(property, value));
     }
     if (value instanceof String text && isUtf8ReadAsLatin1(text)) {
       // A password could follow either sign.
-      String shown = text.contains("@") || text.contains("=") ? "other text" : '"' + text + '"';
+      String shown = text.contains("@") || text.contains("=") ? "garbled text" : '"' + text + '"';
       throw new InvalidRequestException(
-          "%s is read as %s, since files of properties are in ISO 8859-1. Write other letters as \\u00fc, or use YAML."
+          "%s was read as %s because .properties files are decoded as ISO 8859-1. Write non-ASCII characters as escapes such as \\u00fc, or use YAML."
               .formatted(property, shown));
     }
   }

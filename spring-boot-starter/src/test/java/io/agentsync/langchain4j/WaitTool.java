@@ -6,10 +6,10 @@ import io.agentsync.Agent;
 import java.time.Duration;
 import java.util.Map;
 
-/** Lets the model of an agent wait for the other agents, and exchange results with them. */
+/** Lets an agent's model wait for the other agents and exchange results with them. */
 record WaitTool(Agent agent, String syncPoint, Duration timeout) {
 
-  @Tool("Waits until all agents have finished, and returns the result of each")
+  @Tool("Waits until all agents have finished, and returns each agent's result")
   Map<String, String> waitForAll(@P("your own result, in one sentence") String result)
       throws InterruptedException {
     return agent.at(syncPoint).within(timeout).exchange(result, String.class);

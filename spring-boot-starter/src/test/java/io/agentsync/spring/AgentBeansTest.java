@@ -48,14 +48,14 @@ class AgentBeansTest {
     try (ApplicationProcess application =
             ApplicationProcess.start(UnluckyApplication.class, store);
         AgentSynchronizer observer = AgentSynchronizer.open(store)) {
-      application.await(() -> application.said().contains("agent broken failed"));
+      application.await(() -> application.said().contains("Agent broken failed"));
       application.await(
           () -> observer.registry().getAgent("early").flatMap(AgentInfo::waitingAt).isPresent());
       application.process().destroy();
 
       assertThat(application.ended(143))
           .contains("IllegalStateException: no disk", "early cleans up")
-          .doesNotContain("agent early failed");
+          .doesNotContain("Agent early failed");
       assertThat(observer.registry().agents())
           .extracting(AgentInfo::agentId)
           .containsOnly("broken");

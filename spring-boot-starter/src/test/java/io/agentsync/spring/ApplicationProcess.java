@@ -47,7 +47,7 @@ record ApplicationProcess(Process process, Path output) implements AutoCloseable
     return Files.readString(output);
   }
 
-  /** Looks until the condition is true, while the application runs. */
+  /** Polls until the condition is true, while the application runs. */
   void await(Callable<Boolean> condition) throws Exception {
     long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(MAX_WAIT_SECONDS);
     while (!condition.call()) {
