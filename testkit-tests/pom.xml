@@ -14,7 +14,7 @@
   <artifactId>agent-sync-testkit-tests</artifactId>
 
   <name>agent-sync testkit tests</name>
-  <description>Tests the testkit, and by it the engines of the SDK.</description>
+  <description>Tests the test kit itself, and runs it against the SDK's engines.</description>
 
   <properties>
     <maven.deploy.skip>true</maven.deploy.skip>

@@ -13,7 +13,7 @@
   <artifactId>agent-sync-testkit</artifactId>
 
   <name>agent-sync testkit</name>
-  <description>The contract every engine keeps, as tests to run against one.</description>
+  <description>JUnit tests for the contract that every engine must satisfy.</description>
 
   <dependencies>
     <dependency>

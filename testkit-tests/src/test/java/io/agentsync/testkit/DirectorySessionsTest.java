@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What other processes know of a living session if its files are deleted, or from a container. */
+/** What other processes know of a live session if its files are deleted, or from a container. */
 class DirectorySessionsTest {
 
   private static final List<String> CONTAINER =

@@ -78,7 +78,7 @@ class HistoryCheckerTest {
   void aMissedSuccessIsFound() {
     calls.remove(3);
     calls.add(3, new AgentCall("other", "b", 0, Optional.empty()));
-    assertThat(violations()).singleElement().asString().contains("never 2");
+    assertThat(violations()).singleElement().asString().contains("never got generation 2");
   }
 
   @Test

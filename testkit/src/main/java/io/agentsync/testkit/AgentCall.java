@@ -7,12 +7,13 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * A call at a sync point, as its agent saw it.
+ * One call at a sync point, as the calling agent saw it. A test records these and passes them to
+ * {@link HistoryChecker}.
  *
- * @param process names the process, which may have been started several times
- * @param agent the agent that called
- * @param begunNanos when the call began; comparable with those of all other calls
- * @param result what the call returned; empty if its process was killed before
+ * @param process the name of the calling process, which may have been started several times
+ * @param agent the agent that made the call
+ * @param begunNanos when the call started, on a clock that all calls share
+ * @param result what the call returned, or empty if its process was killed first
  */
 public record AgentCall(String process, String agent, long begunNanos, Optional<Result> result) {
 
@@ -32,7 +33,10 @@ public record AgentCall(String process, String agent, long begunNanos, Optional<
       Set<String> arrived,
       Set<String> missing) {
 
-    /** Converts a result that has just been returned. */
+    /**
+     * Converts a result, using the current time as the time of return. Call it as soon as the call
+     * returns.
+     */
     public static Result of(SyncResult result) {
       return new Result(
           System.nanoTime(),
@@ -83,7 +87,7 @@ public record AgentCall(String process, String agent, long begunNanos, Optional<
     }
   }
 
-  /** Returns the same call with a result. */
+  /** Returns a copy of this call with the given result. */
   public AgentCall withResult(Result returned) {
     return new AgentCall(process, agent, begunNanos, Optional.of(returned));
   }

@@ -11,10 +11,12 @@ import java.util.List;
 import java.util.concurrent.Callable;
 import org.junit.jupiter.api.Test;
 
-/** Appended records are complete, and have the same order for every reader. */
+/**
+ * Tests that appended records are stored intact, and that every reader sees them in the same order.
+ */
 public interface AppendContract extends StoreOpener {
 
-  /** Readers that opened the journal before and after the append find its record. */
+  /** A reader finds an appended record whether it opened the journal before or after the append. */
   @Test
   default void append_isReadByEveryReader() {
     try (JournalStore mine = open();
@@ -41,7 +43,7 @@ public interface AppendContract extends StoreOpener {
     }
   }
 
-  /** The result contains the records of other processes, then its own. */
+  /** The result contains the records of other processes, followed by the caller's own. */
   @Test
   default void appendAndRead_returnsAllRecordsUpToItsOwn() {
     try (JournalStore mine = open();
@@ -75,7 +77,7 @@ public interface AppendContract extends StoreOpener {
     }
   }
 
-  /** Each of the two calls continues where the other stopped. */
+  /** {@code appendAndRead} and {@code read} each continue where the other stopped. */
   @Test
   default void appendAndRead_takesTurnsWithRead() {
     List<String> seen = new ArrayList<>();
@@ -89,7 +91,7 @@ public interface AppendContract extends StoreOpener {
     }
   }
 
-  /** All readers see one order, which contains the order of each writer. */
+  /** All readers see the same order, which preserves the order of each writer's records. */
   @Test
   default void append_manyThreadsKeepOneOrder() throws Exception {
     int writers = 4;
@@ -144,7 +146,7 @@ public interface AppendContract extends StoreOpener {
     }
   }
 
-  /** A record may have 256 KiB. */
+  /** A record may be up to 256 KiB long. */
   @Test
   default void append_keepsTheLongestRecordWhole() {
     String longest = "x".repeat(256 * 1024);
@@ -156,7 +158,7 @@ public interface AppendContract extends StoreOpener {
     }
   }
 
-  /** An append without records succeeds. */
+  /** Appending no records succeeds and changes nothing. */
   @Test
   default void append_ofNoRecordsChangesNothing() {
     try (JournalStore store = open();

@@ -18,8 +18,8 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A process that uses a store, for {@link MultiProcessContract}. It obeys each line of its input,
- * and answers with a line.
+ * The child process that {@link MultiProcessContract} starts. It executes one command for each line
+ * of input and prints one line in response. Engine tests do not need to call it.
  */
 public final class ClientMain {
 
@@ -32,10 +32,10 @@ public final class ClientMain {
   }
 
   /**
-   * Runs until its input ends.
+   * Executes commands until standard input is closed.
    *
-   * @param args the location of the store, and its durability
-   * @throws IOException if its input or output is broken
+   * @param args the store location and the durability
+   * @throws IOException if standard input or output fails
    */
   public static void main(String[] args) throws IOException {
     PrintStream out = new PrintStream(System.out, true, StandardCharsets.UTF_8);

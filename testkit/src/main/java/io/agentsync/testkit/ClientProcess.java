@@ -18,7 +18,7 @@ import java.util.concurrent.locks.LockSupport;
 /** A running process with a main class of this class path. Closing it kills it. */
 final class ClientProcess implements AutoCloseable {
 
-  private static final String END = "(its output has ended)";
+  private static final String END = "(end of output)";
 
   private final Process process;
   private final PrintStream in;
@@ -51,8 +51,7 @@ final class ClientProcess implements AutoCloseable {
             "-Xmx100m",
             "-XX:+ExitOnOutOfMemoryError",
             "-XX:TieredStopAtLevel=1",
-            // Processes of two containers may have the same id, and would print warnings about
-            // that.
+            // Processes in two containers may have the same PID, which would cause JVM warnings.
             "-XX:-UsePerfData",
             "-Dslf4j.internal.verbosity=ERROR",
             "-cp",

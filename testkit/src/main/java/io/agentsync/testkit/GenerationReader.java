@@ -59,7 +59,8 @@ final class GenerationReader {
       // Ignored by every reader: its writer was killed while it appended.
       return Optional.empty();
     } catch (UnknownFormatException e) {
-      throw new AssertionError("a journal of another format at " + journal.place(), e);
+      throw new AssertionError(
+          "the journal at " + journal.place() + " has an unsupported format", e);
     }
   }
 }

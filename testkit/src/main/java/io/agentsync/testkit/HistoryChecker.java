@@ -17,9 +17,12 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Compares the results of all calls at a sync point with its journals. All agents get the same
- * outcome, no agent passes early, and each gets every generation once and in order (SP-3, SP-7,
- * SP-9). For use when no agent takes part any more.
+ * Verifies the results that agents received at a sync point against the sync point's journals. It
+ * checks that all agents got the same outcome, that no agent passed early, and that each agent got
+ * every generation once and in order (rules SP-3, SP-7 and SP-9).
+ *
+ * <p>Use it in tests that inject failures. Record each call as an {@link AgentCall}, and run the
+ * check after all agents have stopped.
  */
 public final class HistoryChecker {
 
@@ -32,9 +35,10 @@ public final class HistoryChecker {
   }
 
   /**
-   * Returns what is wrong with a history; empty if nothing is.
+   * Returns a description of each violation, or an empty list if the history is correct.
    *
-   * @param calls all calls at the sync point; those of one process in their order
+   * @param calls all calls at the sync point, with each process's calls in the order in which they
+   *     were made
    */
   public static List<String> violations(
       JournalStore store, JournalName point, List<AgentCall> calls) {
@@ -55,7 +59,8 @@ public final class HistoryChecker {
       }
       if (generation.open() && generation != all.get(all.size() - 1)) {
         violations.add(
-            "generation %d never ended, but others follow".formatted(generation.number()));
+            "generation %d never ended, but later generations exist"
+                .formatted(generation.number()));
       }
       last = generation.number();
       generations.put(last, generation);
@@ -85,12 +90,13 @@ public final class HistoryChecker {
       return;
     }
     if (generation == null || end.isEmpty()) {
-      violations.add("%s, of which no end is written".formatted(words(call)));
+      violations.add(
+          "%s, but the journal does not record the end of that generation".formatted(words(call)));
     } else if (end.get().outcome() != result.outcome()
         || !generation.arrived().equals(result.arrived())
         || !generation.missing().equals(result.missing())) {
       violations.add(
-          "%s, but it ended %s with %s arrived and %s missing"
+          "%s, but it ended as %s with %s arrived and %s missing"
               .formatted(
                   words(call), end.get().outcome(), generation.arrived(), generation.missing()));
     }
@@ -161,7 +167,8 @@ public final class HistoryChecker {
         String caller = call.agent() + " in " + call.process();
         Long last = lastGenerations.put(caller, result.generation());
         if (last != null && result.generation() <= last) {
-          violations.add("%s, after the result of %d".formatted(words(call), last));
+          violations.add(
+              "%s, after it had already received generation %d".formatted(words(call), last));
         }
         for (long missed = last == null ? result.generation() : last + 1;
             missed < result.generation();
@@ -175,7 +182,8 @@ public final class HistoryChecker {
   private void reportIfItSucceeded(long missed, AgentCall call) {
     Optional<End> end = Optional.ofNullable(generations.get(missed)).flatMap(Generation::end);
     if (end.filter(how -> how.outcome().success()).isPresent()) {
-      violations.add("%s, but never %d, which succeeded".formatted(words(call), missed));
+      violations.add(
+          "%s, but never got generation %d, which succeeded".formatted(words(call), missed));
     }
   }
 

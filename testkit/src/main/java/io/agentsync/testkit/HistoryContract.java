@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** Archived journals can be read until they are pruned. */
+/** Tests that archived journals remain readable until they are pruned. */
 public interface HistoryContract extends StoreOpener {
 
   /** The history contains all archived journals, but not the current one. */
@@ -36,7 +36,7 @@ public interface HistoryContract extends StoreOpener {
     }
   }
 
-  /** Older journals may be left out, but none in between. */
+  /** A limited history may omit the oldest journals, but has no gaps. */
   @Test
   default void history_endsWithTheNewestThatWereAskedFor() {
     try (JournalStore store = open()) {
@@ -52,7 +52,7 @@ public interface HistoryContract extends StoreOpener {
     }
   }
 
-  /** Archived journals have the same name, and reading them does not restore them. */
+  /** Archived journals keep their name, and reading them does not make them current again. */
   @Test
   default void history_isNotChangedByReading() {
     try (JournalStore store = open()) {
@@ -71,7 +71,7 @@ public interface HistoryContract extends StoreOpener {
     }
   }
 
-  /** Without a removal there is no history. */
+  /** The history is empty until a journal is removed. */
   @Test
   default void history_isEmptyWithoutARemoval() {
     try (JournalStore store = open()) {
@@ -120,7 +120,7 @@ public interface HistoryContract extends StoreOpener {
     }
   }
 
-  /** An exception of the reader reaches the caller unchanged. */
+  /** An exception thrown by the reader reaches the caller unchanged. */
   @Test
   default void history_throwsTheExceptionOfItsReader() {
     try (JournalStore store = open()) {
@@ -137,7 +137,7 @@ public interface HistoryContract extends StoreOpener {
     }
   }
 
-  /** Whole journals are read in order while others are archived and pruned. */
+  /** Journals are read completely and in order, even while others are being archived and pruned. */
   @Test
   default void history_isConsistentWhileItChanges() throws Exception {
     try (JournalStore store = open()) {

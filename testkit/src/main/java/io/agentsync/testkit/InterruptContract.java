@@ -19,10 +19,13 @@ import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 
-/** An interrupt of the calling thread does not cut work short, and is not lost. */
+/**
+ * Tests that interrupting the calling thread never cuts an operation short, and that the interrupt
+ * status is preserved.
+ */
 public interface InterruptContract extends StoreOpener {
 
-  /** Each method works while the thread is interrupted, and keeps the interrupt. */
+  /** Each method works on an interrupted thread, and preserves the interrupt status. */
   @TestFactory
   default Stream<DynamicTest> interrupt_doesNotCutIoShort_andStaysSet() {
     return calls().entrySet().stream()
@@ -31,7 +34,7 @@ public interface InterruptContract extends StoreOpener {
                 DynamicTest.dynamicTest(call.getKey(), () -> assertUninterrupted(call.getValue())));
   }
 
-  /** An interrupted thread waits until it gets the lock. */
+  /** An interrupted thread keeps waiting until it gets the lock. */
   @Test
   default void interrupt_doesNotEndTheWaitForALock() throws Exception {
     try (JournalStore store = open()) {
@@ -55,7 +58,7 @@ public interface InterruptContract extends StoreOpener {
     }
   }
 
-  /** A thread that is interrupted again and again loses no record, sync or session. */
+  /** A thread that is interrupted repeatedly loses no records, syncs or sessions. */
   @Test
   default void interrupt_duringWorkLosesNothing() throws Exception {
     int count = 300;
@@ -161,7 +164,7 @@ public interface InterruptContract extends StoreOpener {
     }
   }
 
-  /** A call of a method. */
+  /** One call to a store, journal or session method. */
   @FunctionalInterface
   interface Call {
 

@@ -12,10 +12,13 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.Test;
 
-/** A lock has one holder, and other processes wait for it no longer than they want to. */
+/**
+ * Tests that a lock has only one holder at a time, and that other callers wait no longer than their
+ * timeout.
+ */
 public interface LockContract extends StoreOpener {
 
-  /** A second process is refused the lock when its time is over. */
+  /** A second process is refused the lock when its timeout expires. */
   @Test
   default void lock_hasOneHolder_andASecondIsRefusedInTime() {
     Duration maxWait = Duration.ofMillis(200);
@@ -41,7 +44,7 @@ public interface LockContract extends StoreOpener {
     }
   }
 
-  /** After a close, other processes can take the lock. */
+  /** Closing a lock lets other processes take it. */
   @Test
   default void lock_isFreedByClose() {
     try (JournalStore store = open();
@@ -52,7 +55,7 @@ public interface LockContract extends StoreOpener {
     }
   }
 
-  /** A second close does not free the lock of the next holder. */
+  /** Closing a lock twice does not release it from its next holder. */
   @Test
   default void lock_closedTwiceIsFreedOnce() {
     try (JournalStore store = open()) {
@@ -67,7 +70,7 @@ public interface LockContract extends StoreOpener {
     }
   }
 
-  /** Any thread may free a lock. */
+  /** Any thread may release a lock. */
   @Test
   default void lock_mayBeClosedByAnotherThread() throws Exception {
     try (JournalStore store = open()) {
@@ -88,7 +91,7 @@ public interface LockContract extends StoreOpener {
     }
   }
 
-  /** Threads that change a plain counter under the lock lose no change. */
+  /** Threads that update a plain counter while holding the lock lose no updates. */
   @Test
   default void lock_guardsACounter() throws Exception {
     int times = 40;

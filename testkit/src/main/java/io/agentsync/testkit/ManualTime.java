@@ -1,8 +1,11 @@
 package io.agentsync.testkit;
 
-/** The clock for tests, under the name that the contracts use. */
+/**
+ * A clock that tests advance by hand. It is {@link io.agentsync.model.ManualTime} under the name
+ * that the contracts use.
+ */
 public final class ManualTime extends io.agentsync.model.ManualTime {
 
-  /** Begins on the morning of 2025-01-01, in the first boot. */
+  /** Creates a clock that starts on the morning of January 1, 2025, in the machine's first boot. */
   public ManualTime() {}
 }

@@ -19,12 +19,16 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 /**
- * What an engine promises to processes that share a store. Each test starts real processes, so they
- * must be able to open the location.
+ * Tests what an engine guarantees to processes that share a store. Each test starts real JVMs with
+ * the test's class path, so the store must be reachable from other processes at {@link
+ * #location()}.
  */
 public interface MultiProcessContract extends StoreOpener {
 
-  /** Returns the location of the present test's store, for {@link Engines#open}. */
+  /**
+   * Returns the location of the current test's store, in the form that {@link Engines#open}
+   * accepts.
+   */
   String location();
 
   /** Returns the durability with which the store is created. */
@@ -37,7 +41,7 @@ public interface MultiProcessContract extends StoreOpener {
     return Engines.open(location(), durability());
   }
 
-  /** Processes that append at the same time lose no record and see one order. */
+  /** Processes that append concurrently lose no records, and all see the same order. */
   @Test
   default void processes_appendInOneOrder() throws Exception {
     int count = 500;
@@ -58,7 +62,7 @@ public interface MultiProcessContract extends StoreOpener {
     }
   }
 
-  /** A kill ends the session of a process and frees its locks. */
+  /** Killing a process ends its session and releases its locks. */
   @Test
   default void process_isAliveUntilKilled_thenDeadAndItsLocksFree() throws Exception {
     try (ClientPool clients = new ClientPool(location(), durability(), 2);
@@ -101,7 +105,7 @@ public interface MultiProcessContract extends StoreOpener {
     }
   }
 
-  /** A session that recorded its end is dead although its process lives. */
+  /** A session that has recorded its end is DEAD, even though its process is still running. */
   @Test
   default void process_thatEndedItsSession_livesOn_andTheSessionIsDead() throws Exception {
     try (ClientPool clients = new ClientPool(location(), durability(), 2);
@@ -118,7 +122,7 @@ public interface MultiProcessContract extends StoreOpener {
     }
   }
 
-  /** A process may be killed at any moment while it opens and ends sessions. */
+  /** Killing a process while it is opening and ending sessions leaves the store consistent. */
   @Test
   default void process_killedWhileSessionsComeAndGo_leavesNothingWrong() throws Exception {
     try (JournalStore store = open()) {
@@ -139,7 +143,10 @@ public interface MultiProcessContract extends StoreOpener {
     }
   }
 
-  /** A session lives as long as its process, even if its object is garbage. */
+  /**
+   * A session stays alive while its process is running, even if the session object is
+   * garbage-collected.
+   */
   @Test
   default void session_outlivesItsObject() throws Exception {
     try (ClientPool clients = new ClientPool(location(), durability(), 1);
@@ -151,7 +158,7 @@ public interface MultiProcessContract extends StoreOpener {
     }
   }
 
-  /** A process gets the lock as soon as another frees it or is killed. */
+  /** A process gets the lock as soon as the holder releases it or is killed. */
   @Test
   default void lock_hasOneHolderAmongProcesses() throws Exception {
     try (ClientPool clients = new ClientPool(location(), durability(), 2);
@@ -169,7 +176,7 @@ public interface MultiProcessContract extends StoreOpener {
     }
   }
 
-  /** While a process removes journals, others lose no record and store none twice. */
+  /** While one process is removing journals, the others neither lose nor duplicate records. */
   @Test
   default void append_thatReturnedTrueIsInExactlyOneJournal_amongProcesses() throws Exception {
     List<String> found = new ArrayList<>();
@@ -210,7 +217,7 @@ public interface MultiProcessContract extends StoreOpener {
         NotificationListener sender = new NotificationListener(store.notifier(mine));
         NotificationListener listener = new NotificationListener(store.notifier(other))) {
       String stopped = clients.get(0).ask("session");
-      assumeTrue(clients.get(0).stop(), "processes cannot be stopped here");
+      assumeTrue(clients.get(0).stop(), "processes cannot be suspended on this platform");
       assertThat(store.probe(stopped)).isEqualTo(Life.ALIVE);
       long start = System.nanoTime();
       for (int i = 0; i < 10_000; i++) {

@@ -11,10 +11,13 @@ import io.agentsync.journal.Space;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** A name stands for at most one journal, and different names for different ones. */
+/**
+ * Tests that a name refers to at most one current journal, and that different names refer to
+ * different journals.
+ */
 public interface NamingContract extends StoreOpener {
 
-  /** Opening a journal that does not exist creates none. */
+  /** Opening a journal that does not exist does not create it. */
   @Test
   default void open_findsNothingAndCreatesNothing() {
     try (JournalStore store = open()) {
@@ -24,7 +27,7 @@ public interface NamingContract extends StoreOpener {
     }
   }
 
-  /** A store that has a journal exists. */
+  /** A store exists once it contains a journal. */
   @Test
   default void exists_onceThereIsAJournal() {
     try (JournalStore store = open();
@@ -40,7 +43,7 @@ public interface NamingContract extends StoreOpener {
     }
   }
 
-  /** Both objects belong to the same journal. */
+  /** Creating a journal that already exists opens the existing journal. */
   @Test
   default void create_opensAnExistingJournal() {
     try (JournalStore store = open();
@@ -66,13 +69,13 @@ public interface NamingContract extends StoreOpener {
     }
   }
 
-  /** Ids that differ only in case name different journals on every file system. */
+  /** IDs that differ only in case refer to different journals, on every file system. */
   @Test
   default void ids_thatDifferInCaseAreTwoJournals() {
     assertApart(List.of("build", "Build", "BUILD", "builD"));
   }
 
-  /** Ids of every allowed form name different journals, and are listed unchanged. */
+  /** IDs of every allowed form refer to different journals, and are listed unchanged. */
   @Test
   default void ids_ofEveryShapeAreApart() {
     assertApart(
@@ -100,7 +103,7 @@ public interface NamingContract extends StoreOpener {
             "X".repeat(128)));
   }
 
-  /** The same id in two spaces names two journals. */
+  /** The same ID in two spaces refers to two journals. */
   @Test
   default void spaces_areApart() {
     JournalName other = Space.of("agents").journal(POINT.id());
@@ -115,7 +118,7 @@ public interface NamingContract extends StoreOpener {
     }
   }
 
-  /** A space without journals has no names. */
+  /** Listing a space that has no journals returns an empty list. */
   @Test
   default void list_ofAnUnknownSpaceIsEmpty() {
     try (JournalStore store = open();
@@ -126,7 +129,7 @@ public interface NamingContract extends StoreOpener {
     }
   }
 
-  /** Names are listed in order. */
+  /** Names are listed in sorted order. */
   @Test
   default void list_isSorted() {
     try (JournalStore store = open()) {

@@ -14,10 +14,10 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Every process can read the notes of a session, until the session is deleted. */
+/** Tests that every process can read a session's notes until the session is deleted. */
 public interface NotesContract extends StoreOpener {
 
-  /** A note replaces the one in its slot; other slots keep theirs. */
+  /** A note replaces the previous note in its slot, and leaves the other slots unchanged. */
   @Test
   default void note_changesOnlyItsOwnSlots() {
     try (JournalStore store = open();
@@ -38,7 +38,7 @@ public interface NotesContract extends StoreOpener {
     }
   }
 
-  /** Each session has notes of its own, and an unknown one has none. */
+  /** Each session has its own notes, and an unknown session has none. */
   @Test
   default void note_isOfOneSessionOnly() {
     try (JournalStore store = open();
@@ -55,7 +55,7 @@ public interface NotesContract extends StoreOpener {
     }
   }
 
-  /** Notes of any bytes and up to the maximum length are read unchanged. */
+  /** Notes up to the maximum length are read back unchanged. */
   @Test
   default void note_mayHaveTheMaximumLength() {
     String longest = "é{\"x\": 1}" + "x".repeat(Session.MAX_NOTE_BYTES - 10);
@@ -86,7 +86,7 @@ public interface NotesContract extends StoreOpener {
     }
   }
 
-  /** Ten thousand notes, and a hundred changes, are written in less than a second. */
+  /** Writing ten thousand notes and then a hundred changes takes less than a second. */
   @Test
   default void note_ofTenThousandSlotsIsQuick() {
     TreeMap<Integer, byte[]> many = new TreeMap<>();
@@ -138,7 +138,7 @@ public interface NotesContract extends StoreOpener {
     }
   }
 
-  /** Reading notes while they are written neither fails nor harms the session. */
+  /** Notes can be read safely while they are being written. */
   @Test
   default void note_mayBeReadWhileItIsWritten() throws Exception {
     try (JournalStore store = open();

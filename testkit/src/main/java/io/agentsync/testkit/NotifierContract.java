@@ -13,7 +13,7 @@ import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
 
-/** Notifications normally arrive, and never hold up their sender. */
+/** Tests that notifications arrive under normal conditions, and never block the sender. */
 public interface NotifierContract extends StoreOpener {
 
   /** A notification reaches the session that it is sent to. */
@@ -38,7 +38,7 @@ public interface NotifierContract extends StoreOpener {
     }
   }
 
-  /** A process that was notified reads the records that the sender had appended. */
+  /** A notified process can read the records that the sender appended before the notification. */
   @Test
   default void notification_arrivesAfterTheRecordsAppendedBefore() {
     try (JournalStore store = open();
@@ -67,7 +67,7 @@ public interface NotifierContract extends StoreOpener {
     }
   }
 
-  /** A wake-up before the wait ends it at once. */
+  /** A wake-up that precedes a wait ends that wait immediately. */
   @Test
   default void wake_endsTheNextAwait() {
     try (JournalStore store = open();
@@ -81,7 +81,7 @@ public interface NotifierContract extends StoreOpener {
     }
   }
 
-  /** A wake-up ends a wait that has begun. */
+  /** A wake-up ends a wait that is in progress. */
   @Test
   default void wake_endsThePresentAwait() throws Exception {
     try (JournalStore store = open();
@@ -101,7 +101,7 @@ public interface NotifierContract extends StoreOpener {
     }
   }
 
-  /** A wait ends when its time is over. */
+  /** A wait ends when its timeout expires. */
   @Test
   default void await_endsInTime() {
     try (JournalStore store = open();
@@ -112,7 +112,7 @@ public interface NotifierContract extends StoreOpener {
     }
   }
 
-  /** A thread that was interrupted before waits its full time, and stays interrupted. */
+  /** A thread that is already interrupted waits for the full timeout, and stays interrupted. */
   @Test
   default void await_isNotShortenedByAnEarlierInterrupt() throws Exception {
     int waits = 4;
@@ -206,7 +206,7 @@ public interface NotifierContract extends StoreOpener {
         .get(0);
   }
 
-  /** Notifying unknown sessions, or after a close, does nothing. */
+  /** Notifying an unknown session, or using a closed notifier, does nothing. */
   @Test
   default void notifySessions_ignoresUnknownSessions() {
     Set<String> strange = Set.of("1a2b3c", "", "..", "../x", "/", "\0", "é", "x".repeat(5000));

@@ -12,7 +12,10 @@ import java.util.List;
 import java.util.concurrent.Callable;
 import org.junit.jupiter.api.Test;
 
-/** Each read continues where the last one stopped, and what was read can be made durable. */
+/**
+ * Tests that each read continues where the previous one stopped, and that the records read can be
+ * made durable.
+ */
 public interface ReadContract extends StoreOpener {
 
   /** A new journal is empty. */
@@ -24,7 +27,7 @@ public interface ReadContract extends StoreOpener {
     }
   }
 
-  /** Each call returns the records appended since the one before. */
+  /** Each read returns the records appended since the previous read. */
   @Test
   default void read_goesOnWhereItEnded() {
     try (JournalStore store = open();
@@ -39,7 +42,7 @@ public interface ReadContract extends StoreOpener {
     }
   }
 
-  /** Each object reads from the beginning. */
+  /** Each journal handle starts reading at the beginning. */
   @Test
   default void read_beginsAtTheBeginningForEachHandle() {
     try (JournalStore store = open();
@@ -52,7 +55,7 @@ public interface ReadContract extends StoreOpener {
     }
   }
 
-  /** Positions grow, so that messages can name them. */
+  /** Positions increase, so that a message can identify a record by its position. */
   @Test
   default void read_givesPositionsThatGoUp() {
     try (JournalStore store = open();
@@ -67,7 +70,7 @@ public interface ReadContract extends StoreOpener {
     }
   }
 
-  /** After a read that reached the end, all records have been returned. */
+  /** {@code reachedEnd} is true only when all records have been returned. */
   @Test
   default void reachedEnd_isFalseWhileThereIsMore() {
     try (JournalStore store = open();
@@ -87,7 +90,10 @@ public interface ReadContract extends StoreOpener {
     }
   }
 
-  /** The same holds for the read after an append. */
+  /**
+   * After {@code appendAndRead}, too, {@code reachedEnd} is true only when all records have been
+   * returned.
+   */
   @Test
   default void reachedEnd_isFalseAfterAnAppendWhileThereIsMore() {
     try (JournalStore store = open();
@@ -104,7 +110,7 @@ public interface ReadContract extends StoreOpener {
     }
   }
 
-  /** A record that is being written is not read in part. */
+  /** A read never returns part of a record that is still being written. */
   @Test
   default void read_givesOnlyWholeRecords() throws Exception {
     List<String> records = Collections.nCopies(60, "<" + "x".repeat(100_000) + ">");
@@ -135,7 +141,7 @@ public interface ReadContract extends StoreOpener {
     }
   }
 
-  /** Closing one object of a journal does not affect the others. */
+  /** Closing one handle does not affect the journal or its other handles. */
   @Test
   default void close_leavesTheJournalAndOtherHandlesAlone() {
     try (JournalStore store = open();

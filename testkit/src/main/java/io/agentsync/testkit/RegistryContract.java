@@ -15,10 +15,10 @@ import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/** What users of the registry rely on, on any engine. */
+/** Tests the registry behavior that users rely on, which must be the same on every engine. */
 public interface RegistryContract extends StoreOfTest {
 
-  /** Other processes see an agent from its registration to its end. */
+  /** Other processes see an agent from its registration until it is deregistered. */
   @Test
   default void anAgentIsRegisteredSeenAndGoneAgain() {
     try (SynchronizedAgentRegistry registry = SynchronizedAgentRegistry.open(location())) {
@@ -56,7 +56,7 @@ public interface RegistryContract extends StoreOfTest {
     }
   }
 
-  /** A second registration changes role and capabilities, but not the status. */
+  /** Registering again updates the role and capabilities, but not the status. */
   @Test
   default void r01_twiceInOneProcessUpdatesAndKeepsTheStatus() {
     try (SynchronizedAgentRegistry registry = SynchronizedAgentRegistry.open(location());
@@ -73,7 +73,7 @@ public interface RegistryContract extends StoreOfTest {
     }
   }
 
-  /** Agents are found by their capabilities, and counted. */
+  /** Agents can be looked up by capability, and counted. */
   @Test
   default void agentsAreFoundByWhatTheyCanDo() {
     try (SynchronizedAgentRegistry registry = SynchronizedAgentRegistry.open(location())) {
@@ -109,7 +109,7 @@ public interface RegistryContract extends StoreOfTest {
     }
   }
 
-  /** Any process may update an agent that no process holds. */
+  /** Any process may update an agent whose name is not held by a process. */
   @Test
   default void r03_anyProcessMaySpeakForAnUnattendedAgent() {
     try (SynchronizedAgentRegistry registry = SynchronizedAgentRegistry.open(location())) {

@@ -11,7 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** A removal is one step, and does not disturb open readers. */
+/** Tests that removing a journal is atomic, and does not disturb readers that have it open. */
 public interface RemovalContract extends StoreOpener {
 
   /** An open journal stays readable after its removal, and never shows its successor. */
@@ -34,7 +34,7 @@ public interface RemovalContract extends StoreOpener {
     }
   }
 
-  /** After a removal, a new journal of the same name begins empty. */
+  /** After a removal, a new journal with the same name starts out empty. */
   @Test
   default void removed_nameIsFree_andTombstoneIsThere() {
     try (JournalStore store = open();
@@ -82,7 +82,7 @@ public interface RemovalContract extends StoreOpener {
     }
   }
 
-  /** Appends to a removed journal return false, and reach no successor. */
+  /** An append to a removed journal returns false, and does not reach its successor. */
   @Test
   default void append_afterARemovalReturnsFalse() {
     try (JournalStore store = open();
@@ -101,7 +101,7 @@ public interface RemovalContract extends StoreOpener {
     }
   }
 
-  /** While journals are removed, writers lose no record and store none twice. */
+  /** While journals are being removed, writers neither lose nor duplicate records. */
   @Test
   default void append_thatReturnedTrueIsInExactlyOneJournal() throws Exception {
     int writers = 3;
@@ -123,7 +123,7 @@ public interface RemovalContract extends StoreOpener {
     }
   }
 
-  /** Pruning keeps current journals and those that were archived just now. */
+  /** Pruning keeps current journals and recently archived ones. */
   @Test
   default void prune_keepsYoungerJournals() {
     try (JournalStore store = open();

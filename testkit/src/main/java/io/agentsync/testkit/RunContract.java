@@ -18,16 +18,16 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
-/** What users of runs rely on, on any engine. */
+/** Tests the behavior of runs that users rely on, which must be the same on every engine. */
 public interface RunContract extends StoreOfTest {
 
   /** The required agents. */
   Set<String> AB = Set.of("a", "b");
 
-  /** Cleans up everything that has ended. */
+  /** The options for a cleanup that removes everything that has ended. */
   CleanupOptions ALL = CleanupOptions.COMPLETED;
 
-  /** In a run, calls of a restarted agent first return the completed generations. */
+  /** In a run, a restarted agent first replays the generations that have already completed. */
   @Test
   default void sp04_aRestartedAgentPassesWhatItsRunCompleted_cleanupOrNot() throws Exception {
     try (AgentSynchronizer first = synchronizerIn("nightly")) {
@@ -53,7 +53,7 @@ public interface RunContract extends StoreOfTest {
     }
   }
 
-  /** A run keeps its generations through cleanups in other processes. */
+  /** A run keeps its generations even when other processes clean up. */
   @Test
   default void sp04_aRunRemembersThroughCleanupsWithoutASession() throws Exception {
     try (AgentSynchronizer first = synchronizerIn("nightly")) {
@@ -74,7 +74,7 @@ public interface RunContract extends StoreOfTest {
     }
   }
 
-  /** Outside of runs, a new process joins the next generation. */
+  /** Outside a run, a new process joins the next generation. */
   @Test
   default void sp04_outsideOfRunsNothingIsRememberedAcrossSessions() throws Exception {
     try (AgentSynchronizer first = synchronizer()) {
@@ -87,7 +87,7 @@ public interface RunContract extends StoreOfTest {
     }
   }
 
-  /** Each run has a sync point of its own under the same id. */
+  /** The same ID refers to a separate sync point in each run. */
   @Test
   default void sp04_pointsOfDifferentRunsNeverMix() throws Exception {
     try (AgentSynchronizer one = synchronizerIn("one");
@@ -131,7 +131,7 @@ public interface RunContract extends StoreOfTest {
     }
   }
 
-  /** Outside of runs, rounds cannot be requested by number. */
+  /** Outside a run, a round cannot be requested by number. */
   @Test
   default void sp04_aRoundIsNamedInARunOnly() {
     try (AgentSynchronizer none = synchronizer()) {

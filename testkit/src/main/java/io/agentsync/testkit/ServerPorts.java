@@ -6,20 +6,24 @@ import java.net.ServerSocket;
 import java.util.concurrent.ThreadLocalRandom;
 
 /**
- * Ports for servers that a test stops and starts. They are below those that the system gives out by
- * itself, any of which a client or a proxy may get while the server does not listen.
+ * Allocates ports for servers that a test stops and restarts. The ports are below the operating
+ * system's ephemeral range, so a client or proxy cannot be assigned one while its server is down.
  */
 public final class ServerPorts {
 
   private static final int FIRST = 12_000;
   private static final int COUNT = 20_000;
 
-  /** Random, so that the tests of two JVMs keep apart. */
+  /** Starts at a random port, so that tests in two JVMs are unlikely to collide. */
   private static int next = ThreadLocalRandom.current().nextInt(COUNT);
 
   private ServerPorts() {}
 
-  /** Returns a port that is free on the loopback address, and another one each time. */
+  /**
+   * Returns a port that is free on the loopback address. Each call returns a different port.
+   *
+   * @throws IllegalStateException if no port is free
+   */
   public static synchronized int next() {
     IOException refusal = null;
     for (int tries = 0; tries < COUNT; tries++) {

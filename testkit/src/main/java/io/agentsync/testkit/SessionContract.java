@@ -14,10 +14,13 @@ import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/** A session lives as long as its process, or until it ends; nothing is guessed about it. */
+/**
+ * Tests that a session is alive until it ends or its process dies, and that the engine never
+ * guesses a session's state.
+ */
 public interface SessionContract extends StoreOpener {
 
-  /** A probe reports an open session as alive, in any process, and does not harm it. */
+  /** A probe from any process reports an open session as ALIVE, and does not affect it. */
   @Test
   default void session_aliveWhileOpen() {
     try (JournalStore store = open();
@@ -44,7 +47,7 @@ public interface SessionContract extends StoreOpener {
     }
   }
 
-  /** Closing one session does not end others of the same process. */
+  /** Closing one session does not end the process's other sessions. */
   @Test
   default void session_livesOnWhenAnotherIsClosed() {
     try (JournalStore store = open();
@@ -55,7 +58,7 @@ public interface SessionContract extends StoreOpener {
     }
   }
 
-  /** Nothing is known of a session that never existed, however strange its id. */
+  /** A session that never existed is UNKNOWN, however unusual its ID. */
   @Test
   default void session_unknownWhenNeverSeen() {
     List<String> strange =
@@ -70,7 +73,7 @@ public interface SessionContract extends StoreOpener {
     }
   }
 
-  /** Ids are unique, and consist of letters, digits and "-". */
+  /** Session IDs are unique, and consist of letters, digits and hyphens. */
   @Test
   default void session_idsAreUnique() throws Exception {
     Set<String> ids = new HashSet<>();
@@ -80,7 +83,7 @@ public interface SessionContract extends StoreOpener {
     assertThat(ids).hasSize(80).allMatch(id -> id.matches("[A-Za-z0-9-]+"));
   }
 
-  /** Living sessions are listed with the moment of their beginning. */
+  /** Live sessions are listed with their start time. */
   @Test
   default void sessions_listsTheLivingWithTheirBeginning() {
     ManualTime time = new ManualTime();
@@ -99,7 +102,7 @@ public interface SessionContract extends StoreOpener {
     }
   }
 
-  /** A living session cannot be deleted. */
+  /** A live session cannot be deleted. */
   @Test
   default void deleteSession_ignoresALivingSession() {
     try (JournalStore store = open();
@@ -112,7 +115,7 @@ public interface SessionContract extends StoreOpener {
     }
   }
 
-  /** No living session ever seems dead while others open and close. */
+  /** A live session never appears DEAD while other sessions are being opened and closed. */
   @Test
   default void sessions_areConsistentWhileSomeOpenAndClose() throws Exception {
     try (JournalStore store = open();
@@ -124,7 +127,7 @@ public interface SessionContract extends StoreOpener {
     }
   }
 
-  /** A session that recorded its end is dead, until its data is deleted. */
+  /** A session that has recorded its end is DEAD until it is deleted. */
   @Test
   default void end_isRecordedUntilTheSessionIsDeleted() {
     ManualTime time = new ManualTime();
@@ -152,7 +155,9 @@ public interface SessionContract extends StoreOpener {
     }
   }
 
-  /** Other processes can read the process of a session, before and after its end. */
+  /**
+   * Other processes can find out which process a session belongs to, both before and after it ends.
+   */
   @Test
   default void session_namesItsProcess() {
     ManualTime time = new ManualTime();
@@ -173,7 +178,7 @@ public interface SessionContract extends StoreOpener {
     }
   }
 
-  /** After the end of a session, ending or closing it does nothing. */
+  /** Ending or closing a session that has already ended does nothing. */
   @Test
   default void end_andClose_theFirstCounts() {
     ManualTime time = new ManualTime();
@@ -197,7 +202,7 @@ public interface SessionContract extends StoreOpener {
     }
   }
 
-  /** Ending one session does not end others of the same process. */
+  /** Ending one session does not end the process's other sessions. */
   @Test
   default void end_keepsOtherSessionsAlive() {
     ManualTime time = new ManualTime();
@@ -211,7 +216,7 @@ public interface SessionContract extends StoreOpener {
     }
   }
 
-  /** While sessions end, each is listed as alive, or as dead with its end. */
+  /** While sessions are ending, each is listed either as ALIVE, or as DEAD with its end time. */
   @Test
   default void sessions_areConsistentWhileSomeEnd() throws Exception {
     ManualTime time = new ManualTime();

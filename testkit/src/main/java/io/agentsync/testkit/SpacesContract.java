@@ -12,7 +12,10 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** Journals of different runs, and those outside of runs, are separate. */
+/**
+ * Tests that the journals of each run are separate from the journals of other runs and from
+ * journals outside any run.
+ */
 public interface SpacesContract extends StoreOpener {
 
   /** Each space has its own journals, histories and tombstones. */
@@ -76,7 +79,9 @@ public interface SpacesContract extends StoreOpener {
     }
   }
 
-  /** A process loses nothing if a cleanup deletes the empty run that it begins to use. */
+  /**
+   * A process loses nothing if a cleanup deletes an empty run just as the process starts to use it.
+   */
   @Test
   default void spaces_aRunMayBeginWhileWhatIsLeftOfItIsSwept() throws Exception {
     Parallel.run(
@@ -107,7 +112,7 @@ public interface SpacesContract extends StoreOpener {
     store.deleteTombstone(name);
   }
 
-  /** Runs are different if any character of their names is, even in case only. */
+  /** Run names that differ in any character, even only in case, refer to different runs. */
   @Test
   default void spaces_runsMayHaveAnyName() {
     List<String> runs = List.of("A", "a", "a/b", "a:b", "con", "x.y", "Ab", "aB", "runs");

@@ -4,13 +4,13 @@ import io.agentsync.AgentSynchronizer;
 import io.agentsync.SynchronizerBuilder;
 import io.agentsync.model.Durability;
 
-/** Opens the store of the present test through the SDK. */
+/** Opens the current test's store through the SDK. */
 interface StoreOfTest {
 
   /** Returns the location, for {@link AgentSynchronizer#open(String)}. */
   String location();
 
-  /** Opens the store outside of runs. */
+  /** Opens the store outside any run. */
   default AgentSynchronizer synchronizer() {
     return builder().build();
   }

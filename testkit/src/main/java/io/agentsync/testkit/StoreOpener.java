@@ -2,12 +2,12 @@ package io.agentsync.testkit;
 
 import io.agentsync.journal.JournalStore;
 
-/** Opens the store of the present test. An engine's test class implements it. */
+/** Gives the contracts access to the store under test. An engine's test class implements it. */
 public interface StoreOpener {
 
   /**
-   * Opens the store, which no other test uses. Each call returns the same store, as another client
-   * would open it.
+   * Opens the current test's store, which no other test may use. Each call within a test opens the
+   * same store again, as a separate client would.
    */
   JournalStore open();
 }

@@ -24,10 +24,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.junit.jupiter.api.Test;
 
-/** What users of sync points rely on, on any engine. */
+/** Tests the sync point behavior that users rely on, which must be the same on every engine. */
 public interface SyncPointContract extends StoreOfTest {
 
-  /** The required agents of most tests. */
+  /** The participants in most tests. */
   Set<String> AB = Set.of("a", "b");
 
   /** A timeout for tests in which an agent is missing. */
@@ -48,7 +48,7 @@ public interface SyncPointContract extends StoreOfTest {
     }
   }
 
-  /** Waiting for a deregistered agent ends after the grace period. */
+  /** A wait for a deregistered agent ends after the grace period. */
   @Test
   default void sp13_aDeregisteredAgentIsLost() throws Exception {
     try (AgentSynchronizer sync = synchronizer()) {
@@ -90,7 +90,7 @@ public interface SyncPointContract extends StoreOfTest {
     }
   }
 
-  /** An operator extends a deadline, and excuses an agent. */
+  /** An operator can extend a deadline and excuse an agent. */
   @Test
   default void sp16_anOperatorExcusesAndExtends() throws Exception {
     try (AgentSynchronizer sync = synchronizer()) {
@@ -121,7 +121,7 @@ public interface SyncPointContract extends StoreOfTest {
     }
   }
 
-  /** A cancelled call withdraws its arrival. */
+  /** A canceled call withdraws its arrival. */
   @Test
   default void sp06_cancelWithdraws() throws Exception {
     try (AgentSynchronizer sync = synchronizer()) {
@@ -134,7 +134,7 @@ public interface SyncPointContract extends StoreOfTest {
     }
   }
 
-  /** A call cannot be cancelled after its generation has ended. */
+  /** A call cannot be canceled after its generation has ended. */
   @Test
   default void sp06_cancelAfterTheEndReturnsFalse() throws Exception {
     try (AgentSynchronizer sync = synchronizer()) {
@@ -145,7 +145,7 @@ public interface SyncPointContract extends StoreOfTest {
     }
   }
 
-  /** A future that its caller completes withdraws its arrival. */
+  /** Completing the future from outside withdraws the arrival. */
   @Test
   default void sp06_aFutureCompletedByOthersWithdraws() throws Exception {
     try (AgentSynchronizer sync = synchronizer()) {
@@ -196,7 +196,10 @@ public interface SyncPointContract extends StoreOfTest {
     }
   }
 
-  /** A call with another set of agents returns at once, and does not disturb the others. */
+  /**
+   * A call with different participants returns MISMATCH immediately, and does not disturb the other
+   * agents.
+   */
   @Test
   default void sp02_anotherSetIsAMismatchAtOnce() throws Exception {
     try (AgentSynchronizer sync = synchronizer()) {
@@ -211,7 +214,7 @@ public interface SyncPointContract extends StoreOfTest {
     }
   }
 
-  /** A forced generation releases the agents that wait, and those that arrive later. */
+  /** Forcing a generation releases both the waiting agents and those that arrive later. */
   @Test
   default void sp16_forceReleasesWaitingAgents() throws Exception {
     try (AgentSynchronizer sync = synchronizer()) {
@@ -227,7 +230,10 @@ public interface SyncPointContract extends StoreOfTest {
     }
   }
 
-  /** Declaring a sync point again does nothing; another set is refused. */
+  /**
+   * Declaring a sync point again does nothing, but declaring it with different participants is
+   * rejected.
+   */
   @Test
   default void declaring_isIdempotent_andRefusesAnotherSet() {
     try (AgentSynchronizer sync = synchronizer()) {
@@ -242,7 +248,7 @@ public interface SyncPointContract extends StoreOfTest {
     }
   }
 
-  /** A thousand agents use one sync point. */
+  /** A thousand agents can meet at one sync point. */
   @Test
   default void aThousandAgentsSynchronize() throws Exception {
     try (AgentSynchronizer sync = synchronizer()) {
@@ -260,7 +266,7 @@ public interface SyncPointContract extends StoreOfTest {
     }
   }
 
-  /** Agents that wait for an aborted generation get the reason. */
+  /** Aborting a generation releases the waiting agents and gives them the reason. */
   @Test
   default void sp16_abortReleasesWaitingAgents() throws Exception {
     try (AgentSynchronizer sync = synchronizer()) {
@@ -276,13 +282,13 @@ public interface SyncPointContract extends StoreOfTest {
     }
   }
 
-  /** Numbers continue after cleanups while no agent runs. */
+  /** Generation numbers continue after cleanups, even if no agent is running. */
   @Test
   default void j07_numbersContinueAfterTwoCleanups() throws Exception {
     assertThat(generationAfterTwo(CleanupOptions.COMPLETED)).isEqualTo(2);
   }
 
-  /** Numbers begin at 1 again once a cleanup has deleted the history. */
+  /** Generation numbers restart at 1 once a cleanup has deleted the history. */
   @Test
   default void j07_withoutHistoryNumbersBeginAgain() throws Exception {
     Optional<Duration> now = Optional.of(Duration.ZERO);
@@ -307,7 +313,10 @@ public interface SyncPointContract extends StoreOfTest {
     }
   }
 
-  /** Some agents use a sync point of their own while another waits for all. */
+  /**
+   * A subset of the agents can meet at its own sync point while another agent is waiting for all of
+   * them.
+   */
   @Test
   default void subsetsUseSyncPointsOfTheirOwn() throws Exception {
     Set<String> abc = Set.of("a", "b", "c");

@@ -2,6 +2,9 @@ package io.agentsync.testkit;
 
 import org.junit.jupiter.api.Timeout;
 
-/** Everything that users of the SDK rely on, on any engine. */
+/**
+ * Tests an engine through the public API: sync points, runs and the registry. The test class
+ * implements only {@code location()}, which returns a separate store location for each test.
+ */
 @Timeout(60)
 public interface SynchronizerContract extends SyncPointContract, RunContract, RegistryContract {}

@@ -13,11 +13,12 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
 /**
- * A removal leaves a tombstone, which is there before the removal and stays until it is deleted.
+ * Tests that removing a journal leaves a tombstone, which is visible before the journal disappears
+ * and stays until it is deleted.
  */
 public interface TombstoneContract extends StoreOpener {
 
-  /** Without a removal there is no tombstone. */
+  /** There is no tombstone until a journal is removed. */
   @Test
   default void tombstone_isEmptyWithoutARemoval() {
     try (JournalStore store = open();
@@ -57,7 +58,7 @@ public interface TombstoneContract extends StoreOpener {
     }
   }
 
-  /** Reading several tombstones returns only the ones that were asked for and exist. */
+  /** Reading several tombstones returns only the requested ones that exist. */
   @Test
   default void readTombstones_returnsThoseOfTheGivenNames() {
     JournalName wanted = Records.point("b/c");
@@ -87,7 +88,9 @@ public interface TombstoneContract extends StoreOpener {
     }
   }
 
-  /** A tombstone that is read after opening a journal is as new as that journal. */
+  /**
+   * A tombstone that is read after opening a journal is never out of date relative to that journal.
+   */
   @Test
   default void tombstone_isThereBeforeTheRemoval() throws Exception {
     int rounds = 100;

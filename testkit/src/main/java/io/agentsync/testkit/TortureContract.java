@@ -15,19 +15,24 @@ import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Agents of five processes use many sync points while processes are killed, suspended and ended,
- * agents give up, and operators repair and clean up. All agents get the same outcomes, in time.
+ * A randomized stress test. Agents in five processes use many sync points while processes are
+ * killed, suspended and shut down, agents give up, and operators repair and clean up. All agents
+ * must still get the same outcomes, on time.
  *
- * <p>Takes twelve seconds by default. The system property {@code agentsync.torture} sets another
- * duration, such as {@code PT20M}; {@code full} means ten minutes. {@code agentsync.seed} repeats
- * the disturbances of an earlier run.
+ * <p>The test runs for 12 seconds by default. To change that, set the system property {@code
+ * agentsync.torture} to an ISO 8601 duration such as {@code PT20M}, or to {@code full} for 10
+ * minutes. A failure reports its seed. Set {@code agentsync.seed} to that value to repeat the same
+ * disturbances.
  */
 public interface TortureContract {
 
-  /** Returns the location of the present test's store, for {@link Engines#open}. */
+  /**
+   * Returns the location of the current test's store, in the form that {@link Engines#open}
+   * accepts.
+   */
   String location();
 
-  /** No agent gets another outcome than the others, and none gets it late. */
+  /** All agents get the same outcome, and none gets it late. */
   @Test
   default void sp09_whateverHappensToProcesses_allAreToldTheSameInTime(
       @TempDir(cleanup = CleanupMode.ON_SUCCESS) Path logs) throws Exception {
@@ -37,7 +42,7 @@ public interface TortureContract {
     try (JournalStore store = Engines.open(location(), durability);
         AgentSynchronizer declaring =
             AgentSynchronizer.builder().store(location()).durability(durability).build()) {
-      // While this session lives, no number of a generation is used again.
+      // While this session is open, no generation number is reused.
       TortureSyncPoint.ALL.stream()
           .filter(point -> !point.inRun() && !point.hasQuorum())
           .forEach(point -> declaring.createSyncPoint(point.id(), point.agents()));

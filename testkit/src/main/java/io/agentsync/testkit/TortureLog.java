@@ -64,13 +64,13 @@ final class TortureLog {
   List<String> violations() {
     List<String> all = new ArrayList<>(violations);
     if (ranBetween(ended, Long.MAX_VALUE) > LONGEST_EXIT) {
-      all.add(name + " took too long to end");
+      all.add(name + " took too long to exit");
     }
     for (Call call : calls.values()) {
       long end = call.agentCall().result().map(Result::atNanos).orElse(ended);
       long late = ranBetween(call.deadline(), end);
       if (late > GRACE) {
-        all.add("%d ms after its deadline: %s".formatted(late / 1_000_000, call));
+        all.add("a call overran its deadline by %dms: %s".formatted(late / 1_000_000, call));
       }
     }
     return all;

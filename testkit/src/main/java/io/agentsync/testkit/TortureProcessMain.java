@@ -24,7 +24,10 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** A process of {@link TortureContract}. Its agents use sync points until its input ends. */
+/**
+ * The child process that {@link TortureContract} starts. Its agents use sync points until standard
+ * input is closed. Engine tests do not need to call it.
+ */
 public final class TortureProcessMain {
 
   private static final long PAUSE = Duration.ofMillis(200).toNanos();

@@ -131,13 +131,15 @@ final class TortureProcesses implements AutoCloseable {
       // On this signal it prints its threads.
       process.signal("QUIT");
       process.exits(Duration.ofSeconds(1));
-      violations.add("%s has to be killed:%n%s".formatted(member.log(), process.output()));
+      violations.add(
+          "%s did not exit and had to be killed:%n%s".formatted(member.log(), process.output()));
       process.kill();
     } else if (process.exitCode() != exitCode
         || process.output().contains(" ERROR io.agentsync.")) {
       // It ended by itself, or only logged an error.
       violations.add(
-          "%s ended with %d:%n%s".formatted(member.log(), process.exitCode(), process.output()));
+          "%s exited with code %d:%n%s"
+              .formatted(member.log(), process.exitCode(), process.output()));
     }
     past.add(new TortureLog(member.log(), ending));
   }

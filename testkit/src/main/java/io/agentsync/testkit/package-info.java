@@ -1,10 +1,14 @@
 /**
- * Tests that every engine has to pass.
+ * JUnit 5 tests that every storage engine must pass. Each contract is an interface whose default
+ * methods are the tests, so an engine's test class only has to say how to open a store.
  *
- * <p>A test class that implements {@link io.agentsync.testkit.JournalStoreContract} only opens the
- * store of a test. Engines for several processes have to pass {@link
- * io.agentsync.testkit.MultiProcessContract} too. {@link io.agentsync.testkit.ManualTime} is for
- * any other tests.
+ * <p>Start with {@link io.agentsync.testkit.JournalStoreContract}, which tests a store within one
+ * process, and {@link io.agentsync.testkit.SynchronizerContract}, which tests it through the public
+ * API. An engine that processes can share must also pass {@link
+ * io.agentsync.testkit.MultiProcessContract} and {@link io.agentsync.testkit.TortureContract}.
+ *
+ * <p>{@link io.agentsync.testkit.HistoryChecker}, {@link io.agentsync.testkit.ServerPorts} and
+ * {@link io.agentsync.testkit.ManualTime} help you write failure tests of your own.
  */
 @NullMarked
 package io.agentsync.testkit;
