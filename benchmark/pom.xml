@@ -13,7 +13,7 @@
   <artifactId>agent-sync-benchmark</artifactId>
 
   <name>agent-sync benchmark</name>
-  <description>Measures agent-sync beside what one would otherwise use; scripts/bench starts it.</description>
+  <description>Compares agent-sync with other barriers. Run it with scripts/bench.</description>
 
   <properties>
     <!-- Run in the repository, not fetched. -->

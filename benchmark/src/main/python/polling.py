@@ -1,4 +1,4 @@
-"""What agent-sync replaces: tasks of one process that look every 100 ms whether all have arrived.
+"""What agent-sync replaces: tasks of one process that check every 100 ms whether all have arrived.
 
 Takes orders as Worker.java does: polling.py AGENTS
 """

@@ -12,9 +12,11 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Agents meet at one sync point again and again, or at many new ones at once. Uses the published
- * part of the SDK only, so that this class, once compiled, runs with every earlier revision that
- * has {@link Agent}. Has no lambdas: the first one in a process takes longer than a sync point.
+ * Agents meet repeatedly at one sync point, or at many new sync points concurrently.
+ *
+ * <p>This class uses only the public API, so that it runs against every earlier revision that has
+ * {@link Agent}. It avoids lambdas because the first one in a JVM takes longer than passing a sync
+ * point.
  */
 final class AgentSyncPeer implements Peer {
 

@@ -22,9 +22,10 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Checks that an arrival has not become grossly dearer than the figure pinned in a file. The unit
- * is a loop that runs at the same time, so the speed of the machine does not matter. Counts the
- * processor time of threads, without the compiler and the garbage collector.
+ * Checks that an arrival has not become much more expensive than the baseline pinned in a file. The
+ * cost is measured in iterations of a reference loop that runs at the same time, so the speed of
+ * the machine does not matter. Only the CPU time of Java threads counts, not the JIT compiler or
+ * the garbage collector.
  */
 final class ArrivalCost {
 
@@ -43,7 +44,7 @@ final class ArrivalCost {
 
   private ArrivalCost() {}
 
-  /** Runs {@code ArrivalCost PIN-FILE}; exits with 1 if an arrival is too dear. */
+  /** Runs {@code ArrivalCost PIN-FILE}; exits with 1 if an arrival is too expensive. */
   public static void main(String[] args) throws IOException {
     Properties pin = new Properties();
     try (Reader reader = Files.newBufferedReader(Path.of(args[0]))) {
@@ -53,11 +54,12 @@ final class ArrivalCost {
     double most = pinned * Double.parseDouble(pin.getProperty("tolerance"));
     Spread cost = new ArrivalCost().measure();
     System.out.printf(
-        "An arrival costs %s reference loops of processor time; pinned: %s, allowed: %s%n",
+        "An arrival costs %s reference loops of CPU time. The baseline is %s, and the limit is %s.%n",
         cost, Spread.round(pinned), Spread.round(most));
-    // Written so that a cost that is no number fails, too.
+    // Negated so that NaN also fails.
     if (!(cost.median() <= most)) {
-      System.out.println("That is too dear. Find the cause, or pin the new figure in " + args[0]);
+      System.out.println(
+          "That exceeds the limit. Find the regression, or update the baseline in " + args[0]);
       System.exit(1);
     }
   }

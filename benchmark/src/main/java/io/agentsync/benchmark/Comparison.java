@@ -6,8 +6,8 @@ import java.util.Collections;
 import java.util.List;
 
 /**
- * Readings of several contenders, taken in turn again and again, so that other work on the machine
- * hits all of them alike. The first contender is compared with each other one.
+ * Measurements of several contenders. The contenders take turns repeatedly, so that other load on
+ * the machine affects them all equally. The first contender is compared with each of the others.
  */
 final class Comparison<T> {
 
@@ -44,7 +44,7 @@ final class Comparison<T> {
           if (each.contender == contenders.get(0)) {
             throw e;
           }
-          System.err.println("bench: left out " + each.contender + ": " + e.getMessage());
+          System.err.println("bench: skipping " + each.contender + ": " + e.getMessage());
           comparison.all.remove(each);
           contenders.remove(each.contender);
         }

@@ -23,7 +23,7 @@ final class Contender implements AutoCloseable {
   /**
    * What all contenders have in common.
    *
-   * @param memory a directory in memory, for everything that need not outlive a power cut
+   * @param memory a directory in memory, for everything that need not survive a power failure
    * @param disk a directory on a disk
    */
   record Setup(Path memory, Path disk) {}
@@ -144,10 +144,10 @@ final class Contender implements AutoCloseable {
     long end = System.nanoTime() + span.plus(MAX_WAIT).toNanos();
     while (first.getInputStream().available() == 0) {
       if (!workers.stream().allMatch(Process::isAlive)) {
-        throw new IOException("a process has ended");
+        throw new IOException("a worker process exited unexpectedly");
       }
       if (System.nanoTime() - end > 0) {
-        throw new IOException("no answer within " + MAX_WAIT.toMinutes() + " minutes");
+        throw new IOException("no response within " + MAX_WAIT.toMinutes() + "m");
       }
       LockSupport.parkNanos(POLL_NANOS);
     }

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  * Agents enter and leave Curator's double barrier on ZooKeeper.
  *
  * <p>They leave a barrier when they have entered the next one. Otherwise an agent that has not yet
- * seen that all have entered may find that some have left, and waits for ever.
+ * seen that all have entered may find that some have left, and waits forever.
  */
 final class CuratorPeer implements Peer {
 

@@ -12,8 +12,8 @@ import java.nio.file.StandardOpenOption;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * When each agent last went on from the barrier, in memory that all processes share. On Linux
- * {@link System#nanoTime} is the same clock in all of them.
+ * The time at which each agent last left the barrier, kept in memory that all processes share. On
+ * Linux, {@link System#nanoTime} is the same clock in every process.
  */
 final class Departures {
 
@@ -36,7 +36,8 @@ final class Departures {
   }
 
   /**
-   * Waits until all agents but the first have gone on after a time, and returns when the last did.
+   * Waits until every agent but the first has left the barrier after the given time, and returns
+   * when the last one left.
    */
   long lastAfter(long time) {
     long last = time;

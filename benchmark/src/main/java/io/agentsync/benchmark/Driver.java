@@ -21,8 +21,8 @@ import java.util.List;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * Runs workloads, and prints as a table in Markdown how agent-sync compares with its peers, or with
- * an earlier revision of itself. {@code scripts/bench} starts it in the root of the repository.
+ * Runs the workloads and prints a Markdown table that compares agent-sync with other barriers, or
+ * with an earlier revision of itself. {@code scripts/bench} starts it from the repository root.
  */
 final class Driver {
 
@@ -78,14 +78,14 @@ final class Driver {
     Contender.Setup setup = new Contender.Setup(Path.of(args[1]), Path.of(args[2]));
     Driver driver = new Driver(effort, setup, args[3]);
     System.out.printf(
-        "Measured at least %d times in turn on %s: %d processors, %s %s, Java %s.%n%n",
+        "Each figure is the median of at least %d interleaved runs. Measured on %s with %d CPUs, %s %s, Java %s.%n%n",
         effort.turns(),
         LocalDate.now(ZoneOffset.UTC),
         Runtime.getRuntime().availableProcessors(),
         System.getProperty("os.name"),
         System.getProperty("os.version"),
         System.getProperty("java.version"));
-    System.out.println("| | by | median | ratio of the first to it (least to greatest) |");
+    System.out.println("| measurement | implementation | median | first row ÷ this row (range) |");
     System.out.println("|---|---|---|---|");
     for (String workload : List.of(args).subList(4, args.length)) {
       driver.run(workload);
@@ -102,17 +102,17 @@ final class Driver {
       case "wakeup" -> measure(2, 2, ALL, "wakeups");
       case "first" ->
           measureFresh(
-              "s from start to end of a JVM in which 2 agents meet once",
+              "seconds to run a JVM in which 2 agents meet once",
               FRESH,
               each -> each.runBriefly(newDirectory(), 2, 1));
       case "fresh" ->
           measureFresh(
-              "rounds/s in the first 5 s" + where(8, 4),
+              "rounds/s in the first 5s" + where(8, 4),
               FRESH,
               each -> firstRounds(each, 8, Duration.ofSeconds(5)));
       case "new" ->
           measureFresh(
-              "s until all have met at 1,000 new sync points" + where(4, 4),
+              "seconds to pass 1,000 new sync points" + where(4, 4),
               List.of(AGENT_SYNC_AT_NEW_POINTS),
               each -> 1 / firstRounds(each, 4, Duration.ZERO));
       case "jvm" -> measure(32, 1, List.of(AGENT_SYNC, CYCLIC_BARRIER), "rounds");
@@ -120,7 +120,7 @@ final class Driver {
           measure(8, 4, List.of(AGENT_SYNC_ON_ZOOKEEPER, CURATOR), "rounds", "wakeups");
       case "postgresql" -> postgres();
       case "list" -> list(10_000);
-      default -> throw new IllegalArgumentException("There is no workload " + workload + ".");
+      default -> throw new IllegalArgumentException("Unknown workload: " + workload + ".");
     }
   }
 
@@ -132,7 +132,7 @@ final class Driver {
     warmUp(contenders, agents, processes);
     int parts = earlier.isEmpty() ? 1 : PARTS;
     for (String order : orders) {
-      String unit = order.equals("rounds") ? "rounds/s" : "µs until all others go on";
+      String unit = order.equals("rounds") ? "rounds/s" : "wake-up time in µs";
       print(
           effort.turns() * parts,
           unit + where(agents, processes),
@@ -142,7 +142,7 @@ final class Driver {
     if (!earlier.isEmpty()) {
       // Other work on the machine changes it less than the number of rounds.
       print(
-          "µs of processor time per round" + where(agents, processes),
+          "µs of CPU time per round" + where(agents, processes),
           contenders,
           each -> each.measureProcessorTime(effort.span()));
     }
@@ -181,9 +181,9 @@ final class Driver {
       // At first they read each other's new sync points, and look for a cause.
       LockSupport.parkNanos(Duration.ofMinutes(1).toNanos());
       print(
-          "% of a core of the server while 100 more processes wait",
+          "server CPU in % of a core, with 100 other processes waiting",
           contenders.subList(0, 1), each -> each.server().measureLoad(Duration.ofSeconds(10)));
-      print(turns, "rounds/s while they wait", contenders, rounds);
+      print(turns, "rounds/s with 100 other processes waiting", contenders, rounds);
     }
     all.forEach(Contender::close);
   }
@@ -219,7 +219,7 @@ final class Driver {
     // The last is the earlier revision, if there is one. The present one reads what it has written.
     Contender last = contenders.get(contenders.size() - 1);
     last.runBriefly(directory, 1, points / AgentSyncPeer.NEW_POINTS);
-    String listed = "s for `sync-diag list` of %,d sync points".formatted(points);
+    String listed = "seconds for `sync-diag list` of %,d sync points".formatted(points);
     print(
         listed,
         contenders,
@@ -228,7 +228,7 @@ final class Driver {
           each.run("cp", "-r", directory.toString(), copy(directory, each));
           return list(each, copy(directory, each));
         });
-    print(listed + " again", contenders, each -> list(each, copy(directory, each)));
+    print(listed + ", repeated", contenders, each -> list(each, copy(directory, each)));
   }
 
   private static String copy(Path directory, Contender reader) {

@@ -26,7 +26,8 @@ interface Peer {
       case REDIS -> new JedisPeer(Integer.parseInt(address), agents);
       case CURATOR, DURABLE_CURATOR -> new CuratorPeer(Integer.parseInt(address), agents);
       case CYCLIC_BARRIER -> new CyclicBarrierPeer(agents);
-      case C_BARRIER, POLLING -> throw new IllegalArgumentException(kind + " is no Java program");
+      case C_BARRIER, POLLING ->
+          throw new IllegalArgumentException(kind + " is not a Java program");
     };
   }
 

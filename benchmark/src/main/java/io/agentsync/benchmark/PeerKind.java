@@ -1,10 +1,10 @@
 package io.agentsync.benchmark;
 
-/** What agents can meet by. */
+/** The barrier implementations that can be measured. */
 enum PeerKind {
   AGENT_SYNC("agent-sync"),
   AGENT_SYNC_AT_NEW_POINTS("agent-sync"),
-  AGENT_SYNC_ON_DISK("agent-sync, outliving power cuts"),
+  AGENT_SYNC_ON_DISK("agent-sync, durability power"),
   AGENT_SYNC_ON_ZOOKEEPER("agent-sync on ZooKeeper"),
   AGENT_SYNC_ON_DURABLE_ZOOKEEPER("agent-sync on a durable ZooKeeper"),
   AGENT_SYNC_ON_POSTGRESQL("agent-sync on PostgreSQL"),

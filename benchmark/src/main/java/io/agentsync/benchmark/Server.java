@@ -24,7 +24,7 @@ final class Server implements AutoCloseable {
     String line;
     do {
       if (!log.hasNextLine()) {
-        throw new IOException(command + " has ended");
+        throw new IOException(command + " exited before it was ready");
       }
       line = log.nextLine();
     } while (!line.contains(ready));

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.stream.IntStream;
 
-/** The median of several readings, with the least and the greatest. */
+/** The median of several readings, with their range. */
 record Spread(double median, double min, double max) {
 
   private static final int DIGITS = 3;

@@ -33,7 +33,7 @@ final class Worker {
 
   /** Runs {@code Worker KIND ADDRESS AGENTS FIRST END FILE}; ends with its input. */
   public static void main(String[] args) throws Exception {
-    // Without one agent all others would wait in vain.
+    // If one agent fails, all the others would wait forever.
     Thread.setDefaultUncaughtExceptionHandler(
         (thread, failure) -> {
           failure.printStackTrace();
@@ -91,7 +91,10 @@ final class Worker {
     return meetings * NANOS_PER_SECOND / elapsed;
   }
 
-  /** Returns the median time from the arrival of agent 0, the last one, until all others go on. */
+  /**
+   * Returns the median time from the arrival of agent 0, which arrives last, until all the others
+   * have left the barrier.
+   */
   private double microsToWakeUp(Peer.Barrier barrier, long span) throws Exception {
     long start = System.nanoTime();
     List<Double> micros = new ArrayList<>();

@@ -1,4 +1,12 @@
-/** Measures agent-sync beside its peers, or beside an earlier revision of itself. */
+/**
+ * The benchmark behind {@code scripts/bench}. It compares agent-sync with other barriers, or with
+ * an earlier revision of itself.
+ *
+ * <p>{@code Driver} defines the workloads. Each {@code Contender} starts the worker processes for
+ * one {@code Peer}, which is one barrier implementation, and {@code Comparison} measures the
+ * contenders in turn. {@code ArrivalCost} is a separate regression check that {@code scripts/check}
+ * runs.
+ */
 @NullMarked
 package io.agentsync.benchmark;
 
