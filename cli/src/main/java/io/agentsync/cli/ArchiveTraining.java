@@ -4,8 +4,8 @@ import io.agentsync.cli.command.Console;
 import java.util.List;
 
 /**
- * Runs the common modes once in one JVM. The launcher lets Java archive the classes that they load,
- * so that later calls start faster.
+ * Runs the common subcommands once in one JVM. The launcher lets Java archive the classes that they
+ * load, so that later calls start faster.
  */
 final class ArchiveTraining {
 
@@ -22,7 +22,7 @@ final class ArchiveTraining {
   private ArchiveTraining() {}
 
   /**
-   * Runs the modes.
+   * Runs the subcommands.
    *
    * @param args an empty directory for their store
    */

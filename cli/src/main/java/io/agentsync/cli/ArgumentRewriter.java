@@ -14,15 +14,15 @@ import picocli.CommandLine;
 import picocli.CommandLine.Model.PositionalParamSpec;
 
 /**
- * Rewrites the arguments into the form that the parser reads. Users may spell a mode as a flag
- * anywhere among the options, and omit {@code --} before the command of {@code exec}.
+ * Rewrites the arguments into the form that the parser reads. Users may spell a subcommand as a
+ * flag anywhere among the options, and omit {@code --} before the command of {@code exec}.
  */
 final class ArgumentRewriter {
 
   private static final String END_OF_OPTIONS = "--";
 
-  /** The modes in both spellings, with their first argument, if they have one. */
-  private final Map<String, Optional<PositionalParamSpec>> modes;
+  /** The subcommands in both spellings, with their first argument, if they have one. */
+  private final Map<String, Optional<PositionalParamSpec>> subcommands;
 
   /** The options that take the next argument as their value. */
   private final Set<String> withValue;
@@ -31,14 +31,14 @@ final class ArgumentRewriter {
   private final List<String> rest = new ArrayList<>();
 
   private ArgumentRewriter(
-      Map<String, Optional<PositionalParamSpec>> modes, Set<String> withValue) {
-    this.modes = modes;
+      Map<String, Optional<PositionalParamSpec>> subcommands, Set<String> withValue) {
+    this.subcommands = subcommands;
     this.withValue = withValue;
   }
 
   /**
-   * Returns the arguments with the mode as a word, {@code list} for {@code --list}, and {@code --}
-   * before the command of {@code exec}.
+   * Returns the arguments with the subcommand as a word, {@code list} for {@code --list}, and
+   * {@code --} before the command of {@code exec}.
    */
   static List<String> rewrite(CommandLine line, List<String> args) {
     List<String> separated = args;
@@ -48,19 +48,20 @@ final class ArgumentRewriter {
     }
     int end = separated.indexOf(END_OF_OPTIONS);
     TypedArguments.refuseLost(end < 0 ? separated : separated.subList(0, end));
-    return new ArgumentRewriter(modes(line), withValue(line)).toWords(separated);
+    return new ArgumentRewriter(subcommands(line), withValue(line)).toWords(separated);
   }
 
   /**
    * Returns the arguments with {@code --} before the command. The first word after the agent that
-   * is no option begins it, and what follows is its own.
+   * is not an option starts the command, and everything after it belongs to the command.
    *
    * @param withValue the options that take the next argument as their value
-   * @param modes the names of all modes, which may also be given as {@code --MODE}
+   * @param subcommands the names of all subcommands, which may also be given as {@code
+   *     --SUBCOMMAND}
    */
   private static List<String> withSeparator(
-      List<String> arguments, Set<String> withValue, Set<String> modes) {
-    // Where the mode, the agent, the command and its arguments are.
+      List<String> arguments, Set<String> withValue, Set<String> subcommands) {
+    // Where the subcommand, the agent, the command and its arguments are.
     List<Integer> words = new ArrayList<>();
     for (int i = 0; i < arguments.size() && !arguments.get(i).equals(END_OF_OPTIONS); i++) {
       String argument = arguments.get(i);
@@ -70,7 +71,7 @@ final class ArgumentRewriter {
         words.addAll(List.of(i, i));
       } else if (argument.equals("--exec") || !argument.startsWith("-")) {
         words.add(i);
-      } else if (words.isEmpty() && modes.contains(argument.replaceAll("(?s)^--|=.*", ""))) {
+      } else if (words.isEmpty() && subcommands.contains(argument.replaceAll("(?s)^--|=.*", ""))) {
         return arguments;
       }
     }
@@ -83,9 +84,9 @@ final class ArgumentRewriter {
   }
 
   /**
-   * Returns the arguments with the mode and its id as words at the front.
+   * Returns the arguments with the subcommand and its ID as words at the front.
    *
-   * @throws CommandException if there are two modes, or a required id is missing
+   * @throws CommandException if there are two subcommands, or a required ID is missing
    */
   private List<String> toWords(List<String> arguments) {
     int end = arguments.indexOf(END_OF_OPTIONS);
@@ -94,7 +95,7 @@ final class ArgumentRewriter {
       String argument = arguments.get(i);
       int equals = argument.indexOf('=');
       String name = equals < 0 ? argument : argument.substring(0, equals);
-      if (!name.startsWith("--") || !modes.containsKey(name) || isMeantAsOption(name)) {
+      if (!name.startsWith("--") || !subcommands.containsKey(name) || isMeantAsOption(name)) {
         rest.add(argument);
         continue;
       }
@@ -122,18 +123,17 @@ final class ArgumentRewriter {
     Optional<String> other =
         front.isEmpty() ? wordAmongOptions() : Optional.of("--" + front.get(0));
     if (other.isPresent()) {
-      throw CommandException.usage(
-          "%s and %s are two modes; use one at a time".formatted(other.get(), flag));
+      throw CommandException.usage(UsageErrors.twoSubcommands(other.get(), flag));
     }
     front.add(flag.substring(2));
   }
 
-  /** Returns the mode that was already given as a word. */
+  /** Returns the subcommand that was already given as a word. */
   private Optional<String> wordAmongOptions() {
     String before = "";
     for (String argument : rest) {
       if (!argument.startsWith("-") && !withValue.contains(before)) {
-        return Optional.of(argument).filter(modes::containsKey);
+        return Optional.of(argument).filter(subcommands::containsKey);
       }
       before = argument;
     }
@@ -141,14 +141,14 @@ final class ArgumentRewriter {
   }
 
   private void takeValue(String flag, String value) {
-    if (modes.getOrDefault(flag, Optional.empty()).isEmpty()) {
-      throw CommandException.usage("%s takes no value".formatted(flag));
+    if (subcommands.getOrDefault(flag, Optional.empty()).isEmpty()) {
+      throw CommandException.usage("%s does not take a value".formatted(flag));
     }
     front.add(value);
   }
 
   private boolean takesIdFrom(String flag, List<String> arguments, int next) {
-    Optional<PositionalParamSpec> wanted = modes.getOrDefault(flag, Optional.empty());
+    Optional<PositionalParamSpec> wanted = subcommands.getOrDefault(flag, Optional.empty());
     if (wanted.isEmpty()) {
       return false;
     }
@@ -156,8 +156,7 @@ final class ArgumentRewriter {
     if (!idFollows && wanted.get().arity().min() > 0) {
       boolean ofAgent = wanted.get().paramLabel().equals("AGENT");
       throw CommandException.usage(
-          "%s needs the %s right after it"
-              .formatted(flag, ofAgent ? "id of an AGENT" : "ID of a sync point"));
+          "%s must be followed by %s".formatted(flag, ofAgent ? "an agent ID" : "a sync point ID"));
     }
     return idFollows;
   }
@@ -169,12 +168,13 @@ final class ArgumentRewriter {
         .collect(Collectors.toSet());
   }
 
-  private static Map<String, Optional<PositionalParamSpec>> modes(CommandLine line) {
-    Map<String, Optional<PositionalParamSpec>> modes = new HashMap<>();
+  private static Map<String, Optional<PositionalParamSpec>> subcommands(CommandLine line) {
+    Map<String, Optional<PositionalParamSpec>> subcommands = new HashMap<>();
     line.getSubcommands()
         .forEach(
-            (name, mode) ->
-                modes.put(name, mode.getCommandSpec().positionalParameters().stream().findFirst()));
-    return modes;
+            (name, subcommand) ->
+                subcommands.put(
+                    name, subcommand.getCommandSpec().positionalParameters().stream().findFirst()));
+    return subcommands;
   }
 }

@@ -22,14 +22,14 @@ import java.util.regex.Pattern;
 /**
  * Prints an error in one line, and returns its exit code.
  *
- * @param nagios whether the answer was to be for Nagios, which reads errors from stdout, too
+ * @param nagios whether the Nagios format was requested; Nagios reads errors from stdout
  */
 record ErrorMessages(Console console, GlobalOptions options, boolean nagios) {
 
   private static final Pattern FOR_NAGIOS =
       Pattern.compile("(?im)^(-[a-z]*o|--output)[=\n]?nagios$");
 
-  /** Returns whether arguments ask for the form of Nagios, even if they make no sense otherwise. */
+  /** Returns whether arguments request the Nagios format, even if they are otherwise invalid. */
   static boolean forNagios(List<String> arguments) {
     // What follows may belong to the command of exec.
     List<String> own =
@@ -76,7 +76,9 @@ record ErrorMessages(Console console, GlobalOptions options, boolean nagios) {
   }
 
   private static String bug(Throwable failure) {
-    return "this is a bug: " + failure + ". Please report it with the output of -v.";
+    return "internal error: "
+        + failure
+        + ". This is a bug. Please report it, and include the output of the same command with -v.";
   }
 
   private static ExitCode code(AgentSyncException failure) {

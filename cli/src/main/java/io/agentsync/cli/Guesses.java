@@ -71,7 +71,7 @@ final class Guesses {
       Map.of(
           "a|agent|name|without", "AGENT",
           "id|name|sync-?point|sync-id", "ID",
-          "t|timeout|by|time|duration", "D",
+          "t|timeout|by|time|duration", "DURATION",
           "status|state", "STATUS",
           "client", "CLIENT");
 
@@ -185,7 +185,7 @@ final class Guesses {
       } else if (FREE_TEXT.contains(option.longestName())) {
         int last = endOfArguments(line, at);
         guesses.add(line.replace(at - 1, last, String.join(" ", line.words.subList(at - 1, last))));
-      } else if (option.paramLabel().equals("D")) {
+      } else if (option.paramLabel().equals("DURATION")) {
         guesses.add(line.replace(at - 1, at + 1, before + word));
       }
     }

@@ -20,13 +20,13 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.ParseResult;
 import picocli.CommandLine.RunLast;
 
-/** The program {@code sync-diag}. */
+/** The entry point of {@code sync-diag}. */
 public final class Main {
 
   private static final String LOG_LEVEL = "org.slf4j.simpleLogger.defaultLogLevel";
 
-  /** No exit code, but a request to build the whole command line. */
-  private static final int NEEDS_ALL_MODES = -1;
+  /** Not an exit code: asks for the arguments to be parsed again with all subcommands. */
+  private static final int NEEDS_ALL_SUBCOMMANDS = -1;
 
   private final Console console;
   private final GlobalOptions options = new GlobalOptions();
@@ -37,7 +37,7 @@ public final class Main {
     this.errors = new ErrorMessages(console, options, ErrorMessages.forNagios(args));
   }
 
-  /** Runs the tool, and ends the JVM. */
+  /** Runs the tool and exits the JVM. */
   public static void main(String[] args) {
     Console console = Console.ofProcess();
     List<String> arguments = List.of(args);
@@ -53,16 +53,18 @@ public final class Main {
 
   private int run(List<String> arguments) {
     int code = runNamed(arguments);
-    return code == NEEDS_ALL_MODES ? new Main(console, arguments).runWithAll(arguments) : code;
+    return code == NEEDS_ALL_SUBCOMMANDS
+        ? new Main(console, arguments).runWithAll(arguments)
+        : code;
   }
 
   /**
-   * Runs the tool with only the modes that the arguments name. Returns {@link #NEEDS_ALL_MODES}
-   * before anything happens if the arguments are wrong.
+   * Runs the tool with only the subcommands that the arguments name. Returns {@link
+   * #NEEDS_ALL_SUBCOMMANDS} before anything happens if the arguments are wrong.
    */
   private int runNamed(List<String> args) {
     CommandLine line = CommandTree.of(console, options, CommandTree.namedIn(args));
-    line.setParameterExceptionHandler((failure, all) -> NEEDS_ALL_MODES);
+    line.setParameterExceptionHandler((failure, all) -> NEEDS_ALL_SUBCOMMANDS);
     return run(line, args);
   }
 
@@ -93,12 +95,12 @@ public final class Main {
    * In {@code exec -- make test}, the parser takes "make" for the agent, and would run "test". The
    * agent may come after "--", but not if it is the name of a program.
    */
-  private static void refuseExecWithoutAgent(ParseResult parsed, CommandLine mode) {
-    if (mode.getCommandName().equals("exec")
+  private static void refuseExecWithoutAgent(ParseResult parsed, CommandLine subcommand) {
+    if (subcommand.getCommandName().equals("exec")
         && new TypedLine(parsed.commandSpec(), parsed.originalArgs()).arguments.isEmpty()) {
-      PositionalParamSpec agent = mode.getCommandSpec().positionalParameters().get(0);
+      PositionalParamSpec agent = subcommand.getCommandSpec().positionalParameters().get(0);
       if (isProgram(agent.getValue())) {
-        throw new MissingParameterException(mode, agent, "exec needs an agent");
+        throw new MissingParameterException(subcommand, agent, "exec needs an agent");
       }
     }
   }
@@ -113,16 +115,17 @@ public final class Main {
 
   private int execute(ParseResult parsed) {
     ParseResult named = parsed.hasSubcommand() ? parsed.subcommand() : parsed;
-    CommandLine mode = named.commandSpec().commandLine();
+    CommandLine subcommand = named.commandSpec().commandLine();
     if (parsed.isUsageHelpRequested() || named.isUsageHelpRequested()) {
       // "--help list" means the help of list.
-      mode.getOut().print(CommandTree.help(mode));
+      subcommand.getOut().print(CommandTree.help(subcommand));
       return ExitCode.DONE.code();
     }
-    refuseExecWithoutAgent(parsed, mode);
+    refuseExecWithoutAgent(parsed, subcommand);
     if (options.contradictory()) {
       throw new ParameterException(
-          parsed.commandSpec().commandLine(), "--json contradicts the other format given by -o");
+          parsed.commandSpec().commandLine(),
+          "--json conflicts with the format given by -o; use only one of them");
     }
     Format.check(options, parsed);
     if (options.verbose()) {
@@ -130,6 +133,6 @@ public final class Main {
       System.setProperty(LOG_LEVEL, "info");
     }
     int code = new RunLast().execute(parsed);
-    return mode.getExecutionResult() instanceof ExitCode result ? result.code() : code;
+    return subcommand.getExecutionResult() instanceof ExitCode result ? result.code() : code;
   }
 }

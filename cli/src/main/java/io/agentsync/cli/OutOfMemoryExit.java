@@ -48,7 +48,7 @@ final class OutOfMemoryExit {
         });
   }
 
-  /** Returns the lack of memory that has caused a failure, or null if there is none. */
+  /** Returns the {@link OutOfMemoryError} that caused a failure, or null if there is none. */
   static @Nullable OutOfMemoryError behind(Throwable failure) {
     Throwable cause = failure;
     for (int i = 0; cause != null && i < MOST_CAUSES; i++) {
@@ -77,7 +77,7 @@ final class OutOfMemoryExit {
       code =
           errors.print(
               ExitCode.STORE,
-              "out of memory. Raise the heap limit: SYNC_DIAG_JAVA_OPTS=-Xmx<size>");
+              "out of memory. Raise the heap limit with SYNC_DIAG_JAVA_OPTS=-Xmx<size>.");
     } finally {
       halt.accept(code);
     }
@@ -86,7 +86,7 @@ final class OutOfMemoryExit {
   private static String limit(OutOfMemoryError error) {
     String reason = String.valueOf(error.getMessage());
     if (reason.contains("native thread")) {
-      return "the system allows no more threads. Raise the limit on processes (ulimit -u, or the container's pids limit).";
+      return "cannot create another thread. Raise the process limit (ulimit -u, or the container's pids limit).";
     }
     if (!reason.contains("heap space") && !reason.contains("GC overhead")) {
       return "Java reports \"" + reason + "\". Raise that limit in SYNC_DIAG_JAVA_OPTS.";
@@ -109,6 +109,6 @@ final class OutOfMemoryExit {
   private String aboutGeneration() {
     return Collections.disjoint(CommandTree.namedIn(arguments), List.of("sync", "arrive"))
         ? ""
-        : " Before you retry, run `explain` on this sync point with that limit: it shows whether this arrival was recorded.";
+        : " Your arrival may already have been recorded. Before you retry, check by running `explain` on this sync point with the higher limit.";
   }
 }

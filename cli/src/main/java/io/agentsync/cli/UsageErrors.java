@@ -17,7 +17,10 @@ import picocli.CommandLine.OverwrittenOptionException;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.UnmatchedArgumentException;
 
-/** Prints in one line what is wrong with the arguments, and the command that was probably meant. */
+/**
+ * Reports an invalid command line in one line: what is wrong, and the command that was probably
+ * meant.
+ */
 record UsageErrors(ErrorMessages errors) implements IParameterExceptionHandler {
 
   /** With more mistakes than this, a correction is unlikely to be right. */
@@ -94,7 +97,7 @@ record UsageErrors(ErrorMessages errors) implements IParameterExceptionHandler {
       return completedExec(typed);
     }
     if (name.equals("status") && typed.arguments.isEmpty()) {
-      // Elsewhere, "status" shows the state of things.
+      // In other tools, "status" shows the current state, which is what list does here.
       return typed.under("list");
     }
     TypedLine line = typed;
@@ -144,10 +147,17 @@ record UsageErrors(ErrorMessages errors) implements IParameterExceptionHandler {
       boolean noAgent = line.command.name().equals("exec") && line.arguments.isEmpty();
       String label = noAgent ? "AGENT" : missing.getMissing().get(0).paramLabel();
       return new Mistake(
-          "%s needs the argument %s".formatted(line.command.name(), label), List.of());
+          "%s is missing the %s argument".formatted(line.command.name(), label), List.of());
+    }
+    if (failure instanceof MissingParameterException missing
+        && String.valueOf(failure.getMessage()).startsWith("Missing required")) {
+      ArgSpec option = missing.getMissing().get(0);
+      return new Mistake(
+          "%1$s needs a value, as in %1$s=%2$s".formatted(name(option), option.paramLabel()),
+          List.of());
     }
     if (failure instanceof OverwrittenOptionException twice) {
-      return new Mistake(name(twice.getOverwritten()) + " may be given only once", List.of());
+      return new Mistake(name(twice.getOverwritten()) + " can be used only once", List.of());
     }
     ArgSpec of = failure.getArgSpec();
     String value = failure.getValue();
@@ -169,13 +179,15 @@ record UsageErrors(ErrorMessages errors) implements IParameterExceptionHandler {
     String shown = SuggestedCommand.shown(option);
     if (line.subcommand < 0) {
       return new Mistake(
-          owners.isEmpty() ? "unknown option " + shown : shown + " is an option of " + owners,
+          owners.isEmpty()
+              ? "unknown option " + shown
+              : shown + " needs a subcommand; it works with " + owners,
           guesses);
     }
     return new Mistake(
         "%s has no option %s".formatted(command, shown),
         guesses,
-        owners.isEmpty() ? "" : "; it is an option of " + owners);
+        owners.isEmpty() ? "" : "; it works with " + owners);
   }
 
   private static Mistake unmatched(TypedLine line, UnmatchedArgumentException failure) {
@@ -189,10 +201,17 @@ record UsageErrors(ErrorMessages errors) implements IParameterExceptionHandler {
             .findFirst()
             .orElse(line.words.indexOf(word));
     String shown = SuggestedCommand.shown(word);
+    if (at < 0 && word.startsWith("-")) {
+      // What is left of a group of short options, such as the -x of -qx.
+      return new Mistake("unknown option " + shown, List.of());
+    }
     if (word.startsWith("-") && at >= 0 && at < line.end && word.length() > 1) {
       return unknownOption(line, at);
     }
     boolean guessable = line.arguments.contains(at);
+    if (asSubcommand && at > line.end && line.root.subcommands().containsKey(word)) {
+      return new Mistake("the subcommand %s must come before --".formatted(word), List.of());
+    }
     if (asSubcommand) {
       return new Mistake(
           "unknown subcommand \"%s\"".formatted(shown),
@@ -201,9 +220,16 @@ record UsageErrors(ErrorMessages errors) implements IParameterExceptionHandler {
     String command = line.command.name();
     return new Mistake(
         line.root.subcommands().containsKey(word)
-            ? "%s and %s are two modes; use one at a time".formatted(command, word)
-            : "\"%s\" is one argument too many for %s".formatted(shown, command),
+            ? twoSubcommands(command, word)
+            : "unexpected argument \"%s\" for %s".formatted(shown, command),
         guessable ? Guesses.forExtraWord(line, at) : List.of());
+  }
+
+  /** Returns the error message for a command line that names two subcommands. */
+  static String twoSubcommands(String first, String second) {
+    return first.equals(second)
+        ? "the subcommand %s appears twice".formatted(first)
+        : "cannot combine the subcommands %s and %s; run one at a time".formatted(first, second);
   }
 
   private static String invalidValue(ParameterException failure, ArgSpec of, String value) {
@@ -211,15 +237,15 @@ record UsageErrors(ErrorMessages errors) implements IParameterExceptionHandler {
     Class<?> type = of.auxiliaryTypes()[0];
     String reason;
     if (of.typeInfo().isMap()) {
-      reason = quoted + " is not of the form KEY=VALUE";
+      reason = quoted + " is not in the form KEY=VALUE";
     } else if (type.isEnum()) {
       reason = quoted + " is not one of " + String.join(", ", of.completionCandidates());
     } else if (type == Integer.class || type == Long.class) {
       reason = quoted + (value.matches("-?\\d+") ? " is out of range" : " is not a whole number");
     } else if (of.typeInfo().isBoolean()) {
-      return name(of) + " takes no value";
+      return name(of) + " does not take a value";
     } else {
-      // Our own converters word their errors; the parser only puts the name in front.
+      // Our converters write their own messages. Drop the prefix that the parser adds.
       reason = String.valueOf(failure.getMessage()).replaceFirst("^.*?: ", "");
     }
     return "invalid value for %s: %s".formatted(name(of), reason);

@@ -82,7 +82,7 @@ class BadIdsTest {
   @Test
   void aListWithSpacesGetsTheCommandWithCommas() {
     assertThat(Tool.on(directory).run("arrive", "p", "--agent", "a", "--with", "b c,d").err())
-        .endsWith("separate names with commas: sync-diag arrive p --agent a --with b,c,d\n");
+        .endsWith("separate their IDs with commas: sync-diag arrive p --agent a --with b,c,d\n");
   }
 
   @ParameterizedTest
@@ -125,7 +125,7 @@ class BadIdsTest {
       assertThat(ran.code()).isEqualTo(2);
       assertThat(ran.out()).isEmpty();
       assertThat(ran.err().lines()).hasSize(1);
-      assertThat(ran.err()).contains("use 500ms, 90s").doesNotContain("java");
+      assertThat(ran.err()).contains("such as 500ms, 90s").doesNotContain("java");
     }
   }
 }

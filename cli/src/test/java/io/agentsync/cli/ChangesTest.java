@@ -76,7 +76,7 @@ class ChangesTest {
       points.completed("deploy");
       assertThat(check().out())
           .matches(
-              "Store: .*\nSolved: sync point deploy: b .*: deploy timed out \\(completed .* ago\\)\n");
+              "Store: .*\nResolved: sync point deploy: b .*: deploy timed out \\(COMPLETED .* ago\\)\n");
       assertThat(check()).isEqualTo(NOTHING);
     }
   }
@@ -143,7 +143,7 @@ class ChangesTest {
         .hasSize(2)
         .last()
         .asString()
-        .isEqualTo("Solved: store: it could not be read");
+        .isEqualTo("Resolved: store: could not be read");
   }
 
   @Test
@@ -161,7 +161,7 @@ class ChangesTest {
       assertThat(check()).isEqualTo(new Ran(4, "", ""));
       Files.delete(journal);
       Files.move(away, journal);
-      assertThat(check().lines()).hasSize(2).last().asString().startsWith("Solved: " + journal);
+      assertThat(check().lines()).hasSize(2).last().asString().startsWith("Resolved: " + journal);
     }
   }
 
@@ -210,7 +210,7 @@ class ChangesTest {
       Ran ran = check();
       assertThat(ran.code()).isEqualTo(4);
       assertThat(ran.err())
-          .startsWith("sync-diag: --changes cannot remember what it has told: ")
+          .startsWith("sync-diag: --changes cannot save its state: ")
           .contains(state.toString(), "XDG_STATE_HOME");
     }
   }
@@ -283,6 +283,8 @@ class ChangesTest {
     assertThat(tool.run(Tool.plus(CHECK, "--json")))
         .isEqualTo(
             new Ran(
-                2, "", "sync-diag: --changes prints lines for people: leave out -o and --json\n"));
+                2,
+                "",
+                "sync-diag: --changes supports only the default output format; remove -o or --json\n"));
   }
 }

@@ -27,7 +27,7 @@ class CompletionTest {
   void theScriptIsCurrent() throws IOException {
     String made = Tool.in(Map.of()).run("__complete", "--script").out();
     assertThat(Files.readString(SCRIPT))
-        .as("make it anew: scripts/sync-diag __complete --script > %s", SCRIPT)
+        .as("regenerate it: scripts/sync-diag __complete --script > %s", SCRIPT)
         .isEqualTo(made);
   }
 
@@ -108,6 +108,14 @@ class CompletionTest {
         .contains(option)
         .contains(Modes.all().keySet())
         .doesNotContain("-CANDIDATES", "DEFAULT-");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"zsh", "fish"})
+  void completionMenusShowOnlyTheFirstSentenceOfAnOption(String shell) {
+    assertThat(Tool.in(Map.of()).run("__complete", "--script=" + shell).out())
+        .contains("Continue as soon as N agents have arrived")
+        .doesNotContain("Every agent must use the same quorum");
   }
 
   @ParameterizedTest

@@ -27,19 +27,19 @@ class FormatsTest {
   @CsvSource(
       delimiter = '|',
       value = {
-        "cleanup -o prometheus      | cleanup; use one of: table, plain, json",
-        "cleanup -o jsonl           | cleanup; use one of: table, plain, json",
-        "diagnose p -o prometheus   | diagnose; use one of: table, plain, json",
-        "explain p -o prometheus    | explain; use one of: table, plain, json, jsonl",
-        "sync p --agent a -o jsonl  | sync; use one of: table, plain, json",
-        "wait p -o prometheus       | wait; use one of: table, plain, json",
-        "force p -o jsonl           | force; use one of: table, plain, json",
-        "excuse p a -o prometheus   | excuse; use one of: table, plain, json",
-        "extend p 1m -o jsonl       | extend; use one of: table, plain, json",
-        "doctor -o jsonl            | doctor; use one of: table, plain, json",
-        "stats -o jsonl             | stats; use one of: table, plain, json, prometheus",
-        "registry -o prometheus     | registry; use one of: table, plain, json, jsonl",
-        "-o prometheus              | the overview; use one of: table, plain, json",
+        "cleanup -o prometheus      | cleanup does not support -o prometheus; supported formats: table, plain, json",
+        "cleanup -o jsonl           | cleanup does not support -o jsonl; supported formats: table, plain, json",
+        "diagnose p -o prometheus   | diagnose does not support -o prometheus; supported formats: table, plain, json",
+        "explain p -o prometheus    | explain does not support -o prometheus; supported formats: table, plain, json, jsonl",
+        "sync p --agent a -o jsonl  | sync does not support -o jsonl; supported formats: table, plain, json",
+        "wait p -o prometheus       | wait does not support -o prometheus; supported formats: table, plain, json",
+        "force p -o jsonl           | force does not support -o jsonl; supported formats: table, plain, json",
+        "excuse p a -o prometheus   | excuse does not support -o prometheus; supported formats: table, plain, json",
+        "extend p 1m -o jsonl       | extend does not support -o jsonl; supported formats: table, plain, json",
+        "doctor -o jsonl            | doctor does not support -o jsonl; supported formats: table, plain, json",
+        "stats -o jsonl             | stats does not support -o jsonl; supported formats: table, plain, json, prometheus",
+        "registry -o prometheus     | registry does not support -o prometheus; supported formats: table, plain, json, jsonl",
+        "-o prometheus              | the overview does not support -o prometheus; supported formats: table, plain, json",
       })
   void anUnavailableFormatIsRefusedBeforeAnythingHappens(String call, String says) {
     try (TestStore points = new TestStore(directory)) {
@@ -48,7 +48,7 @@ class FormatsTest {
       assertThat(ran.code()).isEqualTo(2);
       assertThat(ran.out()).isEmpty();
       assertThat(ran.err().lines()).hasSize(1);
-      assertThat(ran.err()).contains(" is not available for " + says);
+      assertThat(ran.err()).contains(says);
       assertThat(points.synchronizer().admin().syncPointIds()).containsExactly("p");
     }
   }
@@ -62,7 +62,7 @@ class FormatsTest {
               for (Format format : Format.values()) {
                 String[] output = {"-o", format.toString()};
                 Ran ran = Tool.on(directory).run(Tool.plus(output, call(name)));
-                assertThat((ran.out() + ran.err()).contains(" is not available for " + name))
+                assertThat((ran.out() + ran.err()).contains(name + " does not support -o "))
                     .as("%s -o %s", name, format)
                     .isEqualTo(!offered.contains(format));
               }

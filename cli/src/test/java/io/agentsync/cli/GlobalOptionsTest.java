@@ -14,7 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The options of all modes. */
+/** The options of all subcommands. */
 class GlobalOptionsTest {
 
   private static final String[] ALL = {
@@ -56,8 +56,10 @@ class GlobalOptionsTest {
   void everyModeHasAllGlobalOptions() {
     Modes.all()
         .forEach(
-            (name, mode) ->
-                assertThat(mode.getCommandSpec().optionsMap().keySet()).as(name).contains(ALL));
+            (name, subcommand) ->
+                assertThat(subcommand.getCommandSpec().optionsMap().keySet())
+                    .as(name)
+                    .contains(ALL));
     assertThat(Modes.tool().getCommandSpec().optionsMap().keySet()).contains(ALL);
   }
 

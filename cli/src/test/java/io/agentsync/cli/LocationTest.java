@@ -64,7 +64,7 @@ class LocationTest {
     Ran byOption = run(Map.of(), call, "--store", nowhere().toString());
     assertThat(byOption.code()).isEqualTo(4);
     assertThat(byOption.out()).isEmpty();
-    assertThat(byOption.err()).contains(nowhere().toString(), "--store", "Check the path");
+    assertThat(byOption.err()).contains(nowhere().toString(), "--store", "Check the location");
     Ran byVariable = run(Map.of("AGENT_SYNC_STORE", nowhere().toString()), call);
     assertThat(byVariable.code()).isEqualTo(4);
     assertThat(byVariable.err()).contains(nowhere().toString(), "AGENT_SYNC_STORE");

@@ -12,7 +12,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import picocli.CommandLine;
 
-/** The modes of the tool, taken from its parser. */
+/** The subcommands of the tool, taken from its parser. */
 final class Modes {
 
   private Modes() {}
@@ -34,19 +34,19 @@ final class Modes {
     return CommandTree.of(console, new GlobalOptions());
   }
 
-  /** Returns all modes but {@code help} and the hidden ones, by name. */
+  /** Returns all subcommands but {@code help} and the hidden ones, by name. */
   static Map<String, CommandLine> all() {
-    Map<String, CommandLine> modes = new TreeMap<>();
+    Map<String, CommandLine> subcommands = new TreeMap<>();
     tool()
         .getSubcommands()
         .values()
         .forEach(
-            mode -> {
-              boolean hidden = mode.getCommandSpec().usageMessage().hidden();
-              if (!hidden && !mode.getCommandName().equals("help")) {
-                modes.put(mode.getCommandName(), mode);
+            subcommand -> {
+              boolean hidden = subcommand.getCommandSpec().usageMessage().hidden();
+              if (!hidden && !subcommand.getCommandName().equals("help")) {
+                subcommands.put(subcommand.getCommandName(), subcommand);
               }
             });
-    return modes;
+    return subcommands;
   }
 }

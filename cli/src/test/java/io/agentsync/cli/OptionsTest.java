@@ -17,7 +17,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The help of a mode has its own options; the global ones work in every mode. */
+/** The help of a subcommand has its own options; the global ones work in every subcommand. */
 class OptionsTest {
 
   private static final Pattern LONG_OPTION = Pattern.compile("(?m)^ {2,6}(?:-\\w, )?(--[a-z-]+)");
@@ -48,11 +48,11 @@ class OptionsTest {
         "explain    | ''",
         "doctor     | --strict",
       })
-  void aModeHasTheseOptions(String mode, String own) {
+  void aModeHasTheseOptions(String subcommand, String own) {
     TreeSet<String> expected = new TreeSet<>();
     expected.addAll(List.of(own.split(" ")));
     expected.remove("");
-    String help = Tool.in(Map.of()).run(mode, "--help").out();
+    String help = Tool.in(Map.of()).run(subcommand, "--help").out();
     assertThat(LONG_OPTION.matcher(help).results().map((MatchResult found) -> found.group(1)))
         .containsAll(expected);
   }
@@ -81,7 +81,7 @@ class OptionsTest {
         "explain stuck",
         "sync done --agent c --with d --timeout 5ms",
       })
-  void globalOptionsWorkBeforeAndAfterTheMode(String mode) {
+  void globalOptionsWorkBeforeAndAfterTheMode(String subcommand) {
     try (TestStore points = new TestStore(directory)) {
       points.completed("done").waiting("stuck");
       points.synchronizer().registry().registerUnattended("x", "", List.of());
@@ -99,10 +99,10 @@ class OptionsTest {
               "--no-input",
               "--run r",
               "-V")) {
-        Ran before = tool.run("%s %s %s".formatted(store, option, mode).split(" "));
-        Ran after = tool.run("%s %s %s".formatted(mode, option, store).split(" "));
+        Ran before = tool.run("%s %s %s".formatted(store, option, subcommand).split(" "));
+        Ran after = tool.run("%s %s %s".formatted(subcommand, option, store).split(" "));
         assertThat(after.code()).as(option).isEqualTo(before.code()).isNotEqualTo(2);
-        if (!mode.startsWith("sync")) {
+        if (!subcommand.startsWith("sync")) {
           assertThat(withoutTimes(after)).as(option).isEqualTo(withoutTimes(before));
         }
       }

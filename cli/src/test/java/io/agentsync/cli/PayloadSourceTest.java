@@ -96,7 +96,7 @@ class PayloadSourceTest {
     Ran ran = bring("@old.json", new byte[0]);
 
     assertThat(ran.code()).isEqualTo(2);
-    assertThat(ran.err()).contains("@old.json: line 2 is not in UTF-8", "windows-1252");
+    assertThat(ran.err()).contains("@old.json: line 2 is not valid UTF-8", "windows-1252");
   }
 
   @Test
@@ -105,6 +105,6 @@ class PayloadSourceTest {
 
     assertThat(ran.code()).isEqualTo(2);
     assertThat(ran.err())
-        .contains("--payload -: this cannot be read as JSON", "(line 2, column 6)");
+        .contains("--payload -: the input is not valid JSON", "(line 2, column 6)");
   }
 }

@@ -193,8 +193,8 @@ class RepairTest {
         "excuse p a | 1 | a has already arrived in generation 1 of p",
         "excuse p b | 1 | b is already excused from generation 1 of p",
         "excuse p cc | 3 | Generation 1 of \"p\" does not require \"cc\" but a, b, c; did you mean \"c\"?",
-        "excuse q b | 3 | sync point \"q\"",
-        "extend q 1m | 3 | sync point \"q\"",
+        "excuse q b | 3 | no sync point named \"q\"",
+        "extend q 1m | 3 | no sync point named \"q\"",
       })
   void aRefusedExcuseNamesAgentAndReason(String call, int code, String says) {
     CompletableFuture<SyncResult> waiter = arrive("p", SyncOptions.none(), "a", "b", "c");

@@ -88,10 +88,10 @@ class RunsTest {
     assertThat(unknown.err()).contains("\"q\"", directory.toString(), "use --run weekly\n");
     assertThat(tool.run("abort", "q").err()).contains("use --run weekly");
     assertThat(tool.run("diagnose", "alone", "--run", "nightly").err())
-        .contains("in run nightly of " + directory, "omit --run");
+        .contains("in run nightly of " + directory, "retry without --run");
     declare("monthly", "q");
     assertThat(tool.run("diagnose", "q").err())
-        .contains("2 runs: use --run monthly or --run weekly");
+        .contains("2 runs, so use --run monthly or --run weekly");
     assertThat(tool.run("diagnose", "al", "--run", "nightly").code()).isEqualTo(3);
   }
 

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Both spellings of each mode have the same output, byte for byte. */
+/** Both spellings of each subcommand have the same output, byte for byte. */
 class SpellingTest {
 
   @TempDir Path directory;
@@ -102,12 +102,13 @@ class SpellingTest {
             .getDeclaredMethod("bothSpellingsHaveTheSameOutputAndCode", String.class, String.class)
             .getAnnotation(CsvSource.class)
             .value();
-    for (String mode : Modes.all().keySet()) {
-      if (!mode.equals("status")) {
-        assertThat(Modes.tool().getSubcommands()).containsKeys(mode, "--" + mode);
+    for (String subcommand : Modes.all().keySet()) {
+      if (!subcommand.equals("status")) {
+        assertThat(Modes.tool().getSubcommands()).containsKeys(subcommand, "--" + subcommand);
         assertThat(tried)
-            .as(mode)
-            .anyMatch(row -> row.matches("(.* )?" + mode + "\\b.*,.* --" + mode + "\\b.*"));
+            .as(subcommand)
+            .anyMatch(
+                row -> row.matches("(.* )?" + subcommand + "\\b.*,.* --" + subcommand + "\\b.*"));
       }
     }
     // An option has the same name.

@@ -85,7 +85,7 @@ class SyncTest {
     Ran ran = tool().run(mode, "p", "--agent", "a", "--with", "a");
 
     assertThat(ran.code()).isZero();
-    assertThat(ran.err()).isEqualTo("a waited for no other agent: --with names none\n");
+    assertThat(ran.err()).isEqualTo("a did not wait, because --with names no other agent\n");
   }
 
   @Test

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.OptionalInt;
 import java.util.StringJoiner;
 
-/** Writes answers in the requested format to stdout, to a file or into a pager. */
+/** Writes output in the requested format to stdout, a file or a pager. */
 record AnswerWriter(Console console, GlobalOptions options) {
 
   void print(Report report) {

@@ -14,7 +14,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/** The options that every arrival has, whether it waits or not. */
+/** The options that {@code sync} and {@code arrive} share. */
 final class ArrivalOptions {
 
   @Spec(Spec.Target.MIXEE)
@@ -22,58 +22,70 @@ final class ArrivalOptions {
 
   @Option(
       names = "--agent",
-      paramLabel = "A",
-      description = "Agent that arrives (default: $$AGENT_SYNC_AGENT).")
+      paramLabel = "AGENT",
+      description = "ID of the arriving agent (default: $$AGENT_SYNC_AGENT).")
   Optional<String> agent = Optional.empty();
 
   @Option(
       names = "--with",
       split = ",",
-      paramLabel = "B",
+      paramLabel = "AGENT",
       description =
-          "Other required agents, separated by commas (default: as declared or last used).")
+          "Comma-separated list of the other agents to wait for (default: the team that was"
+              + " declared or last used at this sync point).")
   Set<String> others = Set.of();
 
   @Option(
       names = "--timeout",
-      paramLabel = "D",
+      paramLabel = "DURATION",
       converter = DurationConverter.class,
-      description = "Maximum time from the first arrival (default: 30s; for arrive, 30m).")
+      description =
+          "How long the other agents have to arrive (default: 30s for `sync`, 30m for"
+              + " `arrive`). Each agent's timeout starts when it arrives, and the first one to"
+              + " expire ends the wait for everyone. Requires --with.")
   Optional<Duration> timeout = Optional.empty();
 
   @Option(
       names = "--at-least",
-      paramLabel = "K",
-      description = "Number of agents that is enough at the deadline (default: all).")
+      paramLabel = "N",
+      description =
+          "Continue at the deadline if at least N agents have arrived. If any agent is"
+              + " missing, the outcome is FORCED.")
   Optional<Integer> atLeast = Optional.empty();
 
   @Option(
       names = "--payload",
       paramLabel = "JSON",
       description =
-          "Data for the other agents, part of their result. @FILE reads it from a file, - from standard input.")
+          "Data to pass to the other agents, who receive it with their result. Use @FILE to"
+              + " read it from a file, or - to read it from stdin.")
   Optional<String> payload = Optional.empty();
 
   @Option(
       names = "--status",
-      paramLabel = "S",
-      description = "Result of the agent's work: ${COMPLETION-CANDIDATES} (default: OK).")
+      paramLabel = "STATUS",
+      description =
+          "Result of this agent's own work (default: OK). FAILED aborts the generation,"
+              + " unless there is a quorum. ABSTAIN lets the others continue but does not count"
+              + " toward a quorum.")
   Optional<ArrivalStatus> status = Optional.empty();
 
   @Option(
       names = "--round",
-      paramLabel = "K",
+      paramLabel = "N",
       description =
-          "Number of the completed generation within the run (default: the agent's next).")
+          "Arrive for round N of the run, where round 1 is the first generation to"
+              + " complete. If that round is already complete, print its outcome immediately."
+              + " Requires a run.")
   Optional<Integer> round = Optional.empty();
 
-  /** Returns the options for the library, or refuses combinations that have no effect. */
+  /** Converts the options for the SDK, rejecting combinations that would have no effect. */
   SyncOptions.Builder checked(Invocation call) {
     others.forEach(this::checkOther);
     requireOthersFor("--timeout", timeout, "timeout");
     if (round.isPresent() && call.run().isEmpty()) {
       throw CommandException.usage(
-          "--round needs --run or AGENT_SYNC_RUN: rounds are counted within a run");
+          "--round needs --run or AGENT_SYNC_RUN, because rounds are counted within a run");
     }
     SyncOptions.Builder options = SyncOptions.builder();
     timeout.ifPresent(options::timeout);
@@ -102,7 +114,7 @@ final class ArrivalOptions {
       }
       String meant = file ? "@" + given : JsonText.write(given);
       throw CommandException.usage(
-          "--payload needs JSON or @FILE, and \"%s\" is neither%s"
+          "--payload must be JSON or @FILE, but \"%s\" is neither%s"
               .formatted(
                   SuggestedCommand.shown(given),
                   SuggestedCommand.question(
@@ -110,10 +122,12 @@ final class ArrivalOptions {
     }
   }
 
-  /** Refuses an invalid name in {@code --with}, which may be a list with the wrong separator. */
+  /**
+   * Rejects an invalid ID in {@code --with}, with a hint if it is a list with the wrong separator.
+   */
   private void checkOther(String name) {
     try {
-      Names.require("agent id", name);
+      Names.require("agent ID", name);
     } catch (InvalidRequestException e) {
       List<String> parts = List.of(name.strip().split("[\\s;]+", -1));
       if (parts.size() < 2 || !parts.stream().allMatch(Names::allowed)) {
@@ -123,23 +137,24 @@ final class ArrivalOptions {
       List<String> words =
           SuggestedCommand.withValue(spec, "--with", value -> value.replace(name, list));
       throw CommandException.usage(
-          "%s For several agents, separate names with commas: %s"
+          "%s To name several agents, separate their IDs with commas: %s"
               .formatted(e.getMessage(), SuggestedCommand.of(words)));
     }
   }
 
-  /** Says that an agent has met only itself, which may be a slip. */
+  /** Points out that {@code --with} named only the agent itself, which is probably a mistake. */
   void noteIfAlone(Invocation call, String agent, Set<String> required) {
     if (!others.isEmpty() && required.equals(Set.of(agent))) {
-      call.printNote("%s waited for no other agent: --with names none".formatted(agent));
+      call.printNote("%s did not wait, because --with names no other agent".formatted(agent));
     }
   }
 
-  /** Refuses an option that the declaration of the sync point decides. */
+  /** Rejects an option that is ignored without {@code --with}, where the declaration applies. */
   void requireOthersFor(String option, Optional<?> value, String own) {
     if (others.isEmpty() && value.isPresent()) {
       throw CommandException.usage(
-          "%s needs --with: without it, the declared %s applies".formatted(option, own));
+          "%s needs --with; without --with, the sync point's declared %s applies"
+              .formatted(option, own));
     }
   }
 }

@@ -21,22 +21,22 @@ import picocli.CommandLine.Parameters;
     name = "arrive",
     addMethodSubcommands = false,
     aliases = "--arrive",
-    description = "Arrive at a sync point without waiting for the others.",
-    footer = {
-      "",
-      "For agents that live by short commands: the arrival stays when the command ends.",
-      "Exits with 0 although other agents may be missing. `wait ID#N` returns the",
-      "outcome, `withdraw ID#N` takes the arrival back.",
-      "",
-      "Each answer names the --after for the next call. The same --after always means",
-      "the same generation, so a call without an answer can be repeated."
-    })
-final class ArriveCommand extends Mode<ExitCode> {
+    description = "Arrive at a sync point without waiting for the other agents.",
+    footer =
+        """
+        Use `arrive` for an agent that runs as a series of short commands. The arrival remains in
+        effect after the command exits, and the exit code is 0 even if other agents are still
+        missing. Use `wait` to get the outcome, or `withdraw` to cancel the arrival.
 
-  /** For an outcome that is recorded already. */
+        The output shows which value of --after to use next. The same value always refers to the
+        same generation, so you can safely retry a call whose output was lost.
+        """)
+final class ArriveCommand extends Subcommand<ExitCode> {
+
+  /** Limits how long it may take to read an outcome that has already been recorded. */
   private static final Duration TIME_TO_READ = Duration.ofSeconds(30);
 
-  @Parameters(paramLabel = "ID", description = "Sync point.")
+  @Parameters(paramLabel = "ID", description = "Sync point to arrive at.")
   String id = "";
 
   @Mixin ArrivalOptions arrival = new ArrivalOptions();
@@ -44,7 +44,9 @@ final class ArriveCommand extends Mode<ExitCode> {
   @Option(
       names = "--after",
       paramLabel = "N",
-      description = "Last generation of which the agent knows the outcome; 0 for none.")
+      description =
+          "Last generation whose outcome this agent has seen, or 0 if it has seen none."
+              + " Needed once a generation has completed.")
   Optional<Long> after = Optional.empty();
 
   ArriveCommand(Invocation call) {
@@ -84,8 +86,9 @@ final class ArriveCommand extends Mode<ExitCode> {
           .deadline()
           .ifPresent(time -> lines.add("Deadline: " + TimeText.until(time, call.now())));
       String run = arrived.run().map(name -> " --run " + name).orElse("");
-      lines.add("Outcome: sync-diag wait '%s#%d'%s".formatted(id, arrived.generation(), run));
-      lines.add("To repeat this call: --after " + arrived.after());
+      lines.add(
+          "To get the outcome: sync-diag wait '%s#%d'%s".formatted(id, arrived.generation(), run));
+      lines.add("To retry this call, use --after " + arrived.after());
       lines.forEach(line -> call.printLine(call.inCommands(line)));
     }
     return ExitCode.DONE;
@@ -101,14 +104,14 @@ final class ArriveCommand extends Mode<ExitCode> {
                 .orElseThrow(() -> WaitCommand.interrupted(ended)));
     ExitCode code = call.printOutcome(outcome);
     if (call.forPeople() && !call.quiet()) {
-      call.printLine("Next call: --after " + outcome.after());
+      call.printLine("To arrive at the next generation, use --after " + outcome.after());
     }
     return code;
   }
 
   private String question(String agent, WhichGenerationException which) {
     GenerationId completed = new GenerationId(id, which.completed());
-    return "%s has not arrived: %s was completed before, %s %s. Repeat the call with --after %d for the next generation, or with --after %d for the outcome of %s."
+    return "no arrival was recorded for %s, because %s has already completed %s %s. Retry with --after %d to arrive at the next generation, or with --after %d to get the outcome of %s."
         .formatted(
             agent,
             completed,

@@ -8,7 +8,6 @@ import io.agentsync.admin.KnownProblems.Patience;
 import io.agentsync.cli.render.HealthProblem;
 import io.agentsync.cli.render.HealthProblem.Kind;
 import io.agentsync.cli.render.HealthProblem.WaitLimits;
-import io.agentsync.cli.render.SentenceParts;
 import io.agentsync.cli.render.TimeText;
 import io.agentsync.model.AgentInfo;
 import io.agentsync.model.Problem;
@@ -33,20 +32,24 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Prints the problems that are new since the last call, and those that have ended. */
+/**
+ * Implements {@code stats --changes}: prints the problems that have appeared or been resolved since
+ * the last check.
+ */
 final class ChangesCheck {
 
   /**
-   * What fails every night is told every night, what fails every minute once in a night. What comes
-   * and goes is told twice, and then not before it was gone for an hour.
+   * A job that fails every night is reported every night, but one that fails every minute is
+   * reported only once in 12 hours. A flapping problem is reported twice, and then not again until
+   * it has been gone for an hour.
    */
   private static final Patience DELAYS =
       new Patience(Duration.ofHours(12), Duration.ZERO, Duration.ofHours(1));
 
-  /** The length of a mail of cron. */
+  /** Keeps an email from cron short enough to read at a glance. */
   private static final int MOST_LINES = 20;
 
-  /** The place of the problem that nothing can be read. */
+  /** The key under which a completely unreadable store is remembered. */
   private static final String STORE = "store";
 
   /** Separates the place of a sync point from its topic; no name contains it. */
@@ -67,10 +70,11 @@ final class ChangesCheck {
     this.known = known;
   }
 
-  /** Runs the check. Each combination of store, run and limits has a memory of its own. */
+  /** Runs the check. Each combination of store, run and limits has its own state file. */
   static ExitCode run(Invocation call, WaitLimits limits) {
     if (!call.forPeople()) {
-      throw CommandException.usage("--changes prints lines for people: leave out -o and --json");
+      throw CommandException.usage(
+          "--changes supports only the default output format; remove -o or --json");
     }
     List<Object> key = List.of(call.location(), call.run(), limits.warning(), limits.error());
     try (ProblemMemory memory = ProblemMemory.open(call, key)) {
@@ -86,7 +90,7 @@ final class ChangesCheck {
         code = check.nothingIsReadable(String.valueOf(e.getMessage()));
       }
       check.print();
-      // If this process is killed before this, the next one repeats the lines, and none is lost.
+      // Save last: if the process is killed first, the next check repeats the report.
       memory.save(check.known.all());
       return code;
     }
@@ -94,7 +98,7 @@ final class ChangesCheck {
 
   private ExitCode nothingIsReadable(String reason) {
     known.keep(place -> true, limits.now());
-    begin(unreadable(STORE, "it could not be read"), reason, "doctor");
+    begin(unreadable(STORE, "could not be read"), reason, "doctor");
     return ExitCode.STORE;
   }
 
@@ -142,7 +146,7 @@ final class ChangesCheck {
       lines.add(
           "%s: %s%s%s%s"
               .formatted(
-                  isGone(place) ? "Removed" : "Solved",
+                  isGone(place) ? "Removed" : "Resolved",
                   subject(place),
                   TOPIC,
                   problem.message(),
@@ -164,7 +168,7 @@ final class ChangesCheck {
       mail.add("and %d more".formatted(lines.size() - room));
     }
     for (String step : steps) {
-      // A mail is read in another shell.
+      // Name the store, because the reader of the email will paste this into another shell.
       mail.add(
           "What to do: sync-diag --store %s %s".formatted(ShellWord.of(call.location()), step));
     }
@@ -195,10 +199,7 @@ final class ChangesCheck {
 
   private String fate(SyncStatus point) {
     String when = point.endedAt().map(end -> " " + TimeText.ago(end, limits.now())).orElse("");
-    return point
-        .outcome()
-        .map(outcome -> " (%s%s)".formatted(SentenceParts.outcome(outcome), when))
-        .orElse("");
+    return point.outcome().map(outcome -> " (%s%s)".formatted(outcome, when)).orElse("");
   }
 
   private static Current current(HealthProblem problem, String message) {

@@ -12,48 +12,60 @@ import java.util.Set;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** Removes ended sync points, stale agents, and files that dead processes left. */
+/** Removes ended sync points, stale agents, and files left behind by dead processes. */
 @Command(
     name = "cleanup",
     aliases = "--cleanup",
-    description = "Remove completed sync points; on request also failed ones.",
-    footer = "Open sync points stay; those that are overdue are ended.")
-final class CleanupCommand extends Mode<ExitCode> {
+    description = "Remove finished sync points and other old data.",
+    footer =
+        """
+        By default, `cleanup` removes completed sync points, expired history, and files left
+        behind by dead processes. It never removes an open sync point, but it does end one whose
+        deadline has passed.
+
+        Every duration needs a unit here, so that a value meant as 7 days cannot be read as 7
+        seconds.
+
+        Exits with 5 if another cleanup is running.
+        """)
+final class CleanupCommand extends Subcommand<ExitCode> {
 
   @Option(
       names = "--older-than",
-      paramLabel = "D",
+      paramLabel = "DURATION",
       defaultValue = "0s",
       converter = DurationConverter.Age.class,
-      description = "Minimum time since the end, such as 7d (default: 0s).")
+      description = "Remove only sync points that ended at least DURATION ago (default: 0s).")
   Duration olderThan = Duration.ZERO;
 
   @Option(
       names = "--state",
       split = ",",
-      paramLabel = "S",
+      paramLabel = "STATE",
       defaultValue = "completed",
-      description = "completed, error or both, separated by a comma (default: ${DEFAULT-VALUE}).")
+      description =
+          "Remove sync points in these states: completed, error or both (default:"
+              + " ${DEFAULT-VALUE}).")
   Set<SyncState> states = Set.of();
 
   @Option(
       names = "--stale-agents",
       arity = "0..1",
       fallbackValue = "24h",
-      paramLabel = "D",
+      paramLabel = "DURATION",
       converter = DurationConverter.Age.class,
       description =
-          "Also remove agents without a heartbeat for D (default: ${FALLBACK-VALUE}), unless they"
-              + " may be alive.")
+          "Also remove agents that have not been seen for DURATION (default:"
+              + " ${FALLBACK-VALUE}), unless they may still be alive.")
   Optional<Duration> staleAgents = Optional.empty();
 
   @Option(
       names = "--history-older-than",
-      paramLabel = "D",
+      paramLabel = "DURATION",
       converter = DurationConverter.Age.class,
       description =
-          "Minimum age of history to delete (default: 30d). For a run: time since its last"
-              + " activity.")
+          "Delete history that is older than DURATION (default: 30d). The age of a run's"
+              + " history counts from the run's last activity.")
   Optional<Duration> historyOlderThan = Optional.empty();
 
   @Option(names = "--dry-run", description = "Show what would be removed without removing it.")
@@ -75,7 +87,7 @@ final class CleanupCommand extends Mode<ExitCode> {
         new CleanupOptions(olderThan, states, staleAgents, historyOlderThan, dryRun);
     try (AgentSynchronizer synchronizer = opened) {
       CleanupReport cleanup = synchronizer.admin().cleanup(options);
-      // Under cron each line becomes a mail, but the result of a dry run is always wanted.
+      // Under cron, any output becomes an email. The result of a dry run is always wanted.
       call.print(new CleanupSummary(synchronizer.location(), cleanup), dryRun);
       cleanup.warnings().forEach(warning -> call.printNote("Warning: " + warning));
       return call.printProblems(cleanup.problems());
@@ -85,8 +97,8 @@ final class CleanupCommand extends Mode<ExitCode> {
   }
 
   /**
-   * With {@code -q}, returns the code only: no person has to do anything if there is no store yet,
-   * or another cleanup is at work.
+   * With {@code -q}, returns the exit code without a message. Nobody needs to act if the store does
+   * not exist yet or another cleanup is running.
    */
   private ExitCode orSilent(ExitCode code, RuntimeException failure) {
     if (call.quiet()) {

@@ -11,7 +11,7 @@ public final class CommandException extends RuntimeException {
     this.code = code;
   }
 
-  /** Returns an exception for arguments that make no sense. */
+  /** Returns an exception for an invalid command line. */
   public static CommandException usage(String line) {
     return new CommandException(ExitCode.USAGE, line);
   }

@@ -4,11 +4,21 @@ import java.util.ArrayList;
 import java.util.List;
 import picocli.CommandLine;
 
-/** Builds the command line: the overview, and one subcommand for each mode. */
+/**
+ * Builds the parser for {@code sync-diag}: the root command, which prints the overview, and its
+ * subcommands.
+ *
+ * <p>Building every subcommand takes longer than running most of them, so the tool first builds
+ * only the ones that the arguments name. It needs the full tree only for help, completion and usage
+ * errors.
+ *
+ * <p>To add a subcommand, write its class, add it to {@code SUBCOMMANDS} and {@code command}, and
+ * give it an example in {@code HelpExamples}.
+ */
 public final class CommandTree {
 
-  /** All modes, in the order of the help. */
-  static final List<String> MODES =
+  /** All subcommands, in the order of the help. */
+  static final List<String> SUBCOMMANDS =
       List.of(
           "list",
           "monitor",
@@ -40,10 +50,13 @@ public final class CommandTree {
 
   /** Returns a command line that can be executed once. */
   public static CommandLine of(Console console, GlobalOptions options) {
-    return of(console, options, MODES);
+    return of(console, options, SUBCOMMANDS);
   }
 
-  /** Returns the modes that these arguments may mean: those that they contain as a word or flag. */
+  /**
+   * Returns the subcommands that these arguments may mean: those that they contain as a word or
+   * flag.
+   */
   public static List<String> namedIn(List<String> arguments) {
     int end = arguments.indexOf("--");
     List<String> named = new ArrayList<>();
@@ -52,43 +65,42 @@ public final class CommandTree {
       String flag = equals < 0 ? argument : argument.substring(0, equals);
       String name = flag.startsWith("--") ? flag.substring(2) : flag;
       if (name.equals("help") || name.equals("__complete")) {
-        return MODES;
+        return SUBCOMMANDS;
       }
-      if (MODES.contains(name) && !named.contains(name)) {
+      if (SUBCOMMANDS.contains(name) && !named.contains(name)) {
         named.add(name);
       }
     }
     return named;
   }
 
-  /**
-   * Returns a command line that knows only some modes. To build all of them takes longer than most
-   * answers.
-   */
-  public static CommandLine of(Console console, GlobalOptions options, List<String> modes) {
+  /** Returns a command line that has only the given subcommands, which is faster to build. */
+  public static CommandLine of(Console console, GlobalOptions options, List<String> subcommands) {
     Invocation call = new Invocation(console, options);
     CommandLine root = new CommandLine(new OverviewCommand(options, call));
-    for (String mode : modes) {
-      root.addSubcommand(command(mode, call));
+    for (String subcommand : subcommands) {
+      root.addSubcommand(command(subcommand, call));
     }
     // Its warnings are about quotes in values, which have no meaning here.
     CommandLine.tracer().setLevel(CommandLine.TraceLevel.OFF);
     OptionValues values = new OptionValues();
     root.getCommandSpec().preprocessor(values);
-    root.getSubcommands().values().forEach(mode -> mode.getCommandSpec().preprocessor(values));
+    root.getSubcommands()
+        .values()
+        .forEach(subcommand -> subcommand.getCommandSpec().preprocessor(values));
     return root.setExpandAtFiles(false)
         .setAllowOptionsAsOptionParameters(true)
         .setCaseInsensitiveEnumValuesAllowed(true)
         .setAllowSubcommandsAsOptionParameters(true);
   }
 
-  /** Returns the help of the tool or of one mode. */
-  public static String help(CommandLine mode) {
-    return HelpText.of(mode);
+  /** Returns the help of the tool or of one subcommand. */
+  public static String help(CommandLine subcommand) {
+    return HelpText.of(subcommand);
   }
 
-  private static Object command(String mode, Invocation call) {
-    return switch (mode) {
+  private static Object command(String subcommand, Invocation call) {
+    return switch (subcommand) {
       case "list" -> new ListCommand(call);
       case "monitor" -> new MonitorCommand(call);
       case "stats" -> new StatsCommand(call);
@@ -114,7 +126,7 @@ public final class CommandTree {
       case "doctor" -> new DoctorCommand(call);
       case "help" -> new HelpCommand(call);
       case "__complete" -> new CompletionCommand(call);
-      default -> throw new IllegalArgumentException(mode);
+      default -> throw new IllegalArgumentException(subcommand);
     };
   }
 }

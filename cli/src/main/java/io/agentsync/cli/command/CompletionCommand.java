@@ -8,9 +8,11 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/** Prints the ids of all sync points for the completion of a shell, or the scripts for it. */
-@Command(name = "__complete", hidden = true, description = "Print the ids of all sync points.")
-final class CompletionCommand extends Mode<ExitCode> {
+/**
+ * Prints sync point IDs for shell completion, or generates a completion script or the manual page.
+ */
+@Command(name = "__complete", hidden = true, description = "Print the IDs of all sync points.")
+final class CompletionCommand extends Subcommand<ExitCode> {
 
   /** The files that are generated from the options of the tool. */
   enum Generated {
@@ -24,7 +26,7 @@ final class CompletionCommand extends Mode<ExitCode> {
       names = "--script",
       arity = "0..1",
       fallbackValue = "bash",
-      description = "Print the completion script of a shell instead, or the manual page.")
+      description = "Print a shell completion script or the manual page instead.")
   Optional<Generated> script = Optional.empty();
 
   @Spec CommandSpec spec = CommandSpec.create();

@@ -19,7 +19,7 @@ import java.util.stream.Stream;
 /**
  * The streams, the environment and the clock of one call of the tool.
  *
- * @param in stream for messages to {@code mcp}, answers and payloads
+ * @param in stream for MCP messages, replies to prompts, and payloads
  * @param out stream for data
  * @param err stream for everything else
  * @param outIsTerminal whether {@code out} is a terminal
@@ -27,7 +27,7 @@ import java.util.stream.Stream;
  * @param charset encoding of text for people
  * @param environment environment variables
  * @param directory working directory
- * @param time clock for tests; empty for that of the system
+ * @param time clock for tests; empty for the system clock
  */
 public record Console(
     InputStream in,
@@ -89,7 +89,7 @@ public record Console(
     return charset.equals(StandardCharsets.UTF_8);
   }
 
-  /** Looks into /proc: Java cannot say whether a single stream is a terminal. */
+  /** Uses /proc, because Java cannot report whether a single stream is a terminal. */
   private static boolean isTerminal(int descriptor) {
     try {
       String device = Files.readSymbolicLink(Path.of("/proc/self/fd/" + descriptor)).toString();

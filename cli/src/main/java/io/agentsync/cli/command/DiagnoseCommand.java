@@ -24,25 +24,29 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "diagnose",
     aliases = "--diagnose",
-    description = "Explain why a sync point is stuck, with remedies.")
-final class DiagnoseCommand extends Mode<ExitCode> {
+    description = "Explain why agents are waiting, and what to do about it.",
+    footer =
+        """
+        Exits with 1 if a sync point is unhealthy.
+        """)
+final class DiagnoseCommand extends Subcommand<ExitCode> {
 
   @Parameters(
       arity = "0..1",
       paramLabel = "ID",
       converter = GenerationId.Converter.class,
-      description = "Sync point; with ID#N, only if N is its newest generation.")
+      description =
+          "Sync point to diagnose. With ID#N, fail unless N is its latest generation."
+              + " Without an ID, show the most serious cause in the store.")
   Optional<GenerationId> id = Optional.empty();
 
-  @Option(names = "--all", description = "Show all causes in full, not only the worst.")
+  @Option(names = "--all", description = "Show every cause in full, not just the most serious one.")
   boolean all;
 
-  @Option(
-      names = "--fix",
-      description = "Offer the first remedy that is a command, and run it after a yes.")
+  @Option(names = "--fix", description = "Offer to run the first suggested repair command.")
   boolean fix;
 
-  @Option(names = "--yes", description = "With --fix: run it without asking.")
+  @Option(names = "--yes", description = "With --fix, run the command without asking.")
   boolean yes;
 
   DiagnoseCommand(Invocation call) {
@@ -52,10 +56,11 @@ final class DiagnoseCommand extends Mode<ExitCode> {
   @Override
   public ExitCode call() {
     if (all && id.isPresent()) {
-      throw CommandException.usage("diagnose takes an ID or --all, not both");
+      throw CommandException.usage("diagnose accepts an ID or --all, but not both");
     }
     if (fix && !yes && !call.canAsk()) {
-      throw CommandException.usage("--fix asks on a terminal only; elsewhere, add --yes");
+      throw CommandException.usage(
+          "--fix cannot ask for confirmation without an interactive terminal; add --yes to run the repair without asking");
     }
     try (AgentSynchronizer synchronizer = call.open()) {
       return id.isPresent() ? one(synchronizer, id.get()) : all(synchronizer);
@@ -103,7 +108,7 @@ final class DiagnoseCommand extends Mode<ExitCode> {
         : fixed(found.causes(), report.healthy() ? ExitCode.DONE : ExitCode.FINDINGS);
   }
 
-  /** Runs the first command among the remedies, if the user wants that; else returns the code. */
+  /** With {@code --fix}, runs the first repair command. Returns {@code code} if none is run. */
   private ExitCode fixed(List<Cause> causes, ExitCode code) {
     if (!fix) {
       return code;
@@ -123,8 +128,8 @@ final class DiagnoseCommand extends Mode<ExitCode> {
             .anyMatch(remedy -> !remedy.command().isEmpty());
     call.printNote(
         offered
-            ? "--fix has changed nothing, because the right step depends on your agents. Follow the advice above."
-            : "There is nothing that a command could fix.");
+            ? "--fix made no changes, because the right repair depends on your agents. Follow the advice above."
+            : "--fix found nothing that it can repair.");
     return code;
   }
 }

@@ -11,25 +11,28 @@ import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** Checks whether a store is fit to be shared, and whether coding clients can use it. */
+/** Checks that a store is safe to share, and that coding agents are configured to use it. */
 @Command(
     name = "doctor",
     aliases = "--doctor",
-    description = "Check that a store can be shared and read.",
-    footer = {
-      "",
-      "Also checks the settings of the coding clients that are set up here.",
-      "Some checks write temporary files and remove them. Exits with 1 for problems;",
-      "for warnings only with --strict."
-    })
-final class DoctorCommand extends Mode<ExitCode> {
+    description = "Check that the store is readable and safe to share.",
+    footer =
+        """
+        Also checks the configuration of any coding agents that are set up here. Some checks
+        create temporary files and then remove them.
 
-  @Option(names = "--strict", description = "Exit with 1 for warnings, too.")
+        Exits with 1 if it finds a problem. Warnings affect the exit code only with --strict.
+        """)
+final class DoctorCommand extends Subcommand<ExitCode> {
+
+  @Option(names = "--strict", description = "Exit with 1 for warnings as well as problems.")
   boolean strict;
 
   @Option(
       names = "--sql",
-      description = "Only print the script that creates a store in PostgreSQL.")
+      description =
+          "Print the SQL script that creates a PostgreSQL store, instead of running the"
+              + " checks.")
   boolean sql;
 
   DoctorCommand(Invocation call) {
@@ -47,7 +50,7 @@ final class DoctorCommand extends Mode<ExitCode> {
                 .orElseThrow(
                     () ->
                         new InvalidRequestException(
-                            "--sql needs a store such as postgresql://user@host/database. Others need no script.")));
+                            "--sql needs a PostgreSQL store, such as postgresql://user@host/database. Other stores do not need a setup script.")));
         return ExitCode.DONE;
       }
       call.warnOfRelativeStore();
@@ -65,7 +68,9 @@ final class DoctorCommand extends Mode<ExitCode> {
     return Stream.concat(ofStore.stream(), clients.checks().stream()).toList();
   }
 
-  /** Fails if there is no store. Problems of its location are printed: they may be the cause. */
+  /**
+   * Fails if there is no store, after printing any problems with its location that may explain why.
+   */
   private void requireStore(AgentSynchronizer synchronizer) {
     try {
       call.requireStore(synchronizer);

@@ -14,7 +14,7 @@ final class DurationConverter implements ITypeConverter<Duration> {
         .orElseThrow(
             () ->
                 new TypeConversionException(
-                    "\"%s\" is not a duration; use 500ms, 90s, 5m, 24h, 7d or 1h30m"
+                    "\"%s\" is not a duration; use a value such as 500ms, 90s, 5m, 1h30m or 7d"
                         .formatted(text)));
   }
 
@@ -24,7 +24,7 @@ final class DurationConverter implements ITypeConverter<Duration> {
     public Duration convert(String text) {
       if (Durations.lacksUnit(text)) {
         throw new TypeConversionException(
-            "the age \"%s\" needs a unit, such as s, m, h or d".formatted(text));
+            "\"%s\" needs a unit, such as s, m, h or d".formatted(text));
       }
       return new DurationConverter().convert(text);
     }

@@ -20,14 +20,25 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** Runs a command that is an agent while it runs. */
+/** Runs a command, and keeps it registered as an agent until it exits. */
 @Command(
     name = "exec",
     aliases = "--exec",
-    description = "Run a command as an agent, and exit with its exit code.")
-final class ExecCommand extends Mode<Integer> {
+    description = "Run a command as an agent.",
+    footer =
+        """
+        The agent is registered for as long as the command runs, so the other agents find out if
+        the command dies. If the command succeeds, the agent is deregistered. If the command
+        fails, the agent's status becomes ERROR.
 
-  /** An agent is late after 30 s without a heartbeat. */
+        The command receives $$AGENT_SYNC_AGENT, $$AGENT_SYNC_STORE and, in a run,
+        $$AGENT_SYNC_RUN, so it can call `sync` without naming the agent or the store.
+
+        Exits with the command's exit code, or with 126 or 127 if the command cannot be started.
+        """)
+final class ExecCommand extends Subcommand<Integer> {
+
+  /** Short enough to keep the agent from being considered late, which happens after 30 seconds. */
   private static final long HEARTBEAT_SECONDS = 20;
 
   private static final int CANNOT_RUN = 126;
@@ -35,17 +46,21 @@ final class ExecCommand extends Mode<Integer> {
 
   @Spec CommandSpec spec = CommandSpec.create();
 
-  @Parameters(index = "0", paramLabel = "AGENT", description = "Agent.")
+  @Parameters(index = "0", paramLabel = "AGENT", description = "ID of the agent.")
   String agent = "";
 
   @Parameters(
       index = "1..*",
       arity = "1..*",
       paramLabel = "COMMAND",
-      description = "Command with its arguments.")
+      description =
+          "Program to run, and its arguments. Any options after the program are passed to" + " it.")
   List<String> command = List.of();
 
-  @Option(names = "--role", paramLabel = "R", description = "Role of the agent, as free text.")
+  @Option(
+      names = "--role",
+      paramLabel = "TEXT",
+      description = "Free-text description of the agent's role.")
   String role = "";
 
   ExecCommand(Invocation call) {
@@ -82,7 +97,8 @@ final class ExecCommand extends Mode<Integer> {
       List<String> words = SuggestedCommand.typed(spec);
       words.addAll(words.size() - 1, List.of("sh", "-c"));
       call.printError(
-          "exec runs a program, not a line of shell code" + SuggestedCommand.question(words));
+          "exec expects a program and its arguments, not a shell command in one string"
+              + SuggestedCommand.question(words));
     }
   }
 
@@ -92,7 +108,7 @@ final class ExecCommand extends Mode<Integer> {
     return builder;
   }
 
-  /** Sends a heartbeat, unless the command has registered the agent itself, and sends its own. */
+  /** Sends a heartbeat, unless the command has taken over the registration and sends its own. */
   private void sendHeartbeat(SynchronizedAgentRegistry registry, Optional<Instant> since) {
     try {
       if (since.isPresent() && registeredAt(registry).equals(since)) {
@@ -107,7 +123,7 @@ final class ExecCommand extends Mode<Integer> {
     try {
       return registry.getAgent(agent).map(AgentInfo::registeredAt);
     } catch (AgentSyncException e) {
-      // As above: the command runs, and has to be awaited.
+      // The command is already running, so a store failure must not stop the wait for it.
       return Optional.empty();
     }
   }
@@ -121,11 +137,11 @@ final class ExecCommand extends Mode<Integer> {
         registry.updateAgentStatus(agent, AgentStatus.ERROR, "exit code " + code);
       }
     } catch (AgentSyncException e) {
-      call.printError("the end of %s is not recorded: %s".formatted(agent, e.getMessage()));
+      call.printError("cannot record that %s has exited: %s".formatted(agent, e.getMessage()));
     }
   }
 
-  /** Returns false if another process is the agent by now, such as a daemon. */
+  /** Returns false if another process, such as a daemon, has since taken over the agent ID. */
   private static boolean isOver(AgentInfo info, Optional<Instant> since) {
     return info.liveness() == Liveness.DEAD
         || since.filter(info.registeredAt()::equals).isPresent();

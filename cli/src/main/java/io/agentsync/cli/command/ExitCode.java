@@ -5,15 +5,17 @@ import java.util.Map;
 
 /** Exit codes of the tool. */
 public enum ExitCode {
-  DONE(0, "success, or healthy"),
-  FINDINGS(1, "problems found: unhealthy, or not successful"),
-  USAGE(2, "invalid usage"),
-  UNKNOWN(3, "no such sync point or agent"),
-  STORE(4, "store or part of it unreadable, output not writable, or out of memory"),
-  BUSY(5, "locked by another process"),
-  OPEN(6, "still open after the maximum wait"),
-  INTERRUPTED(130, "interrupted by Ctrl-C"),
-  TERMINATED(143, "terminated by SIGTERM");
+  DONE(0, "Success, or everything is healthy."),
+  FINDINGS(1, "A problem was found, or the wait or repair did not succeed."),
+  USAGE(2, "The command line is invalid."),
+  UNKNOWN(3, "The sync point or agent was not found."),
+  STORE(
+      4,
+      "Some or all of the store could not be read, the output could not be written, or sync-diag ran out of memory."),
+  BUSY(5, "Another process holds a lock that sync-diag needs."),
+  OPEN(6, "The generation was still open when the timeout expired."),
+  INTERRUPTED(130, "Interrupted by Ctrl-C (SIGINT)."),
+  TERMINATED(143, "Terminated by SIGTERM.");
 
   private final int code;
   private final String meaning;

@@ -3,7 +3,9 @@ package io.agentsync.cli.command;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
-/** Delays the exit of an interrupted process until its agent has withdrawn, by 2 s at most. */
+/**
+ * Delays the exit of an interrupted process for up to 2 seconds, so that its agent can withdraw.
+ */
 final class ExitDelay implements AutoCloseable {
 
   private static final long MAXIMUM_MILLIS = 2_000;

@@ -19,19 +19,23 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "explain",
     aliases = "--explain",
-    description = "Show the history of a sync point, record by record.",
-    footer = {
-      "",
-      "Works after a cleanup, too, as long as the history is kept. Exits with 1 if the",
-      "newest generation failed or a record is damaged."
-    })
-final class ExplainCommand extends Mode<ExitCode> {
+    description = "Show the history of a sync point, event by event.",
+    footer =
+        """
+        The history remains available after `cleanup` has removed the sync point, until the
+        history itself is deleted.
+
+        Exits with 1 if the latest generation failed or a record is damaged.
+        """)
+final class ExplainCommand extends Subcommand<ExitCode> {
 
   @Parameters(
       arity = "0..1",
       paramLabel = "ID",
       converter = GenerationId.Converter.class,
-      description = "Sync point; ID#N for one generation. With -o html, all if absent.")
+      description =
+          "Sync point, or ID#N for one generation. Optional with -o html, which then"
+              + " reports on all sync points.")
   Optional<GenerationId> id = Optional.empty();
 
   ExplainCommand(Invocation call) {
@@ -47,7 +51,7 @@ final class ExplainCommand extends Mode<ExitCode> {
         id.orElseThrow(
             () ->
                 CommandException.usage(
-                    "explain needs the ID of a sync point; only -o html does without"));
+                    "explain needs the ID of a sync point; use -o html for a report on all sync points"));
     try (AgentSynchronizer synchronizer = call.open()) {
       StoryReport report =
           new StoryReport(synchronizer.location(), synchronizer.run(), story(synchronizer, wanted));
@@ -59,7 +63,9 @@ final class ExplainCommand extends Mode<ExitCode> {
 
   private ExitCode page() {
     if (id.filter(GenerationId::named).isPresent()) {
-      throw CommandException.usage("-o html shows all generations: leave out the number");
+      throw CommandException.usage(
+          "-o html always shows every generation; use %s instead of %s"
+              .formatted(id.orElseThrow().syncId(), id.orElseThrow()));
     }
     try (AgentSynchronizer synchronizer = call.open()) {
       Optional<String> syncId = id.map(GenerationId::syncId);
@@ -95,7 +101,8 @@ final class ExplainCommand extends Mode<ExitCode> {
     SyncStory one = all.only(wanted.generation());
     if (one.lines().isEmpty()) {
       throw new CommandException(
-          ExitCode.UNKNOWN, "no generation %s in %s".formatted(wanted, synchronizer.location()));
+          ExitCode.UNKNOWN,
+          "generation %s does not exist in %s".formatted(wanted, synchronizer.location()));
     }
     return one;
   }

@@ -8,58 +8,58 @@ import picocli.CommandLine;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.ParseResult;
 
-/** The output formats, and the modes that offer them. */
+/** The output formats, and the subcommands that offer them. */
 public enum Format {
   TABLE,
   PLAIN,
   JSON,
-  /** One JSON object per line, for modes with several items. */
+  /** One JSON object per line, for subcommands with several items. */
   JSONL,
-  /** Metrics. */
+  /** Metrics in the Prometheus text format. */
   PROMETHEUS,
-  /** One line for Nagios, and its exit codes. */
+  /** A single status line, with the Nagios exit codes. */
   NAGIOS,
-  /** A page for browsers. */
+  /** A self-contained web page. */
   HTML;
 
-  /** Returns the formats of a mode. */
-  public static Set<Format> offeredBy(CommandLine mode) {
-    return switch (mode.getCommandName()) {
+  /** Returns the formats of a subcommand. */
+  public static Set<Format> offeredBy(CommandLine subcommand) {
+    return switch (subcommand.getCommandName()) {
       case "list" -> EnumSet.of(TABLE, PLAIN, JSON, JSONL, PROMETHEUS);
       case "monitor", "registry" -> EnumSet.of(TABLE, PLAIN, JSON, JSONL);
       case "stats" -> EnumSet.of(TABLE, PLAIN, JSON, PROMETHEUS, NAGIOS);
       case "explain" -> EnumSet.of(TABLE, PLAIN, JSON, JSONL, HTML);
-      // Their output is that of another command, a protocol, or for people only.
+      // These print another command's output, a protocol, or text that is meant only for people.
       case "exec", "mcp", "setup" -> EnumSet.of(TABLE);
       default -> EnumSet.of(TABLE, PLAIN, JSON);
     };
   }
 
   /**
-   * Refuses a format that the mode does not have, before the mode does anything.
+   * Rejects an unsupported format before the subcommand does anything.
    *
-   * @throws ParameterException that names the formats of the mode
+   * @throws ParameterException if the format is unsupported; the message lists the supported ones
    */
   public static void check(GlobalOptions options, ParseResult parsed) {
     ParseResult leaf = parsed;
     while (leaf.hasSubcommand()) {
       leaf = leaf.subcommand();
     }
-    CommandLine mode = leaf.commandSpec().commandLine();
-    if (!offeredBy(mode).contains(options.format())) {
+    CommandLine subcommand = leaf.commandSpec().commandLine();
+    if (!offeredBy(subcommand).contains(options.format())) {
       throw new ParameterException(
-          mode,
-          "-o %s is not available for %s; use one of: %s"
+          subcommand,
+          "%s does not support -o %s; supported formats: %s"
               .formatted(
+                  leaf == parsed ? "the overview" : subcommand.getCommandName(),
                   options.format(),
-                  leaf == parsed ? "the overview" : mode.getCommandName(),
-                  offeredBy(mode).stream()
+                  offeredBy(subcommand).stream()
                       .map(Format::toString)
                       .collect(Collectors.joining(", "))));
     }
   }
 
-  /** Returns whether the answer itself contains its problems. */
+  /** Returns whether the output itself lists any data that could not be read. */
   boolean forPrograms() {
     return this == JSON || this == JSONL;
   }

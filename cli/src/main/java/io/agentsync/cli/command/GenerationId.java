@@ -24,13 +24,13 @@ record GenerationId(String syncId, long generation) {
     return named() ? syncId + "#" + generation : syncId;
   }
 
-  /** Refuses a generation that is not the newest one, for modes that only know that one. */
+  /** Rejects any generation but the latest, for subcommands that can examine only the latest. */
   void requireNewest(SyncStatus newest) {
     if (named() && newest.generation() != generation) {
       throw new CommandException(
           ExitCode.FINDINGS,
-          "%s is not the newest generation: that is %d. `explain` shows earlier ones."
-              .formatted(this, newest.generation()));
+          "%s is not the latest generation, which is %s#%d. Use `explain` to see earlier generations."
+              .formatted(this, syncId, newest.generation()));
     }
   }
 
@@ -47,7 +47,8 @@ record GenerationId(String syncId, long generation) {
       }
       if (text.contains("#")) {
         throw new TypeConversionException(
-            "\"%s\" names no generation; use a number such as build#3".formatted(text));
+            "\"%s\" has an invalid generation number; use a positive integer, as in build#3"
+                .formatted(text));
       }
       return new GenerationId(text, 0);
     }

@@ -6,7 +6,7 @@ import java.util.Optional;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ScopeType;
 
-/** Options of all modes; they may stand before the mode or after it. */
+/** The options that every subcommand accepts, either before or after its name. */
 public final class GlobalOptions {
 
   @Option(
@@ -14,15 +14,18 @@ public final class GlobalOptions {
       paramLabel = "LOCATION",
       scope = ScopeType.INHERIT,
       description =
-          "Directory or URI of the store (default: $AGENT_SYNC_STORE, that of the Git repository, or ~/.local/state/agent-sync).")
+          "Directory or URI of the store, which holds the agents' shared state. The default"
+              + " is $AGENT_SYNC_STORE, then the current Git repository's store if it has one,"
+              + " then ~/.local/state/agent-sync.")
   Optional<String> store = Optional.empty();
 
   @Option(
       names = "--run",
-      paramLabel = "ID",
+      paramLabel = "NAME",
       scope = ScopeType.INHERIT,
       description =
-          "Run: name of the job that the sync points belong to (default: $AGENT_SYNC_RUN). Without one, list shows all runs.")
+          "Run that the sync points belong to, such as one CI job (default:"
+              + " $AGENT_SYNC_RUN). Without a run, `list` shows all runs.")
   Optional<String> run = Optional.empty();
 
   @Option(
@@ -30,7 +33,8 @@ public final class GlobalOptions {
       paramLabel = "FORMAT",
       scope = ScopeType.INHERIT,
       description =
-          "Output format: ${COMPLETION-CANDIDATES} (default: table). Not all modes have the last two.")
+          "Output format: table (default), plain or json. Some subcommands also support"
+              + " jsonl, prometheus, nagios or html.")
   Optional<Format> output = Optional.empty();
 
   @Option(names = "--json", scope = ScopeType.INHERIT, description = "Same as -o json.")
@@ -40,19 +44,19 @@ public final class GlobalOptions {
       names = "--outfile",
       paramLabel = "FILE",
       scope = ScopeType.INHERIT,
-      description = "Write the answer to a file, which is replaced at once.")
+      description = "Write the output to FILE, replacing it atomically.")
   Optional<Path> outfile = Optional.empty();
 
   @Option(
       names = {"-q", "--quiet"},
       scope = ScopeType.INHERIT,
-      description = "Print only requested data and errors.")
+      description = "Print only errors and the data that you asked for.")
   boolean quiet;
 
   @Option(
       names = {"-v", "--verbose"},
       scope = ScopeType.INHERIT,
-      description = "Print more details to stderr.")
+      description = "Print details of what sync-diag is doing to stderr.")
   boolean verbose;
 
   @Option(
@@ -60,13 +64,13 @@ public final class GlobalOptions {
       paramLabel = "WHEN",
       defaultValue = "auto",
       scope = ScopeType.INHERIT,
-      description = "Use of colors: ${COMPLETION-CANDIDATES} (default: auto).")
+      description = "When to use color: auto (default), always or never.")
   ColorPolicy color = ColorPolicy.AUTO;
 
   @Option(
       names = "--no-input",
       scope = ScopeType.INHERIT,
-      description = "Never prompt, not even on a terminal.")
+      description = "Never prompt or start a pager, even on a terminal.")
   boolean noInput;
 
   public boolean verbose() {
@@ -77,12 +81,12 @@ public final class GlobalOptions {
     return json ? Format.JSON : output.orElse(Format.TABLE);
   }
 
-  /** Returns whether the answer is for people, not for programs. */
+  /** Returns whether the output is meant for people rather than programs. */
   boolean forPeople() {
     return format() == Format.TABLE;
   }
 
-  /** Returns whether two output formats were given. */
+  /** Returns whether {@code --json} and {@code -o} ask for different formats. */
   public boolean contradictory() {
     return json && output.filter(format -> format != Format.JSON).isPresent();
   }

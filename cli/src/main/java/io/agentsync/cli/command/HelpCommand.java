@@ -11,27 +11,29 @@ import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 import picocli.CommandLine.UnmatchedArgumentException;
 
-/** Prints the help of the tool or of a mode, as {@code --help} does, or all modes and options. */
-@Command(name = "help", description = "Show examples and options of a mode, or all modes.")
-final class HelpCommand extends Mode<ExitCode> {
+/** Prints the same help as {@code --help}, or with {@code --all} the list of all subcommands. */
+@Command(name = "help", description = "Show help for sync-diag or for one subcommand.")
+final class HelpCommand extends Subcommand<ExitCode> {
 
   @Parameters(
       arity = "0..1",
-      paramLabel = "MODE",
-      completionCandidates = Modes.class,
-      description = "Mode (default: the most common commands).")
-  Optional<String> mode = Optional.empty();
+      paramLabel = "SUBCOMMAND",
+      completionCandidates = Subcommands.class,
+      description = "Subcommand to describe. If omitted, show the most common commands.")
+  Optional<String> subcommand = Optional.empty();
 
-  @Option(names = "--all", description = "Show all modes, the global options and the exit codes.")
+  @Option(names = "--all", description = "List all subcommands, global options and exit codes.")
   boolean all;
 
   @Spec CommandSpec spec = CommandSpec.create();
 
-  /** The names of all modes, for shells. */
-  static final class Modes implements Iterable<String> {
+  /** The names of all subcommands, for shells. */
+  static final class Subcommands implements Iterable<String> {
     @Override
     public Iterator<String> iterator() {
-      return CommandTree.MODES.stream().filter(mode -> !mode.startsWith("_")).iterator();
+      return CommandTree.SUBCOMMANDS.stream()
+          .filter(subcommand -> !subcommand.startsWith("_"))
+          .iterator();
     }
   }
 
@@ -46,9 +48,9 @@ final class HelpCommand extends Mode<ExitCode> {
       call.write(HelpText.ofAll(tool));
       return ExitCode.DONE;
     }
-    CommandLine asked = mode.map(tool.getSubcommands()::get).orElse(tool);
-    if (mode.isPresent() && asked == tool) {
-      throw new UnmatchedArgumentException(tool, List.of(mode.get()));
+    CommandLine asked = subcommand.map(tool.getSubcommands()::get).orElse(tool);
+    if (subcommand.isPresent() && asked == tool) {
+      throw new UnmatchedArgumentException(tool, List.of(subcommand.get()));
     }
     call.write(HelpText.of(asked));
     return ExitCode.DONE;

@@ -3,7 +3,7 @@ package io.agentsync.cli.command;
 import java.util.Map;
 import picocli.CommandLine;
 
-/** Writes the help of the tool, or of one mode, for a terminal of 80 columns and 24 rows. */
+/** Formats the help for the tool or one subcommand, for a terminal that is 80 columns wide. */
 final class HelpText {
 
   private static final int WIDTH = 80;
@@ -13,35 +13,43 @@ final class HelpText {
 
   private HelpText() {}
 
-  static String of(CommandLine mode) {
-    ModeHelp help = ModeHelp.of(mode);
+  static String of(CommandLine subcommand) {
+    SubcommandHelp help = SubcommandHelp.of(subcommand);
     HelpText text = new HelpText();
-    text.paragraph(help.description()).line("");
-    int column = longest(help.examples()) + 4;
-    help.examples().forEach((command, meaning) -> text.entry(command, meaning, column));
-    text.line("").line("Usage: " + help.synopsis());
-    if (mode.getParent() == null) {
+    text.paragraph(help.description()).line("").line("Usage: " + help.synopsis());
+    if (subcommand.getParent() == null) {
+      // One line for each example, so that this screen fits in 24 rows.
+      int column = longest(help.examples()) + 4;
+      text.line("").line("Examples:");
+      help.examples().forEach((command, meaning) -> text.entry(command, meaning, column));
       text.line("");
-      text.line("Examples and options of a mode:             sync-diag help MODE");
-      text.line("All modes, the global options, exit codes:  sync-diag help --all");
+      text.line("For help on a subcommand, run: sync-diag help SUBCOMMAND");
+      text.line("For all subcommands, global options and exit codes, run: sync-diag help --all");
     } else {
+      text.line("").line(help.examples().size() == 1 ? "Example:" : "Examples:");
+      help.examples()
+          .forEach((command, meaning) -> text.line("  # " + meaning).line("  " + command));
       text.section("Arguments:", help.arguments());
       text.section("Options:", help.options());
       help.notes().forEach(note -> text.line("").paragraph(note));
-      text.line("").line("Global options and exit codes: sync-diag help --all");
+      text.line("").line("For global options and exit codes, run: sync-diag help --all");
     }
     return text.text.toString();
   }
 
-  /** Returns all modes, the global options and the exit codes. */
+  /** Returns all subcommands, the global options and the exit codes. */
   static String ofAll(CommandLine tool) {
-    ModeHelp help = ModeHelp.of(tool);
+    SubcommandHelp help = SubcommandHelp.of(tool);
     HelpText text = new HelpText();
     text.line("Usage: " + help.synopsis());
-    text.section("Modes (--list is the same as list):", ModeHelp.modes(tool));
-    text.section("Global options, before or after the mode:", help.options());
+    text.section("Subcommands:", SubcommandHelp.subcommands(tool));
+    text.line("").paragraph(SubcommandHelp.FLAG_SPELLING);
+    text.section("Global options (before or after the subcommand):", help.options());
     text.section("Exit codes:", ExitCode.table());
-    return text.line("").line("More about a mode: sync-diag help MODE").text.toString();
+    return text.line("")
+        .line("For help on a subcommand, run: sync-diag help SUBCOMMAND")
+        .text
+        .toString();
   }
 
   private HelpText section(String title, Map<String, String> entries) {
@@ -67,7 +75,7 @@ final class HelpText {
     return this;
   }
 
-  /** Breaks lines at blanks only, so that paths and options stay whole. */
+  /** Breaks lines only at spaces, so that paths and options stay whole. */
   private void wrap(String first, String next, String words) {
     StringBuilder line = new StringBuilder(first);
     boolean empty = true;

@@ -40,10 +40,10 @@ import java.util.stream.Collectors;
 import picocli.CommandLine;
 import picocli.CommandLine.ParseResult;
 
-/** One call of the tool: opens the store, and prints answers in the requested format. */
+/** One run of the tool: opens the store, and prints results in the requested format. */
 final class Invocation {
 
-  /** The environment variable by which a command finds the agent that it is. */
+  /** The environment variable that gives a command its agent ID. */
   static final String AGENT_VARIABLE = "AGENT_SYNC_AGENT";
 
   /** The name of the store in all examples. */
@@ -53,7 +53,7 @@ final class Invocation {
   private final GlobalOptions options;
   private final AnswerWriter answers;
 
-  /** The working directory of the shells that run the commands in answers. */
+  /** The working directory of the shells that run the suggested commands. */
   private Path shell;
 
   private boolean readerRequired;
@@ -122,7 +122,7 @@ final class Invocation {
     return options.quiet;
   }
 
-  /** Returns whether the answer is for people, not for programs. */
+  /** Returns whether the output is meant for people rather than programs. */
   boolean forPeople() {
     return options.forPeople();
   }
@@ -157,16 +157,16 @@ final class Invocation {
             : "the environment variable " + StoreLocation.VARIABLE;
     throw new CommandException(
         ExitCode.STORE,
-        "no store at %s, named by %s. Check the path, or start an agent to create it."
+        "no store at %s (set by %s). Check the location, or start an agent to create the store."
             .formatted(synchronizer.location(), named));
   }
 
-  /** Says that a relative location is another store for each working directory. */
+  /** Warns that a relative location names a different store in each working directory. */
   void warnOfRelativeStore() {
     StoreLocation store = storeLocation();
     if (store.isRelative()) {
       printNote(
-          "%s is another store in each working directory. Write %s."
+          "%s is a relative path, so it names a different store in each working directory. Use %s instead."
               .formatted(Passwords.mask(store.location()), location()));
     }
   }
@@ -181,7 +181,7 @@ final class Invocation {
         .formatted(
             run,
             synchronizer.location(),
-            here ? "; there is a store here: --store " + USUAL_NAME : "");
+            here ? ". To use the store in this directory, add --store " + USUAL_NAME : "");
   }
 
   /** Opens one run of the store, whichever run the user named. */
@@ -190,8 +190,9 @@ final class Invocation {
   }
 
   /**
-   * Opens the store for a coding agent: that of its repository, even if it does not exist yet. From
-   * then on, commands in answers name it, since people run them in any directory.
+   * Opens the store for a coding agent, which by default is the repository's store even if it does
+   * not exist yet. From then on, suggested commands name the store, because people may run them in
+   * any directory.
    */
   AgentSynchronizer openForClient() {
     if (!storeLocation().given()) {
@@ -222,7 +223,7 @@ final class Invocation {
     return builder;
   }
 
-  /** Asks a question about one sync point. If it does not exist, the error suggests others. */
+  /** Runs a query about one sync point. If it does not exist, the error suggests similar ones. */
   <T> T ask(AgentSynchronizer synchronizer, String syncId, Supplier<T> question) {
     try {
       return question.get();
@@ -232,7 +233,7 @@ final class Invocation {
     }
   }
 
-  /** Returns the id that a table has shortened to this text, or the text itself. */
+  /** Expands an ID that a table has abbreviated. Returns any other text unchanged. */
   String fullId(AgentSynchronizer synchronizer, String typed) {
     if (!typed.contains(TextWidth.GAP)) {
       return typed;
@@ -249,7 +250,7 @@ final class Invocation {
       throw new CommandException(
           ExitCode.UNKNOWN,
           inCommands(
-              "%s fits %d sync points; `sync-diag list -o plain` shows whole ids"
+              "%s matches %d sync points; run `sync-diag list -o plain` to see their full IDs"
                   .formatted(typed, fitting.size())));
     }
     return fitting.get(0);
@@ -261,11 +262,13 @@ final class Invocation {
         .or(this::agentFromVariable)
         .filter(name -> !name.isEmpty())
         .orElseThrow(
-            () -> CommandException.usage("name the agent: --agent A, or " + AGENT_VARIABLE));
+            () ->
+                CommandException.usage(
+                    "no agent was specified; use --agent AGENT or set " + AGENT_VARIABLE));
   }
 
   private Optional<String> agentFromVariable() {
-    String what = "agent id (from the environment variable " + AGENT_VARIABLE + ")";
+    String what = "agent ID (from the environment variable " + AGENT_VARIABLE + ")";
     return variable(AGENT_VARIABLE)
         .filter(name -> !name.isEmpty())
         .map(name -> Names.require(what, name));
@@ -281,7 +284,7 @@ final class Invocation {
     return options.run.isPresent() ? "--run" : "the environment variable " + RunName.VARIABLE;
   }
 
-  /** Completes the environment of a command, so that it finds its agent, this store and the run. */
+  /** Adds the agent, the store and the run to the environment of a child process. */
   void prepareEnvironment(Map<String, String> environment, String agent) {
     UserEnvironment.restore(environment);
     environment.put(AGENT_VARIABLE, agent);
@@ -293,7 +296,7 @@ final class Invocation {
     toReader(() -> answers.print(report));
   }
 
-  /** Prints an answer. With {@code -q}, people get it only if it is {@code important}. */
+  /** Prints a report. With {@code -q}, the table format is printed only if {@code important}. */
   void print(Report report, boolean important) {
     if (!forPeople() || !quiet() || important) {
       print(report);
@@ -328,7 +331,7 @@ final class Invocation {
     lines.stream().skip(1).forEach(line -> console.printToStderr("  " + line));
   }
 
-  /** Returns whether a question would reach a person. */
+  /** Returns whether a prompt would reach a person. */
   boolean canAsk() {
     return console.errIsTerminal() && console.outIsTerminal() && !options.noInput;
   }
@@ -341,11 +344,11 @@ final class Invocation {
           new BufferedReader(new InputStreamReader(console.in(), console.charset())).readLine();
       return answer != null && answer.strip().toLowerCase(Locale.ROOT).matches("y|yes");
     } catch (IOException e) {
-      throw new CommandException(ExitCode.STORE, "cannot read the answer: " + e.getMessage());
+      throw new CommandException(ExitCode.STORE, "cannot read your reply: " + e.getMessage());
     }
   }
 
-  /** Runs a command that an answer suggests. */
+  /** Runs a suggested repair command. */
   ExitCode run(List<String> command) {
     CommandLine tool = CommandTree.of(console, new GlobalOptions());
     ParseResult parsed = tool.parseArgs(command.subList(1, command.size()).toArray(String[]::new));
@@ -359,7 +362,7 @@ final class Invocation {
     toReader(() -> console.write(shown + "\n", console.charset()));
   }
 
-  /** Prints an answer that is only for people. */
+  /** Prints output that exists only in a form for people. */
   void printLines(List<String> lines) {
     toReader(() -> answers.write(lines.stream().map(style()::shown).toList()));
   }
@@ -374,7 +377,7 @@ final class Invocation {
     readerRequired = true;
   }
 
-  /** Otherwise a closed pipe is ignored, so that it cannot turn a failure into exit code 0. */
+  /** By default a closed pipe is ignored, so that it cannot turn a failure into exit code 0. */
   private void toReader(Runnable write) {
     try {
       write.run();
@@ -385,7 +388,7 @@ final class Invocation {
     }
   }
 
-  /** Prints a remark for people, such as why an answer is empty. */
+  /** Prints a note for people, such as why the output is empty. */
   void printNote(String line) {
     if (forPeople() && !options.quiet) {
       console.printToStderr(line);
@@ -416,7 +419,7 @@ final class Invocation {
     console.printToStderr("sync-diag: " + line);
   }
 
-  /** Prints what could not be read. Programs find it in the JSON answer instead. */
+  /** Prints what could not be read. The JSON formats include that in the output instead. */
   ExitCode printProblems(Collection<Problem> problems) {
     if (!options.format().forPrograms()) {
       problems.forEach(problem -> printError(problem.path() + ": " + problem.reason()));

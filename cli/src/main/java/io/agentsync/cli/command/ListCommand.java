@@ -19,33 +19,35 @@ import picocli.CommandLine.Option;
 @Command(
     name = "list",
     aliases = "--list",
-    description = "List sync points with arrived and missing agents.")
-final class ListCommand extends Mode<ExitCode> {
+    description = "List sync points, showing who has arrived and who is missing.",
+    footer =
+        """
+        The output starts with the reasons why agents are waiting. By default, sync points that
+        have problems are listed first.
+        """)
+final class ListCommand extends Subcommand<ExitCode> {
 
   @Option(
       names = "--state",
       split = ",",
-      paramLabel = "S",
-      description = "States to show, separated by commas: ${COMPLETION-CANDIDATES}.")
+      paramLabel = "STATE",
+      description = "Show only sync points in these states: ${COMPLETION-CANDIDATES}.")
   Set<SyncState> states = Set.of();
 
   @Option(
       names = "--agent",
       paramLabel = "AGENT",
-      description = "Agent that is required or has arrived.")
+      description = "Show only sync points that require AGENT, or where AGENT has arrived.")
   Optional<String> agent = Optional.empty();
 
   @Option(
       names = "--sort",
       paramLabel = "KEY",
       defaultValue = "problems",
-      description = "Sort key: ${COMPLETION-CANDIDATES} (default: ${DEFAULT-VALUE}).")
+      description = "Sort by one of: ${COMPLETION-CANDIDATES} (default: ${DEFAULT-VALUE}).")
   SyncPointOrder order = SyncPointOrder.PROBLEMS;
 
-  @Option(
-      names = "--limit",
-      paramLabel = "N",
-      description = "Maximum number of sync points to show.")
+  @Option(names = "--limit", paramLabel = "N", description = "Show at most N sync points.")
   Optional<Integer> limit = Optional.empty();
 
   ListCommand(Invocation call) {
@@ -54,9 +56,9 @@ final class ListCommand extends Mode<ExitCode> {
 
   @Override
   public ExitCode call() {
-    agent.ifPresent(name -> Names.require("agent id", name));
+    agent.ifPresent(name -> Names.require("agent ID", name));
     if (limit.filter(most -> most < 1).isPresent()) {
-      throw CommandException.usage("--limit needs a number of 1 or more");
+      throw CommandException.usage("--limit must be at least 1, but is " + most());
     }
     try (AgentSynchronizer synchronizer = call.open()) {
       StoreSurvey survey = synchronizer.admin().survey();
@@ -70,7 +72,8 @@ final class ListCommand extends Mode<ExitCode> {
       call.print(list);
       if (shown.size() < matching.size()) {
         call.printNote(
-            "%d more are not shown because of --limit".formatted(matching.size() - shown.size()));
+            "Showing %d of %d sync points because of --limit"
+                .formatted(shown.size(), matching.size()));
       }
       return new ListFooter(call, list)
           .print(

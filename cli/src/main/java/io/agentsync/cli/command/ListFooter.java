@@ -13,7 +13,7 @@ import java.util.Set;
 /** Prints, on stderr, why a list is empty, what could not be read, and what to do next. */
 record ListFooter(Invocation call, ListReport list) {
 
-  /** Prints it, with the problems of the list and further ones, each of them once. */
+  /** Prints the footer, including each unreadable item from the list or {@code further} once. */
   ExitCode print(String ifEmpty, List<Problem> further) {
     if (list.points().isEmpty()) {
       call.printNote(ifEmpty);

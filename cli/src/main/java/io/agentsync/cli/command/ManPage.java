@@ -1,28 +1,39 @@
 package io.agentsync.cli.command;
 
 import java.util.Map;
+import java.util.TreeMap;
 import picocli.CommandLine;
 
-/** Generates the manual page of the tool, with all modes, in the language of man. */
+/** Generates the manual page, in roff. */
 final class ManPage {
 
   private static final Map<String, String> ENVIRONMENT =
-      Map.of("AGENT_SYNC_STORE, AGENT_SYNC_RUN, AGENT_SYNC_AGENT", "Store, run and agent.");
+      new TreeMap<>(
+          Map.of(
+              "AGENT_SYNC_AGENT", "Default for --agent in `sync`, `arrive` and `withdraw`.",
+              "AGENT_SYNC_RUN", "Default for --run.",
+              "AGENT_SYNC_STORE", "Default for --store.",
+              "SYNC_DIAG_JAVA_OPTS", "Extra options for the JVM, such as -Xmx1g."));
 
   private final StringBuilder page = new StringBuilder();
 
   private ManPage() {}
 
   static String of(CommandLine tool) {
-    ModeHelp help = ModeHelp.of(tool);
+    SubcommandHelp help = SubcommandHelp.of(tool);
     ManPage page = new ManPage();
     page.macro("TH SYNC-DIAG 1 \"\" \"sync-diag " + OverviewCommand.version() + "\"");
-    page.macro("SH NAME").text("sync-diag - " + help.description());
+    page.macro("SH NAME").text("sync-diag - use, diagnose and repair barriers across processes");
     page.macro("SH SYNOPSIS").text(help.synopsis());
-    page.macro("SH OPTIONS").text("All modes have these options.").entries(help.options());
-    page.macro("SH MODES").text("A mode is a word, or an option with the same name.");
-    for (CommandLine mode : ModeHelp.visible(tool)) {
-      page.mode(ModeHelp.of(mode));
+    page.macro("SH DESCRIPTION").text(help.description());
+    page.macro("PP")
+        .text("Without a subcommand, sync-diag lists the sync points and prints statistics.");
+    page.macro("SH OPTIONS")
+        .text("These options can come before or after any subcommand.")
+        .entries(help.options());
+    page.macro("SH SUBCOMMANDS").text(SubcommandHelp.FLAG_SPELLING);
+    for (CommandLine subcommand : SubcommandHelp.visible(tool)) {
+      page.subcommand(SubcommandHelp.of(subcommand));
     }
     page.macro("SH EXIT STATUS").entries(ExitCode.table());
     page.macro("SH ENVIRONMENT").entries(ENVIRONMENT);
@@ -30,12 +41,12 @@ final class ManPage {
     return page.page.toString();
   }
 
-  private void mode(ModeHelp mode) {
-    macro("SS " + escaped(mode.synopsis())).text(mode.description());
-    entries(mode.arguments()).entries(mode.options());
-    mode.notes().forEach(note -> macro("PP").text(note));
-    macro("PP").text(mode.examples().size() == 1 ? "Example:" : "Examples:");
-    entries(mode.examples());
+  private void subcommand(SubcommandHelp subcommand) {
+    macro("SS " + escaped(subcommand.synopsis())).text(subcommand.description());
+    entries(subcommand.arguments()).entries(subcommand.options());
+    subcommand.notes().forEach(note -> macro("PP").text(note));
+    macro("PP").text(subcommand.examples().size() == 1 ? "Example:" : "Examples:");
+    entries(subcommand.examples());
   }
 
   private ManPage entries(Map<String, String> entries) {
@@ -49,11 +60,11 @@ final class ManPage {
   }
 
   private ManPage text(String words) {
-    page.append(escaped(words)).append('\n');
+    page.append(escaped(words).replaceAll("`([^`]+)`", "\\\\fB$1\\\\fR")).append('\n');
     return this;
   }
 
-  /** Keeps characters as they are typed in a shell; a dot or quote at the start is no macro. */
+  /** Escapes text so that it can be pasted into a shell and is never mistaken for a macro. */
   private static String escaped(String words) {
     String text =
         words.replace("\\", "\\e").replace("-", "\\-").replace("'", "\\(aq").replace("~", "\\(ti");

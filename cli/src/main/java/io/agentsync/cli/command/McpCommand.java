@@ -9,17 +9,18 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import picocli.CommandLine.Command;
 
-/** Serves a coding agent that has started this process. */
+/** Runs the MCP server for the coding agent that started this process. */
 @Command(
     name = "mcp",
     aliases = "--mcp",
-    description = "Serve coding agents over the Model Context Protocol.",
-    footer = {
-      "",
-      "For clients such as Claude Code, Codex and Gemini CLI, which start it themselves.",
-      "Reads messages from stdin, and ends with them."
-    })
-final class McpCommand extends Mode<ExitCode> {
+    description = "Run a Model Context Protocol (MCP) server for coding agents.",
+    footer =
+        """
+        You do not normally run this yourself. After `setup`, a client such as Claude Code, Codex
+        or Gemini CLI starts the server when it needs it. The server communicates over stdin and
+        stdout, and exits when stdin is closed.
+        """)
+final class McpCommand extends Subcommand<ExitCode> {
 
   McpCommand(Invocation call) {
     super(call);
@@ -29,7 +30,7 @@ final class McpCommand extends Mode<ExitCode> {
   public ExitCode call() throws Exception {
     call.requireReader();
     try (AgentSynchronizer synchronizer = call.openForClient()) {
-      call.printProgress("Reading messages of an MCP client from stdin. Ctrl-D ends it.");
+      call.printProgress("Waiting for MCP messages on stdin. Press Ctrl-D to exit.");
       return serve(
           new McpServer(
               synchronizer,
@@ -41,8 +42,8 @@ final class McpCommand extends Mode<ExitCode> {
   }
 
   /**
-   * Serves until the input ends or a signal comes. Clients end their servers in both ways, and a
-   * shutdown hook would find the store closed.
+   * Serves until stdin is closed or a signal arrives; clients stop their servers in both ways. A
+   * shutdown hook would not work here, because the store would already be closed.
    */
   private ExitCode serve(McpServer server) throws Exception {
     CompletableFuture<ExitCode> end = new CompletableFuture<>();

@@ -24,50 +24,50 @@ import picocli.CommandLine.Option;
 @Command(
     name = "monitor",
     aliases = "--monitor",
-    description = "Show changes as they happen.",
-    footer = {
-      "",
-      "On a terminal it uses the whole screen. Keys: q quits, p pauses, s sorts, f",
-      "filters by id, c copies the command that helps, arrows and Enter show",
-      "details, ? shows help.",
-      "In a pipe, or with TERM=dumb, it prints the current state, then one line per",
-      "change and one after each read of the store (-q: changes only).",
-      "It never changes the store."
-    })
-final class MonitorCommand extends Mode<ExitCode> {
+    description = "Watch sync points and agents live.",
+    footer =
+        """
+        On a terminal, the monitor takes over the screen. Press q to quit, p to pause, s to sort,
+        f to filter by ID, c to copy the suggested command, and ? for help. Use the arrow keys and
+        Enter to see the details of a sync point.
+
+        In a pipe, or with TERM=dumb, the monitor prints the current state, then one line for each
+        change and one line after each poll. With -q, it omits the line after each poll.
+
+        The monitor never changes the store.
+        """)
+final class MonitorCommand extends Subcommand<ExitCode> {
 
   private static final Duration SHORTEST = Duration.ofMillis(100);
 
-  /** What to report once the terminal is free. */
+  /** Errors to print once the full-screen view has closed. */
   private final Queue<String> afterScreen = new ConcurrentLinkedQueue<>();
 
   @Option(
       names = "--interval",
-      paramLabel = "D",
+      paramLabel = "DURATION",
       converter = DurationConverter.class,
-      description = "Time between two reads of the store (default: 1s, or 2s if reading is slow).")
+      description =
+          "Time between polls of the store (default: 1s, or 2s if the store is slow to" + " read).")
   Optional<Duration> interval = Optional.empty();
 
-  @Option(
-      names = "--count",
-      paramLabel = "N",
-      description = "Number of reads before exit (default: unlimited).")
+  @Option(names = "--count", paramLabel = "N", description = "Exit after N polls.")
   Optional<Integer> count = Optional.empty();
 
   @Option(
       names = "--monitor-duration",
-      paramLabel = "SECONDS",
+      paramLabel = "DURATION",
       converter = DurationConverter.class,
-      description = "Running time before exit (default: unlimited).")
+      description = "Exit after DURATION.")
   Optional<Duration> duration = Optional.empty();
 
   @Option(
       names = "--notify",
       paramLabel = "COMMAND",
       description =
-          "Shell command to run once for each new cause that needs attention. It finds the cause in"
-              + " $$CAUSE, and more in $$CAUSE_KIND, $$CAUSE_AGENTS, $$CAUSE_SYNC_POINTS and"
-              + " $$CAUSE_REMEDY.")
+          "Run a shell command once for each new cause that needs attention. The command"
+              + " receives the cause in $$CAUSE, and details in $$CAUSE_KIND, $$CAUSE_AGENTS,"
+              + " $$CAUSE_SYNC_POINTS and $$CAUSE_REMEDY.")
   Optional<String> notify = Optional.empty();
 
   MonitorCommand(Invocation call) {
@@ -78,17 +78,17 @@ final class MonitorCommand extends Mode<ExitCode> {
   public ExitCode call() throws IOException {
     call.requireReader();
     if (interval.filter(often -> often.compareTo(SHORTEST) < 0).isPresent()) {
-      throw CommandException.usage("--interval needs 100ms or more");
+      throw CommandException.usage("--interval must be at least 100ms");
     }
     if (call.hasOutfile()) {
       throw CommandException.usage(
-          "monitor has no single answer for --outfile; redirect its output");
+          "monitor does not support --outfile because its output is continuous; redirect the output instead");
     }
     if (count.filter(most -> most < 1).isPresent()) {
-      throw CommandException.usage("--count needs a number of 1 or more");
+      throw CommandException.usage("--count must be at least 1, but is " + count.orElseThrow());
     }
     if (duration.filter(Duration::isZero).isPresent()) {
-      throw CommandException.usage("--monitor-duration needs a length above 0");
+      throw CommandException.usage("--monitor-duration must be greater than zero");
     }
     try (AgentSynchronizer synchronizer = call.open();
         PollingThread polling =
@@ -128,7 +128,7 @@ final class MonitorCommand extends Mode<ExitCode> {
     return new LineLoop(polling, limits, call.time(), !call.quiet(), call::print).run(store);
   }
 
-  /** Repeats the final counts: the full screen has been cleared. */
+  /** Prints the final counts again, because closing the full-screen view erases them. */
   private void printLast(MonitorEnd end) {
     boolean byItself =
         end.cause() == MonitorEnd.Cause.QUIT || end.cause() == MonitorEnd.Cause.REACHED;

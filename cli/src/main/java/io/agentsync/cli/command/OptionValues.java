@@ -11,11 +11,11 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 
 /**
- * Prepares the values of options for the parser.
+ * Normalizes option values before the parser reads them.
  *
- * <p>After {@code =}, any text is a value, such as {@code --reason=-v}. Without it, an option after
- * an option is no value, since that was probably forgotten. Blanks around the commas of a list have
- * no meaning.
+ * <p>After {@code =}, any text is a value, as in {@code --reason=-v}. Without {@code =}, an option
+ * is never taken as the value of the option before it, because the user probably forgot the value.
+ * Spaces around the commas in a list are ignored.
  */
 final class OptionValues implements IParameterPreprocessor {
 
@@ -45,7 +45,7 @@ final class OptionValues implements IParameterPreprocessor {
         throw new MissingParameterException(
             command.commandLine(),
             option,
-            "%s needs a value, but %s comes next; if that is the value, write %s=%s"
+            "%s needs a value, but is followed by %s; if that is the value, use %s=%s"
                 .formatted(name, arguments.get(i - 1), name, ShellWord.of(arguments.get(i - 1))));
       } else if (option.arity().min() == 0) {
         arguments.set(i, name + "=" + option.fallbackValue());
@@ -72,7 +72,7 @@ final class OptionValues implements IParameterPreprocessor {
       return value;
     }
     String list = value.replaceAll("\\s*,\\s*", ",");
-    // The parser would take a list of nothing as none.
+    // The parser would treat a list of empty items as if the option were absent.
     return list.matches(",+") ? "" : list;
   }
 }

@@ -10,7 +10,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 
-/** Replaces a file at once: its readers see the old answer or the new one, never a part. */
+/** Replaces a file atomically, so that readers see either the old content or the new content. */
 final class OutputFile {
 
   private OutputFile() {}
@@ -42,7 +42,7 @@ final class OutputFile {
     } else if (failure instanceof AccessDeniedException) {
       return "permission denied";
     } else if (failure instanceof FileAlreadyExistsException other) {
-      return other.getFile() + " is in the way";
+      return other.getFile() + " already exists";
     }
     String said = failure instanceof FileSystemException e ? e.getReason() : failure.getMessage();
     return said == null ? "the file system gave no reason" : said;

@@ -15,7 +15,7 @@ import picocli.CommandLine.IVersionProvider;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.ScopeType;
 
-/** Prints statistics, then all sync points: what the tool does without a mode. */
+/** The root command. Without a subcommand, it lists the sync points and prints statistics. */
 @Command(
     name = "sync-diag",
     addMethodSubcommands = false,
@@ -23,8 +23,10 @@ import picocli.CommandLine.ScopeType;
     mixinStandardHelpOptions = true,
     versionProvider = OverviewCommand.Version.class,
     sortOptions = false,
-    description = "Show, diagnose and repair the sync points of a store.")
-final class OverviewCommand extends Mode<ExitCode> {
+    description =
+        "Make processes (agents) wait for each other at named barriers, called sync"
+            + " points. Find out why an agent is still waiting, and repair a wait that is stuck.")
+final class OverviewCommand extends Subcommand<ExitCode> {
 
   @Mixin final GlobalOptions options;
 

@@ -15,7 +15,7 @@ import java.nio.file.InvalidPathException;
 /** Reads the value of {@code --payload}: JSON, {@code @FILE}, or {@code -} for standard input. */
 final class PayloadSource {
 
-  /** More than any payload has, since a file may be indented, or in UTF-16. */
+  /** Well above the payload limit, because a file may be indented or encoded in UTF-16. */
   private static final int LONGEST = 1024 * 1024;
 
   private static final char BYTE_ORDER_MARK = '\ufeff';
@@ -42,14 +42,14 @@ final class PayloadSource {
     Object payload = parse();
     if (payload == null) {
       throw refusal(
-          "the other agents cannot tell null from no payload; leave --payload out, or put null in an object, such as {\"result\":null}");
+          "the other agents could not distinguish null from no payload; omit --payload, or wrap null in an object, as in {\"result\":null}");
     }
     return payload;
   }
 
   /**
-   * Returns the payload of a failure, which has to be reported in any case. What is not usable JSON
-   * is sent as text.
+   * Returns the payload for a FAILED arrival. The failure must be reported no matter what, so input
+   * that is not usable JSON is sent as text.
    */
   Object readForFailure() {
     try {
@@ -66,7 +66,7 @@ final class PayloadSource {
   private Object parse() {
     if (given.equals("-") || given.equals("@-")) {
       if (call.inputIsTerminal()) {
-        throw refusal("standard input is a terminal; use a pipe, or --payload @FILE");
+        throw refusal("stdin is a terminal; pipe the payload in, or use --payload @FILE");
       }
       return read(call.input());
     }
@@ -78,20 +78,20 @@ final class PayloadSource {
       return JsonText.read(given);
     } catch (IllegalArgumentException e) {
       throw CommandException.usage(
-          "--payload needs JSON, such as 5, \"text\" or {\"files\":3}, or @FILE: "
-              + e.getMessage());
+          "--payload is not valid JSON: %s; use a value such as 5, \"text\" or {\"files\":3}, or @FILE"
+              .formatted(JsonSyntaxErrors.describe(e)));
     }
   }
 
   private Object readFile(String name) {
     if (name.isEmpty()) {
-      throw refusal("name a file right after the @");
+      throw refusal("the file name is missing after the @");
     }
     try (InputStream file =
         new FileInputStream(call.directory().resolve(name).toAbsolutePath().toFile())) {
       return read(file);
     } catch (IOException | InvalidPathException e) {
-      throw refusal(String.valueOf(e.getMessage()));
+      throw refusal("cannot read " + e.getMessage());
     }
   }
 
@@ -101,21 +101,21 @@ final class PayloadSource {
       // Unbuffered, a file stream fails in a pipe, since that has no position.
       bytes = new BufferedInputStream(source).readNBytes(LONGEST + 1);
     } catch (IOException e) {
-      throw refusal(String.valueOf(e.getMessage()));
+      throw refusal("cannot read the input: " + e.getMessage());
     }
     raw = new String(bytes, charset(bytes));
     if (bytes.length > LONGEST) {
       throw refusal(
-          "this is longer than 1 MiB, and a payload is limited to just under 256 KiB; pass a path or a URL instead");
+          "the input is larger than 1 MiB, but a payload must be smaller than 256 KiB; send a path or a URL instead of the data");
     }
     String text = decode(bytes);
     if (text.isBlank()) {
-      throw refusal("this is empty; for no data, leave --payload out");
+      throw refusal("the input is empty; omit --payload if there is no data to send");
     }
     try {
       return JsonText.read(text);
     } catch (IllegalArgumentException e) {
-      throw refusal("this cannot be read as JSON: " + e.getMessage());
+      throw refusal("the input is not valid JSON: " + JsonSyntaxErrors.describe(e));
     }
   }
 
@@ -129,7 +129,7 @@ final class PayloadSource {
     if (result.isError()) {
       long line = text.chars().filter(c -> c == '\n').count() + 1;
       throw refusal(
-          "line %d is not in %s, but perhaps in an older encoding such as windows-1252; save it as UTF-8"
+          "line %d is not valid %s; if the input uses another encoding, such as windows-1252, convert it to UTF-8"
               .formatted(line, charset));
     }
     boolean marked = !text.isEmpty() && text.charAt(0) == BYTE_ORDER_MARK;

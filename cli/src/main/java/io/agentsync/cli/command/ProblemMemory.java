@@ -16,11 +16,12 @@ import java.util.Map;
 import java.util.UUID;
 
 /**
- * The file that holds what {@code stats --changes} has told. Only one process uses it at a time.
+ * The state file in which {@code stats --changes} records the problems that it has reported. Only
+ * one process uses the file at a time.
  */
 final class ProblemMemory implements AutoCloseable {
 
-  /** Changes with each change of {@link Known}. A file of another version is not read. */
+  /** Increment this whenever {@link Known} changes. A file with another version is ignored. */
   private static final int VERSION = 1;
 
   private static final Duration LOCK_TIMEOUT = Duration.ofMinutes(1);
@@ -37,9 +38,9 @@ final class ProblemMemory implements AutoCloseable {
   }
 
   /**
-   * Opens the file of the user for a key, and waits until no other process uses it.
+   * Opens the user's state file for a key, waiting until no other process is using it.
    *
-   * @throws CommandException if that takes a minute, or the file could not be written
+   * @throws CommandException if the file stays locked for a minute, or cannot be written
    */
   static ProblemMemory open(Invocation call, Object key) {
     try {
@@ -57,7 +58,9 @@ final class ProblemMemory implements AutoCloseable {
       }
       memory.close();
       throw new CommandException(
-          ExitCode.BUSY, "another check has used %s for a minute; end it".formatted(file));
+          ExitCode.BUSY,
+          "another `stats --changes` has had %s locked for over a minute; stop that process and retry"
+              .formatted(file));
     } catch (IOException e) {
       String path = e instanceof FileSystemException named ? named.getFile() + ": " : "";
       throw unusable(path + OutputFile.reason(e));
@@ -69,11 +72,11 @@ final class ProblemMemory implements AutoCloseable {
   private static CommandException unusable(String reason) {
     return new CommandException(
         ExitCode.STORE,
-        "--changes cannot remember what it has told: %s. Set XDG_STATE_HOME to a directory where you may write"
+        "--changes cannot save its state: %s. Set XDG_STATE_HOME to a writable directory."
             .formatted(reason));
   }
 
-  /** Returns a directory beside that of the default store. */
+  /** Returns the state directory, which is next to the default store. */
   private static Path directory(Invocation call) {
     return call.variable("XDG_STATE_HOME")
         .map(Path::of)
@@ -113,7 +116,7 @@ final class ProblemMemory implements AutoCloseable {
     return Files.exists(file);
   }
 
-  /** Returns what was saved; nothing if the file is damaged, so that all is told again. */
+  /** Returns the saved problems, or none if the file is damaged, so that all are reported again. */
   Map<String, Known> read() {
     try {
       Saved saved = JsonText.read(Files.readString(file), Saved.class);
@@ -124,9 +127,9 @@ final class ProblemMemory implements AutoCloseable {
   }
 
   /**
-   * Saves what was told.
+   * Saves the problems that have been reported.
    *
-   * @throws CommandException if it cannot be written; the next call then tells it again
+   * @throws CommandException if the file cannot be written; the next check then reports them again
    */
   void save(Map<String, Known> problems) {
     String text = JsonText.write(new Saved(VERSION, problems));

@@ -18,20 +18,20 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Changes the registration of one agent from a shell. Each nested class is one mode. */
-abstract class RegistrationCommand extends Mode<ExitCode> {
+/** Changes the registration of one agent from a shell. Each nested class is one subcommand. */
+abstract class RegistrationCommand extends Subcommand<ExitCode> {
 
-  private final String mode;
+  private final String subcommand;
 
-  @Parameters(index = "0", paramLabel = "AGENT", description = "Agent.")
+  @Parameters(index = "0", paramLabel = "AGENT", description = "ID of the agent.")
   String agent = "";
 
-  RegistrationCommand(Invocation call, String mode) {
+  RegistrationCommand(Invocation call, String subcommand) {
     super(call);
-    this.mode = mode;
+    this.subcommand = subcommand;
   }
 
-  /** Changes the registration, and says what has changed; empty if the agent is not registered. */
+  /** Changes the registration and describes the change, or returns empty for an unknown agent. */
   abstract Optional<String> change(SynchronizedAgentRegistry registry);
 
   AgentSynchronizer open() {
@@ -44,7 +44,8 @@ abstract class RegistrationCommand extends Mode<ExitCode> {
       SynchronizedAgentRegistry registry = synchronizer.registry();
       String sentence = change(registry).orElseThrow(() -> notRegistered(synchronizer));
       call.print(
-          new AgentReport(synchronizer.location(), mode, agent, sentence, registry.getAgent(agent)),
+          new AgentReport(
+              synchronizer.location(), subcommand, agent, sentence, registry.getAgent(agent)),
           false);
       return ExitCode.DONE;
     }
@@ -57,7 +58,7 @@ abstract class RegistrationCommand extends Mode<ExitCode> {
         NearNames.of(agent, survey.agents().stream().map(AgentInfo::agentId).toList());
     String hint =
         near.isEmpty()
-            ? call.inCommands("; `sync-diag registry` lists the registered agents")
+            ? call.inCommands("; run `sync-diag registry` to list the registered agents")
             : NearNames.question(near);
     return new CommandException(
         ExitCode.UNKNOWN,
@@ -67,20 +68,31 @@ abstract class RegistrationCommand extends Mode<ExitCode> {
   @Command(
       name = "register",
       aliases = "--register",
-      description = "Register an agent from a shell, or update it.")
+      description = "Register an agent, or update its registration.",
+      footer =
+          """
+          The registration is not tied to a process, so the agent must show that it is alive by
+          running `heartbeat`. To tie an agent to a process, use `exec` instead.
+          """)
   static final class Register extends RegistrationCommand {
 
-    @Option(names = "--role", paramLabel = "R", description = "Role of the agent, as free text.")
+    @Option(
+        names = "--role",
+        paramLabel = "TEXT",
+        description = "Free-text description of the agent's role.")
     String role = "";
 
     @Option(
         names = "--capability",
         split = ",",
-        paramLabel = "C",
-        description = "Capabilities, separated by commas.")
+        paramLabel = "NAME",
+        description = "Comma-separated list of things that the agent can do.")
     Set<String> capabilities = Set.of();
 
-    @Option(names = "--meta", paramLabel = "K=V", description = "Additional data; repeatable.")
+    @Option(
+        names = "--meta",
+        paramLabel = "KEY=VALUE",
+        description = "Metadata to store with the agent. Repeat the option for each entry.")
     Map<String, String> metadata = new LinkedHashMap<>();
 
     Register(Invocation call) {
@@ -89,7 +101,7 @@ abstract class RegistrationCommand extends Mode<ExitCode> {
 
     @Override
     AgentSynchronizer open() {
-      Names.require("agent id", agent);
+      Names.require("agent ID", agent);
       return call.openOrCreate();
     }
 
@@ -112,7 +124,12 @@ abstract class RegistrationCommand extends Mode<ExitCode> {
       name = "heartbeat",
       addMethodSubcommands = false,
       aliases = "--heartbeat",
-      description = "Send a heartbeat; to be repeated every 10s.")
+      description = "Report that a registered agent is still alive.",
+      footer =
+          """
+          Send a heartbeat about every 10 seconds for an agent that was registered with
+          `register`.
+          """)
   static final class Heartbeat extends RegistrationCommand {
     Heartbeat(Invocation call) {
       super(call, "heartbeat");
@@ -126,16 +143,19 @@ abstract class RegistrationCommand extends Mode<ExitCode> {
     }
   }
 
-  @Command(name = "status", description = "Set the status of an agent.")
+  @Command(name = "status", description = "Set the status of a registered agent.")
   static final class Status extends RegistrationCommand {
 
-    @Parameters(index = "1", paramLabel = "STATUS", description = "${COMPLETION-CANDIDATES}.")
+    @Parameters(
+        index = "1",
+        paramLabel = "STATUS",
+        description = "One of: ${COMPLETION-CANDIDATES}.")
     AgentStatus status = AgentStatus.UNKNOWN;
 
     @Option(
         names = "--action",
         paramLabel = "TEXT",
-        description = "Current action of the agent, as free text.")
+        description = "Free-text description of what the agent is doing.")
     Optional<String> action = Optional.empty();
 
     Status(Invocation call) {

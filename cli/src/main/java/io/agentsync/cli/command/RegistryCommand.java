@@ -17,27 +17,27 @@ import picocli.CommandLine.Option;
 @Command(
     name = "registry",
     aliases = "--registry",
-    description = "List registered agents with status and liveness.")
-final class RegistryCommand extends Mode<ExitCode> {
+    description = "List the registered agents and show whether they are alive.")
+final class RegistryCommand extends Subcommand<ExitCode> {
 
   @Option(
       names = "--capability",
-      paramLabel = "C",
-      description = "Capability that agents must have.")
+      paramLabel = "NAME",
+      description = "Show only agents that have this capability.")
   Optional<String> capability = Optional.empty();
 
   @Option(
       names = "--status",
       split = ",",
-      paramLabel = "S",
-      description = "Statuses to show, separated by commas: ${COMPLETION-CANDIDATES}.")
+      paramLabel = "STATUS",
+      description = "Show only agents with one of these statuses: ${COMPLETION-CANDIDATES}.")
   Set<AgentStatus> statuses = Set.of();
 
   @Option(
       names = "--stale-after",
-      paramLabel = "D",
+      paramLabel = "DURATION",
       converter = DurationConverter.class,
-      description = "Time without a heartbeat after which an agent is marked as stale, such as 5m.")
+      description = "Mark agents as stale if they have not sent a heartbeat for DURATION.")
   Optional<Duration> staleAfter = Optional.empty();
 
   RegistryCommand(Invocation call) {
@@ -71,7 +71,7 @@ final class RegistryCommand extends Mode<ExitCode> {
           unhealthy.size() == 1
               ? "Check %s and restart it. If it is no longer needed, stop it and deregister it:"
                   .formatted(agent)
-              : "Check and restart the %d agents that are dead, silent or have failed. If one is no longer needed, stop it and deregister it, for example:"
+              : "Check and restart the %d agents that have died, failed or gone silent. If an agent is no longer needed, stop it and deregister it, for example:"
                   .formatted(unhealthy.size()));
       call.printNote(call.inCommands("  sync-diag deregister " + agent));
     }

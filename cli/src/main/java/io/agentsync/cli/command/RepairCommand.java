@@ -11,23 +11,24 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Repairs a sync point by hand, or previews that. Each nested class is one mode. */
-abstract class RepairCommand extends Mode<ExitCode> {
+/** Applies or previews a manual repair of a sync point. Each nested class is one subcommand. */
+abstract class RepairCommand extends Subcommand<ExitCode> {
 
   @Parameters(
       index = "0",
       paramLabel = "ID",
       converter = GenerationId.Converter.class,
-      description = "Sync point; with ID#N, only if N is its newest generation.")
+      description =
+          "Sync point to repair. With ID#N, do nothing unless N is its latest generation.")
   GenerationId id = new GenerationId("", 0);
 
   @Option(
       names = "--reason",
       paramLabel = "TEXT",
-      description = "Reason, shown to all agents and operators.")
+      description = "Reason for the repair, shown to the agents and in the history.")
   Optional<String> reason = Optional.empty();
 
-  @Option(names = "--dry-run", description = "Show the effect without changing anything.")
+  @Option(names = "--dry-run", description = "Show what would happen without changing anything.")
   boolean dryRun;
 
   RepairCommand(Invocation call) {
@@ -64,7 +65,12 @@ abstract class RepairCommand extends Mode<ExitCode> {
   @Command(
       name = "force",
       aliases = "--force",
-      description = "Let the waiting agents continue at once.")
+      description = "Release the waiting agents now, even though others are missing.",
+      footer =
+          """
+          The generation ends as FORCED, which the waiting agents treat as success. Exits with 1
+          if it has already ended.
+          """)
   static final class Force extends RepairCommand {
     Force(Invocation call) {
       super(call);
@@ -79,7 +85,11 @@ abstract class RepairCommand extends Mode<ExitCode> {
   @Command(
       name = "abort",
       aliases = "--abort",
-      description = "End a sync point as failed for all its agents.")
+      description = "End the wait as a failure for all agents.",
+      footer =
+          """
+          The generation ends as ABORTED. Exits with 1 if it has already ended.
+          """)
   static final class Abort extends RepairCommand {
     Abort(Invocation call) {
       super(call);
@@ -94,14 +104,16 @@ abstract class RepairCommand extends Mode<ExitCode> {
   @Command(
       name = "excuse",
       aliases = "--excuse",
-      description = "Let the others continue without one agent.",
-      footer = {
-        "",
-        "If the excused agent arrives before the end, its arrival counts. A quorum stays",
-        "as it is: if it becomes unreachable, the sync point ends as failed at once.",
-        "Exits with 1 if the agent has arrived or is already excused, and with 3 if the",
-        "sync point does not require it."
-      })
+      description = "Stop waiting for one agent.",
+      footer =
+          """
+          If the excused agent arrives before the generation ends, its arrival still counts. A
+          quorum does not change: if it can no longer be reached, the generation ends immediately
+          as ABORTED.
+
+          Exits with 1 if the agent has already arrived or been excused, and with 3 if the sync
+          point does not require the agent.
+          """)
   static final class Excuse extends RepairCommand {
 
     @Parameters(index = "1", paramLabel = "AGENT", description = "Agent to continue without.")
@@ -121,19 +133,18 @@ abstract class RepairCommand extends Mode<ExitCode> {
       name = "extend",
       aliases = "--extend",
       description = "Extend the deadline of a sync point.",
-      footer = {
-        "",
-        "The time is added to the deadline, or to the current time if the deadline has",
-        "passed. Exits with 1 if there is no deadline yet: it starts with the first",
-        "arrival."
-      })
+      footer =
+          """
+          If the deadline has already passed, the extension counts from now. Exits with 1 if no
+          agent has arrived yet, because there is no deadline until the first arrival.
+          """)
   static final class Extend extends RepairCommand {
 
     @Parameters(
         index = "1",
-        paramLabel = "D",
+        paramLabel = "DURATION",
         converter = DurationConverter.class,
-        description = "Additional time, such as 90s, 5m or 1h30m.")
+        description = "Time to add, such as 90s, 5m or 1h30m.")
     Duration by = Duration.ZERO;
 
     Extend(Invocation call) {

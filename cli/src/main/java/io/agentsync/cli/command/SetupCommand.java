@@ -23,36 +23,42 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Puts agent-sync in place for a coding agent. */
+/** Configures a coding agent to use agent-sync, or removes that configuration. */
 @Command(
     name = "setup",
     aliases = "--setup",
-    description = "Let a coding agent use agent-sync: add server, hooks and skill.",
-    footer = {
-      "",
-      "Changes the project of the working directory, and creates the store of its Git",
-      "repository. Everything else in the files stays as it is, and so do your edits.",
-      "--user follows CLAUDE_CONFIG_DIR, CODEX_HOME and GEMINI_CLI_HOME."
-    })
-final class SetupCommand extends Mode<ExitCode> {
+    description = "Configure a coding agent to use agent-sync.",
+    footer =
+        """
+        Adds the MCP server, hooks and a skill to the project in the current directory, and
+        creates a store in the project's Git repository. Other settings in the same files are
+        preserved, as are your own edits.
+        """)
+final class SetupCommand extends Subcommand<ExitCode> {
 
-  private static final String PERMITTED = "call the tools of agent-sync without asking";
+  private static final String PERMITTED = "call the agent-sync tools without asking";
 
-  @Parameters(paramLabel = "CLIENT", description = "Client: ${COMPLETION-CANDIDATES}.")
+  @Parameters(
+      paramLabel = "CLIENT",
+      description = "Coding agent to configure: ${COMPLETION-CANDIDATES}.")
   Client client = Client.CLAUDE;
 
-  @Option(names = "--user", description = "Change all projects of this user instead.")
+  @Option(
+      names = "--user",
+      description =
+          "Configure all of your projects instead of the current one. Respects"
+              + " $$CLAUDE_CONFIG_DIR, $$CODEX_HOME and $$GEMINI_CLI_HOME.")
   boolean user;
 
   @Option(
       names = "--allow",
-      description = "Let the client call the tools of agent-sync without asking.")
+      description = "Let the client call the agent-sync tools without asking for approval.")
   boolean allow;
 
-  @Option(names = "--remove", description = "Remove what setup has written.")
+  @Option(names = "--remove", description = "Remove what `setup` added.")
   boolean remove;
 
-  @Option(names = "--dry-run", description = "Print the changes without making them.")
+  @Option(names = "--dry-run", description = "Show the changes without making them.")
   boolean dryRun;
 
   SetupCommand(Invocation call) {
@@ -63,19 +69,20 @@ final class SetupCommand extends Mode<ExitCode> {
   public ExitCode call() {
     if (call.hasStoreOption()) {
       throw CommandException.usage(
-          "setup takes no --store. Agents use the store of the repository, or %s."
+          "setup does not accept --store. Coding agents use the repository's store, unless %s is set."
               .formatted(StoreLocation.VARIABLE));
     }
     if (allow && remove) {
-      throw CommandException.usage("--remove takes the permission back, too. Leave out --allow.");
+      throw CommandException.usage(
+          "--allow cannot be combined with --remove, which also revokes the permission");
     }
     if (!remove) {
-      // Clients inherit the variable, and their servers would fail where nobody sees it.
+      // Clients inherit the variable. Reject a bad value now, or the server will fail unnoticed.
       call.variable(StoreLocation.VARIABLE)
           .filter(location -> !location.isBlank())
           .ifPresent(location -> Location.read(location, System.getenv()));
     }
-    // Java would write into another directory.
+    // If Java cannot decode the path, it would write to the wrong directory.
     TypedArguments.refuseLost(
         List.of(user ? home().toString() : System.getProperty("user.dir", "")));
     try {
@@ -90,7 +97,7 @@ final class SetupCommand extends Mode<ExitCode> {
     boolean offer = !remove && setup.canOfferPermission(client);
     boolean ask = offer && !allow && !dryRun && call.canAsk();
     if (offer) {
-      call.printNote("The tools of agent-sync read and change only its store.");
+      call.printNote("The agent-sync tools read and write only the agent-sync store.");
     }
     boolean allowed =
         allow || (ask && call.agrees("Let %s %s?".formatted(client.title(), PERMITTED)));
@@ -113,13 +120,13 @@ final class SetupCommand extends Mode<ExitCode> {
 
   private void notePermission(boolean offered, boolean allowed) {
     if (offered && allowed) {
-      call.printNote("The permission lets %s %s.".formatted(client.title(), PERMITTED));
+      call.printNote("This allows %s to %s.".formatted(client.title(), PERMITTED));
     } else if (offered) {
-      call.printNote("The first meet needs your approval.");
-      call.printNote("--allow lets %s %s.".formatted(client.title(), PERMITTED));
+      call.printNote("You will be asked to approve the first call to the meet tool.");
+      call.printNote("Use --allow to let %s %s.".formatted(client.title(), PERMITTED));
     } else if (allowed && !client.needsPermission()) {
       call.printNote(
-          "%s needs no permission for the tools of agent-sync.".formatted(client.title()));
+          "%s does not need permission to call the agent-sync tools.".formatted(client.title()));
     }
   }
 
@@ -128,7 +135,9 @@ final class SetupCommand extends Mode<ExitCode> {
       return "Nothing was changed.";
     }
     String restart = "Restart %s.".formatted(client.title());
-    return remove ? restart : restart + " If it asks, trust the project, its server and its hooks.";
+    return remove
+        ? restart
+        : restart + " If prompted, trust the project, its MCP server and its hooks.";
   }
 
   private void applyWithStore(SetupPlan plan, Path store) {
@@ -201,7 +210,7 @@ final class SetupCommand extends Mode<ExitCode> {
 
   private Path home() {
     return call.home()
-        .orElseThrow(() -> CommandException.usage("this user has no home directory: set HOME"));
+        .orElseThrow(() -> CommandException.usage("cannot find your home directory; set HOME"));
   }
 
   private static Path workTree(Path directory) {

@@ -25,45 +25,52 @@ import picocli.CommandLine.Option;
 @Command(
     name = "stats",
     aliases = "--stats",
-    description = "Show statistics of generations, agents and store.")
-final class StatsCommand extends Mode<Object> {
+    description = "Show statistics, or check the health of the store.",
+    footer =
+        """
+        The statistics show how generations ended, how long they took, which agents arrived last,
+        and which causes cost the most time.
 
-  /** So that a mail of cron has at most 20 lines. */
+        With -o nagios, `stats` always runs the health check and uses the Nagios exit codes.
+        """)
+final class StatsCommand extends Subcommand<Object> {
+
+  /** Keeps an email from cron to at most 20 lines. */
   private static final int MOST_LINES = 17;
 
   @Option(
       names = "--check",
       description =
-          "List unhealthy sync points and agents, and exit with 1 if there are any. With -q, print"
-              + " only those.")
+          "List unhealthy sync points and agents, and exit with 1 if there are any. With"
+              + " -q, print nothing else.")
   boolean check;
 
   @Option(
       names = "--warn-after",
-      paramLabel = "D",
+      paramLabel = "DURATION",
       converter = DurationConverter.class,
-      description = "Length of a wait that is a warning; implies --check.")
+      description = "Report a wait that has lasted DURATION as a warning. Implies --check.")
   Optional<Duration> warnAfter = Optional.empty();
 
   @Option(
       names = "--fail-after",
-      paramLabel = "D",
+      paramLabel = "DURATION",
       converter = DurationConverter.class,
-      description = "Length of a wait that is an error; implies --check.")
+      description = "Report a wait that has lasted DURATION as an error. Implies --check.")
   Optional<Duration> failAfter = Optional.empty();
 
   @Option(
       names = "--changes",
       description =
-          "Print only what is new since the last call with this option, and what has been solved;"
-              + " implies --check.")
+          "Print only the problems that have appeared or been resolved since the last check"
+              + " with this option. Implies --check.")
   boolean changes;
 
   StatsCommand(Invocation call) {
     super(call);
   }
 
-  /** Returns an exit code of this tool, or a number as Nagios wants it. */
+  /** Returns an {@link ExitCode}, or an integer for the Nagios format, which has its own codes. */
   @Override
   public Object call() {
     if (changes) {
@@ -108,7 +115,7 @@ final class StatsCommand extends Mode<Object> {
       call.printError("and %d more".formatted(unhealthy.size() - MOST_LINES));
     }
     if (!unhealthy.isEmpty()) {
-      // A mail is read in another shell.
+      // Name the store, because the reader of the email will paste this into another shell.
       call.printError("what to do: sync-diag --store %s diagnose".formatted(ShellWord.of(store)));
     }
   }

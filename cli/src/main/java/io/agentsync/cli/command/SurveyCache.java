@@ -9,7 +9,7 @@ import java.nio.file.StandardCopyOption;
 import java.util.Map;
 import java.util.Optional;
 
-/** Files with what surveys found. Without them only time is lost, so failures are no errors. */
+/** Caches survey results in files. The cache only saves time, so its failures are ignored. */
 record SurveyCache(Path directory) {
 
   /** The size of a file with 100,000 sync points of 100 agents. */

@@ -19,32 +19,41 @@ import picocli.CommandLine.TypeConversionException;
     name = "sync",
     addMethodSubcommands = false,
     aliases = "--sync",
-    description = "Arrive at a sync point, and wait for the others.")
-final class SyncCommand extends Mode<ExitCode> {
+    description = "Arrive at a sync point and wait for the other agents.",
+    footer =
+        """
+        Every agent gets the same outcome. Exits with 0 if the outcome is COMPLETED or FORCED, and
+        with 1 otherwise. Interrupting the command withdraws the arrival.
+        """)
+final class SyncCommand extends Subcommand<ExitCode> {
 
-  @Parameters(paramLabel = "ID", description = "Sync point.")
+  @Parameters(paramLabel = "ID", description = "Sync point to arrive at.")
   String id = "";
 
   @Mixin ArrivalOptions arrival = new ArrivalOptions();
 
   @Option(
       names = "--quorum",
-      paramLabel = "K",
-      description = "Number of agents that is enough (default: all).")
+      paramLabel = "N",
+      description =
+          "Continue as soon as N agents have arrived, instead of waiting for all of them."
+              + " Every agent must use the same quorum. Requires --with.")
   Optional<Integer> quorum = Optional.empty();
 
   @Option(
       names = "--loss-grace",
-      paramLabel = "D",
+      paramLabel = "DURATION",
       converter = LossGrace.Converter.class,
       description =
-          "Time that a required agent may be dead before the wait ends as AGENT_LOST (default: 15s). off: wait until the deadline.")
+          "How long to wait for a required agent to restart after it dies (default: 15s)."
+              + " After that, the outcome is AGENT_LOST. Use `off` to wait until the deadline.")
   Optional<LossGrace> lossGrace = Optional.empty();
 
   @Option(
       names = "--fail-fast",
       description =
-          "Abort the generation, for all agents, if a deadlock or an agent that had died before holds it up.")
+          "Abort the generation for everyone if it is part of a deadlock. Also apply"
+              + " --loss-grace to an agent that died before the generation began.")
   boolean failFast;
 
   SyncCommand(Invocation call) {
@@ -82,7 +91,7 @@ final class SyncCommand extends Mode<ExitCode> {
   }
 
   private SyncOptions options() {
-    arrival.requireOthersFor("--quorum", quorum, "rule");
+    arrival.requireOthersFor("--quorum", quorum, "quorum");
     SyncOptions.Builder options = arrival.checked(call).blocking(true).failFast(failFast);
     quorum.ifPresent(options::quorum);
     lossGrace.ifPresent(grace -> grace.addTo(options));
@@ -90,9 +99,9 @@ final class SyncCommand extends Mode<ExitCode> {
   }
 
   /**
-   * How long an agent has to be proven dead before its sync point ends.
+   * How long an agent must have been dead before the generation ends without it.
    *
-   * @param time empty to wait until the deadline
+   * @param time the grace period, or empty to wait until the deadline
    */
   record LossGrace(Optional<Duration> time) {
 
@@ -110,7 +119,7 @@ final class SyncCommand extends Mode<ExitCode> {
         try {
           return new LossGrace(Optional.of(new DurationConverter().convert(text)));
         } catch (TypeConversionException e) {
-          throw new TypeConversionException(e.getMessage() + ", or off");
+          throw new TypeConversionException(e.getMessage() + ", or use off");
         }
       }
     }

@@ -11,16 +11,16 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * The arguments of this process as they were typed. In the place of bytes that its locale cannot
- * read, Java has U+FFFD.
+ * Recovers this process's arguments exactly as they were typed. Java replaces any bytes that it
+ * cannot decode in the current locale with U+FFFD.
  */
 public final class TypedArguments {
 
   private static final char LOST = '\uFFFD';
 
   private static final String REFUSAL =
-      "\"%s\" has characters that the locale of this process does not know. Set LANG to the one in"
-          + " which it was written, such as C.UTF-8.";
+      "\"%s\" contains characters that are not valid in the current locale. Set LANG to a locale"
+          + " with the right encoding, such as C.UTF-8.";
 
   /** Runs the arguments of a shell. In bash, exec has options and needs "--"; dash refuses it. */
   private static final String EXEC = "(exec --) 2>/dev/null && set -- -- \"$@\"; exec \"$@\"";
@@ -28,9 +28,9 @@ public final class TypedArguments {
   private TypedArguments() {}
 
   /**
-   * Refuses text of which Java has lost a part.
+   * Rejects text that Java could not fully decode.
    *
-   * @throws CommandException if there is any
+   * @throws CommandException if any of the texts has lost characters
    */
   public static void refuseLost(List<String> texts) {
     texts.stream()

@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The error for a sync point that does not exist. It suggests the same id in another run, or a
- * similar id.
+ * Builds the error message for a sync point that does not exist. The message suggests the same ID
+ * in another run, or a similar ID.
  */
 record UnknownSyncPoint(Invocation call, AgentSynchronizer synchronizer, String syncId) {
 
@@ -18,7 +18,7 @@ record UnknownSyncPoint(Invocation call, AgentSynchronizer synchronizer, String 
   String line() {
     List<SyncStatus> elsewhere = synchronizer.admin().findInAllRuns(syncId);
     if (!elsewhere.isEmpty()) {
-      return "no sync point \"%s\" %s%s"
+      return "no sync point named \"%s\" %s%s"
           .formatted(syncId, here(), elsewhere(elsewhere.stream().map(SyncStatus::run).toList()));
     }
     StoreSurvey survey = synchronizer.admin().survey();
@@ -27,8 +27,10 @@ record UnknownSyncPoint(Invocation call, AgentSynchronizer synchronizer, String 
         NearNames.of(
             syncId, survey.syncPoints().stream().map(SyncStatus::syncId).distinct().toList());
     String hint =
-        near.isEmpty() ? call.inCommands("; `sync-diag list` shows all") : NearNames.question(near);
-    return "no sync point \"%s\" %s%s".formatted(syncId, here(), hint);
+        near.isEmpty()
+            ? call.inCommands("; run `sync-diag list` to see all sync points")
+            : NearNames.question(near);
+    return "no sync point named \"%s\" %s%s".formatted(syncId, here(), hint);
   }
 
   private String here() {
@@ -41,12 +43,12 @@ record UnknownSyncPoint(Invocation call, AgentSynchronizer synchronizer, String 
   private String elsewhere(List<Optional<String>> runs) {
     List<String> named = runs.stream().flatMap(Optional::stream).sorted().toList();
     if (named.isEmpty()) {
-      return "; there is one outside of runs: omit " + call.runNamedBy();
+      return "; it exists outside any run, so retry without " + call.runNamedBy();
     }
     String options =
         String.join(" or ", named.stream().limit(MOST_RUNS).map(run -> "--run " + run).toList());
     return named.size() == 1
-        ? "; there is one in run %s: use %s".formatted(named.get(0), options)
-        : "; there are some in %d runs: use %s".formatted(named.size(), options);
+        ? "; it exists in run %s, so use %s".formatted(named.get(0), options)
+        : "; it exists in %d runs, so use %s".formatted(named.size(), options);
   }
 }

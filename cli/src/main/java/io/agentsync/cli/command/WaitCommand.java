@@ -16,33 +16,37 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Waits for the outcome of a sync point without taking part. */
+/** Waits for the outcome of a sync point without participating. */
 @Command(
     name = "wait",
     aliases = "--wait",
-    description = "Wait for the outcome without taking part.",
-    footer = {
-      "",
-      "ID is the newest generation, ID#N any other one, also one that has ended. Exits",
-      "with 6 if it is still open after --timeout: wait again. Ending the command",
-      "changes nothing for the agents."
-    })
-final class WaitCommand extends Mode<ExitCode> {
+    description = "Wait for the outcome of a sync point without arriving.",
+    footer =
+        """
+        Exits with 0 if the outcome is COMPLETED or FORCED, and with 1 for any other outcome.
+        Exits with 6 if the generation is still open when the timeout expires; you can then wait
+        again. Interrupting the command does not affect the agents.
+        """)
+final class WaitCommand extends Subcommand<ExitCode> {
 
-  private static final Duration FOR_EVER = Duration.ofDays(3650);
+  private static final Duration FOREVER = Duration.ofDays(3650);
   private static final Duration PAUSE = Duration.ofSeconds(1);
 
   @Parameters(
       paramLabel = "ID",
       converter = GenerationId.Converter.class,
-      description = "Sync point; ID#N for one generation.")
+      description =
+          "Sync point, meaning its latest generation. Use ID#N for a specific generation,"
+              + " even one that has already ended.")
   GenerationId id = new GenerationId("", 0);
 
   @Option(
       names = "--timeout",
-      paramLabel = "D",
+      paramLabel = "DURATION",
       converter = DurationConverter.class,
-      description = "Maximum wait, also for the first arrival (default: unlimited).")
+      description =
+          "Give up after DURATION (default: no limit). With a timeout, `wait` also waits"
+              + " for a sync point that does not exist yet.")
   Optional<Duration> timeout = Optional.empty();
 
   WaitCommand(Invocation call) {
@@ -52,7 +56,7 @@ final class WaitCommand extends Mode<ExitCode> {
   @Override
   public ExitCode call() {
     long began = System.nanoTime();
-    Duration maxWait = timeout.orElse(FOR_EVER);
+    Duration maxWait = timeout.orElse(FOREVER);
     Supplier<Duration> rest = () -> maxWait.minusNanos(System.nanoTime() - began);
     try (AgentSynchronizer synchronizer = call.open();
         ExitDelay unused = new ExitDelay()) {
@@ -79,7 +83,7 @@ final class WaitCommand extends Mode<ExitCode> {
     }
   }
 
-  /** Returns the newest generation. With a maximum wait, it waits until there is one. */
+  /** Returns the latest generation. With {@code --timeout}, waits for the sync point to exist. */
   private SyncStatus awaitFirstArrival(AgentSynchronizer synchronizer, Supplier<Duration> rest) {
     while (true) {
       try {

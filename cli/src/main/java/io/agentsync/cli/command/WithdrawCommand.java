@@ -7,28 +7,30 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Takes back what {@code arrive} has recorded. */
+/** Withdraws an arrival that {@code arrive} recorded. */
 @Command(
     name = "withdraw",
     aliases = "--withdraw",
-    description = "Take back an arrival made by `arrive`.",
-    footer = {
-      "",
-      "The sync point then waits for the agent again; if no other agent has arrived, the",
-      "generation ends as ABORTED. Exits with 1 if there is nothing to take back."
-    })
-final class WithdrawCommand extends Mode<ExitCode> {
+    description = "Cancel an arrival that was made with `arrive`.",
+    footer =
+        """
+        The sync point then waits for the agent again. If no other agent has arrived, the
+        generation ends as ABORTED.
+
+        Exits with 1 if there is no arrival to withdraw.
+        """)
+final class WithdrawCommand extends Subcommand<ExitCode> {
 
   @Parameters(
       paramLabel = "ID#N",
       converter = GenerationId.Converter.class,
-      description = "Generation that `arrive` has named.")
+      description = "Sync point and generation, as printed by `arrive`.")
   GenerationId id = new GenerationId("", 0);
 
   @Option(
       names = "--agent",
-      paramLabel = "A",
-      description = "Agent to withdraw (default: $$AGENT_SYNC_AGENT).")
+      paramLabel = "AGENT",
+      description = "Agent whose arrival to withdraw (default: $$AGENT_SYNC_AGENT).")
   Optional<String> named = Optional.empty();
 
   WithdrawCommand(Invocation call) {
@@ -40,7 +42,8 @@ final class WithdrawCommand extends Mode<ExitCode> {
     String agent = call.agent(named);
     if (!id.named()) {
       throw CommandException.usage(
-          "name the generation, such as %s#3: `arrive` has printed it".formatted(id));
+          "withdraw needs a generation number, as in %s#3; use the number that `arrive` printed"
+              .formatted(id));
     }
     try (AgentSynchronizer synchronizer = call.open()) {
       boolean withdrawn =
@@ -54,7 +57,7 @@ final class WithdrawCommand extends Mode<ExitCode> {
       String sentence =
           withdrawn
               ? "%s has withdrawn from %s".formatted(agent, id)
-              : "%s has no arrival in %s that can be withdrawn".formatted(agent, id);
+              : "%s has no arrival to withdraw from %s".formatted(agent, id);
       if (withdrawn || !call.forPeople()) {
         call.print(
             new AgentReport(

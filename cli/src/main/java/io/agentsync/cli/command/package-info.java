@@ -1,8 +1,13 @@
 /**
- * The modes of the tool: their options, and their calls of the SDK.
+ * The subcommands of {@code sync-diag}. Each one declares its options and help text, calls the SDK,
+ * and passes the result to a report from the {@code render} package.
  *
- * <p>{@link io.agentsync.cli.command.CommandTree} assembles them. Streams, clock and environment
- * are passed in as a {@link io.agentsync.cli.command.Console}, so that tests can run each mode.
+ * <p>{@link io.agentsync.cli.command.CommandTree} assembles the subcommands into a parser. The
+ * terminal help, the manual page, the completion scripts and {@code docs/sync-diag.md} are all
+ * generated from that parser, so they cannot disagree with it.
+ *
+ * <p>Subcommands get their streams, clock and environment from a {@link
+ * io.agentsync.cli.command.Console}, which lets tests run them without starting a process.
  */
 @NullMarked
 package io.agentsync.cli.command;

@@ -1,10 +1,12 @@
 package io.agentsync.cli.command;
 
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.StreamSupport;
 import picocli.CommandLine;
@@ -14,17 +16,17 @@ import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Model.PositionalParamSpec;
 
 /**
- * What the help of the tool or of one mode says, on a terminal and in the manual. All of it is
- * taken from the parser.
+ * The content of the help for the tool or one subcommand, shared by the terminal help, the manual
+ * page and the reference page. Everything but the examples comes from the parser's annotations.
  *
- * @param description one sentence
- * @param synopsis the form of a call
- * @param examples commands and their meaning
- * @param arguments arguments and their meaning
- * @param options options and their meaning, without the global ones in a mode
- * @param notes paragraphs about details
+ * @param description a short summary
+ * @param synopsis the usage line
+ * @param examples example commands and what they do
+ * @param arguments arguments and their descriptions
+ * @param options options and their descriptions; for a subcommand, without the global options
+ * @param notes paragraphs with further details
  */
-record ModeHelp(
+record SubcommandHelp(
     String description,
     String synopsis,
     Map<String, String> examples,
@@ -32,8 +34,16 @@ record ModeHelp(
     Map<String, String> options,
     List<String> notes) {
 
-  static ModeHelp of(CommandLine mode) {
-    CommandSpec spec = mode.getCommandSpec();
+  /** Explains the second spelling of subcommands. */
+  static final String FLAG_SPELLING =
+      "Every subcommand except `status` and `help` can also be written as an option: --list is"
+          + " the same as `list`.";
+
+  /** The formats that the help for {@code -o} promises, and that a subcommand need not list. */
+  private static final Set<Format> USUAL_FORMATS = Set.of(Format.TABLE, Format.PLAIN, Format.JSON);
+
+  static SubcommandHelp of(CommandLine subcommand) {
+    CommandSpec spec = subcommand.getCommandSpec();
     boolean tool = spec.parent() == null;
     Map<String, String> arguments = new LinkedHashMap<>();
     StringBuilder synopsis = new StringBuilder(spec.qualifiedName()).append(" [OPTIONS]");
@@ -48,35 +58,43 @@ record ModeHelp(
         options.put(names(option), meaning(option));
       }
     }
-    return new ModeHelp(
+    List<String> notes = new ArrayList<>(paragraphs(spec.usageMessage().footer()));
+    Set<Format> formats = Format.offeredBy(subcommand);
+    if (!USUAL_FORMATS.containsAll(formats)) {
+      notes.add(
+          formats.stream()
+              .map(Format::toString)
+              .collect(Collectors.joining(", ", "Output formats (-o): ", ".")));
+    }
+    return new SubcommandHelp(
         String.join(" ", spec.usageMessage().description()),
-        (tool ? synopsis.append(" [MODE]") : synopsis).toString(),
-        ModeExamples.of(spec.name()),
+        (tool ? synopsis.append(" [SUBCOMMAND]") : synopsis).toString(),
+        HelpExamples.of(spec.name()),
         arguments,
         options,
-        paragraphs(spec.usageMessage().footer()));
+        notes);
   }
 
-  /** Returns the modes with their descriptions. */
-  static Map<String, String> modes(CommandLine tool) {
-    Map<String, String> modes = new LinkedHashMap<>();
-    for (CommandLine mode : visible(tool)) {
-      CommandSpec spec = mode.getCommandSpec();
-      modes.put(spec.name(), String.join(" ", spec.usageMessage().description()));
+  /** Returns the subcommands with their descriptions. */
+  static Map<String, String> subcommands(CommandLine tool) {
+    Map<String, String> subcommands = new LinkedHashMap<>();
+    for (CommandLine subcommand : visible(tool)) {
+      CommandSpec spec = subcommand.getCommandSpec();
+      subcommands.put(spec.name(), String.join(" ", spec.usageMessage().description()));
     }
-    return modes;
+    return subcommands;
   }
 
-  /** Returns the modes for users, in the order of the help. */
+  /** Returns the subcommands for users, in the order of the help. */
   static List<CommandLine> visible(CommandLine tool) {
     return tool.getSubcommands().values().stream()
         .distinct()
-        .filter(mode -> !mode.getCommandSpec().usageMessage().hidden())
+        .filter(subcommand -> !subcommand.getCommandSpec().usageMessage().hidden())
         .toList();
   }
 
-  static boolean takesSyncPoint(CommandSpec mode) {
-    return mode.positionalParameters().stream()
+  static boolean takesSyncPoint(CommandSpec subcommand) {
+    return subcommand.positionalParameters().stream()
         .anyMatch(parameter -> parameter.paramLabel().equals("ID"));
   }
 
@@ -93,7 +111,7 @@ record ModeHelp(
       return names;
     }
     String label = option.paramLabel();
-    String all = option.splitRegex().isEmpty() ? label : label + "[," + label + "...]";
+    String all = option.splitRegex().isEmpty() ? label : label + ",...";
     return option.arity().min() == 0 ? names + "[=" + all + "]" : names + "=" + all;
   }
 
@@ -105,13 +123,18 @@ record ModeHelp(
     return text.replace("${DEFAULT-VALUE}", String.valueOf(argument.defaultValue()));
   }
 
+  /** Returns the first sentence of a description, which is all that fits in a completion menu. */
+  static String summary(ArgSpec argument) {
+    return meaning(argument).replaceFirst("\\.( .*)?$", "");
+  }
+
   static List<String> candidates(ArgSpec argument) {
     return argument.completionCandidates() == null
         ? List.of()
         : StreamSupport.stream(argument.completionCandidates().spliterator(), false).toList();
   }
 
-  /** Joins lines up to the next empty one, so that they can be wrapped anew. */
+  /** Splits text into paragraphs at empty lines, so that each one can be rewrapped. */
   private static List<String> paragraphs(String... lines) {
     return Arrays.stream(String.join("\n", lines).split("\n\n", -1))
         .map(paragraph -> paragraph.strip().replace('\n', ' '))
