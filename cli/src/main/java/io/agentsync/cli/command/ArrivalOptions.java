@@ -153,7 +153,7 @@ final class ArrivalOptions {
   void requireOthersFor(String option, Optional<?> value, String own) {
     if (others.isEmpty() && value.isPresent()) {
       throw CommandException.usage(
-          "%s needs --with; without --with, the sync point's declared %s applies"
+          "%s needs --with; otherwise, the sync point's declared %s applies"
               .formatted(option, own));
     }
   }

@@ -29,7 +29,7 @@ record GenerationId(String syncId, long generation) {
     if (named() && newest.generation() != generation) {
       throw new CommandException(
           ExitCode.FINDINGS,
-          "%s is not the latest generation, which is %s#%d. Use `explain` to see earlier generations."
+          "%s is not the latest generation; %s#%d is. Use `explain` to see earlier generations."
               .formatted(this, syncId, newest.generation()));
     }
   }
