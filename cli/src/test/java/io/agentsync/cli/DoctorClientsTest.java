@@ -6,6 +6,7 @@ import io.agentsync.cli.Tool.Ran;
 import io.agentsync.cli.setup.Client;
 import io.agentsync.cli.setup.ClientFiles;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -179,6 +180,33 @@ class DoctorClientsTest {
     edit(project.resolve(".codex/config.toml"), "startup_timeout_sec = 60\n", "");
 
     assertThat(run("doctor").out()).contains("out of date: .codex/config.toml");
+  }
+
+  @Test
+  void aSkillThatDiffersOnlyInWordingIsFine_andSetupUpdatesIt() throws IOException {
+    run("setup", "codex");
+    Path skill = project.resolve(".agents/skills/agent-sync/SKILL.md");
+    String current = Files.readString(skill);
+    installSkill("reworded-skill.txt", skill);
+
+    assertThat(checks(project)).containsExactly("codex-settings ok");
+
+    run("setup", "codex");
+    assertThat(skill).hasContent(current);
+  }
+
+  @Test
+  void anOutdatedSkillIsAWarning() throws IOException {
+    run("setup", "codex");
+    installSkill("unmarked-skill.txt", project.resolve(".agents/skills/agent-sync/SKILL.md"));
+
+    assertThat(checks(project)).containsExactly("codex-settings warning");
+  }
+
+  private static void installSkill(String resource, Path skill) throws IOException {
+    try (InputStream text = DoctorClientsTest.class.getResourceAsStream("setup/" + resource)) {
+      Files.write(skill, text.readAllBytes());
+    }
   }
 
   @Test

@@ -243,22 +243,18 @@ class HookScriptTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"4, agent-sync: a has waited for c at Team/merge for 4 min.", "31, ''"})
+  @CsvSource({
+    "4, agent-sync: a has been waiting for c at Team/merge for 4m.",
+    "60, agent-sync: a has been waiting for c at Team/merge for 1h.",
+    "125, agent-sync: a has been waiting for c at Team/merge for 2h5m.",
+    "181, ''"
+  })
   void aPromptSaysWhichAgentWaits_untilTheDeadline(int minutes, String line) throws IOException {
     // An open session would keep its own clock.
     points.close();
     tool.at(Instant.now().minus(Duration.ofMinutes(minutes)))
         .run(
-            "arrive",
-            "Team/merge",
-            "--agent",
-            "a",
-            "--with",
-            "c",
-            "--timeout",
-            "30m",
-            "--run",
-            "r");
+            "arrive", "Team/merge", "--agent", "a", "--with", "c", "--timeout", "3h", "--run", "r");
 
     assertThat(report("PermissionRequest", NPM_TEST)).isEqualTo(line);
   }
@@ -319,7 +315,7 @@ class HookScriptTest {
         "Notification | {\"notification_type\":\"agent_needs_input\"} | an answer",
         "Notification | {\"notification_type\":\"elicitation_url_dialog\"} | an answer",
         "StopFailure | {\"error\":\"rate_limit\"} | help: it has reached a usage limit",
-        "StopFailure | {\"error\":\"server_error\"} | help: its model has failed with server_error",
+        "StopFailure | {\"error\":\"server_error\"} | help: a model request failed with server_error",
         "Interrupt | {} | an answer or the next task",
         "Stop | {\"last_assistant_message\":\"Done.\\nUse \\\"red\\\"?\"} | an answer",
         "Stop | {\"last_assistant_message\":\"Red? Yes.\"} | null",

@@ -173,8 +173,8 @@ class SetupTest {
     Ran claude = setup("claude");
     assertThat(claude.code()).isEqualTo(1);
     assertThat(claude.err())
-        .contains(project.resolve(".claude/settings.json") + " is damaged (line 3: expected");
-    assertThat(setup("codex", "--remove").err()).contains(".codex/config.toml is damaged (line 1");
+        .contains(project.resolve(".claude/settings.json") + " is invalid (line 3: expected");
+    assertThat(setup("codex", "--remove").err()).contains(".codex/config.toml is invalid (line 1");
     assertThat(files()).isEqualTo(before);
   }
 

@@ -33,9 +33,9 @@ import java.util.OptionalInt;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
-/** The tools of coding agents. {@code tools.json} describes them. */
+/** Runs the tools that coding agents call. Their descriptions are in {@code tools.json}. */
 final class AgentTools implements AutoCloseable {
-
+  // These limits keep a large store from filling the model's context.
   private static final int MOST_CAUSES = 5;
   private static final int MOST_SYNC_POINTS = 20;
   private static final TextStyle STYLE = new TextStyle(false, true, OptionalInt.empty());
@@ -50,7 +50,7 @@ final class AgentTools implements AutoCloseable {
    * Creates the tools.
    *
    * @param commands adds the store to the commands in a text
-   * @param progressInterval time between two messages of a waiting call
+   * @param progressInterval the time between progress messages while a call is waiting
    */
   AgentTools(
       AgentSynchronizer synchronizer,
@@ -82,7 +82,8 @@ final class AgentTools implements AutoCloseable {
                     arguments.has("sync_point") ? diagnose(arguments) : diagnoseAll(), arguments));
         case "extend" -> extend(arguments);
         case "propose" -> propose.call(call);
-        default -> throw McpException.invalidParameters(call.request(), "There is no tool " + tool);
+        default ->
+            throw McpException.invalidParameters(call.request(), "Unknown tool \"" + tool + "\"");
       };
     } catch (AgentConflictException e) {
       return ToolAnswer.failure(arguments.notes() + nameTaken(e, call));
@@ -92,10 +93,9 @@ final class AgentTools implements AutoCloseable {
   }
 
   /**
-   * Answers a request about a task.
+   * Handles a request about a task.
    *
-   * @throws McpException if there is no such task, or the client has not declared that it knows
-   *     them
+   * @throws McpException if there is no such task, or the client has not declared support for tasks
    */
   JsonFields answerAboutTask(McpMessage request) throws McpException {
     if (!request.knowsTasks()) {
@@ -105,35 +105,35 @@ final class AgentTools implements AutoCloseable {
     MeetTask task =
         MeetTask.parse(id)
             .orElseThrow(
-                () -> McpException.invalidParameters(request, "There is no task \"" + id + "\""));
+                () -> McpException.invalidParameters(request, "Unknown task \"" + id + "\""));
     try {
       JsonFields state = task.json(meet.state(task));
-      // A cancellation leaves the arrival, and no task needs an update.
+      // Cancelling a task keeps the arrival, and there is nothing to update in a task.
       return request.method().equals("tasks/get") ? state : new JsonFields();
     } catch (AgentSyncException e) {
       throw McpException.invalidParameters(request, String.valueOf(e.getMessage()));
     }
   }
 
-  /** Notes that the client has closed the connection of one conversation. */
+  /** Records that the client has closed one conversation's connection. */
   void release(String lease) {
     agents.release(lease);
   }
 
-  /** Says who holds the name that the caller asked for, and how the name becomes free. */
+  /** Explains who is using the name that the caller asked for, and how to free it. */
   private String nameTaken(AgentConflictException conflict, ToolCall call) {
     String agent = conflict.agentId();
-    return "Nothing was done: %s is another agent, %s. %s another name, and tell the agents that wait for you."
+    return "Nothing was done: the name %s is in use by another agent (%s). %s a different name, and give it to the agents that are waiting for you."
         .formatted(
             agent,
-            conflict.process().orElse("which may be alive"),
+            conflict.process().orElse("it may still be running"),
             agents
                 .otherConversation(agent, call)
-                .map(conversation -> howToEnd(conversation, agent) + " Otherwise use")
+                .map(conversation -> howToEnd(conversation, agent) + " Otherwise, use")
                 .orElse("Use"));
   }
 
-  /** The shared server of Codex keeps running the turn of a conversation whose window is closed. */
+  /** Codex's shared server keeps running a conversation's turn after its window is closed. */
   private String howToEnd(String conversation, String agent) {
     String state =
         synchronizer.admin().survey().syncPoints().stream()
@@ -144,8 +144,8 @@ final class AgentTools implements AutoCloseable {
                     "That conversation is still waiting at %s#%d, and closing its window does not end it. If it was yours,"
                         .formatted(point.syncId(), point.generation()))
             .orElse(
-                "If that was you before /clear or a restart, call again: an idle conversation ends a minute after its window is closed. If the name stays taken,");
-    return "%s ask your user to end it: run `codex resume %s`, press Esc and type /quit. The name is free a minute after that, or after /clear; then call again."
+                "If that was you before /clear or a restart, retry this call: an idle conversation ends one minute after its window is closed. If the name is still in use,");
+    return "%s ask your user to end that conversation: run `codex resume %s`, press Esc and type /quit or /clear. The name is released one minute later, and you can then retry this call."
         .formatted(state, ShellWord.of(conversation));
   }
 
@@ -162,16 +162,16 @@ final class AgentTools implements AutoCloseable {
             .limit(MOST_SYNC_POINTS)
             .toList();
     RegistrySurvey registry = synchronizer.admin().agents();
-    List<AgentInfo> living =
+    List<AgentInfo> running =
         registry.agents().stream().filter(agent -> agent.liveness() != Liveness.DEAD).toList();
     String store = synchronizer.location();
     List<Problem> problems =
         Stream.concat(points.problems().stream(), registry.problems().stream()).toList();
     return text(
-        "There are no sync points and no agents yet.",
+        "There are no sync points or agents yet.",
         problems,
         new ListReport(store, now, points.causes(), shown, List.of()),
-        new RegistryReport(store, now, living, Optional.empty(), List.of()));
+        new RegistryReport(store, now, running, Optional.empty(), List.of()));
   }
 
   private String diagnose(ToolArguments arguments) {
@@ -198,7 +198,8 @@ final class AgentTools implements AutoCloseable {
     Duration by =
         arguments
             .seconds("by_seconds")
-            .orElseThrow(() -> new InvalidRequestException("by_seconds is missing."));
+            .orElseThrow(
+                () -> new InvalidRequestException("The argument `by_seconds` is required."));
     SyncRepair repair = new SyncRepair.Extend(by, Optional.of(arguments.text("reason")));
     RepairSummary summary =
         new RepairSummary(
@@ -218,7 +219,7 @@ final class AgentTools implements AutoCloseable {
       lines.add("");
     }
     problems.forEach(
-        problem -> lines.add("Unreadable: " + problem.path() + ": " + problem.reason()));
+        problem -> lines.add("Cannot read " + problem.path() + ": " + problem.reason()));
     String text = String.join("\n", lines).strip();
     return text.isEmpty() ? ifEmpty : text;
   }

@@ -20,14 +20,16 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /**
- * Keeps the agents of a client registered: from their first call until the client closes their
- * connection. They are then {@code INACTIVE}, not deregistered, since the client may connect again.
+ * Keeps a client's agents registered from their first call until the client closes their
+ * connection. They then become {@code INACTIVE} instead of being deregistered, because the client
+ * may reconnect.
  */
 final class ClientAgents implements AutoCloseable {
 
-  /** Codex ends a conversation a minute after its terminal has left it. */
+  /** How long to wait for a name. Codex ends a conversation one minute after its terminal exits. */
   private static final Duration HANDOVER = Duration.ofSeconds(70);
 
+  /** Keeps a quiet conversation from becoming {@code SUSPECT} and losing its name. */
   private static final long HEARTBEAT_SECONDS = 20;
 
   /** A client that was killed closes its pipes a moment before it is gone. */
@@ -62,11 +64,12 @@ final class ClientAgents implements AutoCloseable {
   }
 
   /**
-   * Registers the caller as an agent. If another conversation has the name, waits for its end: it
-   * may be the caller's own, from before {@code /clear} or a restart.
+   * Registers the caller as an agent. If another conversation is using the name, waits for it to
+   * end, because it may be the caller's own conversation from before {@code /clear} or a restart.
    *
-   * @return how long it has waited
-   * @throws AgentConflictException if another conversation or process that may live is this agent
+   * @return how long the call waited for the name
+   * @throws AgentConflictException if the name belongs to a conversation or process that may be
+   *     alive
    */
   Duration register(String agent, ToolCall call, Duration maxWait) {
     for (Duration waited = Duration.ZERO; ; waited = waited.plusSeconds(1)) {
@@ -82,12 +85,12 @@ final class ClientAgents implements AutoCloseable {
     }
   }
 
-  /** Registers the caller as an agent, unless it is registered, and notes that it is at work. */
+  /** Registers the caller as an agent, if necessary, and marks it as active. */
   synchronized void register(String agent, ToolCall call) {
     Optional<String> conversation = call.request().conversation();
     AgentInfo known =
         held(agent).filter(it -> conversationOf(it).equals(conversation)).orElse(null);
-    // A subagent may call while the request for a command is open.
+    // A subagent may make a call while a permission prompt for a command is open.
     boolean asks = known != null && known.needs().orElse("").startsWith("permission to run ");
     if (known == null) {
       known =
@@ -96,13 +99,13 @@ final class ClientAgents implements AutoCloseable {
       agents.put(agent, new Held(known.registeredAt(), conversationOf(known), new HashSet<>()));
     }
     call.request().lease().ifPresent(Objects.requireNonNull(agents.get(agent)).leases()::add);
-    // No hook reports that a person has permitted this call until it has ended.
+    // No hook reports that the user approved this call until the call has finished.
     if ((known.needs().isPresent() && !asks) || known.status() == AgentStatus.INACTIVE) {
       registry.updateAgentStatus(agent, AgentStatus.ACTIVE);
     }
   }
 
-  /** Returns the conversation that holds a name, if it may be an earlier one of the caller. */
+  /** Returns the conversation that holds a name, if it could be the caller's predecessor. */
   Optional<String> otherConversation(String agent, ToolCall call) {
     return call.request()
         .conversation()
@@ -110,7 +113,7 @@ final class ClientAgents implements AutoCloseable {
         .flatMap(ClientAgents::conversationOf);
   }
 
-  /** Notes that the client has closed the connection of one conversation. */
+  /** Records that the client has closed one conversation's connection. */
   synchronized void release(String lease) {
     agents.forEach(
         (agent, held) -> {
@@ -120,7 +123,7 @@ final class ClientAgents implements AutoCloseable {
         });
   }
 
-  /** Notes that the client has closed all connections, unless it has died. */
+  /** Records that the client has closed all connections, unless it has died. */
   @Override
   public synchronized void close() {
     heartbeats.shutdownNow();
@@ -140,7 +143,7 @@ final class ClientAgents implements AutoCloseable {
     try {
       held(agent).map(AgentInfo::agentId).ifPresent(update);
     } catch (AgentSyncException e) {
-      // No caller waits for this. If the store stays away, the next call of a tool says so.
+      // There is no caller to notify. If the store remains unavailable, the next tool call fails.
     }
   }
 
@@ -154,7 +157,7 @@ final class ClientAgents implements AutoCloseable {
     return Optional.ofNullable(agent.metadata().get(AgentInfo.CONVERSATION));
   }
 
-  /** Returns false if the call was cancelled meanwhile. */
+  /** Returns false if the call was cancelled during the pause. */
   private static boolean pause(long millis) {
     try {
       TimeUnit.MILLISECONDS.sleep(millis);

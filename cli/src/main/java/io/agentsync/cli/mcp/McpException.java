@@ -4,7 +4,7 @@ import io.agentsync.cli.render.JsonFields;
 import java.util.List;
 import java.util.Optional;
 
-/** A message that the protocol does not allow. The client gets its code and text. */
+/** A protocol error, which the client receives as a JSON-RPC error code and message. */
 final class McpException extends Exception {
   private static final long serialVersionUID = 1L;
 
@@ -20,7 +20,8 @@ final class McpException extends Exception {
   }
 
   static McpException notJson(String reason) {
-    return new McpException(Optional.empty(), -32700, "Not JSON: " + reason, Optional.empty());
+    return new McpException(
+        Optional.empty(), -32700, "The message is not valid JSON: " + reason, Optional.empty());
   }
 
   static McpException invalidRequest(Optional<Object> id, String reason) {
@@ -28,7 +29,7 @@ final class McpException extends Exception {
   }
 
   static McpException unknownMethod(McpMessage request) {
-    String reason = "There is no method " + request.method();
+    String reason = "Unknown method \"" + request.method() + "\"";
     return new McpException(request.id(), -32601, reason, Optional.empty());
   }
 
@@ -37,7 +38,7 @@ final class McpException extends Exception {
   }
 
   static McpException internal(McpMessage request, RuntimeException failure) {
-    String reason = "This is a bug of sync-diag: " + failure;
+    String reason = "Internal error in sync-diag. Please report it as a bug: " + failure;
     return new McpException(request.id(), -32603, reason, Optional.empty());
   }
 
@@ -52,11 +53,12 @@ final class McpException extends Exception {
     JsonFields data =
         new JsonFields()
             .put("requiredCapabilities", new JsonFields().put("extensions", McpProtocol.tasks()));
-    String reason = request.method() + " needs the extension " + MeetTask.EXTENSION + " in _meta";
+    String reason =
+        request.method() + " requires the client to declare " + MeetTask.EXTENSION + " in _meta";
     return new McpException(request.id(), -32021, reason, Optional.of(data));
   }
 
-  /** Returns the answer. Without an id if that could not be read. */
+  /** Returns the error response. It has no ID if the request's ID could not be read. */
   JsonFields response() {
     JsonFields error =
         new JsonFields().put("code", code).put("message", String.valueOf(getMessage()));

@@ -11,9 +11,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A request, a notification or a response of a client.
+ * A request, a notification or a response from a client.
  *
- * @param id the id of the request, a text or a whole number; empty for a notification
+ * @param id the request ID, a string or an integer; empty for a notification
  * @param method empty for a response
  * @param params the result, if it is a response
  */
@@ -32,15 +32,16 @@ record McpMessage(Optional<Object> id, String method, Map<?, ?> params) {
 
   static McpMessage of(@Nullable Object value) throws McpException {
     if (!(value instanceof Map<?, ?> fields)) {
-      throw McpException.invalidRequest(Optional.empty(), "A message is one JSON object per line");
+      throw McpException.invalidRequest(
+          Optional.empty(), "Each message must be a JSON object on a single line");
     }
     Optional<Object> id = field(fields, "id").filter(McpMessage::isId);
     if (fields.containsKey("id") && id.isEmpty()) {
-      throw McpException.invalidRequest(id, "An id is a text or a whole number");
+      throw McpException.invalidRequest(id, "The \"id\" field must be a string or an integer");
     }
     Optional<String> method = text(fields, "method");
     if (method.isEmpty() && !fields.containsKey("result") && !fields.containsKey("error")) {
-      throw McpException.invalidRequest(id, "A message needs a method");
+      throw McpException.invalidRequest(id, "The message has no \"method\" field");
     }
     return new McpMessage(
         id, method.orElse(""), object(fields, method.isEmpty() ? "result" : "params"));
@@ -49,7 +50,7 @@ record McpMessage(Optional<Object> id, String method, Map<?, ?> params) {
   /**
    * Returns whether the client speaks the protocol without {@code initialize}.
    *
-   * @throws McpException if it speaks a newer one, or has left out what each request needs
+   * @throws McpException if the version is not supported, or required metadata is missing
    */
   boolean modern() throws McpException {
     Optional<String> version = field(meta(), PREFIX + "protocolVersion").map(Object::toString);
@@ -60,7 +61,8 @@ record McpMessage(Optional<Object> id, String method, Map<?, ?> params) {
       throw McpException.unsupportedVersion(this, version.get());
     }
     if (!meta().containsKey(PREFIX + "clientCapabilities")) {
-      throw McpException.invalidParameters(this, PREFIX + "clientCapabilities is missing in _meta");
+      throw McpException.invalidParameters(
+          this, PREFIX + "clientCapabilities is missing from _meta");
     }
     return true;
   }
@@ -83,7 +85,7 @@ record McpMessage(Optional<Object> id, String method, Map<?, ?> params) {
     return text(params, "name").orElse("");
   }
 
-  /** Returns whether this request declares that its client knows tasks. */
+  /** Returns whether this request declares that its client supports tasks. */
   boolean knowsTasks() {
     return declares(MeetTask.EXTENSION);
   }
@@ -111,7 +113,7 @@ record McpMessage(Optional<Object> id, String method, Map<?, ?> params) {
     return new McpMessage(id, method, more);
   }
 
-  /** Returns the id of the calling conversation, which Codex also tells its hooks. */
+  /** Returns the ID of the calling conversation, which Codex also passes to its hooks. */
   Optional<String> conversation() {
     return text(meta(), "sessionId").or(() -> text(meta(), "threadId")).filter(id -> !id.isBlank());
   }

@@ -11,8 +11,8 @@ import java.util.Map;
 import java.util.Objects;
 
 /**
- * Answers the requests that only concern the protocol, in both of its eras. Until 2025, a client
- * begins with {@code initialize}. Since then, each request names its version.
+ * Handles the requests that concern only the protocol. In the versions up to 2025, a client begins
+ * with {@code initialize}. In later versions, each request states its protocol version.
  *
  * @param version the version of this tool
  * @param tools the list of tools, as clients get it
@@ -27,10 +27,10 @@ record McpProtocol(String version, Object tools) {
       List.of("2025-11-25", "2025-06-18", "2025-03-26", "2024-11-05");
 
   private static final String INSTRUCTIONS =
-      "Call `meet` when your work depends on agents in other sessions, or theirs on yours."
-          + " It waits for them, so do not poll. If the call moves to the background or becomes a"
-          + " task, end your turn, even if you are told that you can keep working. Go on only when"
-          + " its result says \"Go on\".";
+      "Call `meet` when your work depends on agents in other sessions, or when theirs depends on"
+          + " yours. The call waits until they arrive, so do not poll or sleep. If the call moves to"
+          + " the background or becomes a task, end your turn, even if you are told that you can keep"
+          + " working. Continue your work only when the result of `meet` says \"Go on\".";
 
   /** The extension by which Codex tells a shared server that a conversation has ended. */
   private static final String LEASES = "codex/connection-lease";
@@ -83,7 +83,7 @@ record McpProtocol(String version, Object tools) {
         .put("_meta", new JsonFields().put("io.modelcontextprotocol/serverInfo", serverInfo()));
   }
 
-  /** Some clients leave if they do not get the version that they have asked for. */
+  /** Some clients disconnect if they do not get the version that they asked for. */
   private JsonFields initialize(McpMessage request) {
     String asked = McpMessage.text(request.params(), "protocolVersion").orElse("");
     return new JsonFields()
@@ -105,7 +105,7 @@ record McpProtocol(String version, Object tools) {
         .put("instructions", INSTRUCTIONS);
   }
 
-  /** Returns a list of extensions with that of tasks. */
+  /** Returns a set of extensions that contains only the tasks extension. */
   static JsonFields tasks() {
     return new JsonFields().put(MeetTask.EXTENSION, new JsonFields());
   }
@@ -130,7 +130,7 @@ record McpProtocol(String version, Object tools) {
   private static void requireModern(McpMessage request) throws McpException {
     if (!request.modern()) {
       throw McpException.invalidParameters(
-          request, request.method() + " needs the version in _meta");
+          request, request.method() + " requires a protocol version in _meta");
     }
   }
 

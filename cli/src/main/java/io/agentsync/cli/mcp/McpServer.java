@@ -29,14 +29,15 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Serves one client: reads one message per line, and calls tools on threads of their own. Each
- * request gets one response, unless the client cancels it.
+ * Serves one MCP client. The server reads one JSON-RPC message per line and runs each tool call on
+ * its own thread, so that a waiting {@code meet} does not block other calls. Each request gets
+ * exactly one response, unless the client cancels it.
  */
 public final class McpServer {
 
   private static final Duration PROGRESS_INTERVAL = Duration.ofSeconds(10);
 
-  /** Clients kill a server that stays for long after its input has ended. */
+  /** Clients kill a server that does not exit soon after its input ends. */
   private static final long LAST_ANSWERS_MILLIS = 300;
 
   private final McpProtocol protocol;
@@ -62,7 +63,7 @@ public final class McpServer {
    *
    * @param commands adds the store to the commands in a text
    * @param version the version of this tool
-   * @param output receives one message at a time, without a line end
+   * @param output receives one message at a time, without a line terminator
    */
   public McpServer(
       AgentSynchronizer synchronizer,
@@ -79,7 +80,7 @@ public final class McpServer {
     this.output = output;
   }
 
-  /** Serves the client until its messages end. */
+  /** Serves the client until the end of the input. */
   public void serve(InputStream input) throws IOException {
     BufferedReader lines = new BufferedReader(new InputStreamReader(input, StandardCharsets.UTF_8));
     try (tools) {
@@ -92,7 +93,7 @@ public final class McpServer {
     }
   }
 
-  /** Tells the registry that the client has ended this server. */
+  /** Records in the registry that the client has shut down this server. */
   public void disconnect() {
     tools.close();
   }
@@ -140,13 +141,13 @@ public final class McpServer {
           message.method().equals("tools/call") || MeetTask.METHODS.contains(message.method());
       return message.id().isPresent() && takesTime
           ? begin(message)
-          : CompletableFuture.completedFuture(respondAtOnce(message));
+          : CompletableFuture.completedFuture(respondImmediately(message));
     } catch (McpException e) {
       return CompletableFuture.completedFuture(Optional.of(e.response()));
     }
   }
 
-  private Optional<JsonFields> respondAtOnce(McpMessage message) throws McpException {
+  private Optional<JsonFields> respondImmediately(McpMessage message) throws McpException {
     switch (message.method()) {
       case "" -> {
         message.id().map(forms::get).ifPresent(answer -> answer.offer(message.params()));
@@ -223,7 +224,7 @@ public final class McpServer {
       send(question.request().put("jsonrpc", "2.0").put("id", id));
       return answer.take();
     } catch (InterruptedException e) {
-      // The client has cancelled the call, or closes this process.
+      // The client has cancelled the call, or is shutting down this process.
       send(
           McpProtocol.notification(
               "notifications/cancelled", new JsonFields().put("requestId", id)));
@@ -265,7 +266,7 @@ public final class McpServer {
     }
   }
 
-  /** Lets short calls end, then interrupts those that wait, which get their answer, too. */
+  /** Lets short calls finish, then interrupts the waiting calls, which still send a response. */
   private void endCalls() {
     threads.shutdown();
     try {

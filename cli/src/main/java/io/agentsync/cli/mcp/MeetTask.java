@@ -8,10 +8,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The wait of an agent that has arrived, as a task of the extension {@value #EXTENSION}. Its id
- * says all that a server needs to know, so it outlives each of them.
+ * An agent's wait, represented as a task of the {@value #EXTENSION} extension. The task ID contains
+ * everything that a server needs to know, so the task survives a server restart.
  *
- * @param waitSeconds its longest wait; 0 if it waits until the generation ends
+ * @param waitSeconds the maximum wait, or 0 to wait until the generation ends
  */
 record MeetTask(String syncId, long generation, String agent, Instant created, long waitSeconds) {
 
@@ -24,7 +24,7 @@ record MeetTask(String syncId, long generation, String agent, Instant created, l
   private static final Pattern ID =
       Pattern.compile("([^#]+)#([1-9][0-9]{0,17})#([^#]+)#([0-9]{1,15})#([0-9]{1,9})");
 
-  /** Claude Code refuses longer ones. */
+  /** Claude Code rejects longer task IDs. */
   private static final int LONGEST_ID = 128;
 
   private static final int POLL_MILLIS = 5_000;
@@ -70,7 +70,7 @@ record MeetTask(String syncId, long generation, String agent, Instant created, l
     return id().length() <= LONGEST_ID && parse(id()).isPresent();
   }
 
-  /** Returns whether its agent wants an answer by now, although others are missing. */
+  /** Returns whether the agent's maximum wait has passed. */
   boolean hasWaited(Instant now) {
     return waitSeconds > 0 && created.plusSeconds(waitSeconds).isBefore(now);
   }

@@ -30,15 +30,16 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 
 /**
- * Lets an agent arrive, and waits for the others for a while, or until there is a cause that the
- * agent should act on. The arrival stays when the wait ends.
+ * The {@code meet} tool. It records an agent's arrival, then waits until the generation ends, the
+ * maximum wait passes, or there is a cause that the agent should act on. The arrival still counts
+ * after the call returns.
  */
 final class MeetTool {
 
-  /** Several clients end a call after 60 s. */
+  /** Stays below the 60 seconds after which several clients abandon a call. */
   private static final Duration MAX_WAIT = Duration.ofSeconds(50);
 
-  /** For an outcome that is recorded already. */
+  /** The time allowed for reading an outcome that has already been recorded. */
   private static final Duration TIME_TO_READ = Duration.ofSeconds(5);
 
   private static final Duration SHORTEST_WAIT = Duration.ofMillis(1);
@@ -54,8 +55,8 @@ final class MeetTool {
   private final TimeSource time;
   private final Duration progressInterval;
 
-  /** The causes with which calls have been answered early. */
-  private final Set<List<?>> told = ConcurrentHashMap.newKeySet();
+  /** The causes that have already made a call return early. Each does so only once. */
+  private final Set<List<?>> reported = ConcurrentHashMap.newKeySet();
 
   /** The arrivals whose outcome has not been returned yet, with the conversation that made each. */
   private final Map<Arrival, Optional<String>> unanswered = new ConcurrentHashMap<>();
@@ -68,7 +69,7 @@ final class MeetTool {
   /**
    * Creates the tool.
    *
-   * @param progressInterval time between two messages about the progress
+   * @param progressInterval the time between progress messages
    */
   MeetTool(
       AgentSynchronizer synchronizer,
@@ -115,7 +116,7 @@ final class MeetTool {
       return ToolAnswer.of(arguments.notes() + MeetAnswer.question(syncId, e, awaited, now()));
     } catch (UnknownSyncPointException e) {
       return ToolAnswer.failure(
-          "%sNothing was done: %s is new. Name the other agents in `with`."
+          "%sNothing was done: the sync point %s does not exist yet. Call meet again and list the other agents in `with`."
               .formatted(arguments.notes(), syncId));
     }
   }
@@ -130,7 +131,8 @@ final class MeetTool {
     if (lacking.compareTo(PRECISION) < 0 || !point.arrived().equals(Set.of(agent))) {
       return point;
     }
-    SyncRepair extend = new SyncRepair.Extend(lacking, Optional.of("timeout of " + agent));
+    SyncRepair extend =
+        new SyncRepair.Extend(lacking, Optional.of("to match the timeout requested by " + agent));
     return synchronizer.admin().repair(syncId, point.generation(), extend).after();
   }
 
@@ -144,7 +146,7 @@ final class MeetTool {
   private String noteOnTimeout(SyncStatus point, Duration timeout) {
     Instant latest = now().plus(timeout).plus(PRECISION);
     if (lacking(point, timeout).compareTo(PRECISION) >= 0) {
-      return "Your timeout has no effect, because an earlier deadline is already set. Call extend for more time. ";
+      return "Your timeout has no effect, because an earlier deadline is already set. Call extend if you need more time. ";
     }
     return point.open() && point.deadline().filter(latest::isBefore).isPresent()
         ? "Your timeout has no effect, because a later deadline is already set. "
@@ -176,19 +178,19 @@ final class MeetTool {
         boolean ending = newest.deadline().filter(now().plus(PRECISION)::isAfter).isPresent();
         return early && !ending ? completed(task, answer(newest, result)) : working(newest);
       }
-      // It has ended since the wait.
+      // The generation ended just after the wait did.
       result = await(task.syncId(), task.generation(), TIME_TO_READ);
     }
     SyncResult end =
         result.orElseThrow(
             () ->
                 new InvalidRequestException(
-                    "There is no outcome of %s#%d yet. Ask again."
+                    "%s#%d has no outcome yet. Retry the request."
                         .formatted(task.syncId(), task.generation())));
     if (!end.arrived().contains(task.agent())) {
       return withdrawn(task);
     }
-    // The same call again: it writes nothing, since the agent has arrived there.
+    // Repeating the call writes nothing, because the agent has already arrived.
     SyncStatus point =
         synchronizer.arrive(
             task.syncId(),
@@ -202,7 +204,7 @@ final class MeetTool {
     return State.working(
         MeetAnswer.waiting(point)
             + MeetAnswer.deadline(point, now())
-            + ". End your turn; the result says whether you may go on.",
+            + ". End your turn now. The result will tell you whether to go on.",
         now());
   }
 
@@ -212,7 +214,7 @@ final class MeetTool {
 
   private State withdrawn(MeetTask task) {
     return State.cancelled(
-        "The arrival of %s in %s#%d was withdrawn"
+        "The arrival of %s at %s#%d was withdrawn."
             .formatted(task.agent(), task.syncId(), task.generation()),
         now());
   }
@@ -228,12 +230,12 @@ final class MeetTool {
     try {
       return synchronizer.awaitSyncPoint(syncId, generation, maxWait);
     } catch (InterruptedException e) {
-      // The client closes this process. It can ask the next one.
+      // The client is shutting down this server. It can repeat the request after a restart.
       return Optional.empty();
     }
   }
 
-  /** Waits for the end of a generation, or for a cause that the agent should know. */
+  /** Waits for the end of a generation, or for a cause that the agent should know about. */
   private Optional<SyncResult> awaitNews(
       SyncStatus point, String agent, Duration maxWait, ToolCall.Progress progress) {
     Queue<Thread> waiting = new ArrayDeque<>(List.of(Thread.currentThread()));
@@ -278,8 +280,7 @@ final class MeetTool {
         progress.report(waited, MeetAnswer.waiting(synchronizer.getSyncStatus(point.syncId())));
       }
     } catch (InterruptedException e) {
-      // There is a cause, or the client has cancelled the call, or closes this process. The arrival
-      // stays.
+      // A cause was found, the call was cancelled, or the server is exiting. The arrival stays.
       return Optional.empty();
     }
   }
@@ -290,11 +291,13 @@ final class MeetTool {
         .isPresent();
   }
 
-  /** Returns true once for each cause that does not pass by itself, as a prompt does. */
+  /**
+   * Returns true once per error. An open prompt does not count, because the user will answer it.
+   */
   private boolean isNews(Cause cause, SyncStatus point, String agent) {
     return cause.severity() == Severity.ERROR
         && cause.kind() != CauseKind.NEEDS_PERSON
-        && told.add(
+        && reported.add(
             List.of(agent, point.syncId(), point.generation(), cause.kind(), cause.agents()));
   }
 
@@ -307,7 +310,7 @@ final class MeetTool {
     if (newest.open() && newest.generation() == arrived.generation()) {
       return new MeetAnswer(newest, result, CauseLines.urgent(diagnosis), now());
     }
-    // It has ended since the wait.
+    // The generation ended just after the wait did.
     return new MeetAnswer(
         arrived,
         await(arrived.syncId(), arrived.generation(), TIME_TO_READ),

@@ -11,8 +11,9 @@ import java.util.Optional;
 import java.util.function.UnaryOperator;
 
 /**
- * Asks a person whether the others may go on without a missing agent: in the client if that can
- * ask, else by naming the command. Only the person's choice excuses the agent.
+ * The {@code propose} tool, which asks the user whether the team may continue without a missing
+ * agent. It shows a form if the client supports forms, and otherwise returns a command for the user
+ * to run. Only the user can excuse the agent.
  *
  * @param commands adds the store to the commands in a text
  */
@@ -32,14 +33,14 @@ record ProposeTool(
             point.syncId(), point.run(), point.generation(), without, arguments.text("reason"));
     if (!point.open() || !point.missing().contains(without)) {
       return ToolAnswer.failure(
-          "%sNothing was done: %s waits for %s, not for %s. Call meet again."
+          "%sNothing was done: %s is not waiting for %s.%s Call meet again."
               .formatted(
                   arguments.notes(),
                   generation(proposal),
+                  without,
                   point.missing().isEmpty() || !point.open()
-                      ? "no agent"
-                      : String.join(", ", point.missing()),
-                  without));
+                      ? ""
+                      : " Missing: %s.".formatted(String.join(", ", point.missing()))));
     }
     agents.register(agent, call);
     synchronizer.registry().propose(agent, proposal);
@@ -50,7 +51,7 @@ record ProposeTool(
     if (answer.isEmpty() && call.canAsk()) {
       return ToolAnswer.question(key, form(agent, proposal));
     }
-    // Some clients accept by themselves, with an empty form.
+    // Some clients accept automatically, with an empty form.
     String choice =
         answer
             .filter(given -> "accept".equals(given.get("action")))
@@ -59,25 +60,27 @@ record ProposeTool(
     return ToolAnswer.of(arguments.notes() + follow(choice, agent, proposal));
   }
 
-  /** Carries out the choice of the person, and returns what the agent has to know. */
+  /** Carries out the user's choice, and returns the message for the agent. */
   private String follow(String choice, String agent, Proposal proposal) {
     String without = proposal.without();
     if (choice.equals(WAIT)) {
-      return "Your user wants to wait for %s. Do not go on: call meet again.".formatted(without);
+      return "Your user chose to keep waiting for %s. Do not go on yet: call meet again."
+          .formatted(without);
     }
-    if (choice.equals(goOn(proposal))) {
+    if (choice.equals(continueWithout(proposal))) {
       SyncRepair excuse =
           new SyncRepair.Excuse(
               without, Optional.of("proposed by %s: %s".formatted(agent, proposal.reason())));
       boolean excused =
           synchronizer.admin().repair(proposal.syncId(), proposal.generation(), excuse).effective();
-      return (excused ? "Your user has excused %s in %s." : "%s is no longer missing in %s.")
+      return (excused ? "Your user has excused %s from %s." : "%s is no longer missing from %s.")
               .formatted(without, generation(proposal))
-          + " Call meet again: its answer says whether you may go on.";
+          + " Call meet again to find out whether to go on.";
     }
     return commands.apply(
-        ("Proposed. Tell your user, and call meet again. %1$s still waits for %2$s, unless a person"
-                + " (never you) agrees by: sync-diag excuse '%1$s' %2$s%3$s")
+        ("Your proposal was recorded. Tell your user about it, then call meet again. %1$s keeps"
+                + " waiting for %2$s unless your user accepts the proposal. Do not run the command"
+                + " yourself; give it to your user: sync-diag excuse '%1$s' %2$s%3$s")
             .formatted(
                 generation(proposal),
                 without,
@@ -90,11 +93,11 @@ record ProposeTool(
         new JsonFields()
             .put("type", "string")
             .put("title", "What should the agents do?")
-            .put("enum", List.of(WAIT, goOn(proposal)));
+            .put("enum", List.of(WAIT, continueWithout(proposal)));
     return new JsonFields()
         .put(
             "message",
-            "%s proposes to go on without %s at %s: %s"
+            "%s proposes continuing without %s at %s. Reason: %s"
                 .formatted(agent, proposal.without(), proposal.syncId(), proposal.reason()))
         .put(
             "requestedSchema",
@@ -104,8 +107,8 @@ record ProposeTool(
                 .put("required", List.of(FIELD)));
   }
 
-  private static String goOn(Proposal proposal) {
-    return "Go on without " + proposal.without();
+  private static String continueWithout(Proposal proposal) {
+    return "Continue without " + proposal.without();
   }
 
   private static String generation(Proposal proposal) {

@@ -5,10 +5,10 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The answer of a tool.
+ * The response to a tool call.
  *
  * @param type {@code complete}; {@code task} if the client has to ask for the result; {@code
- *     input_required} if it has to ask a person, and call again
+ *     input_required} if it has to ask the user and repeat the call
  * @param json the result of the request
  */
 record ToolAnswer(String type, JsonFields json, Optional<Question> question) {
@@ -16,7 +16,7 @@ record ToolAnswer(String type, JsonFields json, Optional<Question> question) {
   /**
    * A form for a person.
    *
-   * @param key the name under which the next call brings the answer
+   * @param key the name under which the repeated call carries the user's answer
    */
   record Question(String key, JsonFields form) {
     JsonFields request() {
@@ -29,8 +29,8 @@ record ToolAnswer(String type, JsonFields json, Optional<Question> question) {
   }
 
   /**
-   * Creates a complete answer. If there are facts, many clients show only those to the model,
-   * others only the text: each has to say everything.
+   * Creates a complete response. Some clients show the model only the structured {@code facts} and
+   * others only the text, so each must make sense on its own.
    *
    * @param failed whether the call was refused, or failed
    */

@@ -18,8 +18,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * The arguments of a tool. Models write names, lists and numbers in many ways, so each is
- * understood if its meaning is clear.
+ * The arguments of a tool call. Models write names, lists and numbers in many ways, so any notation
+ * is accepted as long as its meaning is clear.
  */
 final class ToolArguments {
 
@@ -49,7 +49,7 @@ final class ToolArguments {
     }
   }
 
-  /** Returns the sync point, also if it is written as one of its generations. */
+  /** Returns the sync point, without the generation number if one was given. */
   String syncPoint() {
     return name("sync_point", GENERATION.matcher(text("sync_point")).replaceFirst("$1"));
   }
@@ -82,13 +82,14 @@ final class ToolArguments {
     return valid;
   }
 
-  /** Returns a text that has to be there. */
+  /** Returns a required string. */
   String text(String field) {
     return value(field)
         .map(Object::toString)
         .map(String::strip)
         .filter(text -> !text.isEmpty())
-        .orElseThrow(() -> new InvalidRequestException("%s is missing.".formatted(field)));
+        .orElseThrow(
+            () -> new InvalidRequestException("The argument `%s` is required.".formatted(field)));
   }
 
   Optional<Long> number(String field) {
@@ -100,7 +101,7 @@ final class ToolArguments {
         .map(seconds -> Duration.ofMillis(seconds.movePointRight(3).longValue()));
   }
 
-  /** Returns a number of seconds, or a text that {@code parser} reads as a duration. */
+  /** Returns a duration, given as a number of seconds or as a string such as {@code 45m}. */
   Optional<Duration> duration(String field) {
     if (value(field).orElse("") instanceof Number number && number.doubleValue() > 0) {
       return seconds(field);
@@ -115,7 +116,7 @@ final class ToolArguments {
                     .orElseThrow(
                         () ->
                             new InvalidRequestException(
-                                "%s has to be a positive duration such as 90s, 45m or 2h, not \"%s\"."
+                                "`%s` must be a positive duration such as 90s, 45m or 2h, not \"%s\"."
                                     .formatted(field, text))));
   }
 
@@ -126,12 +127,15 @@ final class ToolArguments {
   /** Returns the payload. Models pass null for "none", but it may also be meant as a value. */
   Optional<Object> payload() {
     if (values.containsKey("payload") && values.get("payload") == null) {
-      notes.add("payload is null, so no payload was sent. ");
+      notes.add("`payload` is null, so no payload was sent. ");
     }
     return value("payload");
   }
 
-  /** Returns which arguments were ignored and which names were corrected, to begin an answer. */
+  /**
+   * Returns which arguments were ignored and which names were corrected, as the start of a
+   * response.
+   */
   String notes() {
     return String.join("", notes);
   }
@@ -141,7 +145,7 @@ final class ToolArguments {
       return value(field).map(value -> new BigDecimal(value.toString().strip()));
     } catch (NumberFormatException e) {
       throw new InvalidRequestException(
-          "%s has to be %s, not \"%s\".".formatted(field, what, text(field)));
+          "`%s` must be %s, not \"%s\".".formatted(field, what, text(field)));
     }
   }
 
@@ -153,13 +157,13 @@ final class ToolArguments {
         Normalizer.normalize(written, Normalizer.Form.NFD)
             .replaceAll("\\p{M}", "")
             .toLowerCase(Locale.ROOT);
-    // Without its letters, one name could become another one.
+    // Dropping non-ASCII letters could turn two different names into the same name.
     boolean foreign = plain.codePoints().anyMatch(c -> c > 0x7e && Character.isLetterOrDigit(c));
     String name = EDGES.matcher(OTHER_CHARACTERS.matcher(plain).replaceAll("-")).replaceAll("");
     if (foreign || !Names.allowed(name)) {
       return Names.require(field, written);
     }
-    notes.add("\"%s\" is %s here. ".formatted(written, name));
+    notes.add("\"%s\" is not a valid name, so %s was used instead. ".formatted(written, name));
     return name;
   }
 }

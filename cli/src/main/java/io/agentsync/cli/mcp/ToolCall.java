@@ -6,7 +6,7 @@ import java.util.Optional;
 /**
  * One call of a tool.
  *
- * @param client the name and the version of the client, if it has told them
+ * @param client the name and the version of the client, if it has reported them
  * @param canAsk whether the client can show a form to a person
  * @param progress receives how long the call has waited, and for what
  */

@@ -9,6 +9,7 @@ import io.agentsync.model.WhichGenerationException;
 import io.agentsync.model.text.Payloads;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collection;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
@@ -16,9 +17,14 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Tells a coding agent in short sentences whether it may go on, and how to call again.
+ * The response of the {@code meet} tool, which tells a coding agent whether it may continue and
+ * what to pass in its next call.
  *
- * @param point the generation when the agent had arrived, or later
+ * <p>A successful response must contain the exact words "Go on", and no other response may.
+ * Installed copies of the skill, including those from earlier releases, tell the model to wait for
+ * them.
+ *
+ * @param point the state of the generation at or after the agent's arrival
  * @param result its outcome; empty while it is open
  * @param cause why agents are missing, if that is known
  */
@@ -35,18 +41,21 @@ public record MeetAnswer(
           CauseKind.FAILS_REPEATEDLY,
           CauseKind.GONE_ON);
 
-  /** Returns the answer as text, with the data of the agents. */
+  /** Returns the response as text, followed by the agents' payloads. */
   public String text() {
     StringBuilder text = new StringBuilder(message());
     payloads()
         .forEach(
             (agent, data) ->
-                text.append("\nData of ").append(agent).append(": ").append(JsonText.write(data)));
+                text.append("\nPayload from ")
+                    .append(agent)
+                    .append(": ")
+                    .append(JsonText.write(data)));
     return text.toString();
   }
 
   /**
-   * Returns the answer as facts, for clients that show only those to the model.
+   * Returns the response as structured content, for clients that show the model nothing else.
    *
    * @param notes the beginning of the message
    */
@@ -63,8 +72,8 @@ public record MeetAnswer(
   }
 
   /**
-   * Returns the answer to a call that may repeat an earlier one, or be a new one. The likelier
-   * meaning comes first.
+   * Returns the response to a call that could be either a retry or the start of a new generation.
+   * The likelier meaning comes first.
    *
    * @param awaited whether the caller's conversation arrived in the completed generation, and has
    *     not received the outcome
@@ -75,22 +84,22 @@ public record MeetAnswer(
     if (!unclear.tookPart()) {
       text =
           """
-          %s#%d was completed %s without you. \
+          %s#%d completed without you %s. \
           To start a new generation, call meet again with after=%d. \
-          Use after=%d only if the others have already passed this point in your present task.""";
+          Use after=%d only if the others have already passed this sync point in your current task.""";
     } else if (awaited) {
       text =
           """
-          %1$s#%2$d, in which you arrived, was completed %3$s. \
+          You already arrived at %1$s#%2$d, and it completed %3$s. \
           To get its outcome, call meet again with after=%5$d. \
-          Use after=%4$d only if you have started a new task since.""";
+          Use after=%4$d only if you have started a new task since then.""";
     } else {
       text =
           """
-          An earlier conversation or task completed %s#%d %s, so its outcome and payloads are old. \
-          Start a new generation: call meet again with after=%d. \
-          (Use after=%d only if you called meet here before in this conversation and never got \
-          the outcome.)""";
+          An earlier conversation or task completed %s#%d %s, so its outcome and payloads are stale. \
+          To start a new generation, call meet again with after=%d. \
+          Use after=%d only if you called meet for this sync point earlier in this conversation \
+          and never received the outcome.""";
     }
     return "Nothing was done. "
         + text.formatted(
@@ -101,9 +110,9 @@ public record MeetAnswer(
             unclear.completed() - 1);
   }
 
-  /** Returns what an agent waits for. */
+  /** Returns a sentence, without its period, that says who is missing. */
   public static String waiting(SyncStatus point) {
-    return "Waiting for %s in %s".formatted(SentenceParts.list(point.missing()), generation(point));
+    return "Waiting for %s at %s".formatted(inProse(point.missing()), generation(point));
   }
 
   /** Returns a clause that says when a generation times out; empty if no deadline is running. */
@@ -114,13 +123,14 @@ public record MeetAnswer(
         .orElse("");
   }
 
-  /** Returns the cause first, since it decides what the agent should do. */
+  /** Puts the cause first, because it determines what the agent should do. */
   private String message() {
     return cause
             .or(() -> result.flatMap(SyncResult::cause))
             .map(
                 why ->
-                    "%s For your user: %s ".formatted(why.summary().get(0), why.summary().get(1)))
+                    "%s Advice for your user: %s "
+                        .formatted(why.summary().get(0), why.summary().get(1)))
             .orElse("")
         + state()
         + proposal();
@@ -135,8 +145,7 @@ public record MeetAnswer(
             .toList();
     return absent.isEmpty()
         ? ""
-        : " If the team can do without %s, call propose first."
-            .formatted(SentenceParts.list(absent));
+        : " If the team can continue without %s, call propose first.".formatted(inProse(absent));
   }
 
   private String state() {
@@ -145,44 +154,44 @@ public record MeetAnswer(
           .formatted(waiting(point).replaceFirst("W", "w"), deadline(point, now), after());
     }
     SyncResult end = result.get();
-    return end.success()
-        ? "%s %s: %s%s. Go on. To meet here again: after=%d."
-            .formatted(
-                generation(point),
-                ending(end),
-                SentenceParts.list(end.arrived()),
-                without(end),
-                after())
-        : "%s %s%s. Do not go on; the others do not either. To try again: after=%d.%s"
-            .formatted(
-                generation(point),
-                ending(end),
-                without(end),
-                after(),
-                end.outcome() == SyncOutcome.TIMED_OUT
-                    ? " For more time, also pass a longer `timeout`; the default is 30m."
-                    : "");
+    if (end.success()) {
+      return "%s Arrived: %s.%s Go on. To meet here again, pass after=%d."
+          .formatted(outcome(end), SentenceParts.list(end.arrived()), missingAgents(), after());
+    }
+    return "%s%s The wait failed for every agent, so do not go on. To retry, call meet with after=%d.%s"
+        .formatted(
+            outcome(end),
+            missingAgents(),
+            after(),
+            end.outcome() == SyncOutcome.TIMED_OUT
+                ? " To allow more time, also pass a longer `timeout` (the default is 30m)."
+                : "");
   }
 
-  /** Returns the outcome, with its age if the agent has come later. */
-  private String ending(SyncResult end) {
+  /** Returns a sentence with the outcome, and its age unless the generation has only just ended. */
+  private String outcome(SyncResult end) {
     String age =
         point
             .endedAt()
             .filter(time -> Duration.between(time, now).toSeconds() > 0)
             .map(time -> " " + TimeText.ago(time, now))
             .orElse("");
-    return (age.isEmpty() ? "" : "was ")
-        + end.outcome()
-        + age
-        + end.actor().map(name -> " by " + name).orElse("")
-        + end.reason().map(reason -> " (" + reason + ")").orElse("");
+    return "Outcome of %s: %s%s%s%s."
+        .formatted(
+            generation(point),
+            end.outcome(),
+            end.actor().map(name -> " by " + name).orElse(""),
+            age,
+            end.reason().map(reason -> " (" + reason + ")").orElse(""));
   }
 
-  private String without(SyncResult end) {
-    return missing().isEmpty()
-        ? ""
-        : (end.success() ? "; without " : "; missing: ") + String.join(", ", missing());
+  private String missingAgents() {
+    return missing().isEmpty() ? "" : " Missing: %s.".formatted(SentenceParts.list(missing()));
+  }
+
+  /** Joins names as in "a, b and c". */
+  private static String inProse(Collection<String> names) {
+    return SentenceParts.list(names).replaceFirst(", (?=[^,]*$)", " and ");
   }
 
   private Set<String> missing() {

@@ -3,7 +3,7 @@ package io.agentsync.cli.setup;
 import java.util.List;
 import java.util.Locale;
 
-/** The clients of coding agents. {@link ClientFiles} says where each of them has its settings. */
+/** The supported coding clients. {@link ClientFiles} locates their settings. */
 public enum Client {
   CLAUDE(
       "Claude Code",
@@ -27,14 +27,14 @@ public enum Client {
     return title;
   }
 
-  /** Returns the events that show whether an agent waits for a person. */
+  /** Returns the events that show whether an agent is waiting for a person. */
   public List<String> events() {
     return List.of(events.split(" ", -1));
   }
 
   /**
-   * Returns whether the client asks before it calls our tools. Codex goes by their annotations,
-   * which say that they destroy nothing and reach no other system.
+   * Returns whether the client asks before it calls our tools. Codex does not, because the tools'
+   * annotations declare that they are not destructive and do not reach other systems.
    */
   public boolean needsPermission() {
     return this != CODEX;

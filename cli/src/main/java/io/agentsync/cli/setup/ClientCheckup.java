@@ -12,7 +12,7 @@ import java.util.function.Function;
  * Finds the client settings that apply in a directory and name our server, and checks them.
  *
  * @param directory the absolute working directory
- * @param variables gives the variables of the shell, which clients are assumed to get too
+ * @param variables looks up the shell's environment variables, which clients are assumed to inherit
  */
 public record ClientCheckup(Path directory, Function<String, Optional<String>> variables) {
 
@@ -71,7 +71,7 @@ public record ClientCheckup(Path directory, Function<String, Optional<String>> v
             client + "-directory",
             "%s does not load the project's %s when it starts in this subdirectory"
                 .formatted(client.title(), client == Client.CLAUDE ? "hooks" : "server and hooks"),
-            "start %s in %s, or run: sync-diag setup %s --user"
+            "start %s in %s, or set it up for all projects: sync-diag setup %s --user"
                 .formatted(client.title(), root, client)));
   }
 

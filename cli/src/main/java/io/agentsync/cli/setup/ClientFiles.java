@@ -5,9 +5,9 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * Says where a client looks for servers, hooks and our skill.
+ * The locations of a client's server settings, its hook settings and our skill.
  *
- * @param root the directory above them, which stays in any case
+ * @param root the directory that contains them, which is never deleted
  */
 public record ClientFiles(Path root, Path servers, Path hooks, Path skill) {
 

@@ -6,9 +6,9 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * Plans how the files of a client change when agent-sync is put in place, or removed.
+ * Plans the changes to a client's files that install or remove agent-sync.
  *
- * <p>Each part recognises its own work in the files themselves, so a fresh clone needs no other
+ * <p>Each part recognizes its own work in the files themselves, so a fresh clone needs no other
  * state. Planning throws {@link SetupException} if a file cannot be read or understood.
  *
  * @param places gives the files of each client
@@ -19,9 +19,9 @@ public record ClientSetup(
     Function<Client, ClientFiles> places, boolean inRepository, String launcher) {
 
   /**
-   * Plans to put server, hooks and skill in place, or to update them.
+   * Plans to install or update the server, the hooks and the skill.
    *
-   * @param allow whether to add the permission for our tools; one that is there stays in any case
+   * @param allow whether to add the permission for our tools; an existing permission is always kept
    */
   public SetupPlan install(Client client, boolean allow) {
     ClientFiles files = places.apply(client);
@@ -62,7 +62,7 @@ public record ClientSetup(
     return new ToolPermission(client, files, new SetupPlan(files.root())).isOpen();
   }
 
-  /** Returns whether any client knows the server. */
+  /** Returns whether the server is configured in any client. */
   public boolean isUsed() {
     return Stream.of(Client.values()).anyMatch(this::hasServer);
   }

@@ -43,7 +43,10 @@ public final class FileChange {
     return before.isEmpty() ? "created" : after.isEmpty() ? "deleted" : "changed";
   }
 
-  /** Returns what is set ({@code +}) and removed ({@code -}), without any value of the user. */
+  /**
+   * Returns what is set ({@code +}) and removed ({@code -}), without quoting any of the user's
+   * values.
+   */
   public List<String> lines() {
     return List.copyOf(lines);
   }
@@ -64,7 +67,7 @@ public final class FileChange {
     return after.orElse("");
   }
 
-  /** Returns the text with a blank for its byte order mark, which parsers refuse. */
+  /** Returns the text with a space in place of its byte order mark, which parsers reject. */
   String parsable() {
     return text().replaceFirst("^\uFEFF", " ");
   }

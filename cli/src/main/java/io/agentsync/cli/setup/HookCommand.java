@@ -6,7 +6,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * Writes the commands of hooks, and recognises them.
+ * Builds hook commands, and recognizes the ones that any version of setup has written.
  *
  * @param portable whether the commands must work in every clone of a repository
  */
@@ -21,7 +21,7 @@ record HookCommand(Client client, ClientFiles files, boolean portable) {
   private static final String ABSOLUTE =
       "/[\\w./:@%+-]*" + IN_SKILL + "|'/(?:[^']*+'\\\\'')*+[^']*" + IN_SKILL + "'";
 
-  /** With another event, a command of the earlier form is a copy that the user has made. */
+  /** With another event, a command in the earlier format is a copy made by the user. */
   private static final String EARLIER_EVENTS =
       "PermissionRequest|Notification|PreToolUse|PostToolUse|UserPromptSubmit|Stop|SessionEnd"
           + "|BeforeTool|AfterTool|BeforeAgent|AfterAgent";
@@ -48,7 +48,7 @@ record HookCommand(Client client, ClientFiles files, boolean portable) {
         || isEarlier(command, event);
   }
 
-  /** Returns whether a command is from the versions that wrote no time limits. */
+  /** Returns whether a command is from the versions that wrote no timeouts. */
   static boolean isEarlier(String command, String event) {
     return event.matches(EARLIER_EVENTS)
         && command.matches(
@@ -60,7 +60,7 @@ record HookCommand(Client client, ClientFiles files, boolean portable) {
         scripts.stream()
             .map(script -> "sh " + script + " " + event + SILENT)
             .collect(Collectors.joining("", "", ":"));
-    // At the time limit Gemini CLI kills only its shell, then waits for all that hold its pipes.
+    // On a timeout, Gemini CLI kills only the shell, then waits for whoever holds its pipes.
     return client == Client.GEMINI ? "exec 2>/dev/null; printf %s \"$(" + command + ")\"" : command;
   }
 

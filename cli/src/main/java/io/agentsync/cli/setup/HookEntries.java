@@ -10,7 +10,8 @@ import tools.jackson.databind.node.ObjectNode;
 /**
  * Adds, updates and removes our hooks. Each event has a list of groups, each group a list of hooks.
  *
- * <p>A hook is ours by its whole command. One that the user has edited otherwise is never removed.
+ * <p>A hook counts as ours only if its whole command matches. A hook that the user has edited is
+ * never removed.
  */
 final class HookEntries {
 
@@ -43,7 +44,7 @@ final class HookEntries {
       if (hooks.isEmpty() && edited.isPresent()) {
         file.note(
             editor.offset(edited.get()),
-            "your hook %s stays in place of ours. To get ours, delete it and run this command again."
+            "kept your edited hook %s. To restore the standard hook, delete yours and run this command again."
                 .formatted(edited.get()));
       } else if (hooks.isEmpty()) {
         ObjectNode group = JsonOutline.JSON.createObjectNode();
@@ -72,7 +73,7 @@ final class HookEntries {
     for (KeyPath hook : callers) {
       file.note(
           editor.offset(hook),
-          "your hook %s stays, and so does the script that it names. Delete it there, then run this command again."
+          "kept your hook %s and the script that it calls. To remove the script, delete the hook and run this command again."
               .formatted(hook));
     }
     return !callers.isEmpty();

@@ -10,8 +10,8 @@ import tools.jackson.databind.JsonNode;
  * Edits a JSON file.
  *
  * <p>A value becomes the first one in its container, so its removal restores the text exactly. In a
- * container that was empty, it follows the bracket at once: such a container stays when the value
- * is removed, while one that was created for the value goes with it.
+ * container that was empty, it comes directly after the bracket: such a container stays when the
+ * value is removed, while one that was created for the value goes with it.
  */
 final class JsonEditor implements SettingsEditor {
 
@@ -164,12 +164,12 @@ final class JsonEditor implements SettingsEditor {
     }
   }
 
-  /** Cuts an item and the blanks before it, unless a comment needs them as its end. */
+  /** Cuts an item and the whitespace before it, unless that whitespace ends a comment. */
   private void cut(JsonOutline item, int endOfPrevious) {
     boolean afterComment = text(endOfPrevious, item.keyStart()).contains("//");
     boolean endsLine = file.text().startsWith(file.newline(), item.end());
-    int blanks = afterComment && !endsLine ? 0 : gapBefore(item).length();
-    file.replace(item.keyStart() - blanks, item.end(), "");
+    int spaces = afterComment && !endsLine ? 0 : gapBefore(item).length();
+    file.replace(item.keyStart() - spaces, item.end(), "");
   }
 
   private void cutCommaAfter(JsonOutline item) {

@@ -38,11 +38,11 @@ record JsonOutline(Object key, int keyStart, int start, int end, List<JsonOutlin
         }
         JsonOutline root = read(parser, 0);
         if (parser.nextToken() != null) {
-          throw file.damaged(tokenStart(parser), "expected the end");
+          throw file.damaged(tokenStart(parser), "expected the end of the file");
         }
         return root;
       } catch (StreamConstraintsException e) {
-        throw file.damaged(position(parser), "a value is too deep or too long");
+        throw file.damaged(position(parser), "a value is nested too deeply or is too long");
       } catch (JacksonException e) {
         int line =
             Objects.requireNonNullElse(e.getLocation(), parser.currentLocation()).getLineNr();

@@ -24,7 +24,7 @@ final class ServerEntry {
 
   private static final String PROGRAM = "sync-diag";
 
-  /** The longest call. An agent may wait that long for others. */
+  /** The client's timeout for a tool call, which limits how long one {@code meet} can wait. */
   private static final int TIMEOUT_SECONDS = 3600;
 
   /** Earlier versions did not write this key. */
@@ -48,7 +48,7 @@ final class ServerEntry {
     this.path = path(client);
     wanted.put("command", launcher).putArray("args").add("mcp");
     if (client == Client.CODEX) {
-      // Codex passes on no other variables than those that are listed.
+      // Codex passes only the listed environment variables to the server.
       List.of(
               "AGENT_SYNC_STORE",
               "AGENT_SYNC_RUN",
@@ -87,7 +87,7 @@ final class ServerEntry {
       if (!isCurrent(key)) {
         file.note(
             editor.offset(value(key).isMissingNode() ? path : path.then(key)),
-            "%s stays as you have it. Setup would write %s."
+            "left %s unchanged. The standard value is %s."
                 .formatted(path.then(key), ValueLayout.inline(wanted.get(key))));
       }
     }
@@ -115,9 +115,9 @@ final class ServerEntry {
     } else {
       file.note(
           editor.offset(path),
-          "%s stays, since it has your changes (%s). Delete it there to remove the server."
+          "kept %s because you have edited it (%s). To remove the server, delete the entry by hand."
               .formatted(
-                  path, edited.isEmpty() ? "comments or notation" : String.join(", ", edited)));
+                  path, edited.isEmpty() ? "comments or formatting" : String.join(", ", edited)));
     }
   }
 
@@ -144,7 +144,7 @@ final class ServerEntry {
   }
 
   /**
-   * Tells another installation, which may be gone, from a wrapper of the user with the same name.
+   * Distinguishes another installation, which may be gone, from a user's wrapper of the same name.
    */
   private static boolean isLauncher(String command) {
     if (!command.matches("(/[^\\p{Cntrl}$]*)?/" + PROGRAM)) {

@@ -28,7 +28,8 @@ record SettingsCheck(Client client, ClientFiles files, boolean ofUser, ClientChe
   private static final Pattern VARIABLE = Pattern.compile("\\$\\{(\\w+)(?::-([^}]*))?}|\\$(\\w+)");
 
   /**
-   * Returns what is wrong, or else one good check; nothing if the settings have no server entry.
+   * Returns the problems found, or a single passing check if there are none. Returns nothing if the
+   * settings have no server entry.
    */
   List<Check> findings() {
     try {
@@ -43,14 +44,14 @@ record SettingsCheck(Client client, ClientFiles files, boolean ofUser, ClientChe
       return findings.isEmpty() ? List.of(Check.ok(name("settings"), summary())) : findings;
     } catch (SetupException e) {
       return List.of(
-          Check.problem(name("settings"), e.fault(), "correct the file, then " + runSetup()));
+          Check.problem(name("settings"), e.fault(), "fix the file; then " + runSetup()));
     }
   }
 
   private String summary() {
     return ofUser
-        ? "server and hooks are set up for all projects"
-        : "server and hooks are set up; start %s in %s".formatted(client.title(), files.root());
+        ? "the server and hooks are set up for all projects"
+        : "the server and hooks are set up; start %s in %s".formatted(client.title(), files.root());
   }
 
   private Optional<Check> command(ServerEntry server) {
@@ -76,7 +77,7 @@ record SettingsCheck(Client client, ClientFiles files, boolean ofUser, ClientChe
     String remedy =
         server.updates("command")
             ? runSetup()
-            : "set the command of agent-sync in %s to the path of sync-diag"
+            : "in %s, set the command of the agent-sync entry to the path of sync-diag"
                 .formatted(files.servers());
     // A cron job reads the user's settings too, but has a shorter PATH than the user's clients.
     return Optional.of(
@@ -94,9 +95,9 @@ record SettingsCheck(Client client, ClientFiles files, boolean ofUser, ClientChe
       return Optional.of(
           Check.warning(
               name("store"),
-              "the hooks of %s cannot report prompts, because the store is not a directory"
+              "the %s hooks cannot report prompts, because the store is not a directory"
                   .formatted(client.title()),
-              "to see when an agent needs you, use a store in a directory"));
+              "to see when an agent needs you, use a directory as the store"));
     }
     if (store.equals(storeOf(clientVariables()))) {
       return Optional.empty();
@@ -105,13 +106,13 @@ record SettingsCheck(Client client, ClientFiles files, boolean ofUser, ClientChe
     return Optional.of(
         Check.problem(
             name("store"),
-            "the server and the hooks of %s use different stores".formatted(client.title()),
+            "the server and the hooks use different stores in %s".formatted(client.title()),
             "export %s in the shell that starts %s, and remove the store from the agent-sync entry in %s%s"
                 .formatted(
                     StoreLocation.VARIABLE,
                     client.title(),
                     files.servers(),
-                    passedOn ? "" : "; list the variable in its env_vars")));
+                    passedOn ? "" : "; also add the variable to that entry's env_vars")));
   }
 
   private Optional<Check> script() {
@@ -129,14 +130,17 @@ record SettingsCheck(Client client, ClientFiles files, boolean ofUser, ClientChe
             name("hooks"), "the hook script %s is missing".formatted(files.script()), runSetup()));
   }
 
-  /** Finds hooks that are missing or name a moved script, and the files of earlier versions. */
+  /**
+   * Finds hooks that are missing or call a script that has moved, and files from earlier versions.
+   * A file that differs only in its wording still works, so it is not reported.
+   */
   private Optional<Check> version(ServerEntry server) {
     boolean inRepository = !ofUser && StoreLocation.ofRepository(files.root()).isPresent();
     String launcher = server.value("command").stringValueOpt().orElse("");
     String outdated =
         new ClientSetup(any -> files, inRepository, launcher)
             .install(client, false).changes().stream()
-                .filter(change -> change.after().isPresent())
+                .filter(change -> change.after().isPresent() && !SkillFile.isOnlyReworded(change))
                 .map(change -> files.root().relativize(change.path()).toString())
                 .collect(Collectors.joining(", "));
     return outdated.isEmpty()

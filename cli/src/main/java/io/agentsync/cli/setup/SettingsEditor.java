@@ -17,7 +17,7 @@ interface SettingsEditor {
   /** Returns a value, which may be the missing node. */
   JsonNode get(KeyPath path);
 
-  /** Returns where an existing value stands in the text. */
+  /** Returns where an existing value begins in the text. */
   int offset(KeyPath path);
 
   /** Returns whether an existing value has comments, or a notation that {@link #put} never uses. */

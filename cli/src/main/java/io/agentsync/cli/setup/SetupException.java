@@ -5,10 +5,12 @@ import java.nio.charset.CharacterCodingException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.FileSystemException;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 
 /**
- * Says why a file cannot be changed, and what to do. It never quotes a value: that may be a secret.
+ * Thrown when a settings file cannot be changed. The message says why and what to do. It never
+ * quotes a value from the file, which could be a secret.
  */
 public final class SetupException extends RuntimeException {
 
@@ -26,7 +28,7 @@ public final class SetupException extends RuntimeException {
     this.fault = fault;
   }
 
-  /** Returns what is wrong, without the advice for a run of setup. */
+  /** Returns what is wrong, without the advice that applies only to setup. */
   String fault() {
     return fault;
   }
@@ -39,25 +41,27 @@ public final class SetupException extends RuntimeException {
   static SetupException refused(Path file, String reason) {
     return new SetupException(
         "cannot change %s (%s)".formatted(file, reason),
-        "Nothing was changed; correct that first.");
+        "Nothing was changed. Fix the problem and run setup again.");
   }
 
   static SetupException damaged(Path file, long line, String fault) {
     return new SetupException(
-        "%s is damaged (line %d: %s)".formatted(file, line, fault),
-        "Nothing was changed; correct it first.");
+        "%s is invalid (line %d: %s)".formatted(file, line, fault),
+        "Nothing was changed. Fix the file and run setup again.");
   }
 
   private static String reason(IOException cause) {
     if (cause instanceof CharacterCodingException) {
-      return "it is not in UTF-8";
+      return "it is not valid UTF-8";
     } else if (cause instanceof AccessDeniedException) {
       return "permission denied";
     } else if (cause instanceof FileAlreadyExistsException other) {
-      return other.getFile() + " is in the way";
+      return other.getFile() + " already exists";
     }
     String reason =
         cause instanceof FileSystemException named ? named.getReason() : cause.getMessage();
-    return reason == null ? cause.getClass().getSimpleName() : reason;
+    return reason != null
+        ? reason
+        : cause instanceof NoSuchFileException ? "no such file or directory" : "input/output error";
   }
 }

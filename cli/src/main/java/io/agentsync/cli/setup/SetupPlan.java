@@ -12,12 +12,14 @@ import java.util.Map;
  * Collects the changes of one run, and makes all of them or none.
  *
  * <ol>
- *   <li>Each new text is written beside its file. A full disk or a missing right shows here.
- *   <li>The texts are renamed into place. If that fails, the earlier files get their texts back.
- *   <li>Directories go with their last file.
+ *   <li>The new content of each file is written to a temporary file next to it. A full disk or a
+ *       missing permission is detected here.
+ *   <li>The temporary files are renamed into place. If that fails, the files that were already
+ *       replaced are restored.
+ *   <li>Directories that have become empty are deleted.
  * </ol>
  *
- * <p>A process that is killed leaves each file whole, and the next run completes its work.
+ * <p>If the process is killed, each file is left intact, and the next run completes the work.
  */
 public final class SetupPlan {
 
@@ -38,7 +40,7 @@ public final class SetupPlan {
     return files.values().stream().filter(file -> !file.before().equals(file.after())).toList();
   }
 
-  /** Returns what stays because the user has written it, each with the way out. */
+  /** Returns a note for each item that was kept because the user wrote or edited it. */
   public List<String> notes() {
     return files.values().stream().flatMap(file -> file.notes().stream()).toList();
   }
@@ -72,7 +74,7 @@ public final class SetupPlan {
     }
     if (!failed.isEmpty()) {
       throw new SetupException(
-          "setup failed, and cannot restore %s. Check the disk, then run it again."
+          "setup failed and could not restore %s. Check the disk, then run setup again."
               .formatted(String.join(", ", failed)));
     }
   }
@@ -85,7 +87,7 @@ public final class SetupPlan {
         at = at.getParent();
       }
     } catch (IOException e) {
-      // The directory holds something else, or has gone with another file.
+      // The directory is not empty, or was already deleted along with another file.
     }
   }
 }

@@ -10,12 +10,14 @@ import java.util.Objects;
 import java.util.Set;
 
 /**
- * Copies a file of the skill from the resources, and removes it, unless the user has edited it.
+ * Installs, updates and removes one file of the skill, unless the user has edited it.
  *
- * <p>Its last line holds the checksum of the others, so each version knows the files of all others.
+ * <p>The file's last line holds a checksum of the rest, so any version of setup can recognize an
+ * unedited file that another version installed.
  */
 final class SkillFile {
 
+  /** Installed files are recognized by this exact text, so it must never change. */
   private static final String MARK = "sync-diag setup updates this file until it is edited: ";
 
   /** The checksums of the versions without that line. This list never grows. */
@@ -27,6 +29,12 @@ final class SkillFile {
           "99b67d3fa1f29f4a",
           "776c50461c207fba");
 
+  /**
+   * The checksums in the last line of a released skill and hook script that differ from the current
+   * files only in wording. Remove an entry when the behavior of its file changes.
+   */
+  private static final Set<String> REWORDED = Set.of("773517d79638bbd8", "17c7185c72616610");
+
   private final FileChange file;
   private final String name;
 
@@ -35,10 +43,16 @@ final class SkillFile {
     this.name = String.valueOf(file.path().getFileName());
   }
 
+  /** Returns whether a planned change only updates the wording of an installed file. */
+  static boolean isOnlyReworded(FileChange change) {
+    String installed = change.before().orElse("");
+    return REWORDED.stream().anyMatch(checksum -> installed.contains(MARK + checksum));
+  }
+
   void install() {
     if (isEdited()) {
       file.note(
-          "it stays, since it has your changes. For the current version, delete it and run setup again.");
+          "kept this file because you have edited it. To get the current version, delete it and run setup again.");
       return;
     }
     file.write(marked(resource().stripTrailing() + "\n\n"));
@@ -47,14 +61,14 @@ final class SkillFile {
 
   void remove() {
     if (isEdited()) {
-      file.note("it stays, since it has your changes. Delete it if you no longer need it.");
+      file.note("kept this file because you have edited it. Delete it if you no longer need it.");
     } else if (file.after().isPresent()) {
       file.delete(file.text());
     }
   }
 
   private boolean isEdited() {
-    // Git may have changed the line ends.
+    // Git may have changed the line endings.
     String text = file.text().replace("\r\n", "\n");
     String body = text.substring(0, text.stripTrailing().lastIndexOf('\n') + 1);
     return !text.isEmpty() && !text.equals(marked(body)) && !UNMARKED.contains(checksum(text));
@@ -71,7 +85,7 @@ final class SkillFile {
           MessageDigest.getInstance("SHA-256").digest(text.getBytes(StandardCharsets.UTF_8));
       return HexFormat.of().formatHex(hash, 0, 8);
     } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("every Java has SHA-256", e);
+      throw new IllegalStateException("Every Java runtime must provide SHA-256", e);
     }
   }
 

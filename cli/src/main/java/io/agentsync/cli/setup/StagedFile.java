@@ -14,7 +14,7 @@ import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Replaces one file as a whole, in steps that can be taken back. Links and modes stay. */
+/** Replaces one file atomically, in steps that can be undone. Keeps symlinks and permissions. */
 final class StagedFile {
 
   private static final String SUFFIX = ".agent-sync";
@@ -65,7 +65,7 @@ final class StagedFile {
   void prepare() {
     try {
       if (Files.isSymbolicLink(target)) {
-        throw SetupException.refused(change.path(), "it is a link to a missing file");
+        throw SetupException.refused(change.path(), "it is a symbolic link to a missing file");
       }
       if (change.before().isPresent() && isReadOnly()) {
         throw SetupException.refused(change.path(), "it is read-only");
@@ -83,7 +83,7 @@ final class StagedFile {
   void commit() {
     if (!FileChange.read(target).before().equals(change.before())) {
       throw new SetupException(
-          "another program has just written %s. Nothing was changed; run setup again."
+          "another program modified %s while setup was running. Nothing was changed. Run setup again."
               .formatted(change.path()));
     }
     try {
@@ -98,7 +98,7 @@ final class StagedFile {
     }
   }
 
-  /** Takes back the steps that were made. */
+  /** Undoes the steps taken so far. */
   void rollBack() throws IOException {
     if (committed && change.before().isPresent()) {
       writeCopy(change.before().get());

@@ -78,7 +78,7 @@ final class TomlEditor implements SettingsEditor {
     if (assignment(path.parent()).isPresent()) {
       throw SetupException.refused(
           file.path(),
-          "line %d: %s is an inline table, and must be written as [%s]"
+          "line %d: %s is an inline table; rewrite it as a [%s] section"
               .formatted(file.lineAt(offset(path.parent())), path.parent(), path.parent()));
     }
     file.append(

@@ -9,7 +9,9 @@ import tools.jackson.core.TokenStreamLocation;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.dataformat.toml.TomlMapper;
 
-/** Reads a TOML file, and locates its statements: the parser gives values, but not their places. */
+/**
+ * Reads a TOML file, and locates its statements: the parser gives values, but not their positions.
+ */
 record TomlOutline(JsonNode root, List<Statement> statements) {
 
   private static final TomlMapper TOML = new TomlMapper();
@@ -51,9 +53,9 @@ record TomlOutline(JsonNode root, List<Statement> statements) {
     } catch (JacksonException e) {
       TokenStreamLocation at = e.getLocation();
       throw at == null || at.getLineNr() < 1
-          ? SetupException.refused(file.path(), "a value is too deep or too long")
+          ? SetupException.refused(file.path(), "a value is nested too deeply or is too long")
           : SetupException.damaged(
-              file.path(), at.getLineNr(), "expected valid TOML, with each key once");
+              file.path(), at.getLineNr(), "expected valid TOML, with no duplicate keys");
     }
   }
 

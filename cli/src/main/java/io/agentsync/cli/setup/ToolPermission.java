@@ -4,10 +4,10 @@ import java.util.Optional;
 import tools.jackson.databind.JsonNode;
 
 /**
- * Grants the permission to call our tools without a question, and takes it back.
+ * Grants and revokes a client's permission to call our tools without asking.
  *
- * <p>A permission of the user looks like ours. So a receipt beside the skill records ours, and a
- * permission without one stays.
+ * <p>A permission that the user added looks the same as ours. A receipt file next to the skill
+ * therefore records ours, and a permission without a receipt is never removed.
  */
 final class ToolPermission {
 
@@ -46,7 +46,9 @@ final class ToolPermission {
     } else if (isOpen()) {
       grant();
     } else {
-      settings.note(editor.offset(TRUST), TRUST + " stays as you have it. Setup would write true.");
+      settings.note(
+          editor.offset(TRUST),
+          "left %s unchanged. Set it to true to allow the tools.".formatted(TRUST));
     }
   }
 
@@ -57,7 +59,7 @@ final class ToolPermission {
       editor.put(TRUST, TRUE);
     }
     receipt.write(
-        "sync-diag setup has allowed the tools of agent-sync. With this file, --remove takes that back.\n");
+        "sync-diag setup allowed the agent-sync tools. Keep this file so that setup --remove can revoke that permission.\n");
   }
 
   void remove() {
@@ -70,7 +72,7 @@ final class ToolPermission {
               rule ->
                   settings.note(
                       editor.offset(rule),
-                      "your permission %s stays. Delete it there if you no longer need it."
+                      "kept the permission %s because setup did not add it. Delete it by hand if you no longer need it."
                           .formatted(rule)));
     }
   }

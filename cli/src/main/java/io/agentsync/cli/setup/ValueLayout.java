@@ -5,7 +5,7 @@ import java.util.stream.Collectors;
 import tools.jackson.databind.JsonNode;
 
 /**
- * Prints values in the manner of a file.
+ * Formats values to match a file's line endings and indentation.
  *
  * @param newline a line end and the indentation of the value
  * @param unit the indentation of one level

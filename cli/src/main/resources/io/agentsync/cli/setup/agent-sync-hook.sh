@@ -1,21 +1,22 @@
 #!/bin/sh
 #
-# Tells agent-sync when a coding agent waits for a person, goes on, or ends. Claude Code, Codex and
-# Gemini CLI call it as a hook, with the event as JSON on stdin:
+# Reports to agent-sync when a coding agent starts waiting for a person, resumes work, or ends. Claude
+# Code, Codex and Gemini CLI call this script as a hook, with the event as JSON on stdin:
 #
 #   agent-sync-hook.sh EVENT
 #
-# The agent is the one that is registered with the session id of the event, or else with the process
-# of the client. The script appends one record to its journal. When a prompt begins while others wait
-# for the agent, it prints one line for the person. Other agents can read the journal, so values that
-# may be secrets are masked first. The script needs no Java, and always exits with 0.
+# The script finds the agent that is registered with the event's session ID, or else with the client's
+# process, and appends one record to that agent's journal. If a prompt opens while other agents are
+# waiting for the agent, the script also prints one line for the user. Other agents can read the
+# journal, so values that may be secrets are masked first. The script does not need Java, and always
+# exits with 0.
 
 exec 3>&1 >/dev/null 2>&1
 
-# Bytes, not characters: awk has to cut texts so that they stay valid.
+# Bytes, not characters: awk has to truncate text without leaving invalid UTF-8.
 export LC_ALL=C
 
-# Sets store as sync-diag does.
+# Sets $store by the same rules as sync-diag.
 find_store() {
   store=${AGENT_SYNC_STORE-}
   case $store in
@@ -81,7 +82,7 @@ json='
     return json
   }
 
-  # Returns an id, a name or a path.
+  # Returns an ID, a name or a path.
   function word(json, name) {
     return substr(field(json, name, "\"[^\"]*"), 2)
   }
@@ -204,14 +205,15 @@ secrets='
 '
 
 events='
-  # Returns what the client needs from a person; nothing if it works.
+  # Returns what the client needs from a person, or "" if it is working. These strings are stored,
+  # and both this script and the library match on how they begin.
   function needed(  tool, object) {
     if (event == "Interrupt" || notice == "idle_prompt") return NEXT_TASK
     if (event == "Elicitation" || notice ~ /^(elicitation(_url)?_dialog|agent_needs_input)$/) return "an answer"
     if (event == "StopFailure") {
       object = masked("error")
       if (object ~ /limit|billing/) return "help: it has reached a usage limit"
-      return "help: its model has failed" (object == "" ? "" : " with " object)
+      return "help: a model request failed" (object == "" ? "" : " with " object)
     }
     if (event ~ /^(Stop|AfterAgent)$/) return ends_with_question() ? "an answer" : ""
 
@@ -232,7 +234,7 @@ events='
     return field(input, "(last_assistant_message|prompt_response)", "\"([^\"\\\\]|\\\\.)*\"") ~ /\?[*_ ]*(\\n)*"$/
   }
 
-  # Returns whether the event is of a tool that runs beside an open prompt, as those of subagents do.
+  # Returns whether the event comes from a tool that runs while a prompt is open, as in a subagent.
   function is_beside(request,  state) {
     if (event !~ /Tool/) return 0
     if (request ~ /^permission to run / && request != "permission to run " masked("command")) {
@@ -244,7 +246,7 @@ events='
 '
 
 agents='
-  # Numbers the processes above this one. The client is the first that is no shell.
+  # Numbers the ancestors of this process. The client is the first one that is not a shell.
   function find_ancestors(  pid, stat, line, fields, ancestors) {
     for (pid = parent; pid > 0; pid = fields[2]) {
       stat = ""
@@ -255,7 +257,7 @@ agents='
       if (!client && stat !~ /^[0-9]+ \(((ba|da|a|k|mk|z|fi|tc)?sh|busybox)\)/) client = pid
       sub(/.*\) /, "", stat)
       split(stat, fields, " ")
-      # The start distinguishes processes with the same id.
+      # The start time distinguishes processes with the same ID.
       rank[pid "," fields[20]] = ++ancestors
     }
   }
@@ -271,7 +273,7 @@ agents='
         process[file] = field(line, "pid", "[0-9]+") "," field(line, "started", "[0-9]+")
         if (process[file] != before) {
           last = ""
-          # exec registers itself as the starter first; a server of tools names its client.
+          # exec registers itself as the starter first; an MCP server names its client.
           by_exec[file] = starter || word(line, "client") == ""
         }
         starter = line ~ /"starter":true/
@@ -300,7 +302,7 @@ agents='
     return system("tr \"\\0\" \"\\n\" </proc/" client "/cmdline | grep -qx app-server") == 0
   }
 
-  # Returns the id in the name of a journal.
+  # Returns the ID in the file name of a journal.
   function id_of(file) {
     sub(/.*\//, "", file)
     sub(/(~[0-9a-f]+)?\.jsonl$/, "", file)
@@ -311,14 +313,15 @@ agents='
 '
 
 waits='
-  # Sets longest_wait to a sentence about agents that wait for this one, and arrived if it waits itself.
+  # Sets longest_wait to a sentence about the agents that are waiting for this one, and sets arrived
+  # if this agent is itself waiting.
   function find_waits(agent,  journals, file) {
     journals = "cd \"$STORE\" && find syncpoints runs/*/syncpoints -name \"*.jsonl\" -mtime -7"
     while ((journals | getline file) > 0) read_sync_point(ENVIRON["STORE"] "/" file, agent)
     close(journals)
   }
 
-  # Reads the newest generation. It only gives a hint, so it goes by the wall clock.
+  # Reads the newest generation. The result is only a hint, so the wall clock is good enough.
   function read_sync_point(file, agent,  line, kind, newest, lines, count, spec, i, op, arrivals, since, limit, first, others, seen) {
     while ((getline line < file) > 0) {
       if (line == "") continue
@@ -354,9 +357,16 @@ waits='
     if (agent in seen) arrived = 1
     else if (since >= longest) {
       longest = since
-      longest_wait = first (others ? " and " others " more have" : " has") " waited for " agent " at " \
-        id_of(file) " for " (since < 120 ? since " s" : int(since / 60) " min")
+      longest_wait = first (others ? " and " others (others > 1 ? " others" : " other") " have" : " has") \
+        " been waiting for " agent " at " id_of(file) " for " duration(since)
     }
+  }
+
+  # Formats a number of seconds as 45s, 4m or 2h5m.
+  function duration(time,  minutes) {
+    if (time < 60) return time "s"
+    minutes = int(time / 60)
+    return (minutes < 60 ? "" : int(minutes / 60) "h") (minutes % 60 ? minutes % 60 "m" : "")
   }
 
   # Converts a time in UTC to seconds since a day long ago. Years begin in March, after the leap day.
@@ -374,7 +384,7 @@ waits='
   }
 '
 
-# Prints three lines: the answer of the hook; then, if a prompt is open, client and transcript.
+# Prints three lines: the output of the hook and then, if a prompt is open, the client and its transcript.
 main='
   BEGIN {
     NONE = 1000000
@@ -406,7 +416,7 @@ main='
     # Claude Code has just told its model to keep working, and shows it nothing that the server said.
     if (event == "PostToolUse" && input ~ /"MCP tool \\"agent-sync\/meet\\"[^"]* moved to the background/) {
       return "{\"hookSpecificOutput\":{\"hookEventName\":\"PostToolUse\",\"additionalContext\":" \
-        "\"The other agents have not arrived yet. End your turn; the result of meet says whether you may go on.\"}}"
+        "\"The other agents have not arrived yet. End your turn now. The result of meet will tell you whether to go on.\"}}"
     }
     return ""
   }
@@ -418,7 +428,7 @@ main='
       return
     }
     if (notice == "idle_prompt") {
-      # An agent is right to be idle while its call of meet is in the background.
+      # An agent is expected to be idle while its meet call is in the background.
       find_waits(id_of(file))
       if ((!arrived || longest_wait != "") && needing[file] !~ /^(help|an answer)/) set_status(file, "ACTIVE", needs)
       return
@@ -434,11 +444,11 @@ main='
     if (event ~ /^(PermissionRequest|Notification|UserPromptSubmit|BeforeAgent)$/) find_waits(id_of(file))
   }
 
-  # The agent outlives /clear and /resume, and lives as long as the command of exec.
-  function end_conversation(file,  goes_on) {
-    goes_on = word(input, "reason") ~ /^(clear|resume)$/
-    if (conversation[file] != "" && (goes_on || by_exec[file])) set_status(file, "INACTIVE")
-    else if (goes_on || nearest > client_rank) set_status(file, "ACTIVE")
+  # The agent survives /clear and /resume. Under exec, it stays registered until the command exits.
+  function end_conversation(file,  continues) {
+    continues = word(input, "reason") ~ /^(clear|resume)$/
+    if (conversation[file] != "" && (continues || by_exec[file])) set_status(file, "INACTIVE")
+    else if (continues || nearest > client_rank) set_status(file, "ACTIVE")
     else append(file, "deregister")
   }
 
@@ -460,8 +470,8 @@ report() {
   STORE=$store awk -v event="$1" -v parent="$2" -v self="$$" "$json$secrets$events$agents$waits$main" "$store"/agents/*.jsonl
 }
 
-# Follows an open prompt until it or its client has gone. Claude Code and Gemini CLI call no hook
-# when a person refuses, but note it in their transcripts.
+# Watches an open prompt until it closes or the client exits. Claude Code and Gemini CLI do not call
+# a hook when the user denies a request, but they record the denial in their transcripts.
 watch_prompt() {
   while sleep 1 && [ -n "$(report Watch "$client")" ]; do
     if tail -c "+$((size + 1))" "$transcript" | grep -qF -e '"[Request interrupted by user' -e '"Request cancelled."'; then

@@ -45,7 +45,7 @@ class CodexTerminalsLiveTest {
     Terminal api = project.open(CODEX, "api");
 
     assertThat(project.start(CODEX, "codex").finish(CODEX.meet("p", "api", "web", 2)))
-        .contains("api is another agent");
+        .contains("the name api is in use by another agent");
     api.type("/clear");
     api.becomes("api");
   }

@@ -66,7 +66,7 @@ class PromptsLiveTest {
     api.askToRun("touch x");
 
     assertThat(api.screen())
-        .containsPattern("agent-sync: web has waited for api at merge for \\d+ s");
+        .containsPattern("agent-sync: web has been waiting for api at merge for \\d+s");
   }
 
   @Test
@@ -83,7 +83,7 @@ class PromptsLiveTest {
   void theChoiceOfThePersonExcusesAnAgent(RealClient client) {
     Terminal api = project.open(client, "api");
     Job job = api.begin(proposal(client));
-    api.awaitText("api proposes to go on without docs");
+    api.awaitText("api proposes continuing without docs");
     assertThat(project.store().getSyncStatus("merge").open()).isTrue();
 
     if (client == CLAUDE) {
@@ -103,7 +103,7 @@ class PromptsLiveTest {
     Job job = project.job(proposal(client));
     project.shell("%s '%s'".formatted(client.withoutTerminal, job.prompt()));
 
-    assertThat(job.read()).contains("Proposed.", "excuse 'merge#1' docs");
+    assertThat(job.read()).contains("Your proposal was recorded.", "excuse 'merge#1' docs");
     assertThat(project.store().getSyncStatus("merge").missing()).containsExactly("docs");
   }
 

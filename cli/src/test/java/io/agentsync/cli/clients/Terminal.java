@@ -66,7 +66,7 @@ record Terminal(LiveProject project, RealClient client, String name) {
   void becomes(String agent) {
     assertThat(finish(client.meet("hello-" + System.nanoTime(), agent, agent, 80)))
         // On a busy machine, the answer says how long ago that was.
-        .containsPattern("COMPLETED( \\w+ ago)?: " + agent);
+        .containsPattern("COMPLETED( \\w+ ago)?\\. Arrived: " + agent);
   }
 
   Job askToRun(String command) {

@@ -26,7 +26,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 
-/** What the tools tell coding agents. */
+/** Checks the responses that the tools give to coding agents. */
 class AgentToolsTest {
 
   @TempDir Path directory;
@@ -71,7 +71,7 @@ class AgentToolsTest {
 
     assertThat(TestClient.text(answer))
         .matches(
-            "Still waiting for b, c in build#1, which times out in (30|29)m.*"
+            "Still waiting for b and c at build#1, which times out in (30|29)m.*"
                 + " Call meet again with after=0\\.");
     assertThat(answer.get("structuredContent").get("outcome").isNull()).isTrue();
   }
@@ -86,8 +86,8 @@ class AgentToolsTest {
     assertThat(TestClient.text(last))
         .isEqualTo(
             """
-            build#1 COMPLETED: a, b, c. Go on. To meet here again: after=1.
-            Data of b: {"branch":"x"}""");
+            Outcome of build#1: COMPLETED. Arrived: a, b, c. Go on. To meet here again, pass after=1.
+            Payload from b: {"branch":"x"}""");
     for (JsonNode facts : List.of(last.get("structuredContent"), first.get("structuredContent"))) {
       assertThat(facts.get("outcome").asString()).isEqualTo("COMPLETED");
       assertThat(facts.get("after").asInt()).isEqualTo(1);
@@ -95,7 +95,7 @@ class AgentToolsTest {
       assertThat(facts.get("message").asString()).contains("Go on.");
     }
     assertThat(TestClient.text(meet("a", "after", 1)))
-        .startsWith("Still waiting for b, c in build#2");
+        .startsWith("Still waiting for b and c at build#2");
   }
 
   @Test
@@ -106,7 +106,7 @@ class AgentToolsTest {
 
     assertThat(TestClient.text(meet("a")))
         .matches(
-            "Nothing was done\\. build#1, in which you arrived, was completed \\d+s ago\\."
+            "Nothing was done\\. You already arrived at build#1, and it completed \\d+s ago\\."
                 + " To get its outcome, call meet again with after=0\\. Use after=1 only if .*");
     assertThat(build().generation()).isEqualTo(1);
   }
@@ -119,7 +119,7 @@ class AgentToolsTest {
 
     assertThat(TestClient.text(meet("a")))
         .startsWith("Nothing was done. An earlier conversation or task completed build#1 ")
-        .contains("Start a new generation: call meet again with after=1.");
+        .contains("To start a new generation, call meet again with after=1.");
   }
 
   @Test
@@ -127,7 +127,7 @@ class AgentToolsTest {
     List.of("a", "b", "c").forEach(this::meet);
     meet("a", "after", 0);
 
-    assertThat(TestClient.text(meet("a"))).contains("Start a new generation");
+    assertThat(TestClient.text(meet("a"))).contains("so its outcome and payloads are stale");
   }
 
   @Test
@@ -139,7 +139,7 @@ class AgentToolsTest {
 
     assertThat(
             TestClient.text(client.call("meet", call, Map.of("_meta", Map.of("sessionId", "two")))))
-        .contains("Start a new generation");
+        .contains("so its outcome and payloads are stale");
   }
 
   @Test
@@ -147,7 +147,7 @@ class AgentToolsTest {
     meet("a");
     client.synchronizer().forceCompleteSync("build", "test");
 
-    assertThat(TestClient.text(meet("b"))).contains("ago without you", "after=1", "after=0");
+    assertThat(TestClient.text(meet("b"))).contains("completed without you", "after=1", "after=0");
   }
 
   private Duration timeUntilDeadline() {
@@ -165,7 +165,8 @@ class AgentToolsTest {
   void theAdviceAfterATimeoutGivesMoreTime_alsoIfTheOthersAreNotNamedAgain() {
     assertThat(TestClient.text(meet("a", "timeout", 0.05, "wait_seconds", 60)))
         .contains(
-            "TIMED_OUT", "To try again: after=1. For more time, also pass a longer `timeout`");
+            "TIMED_OUT",
+            "To retry, call meet with after=1. To allow more time, also pass a longer `timeout`");
 
     for (int repeat = 0; repeat < 2; repeat++) {
       meet("a", "after", 1, "timeout", "PT2H", "with", List.of());
@@ -188,7 +189,7 @@ class AgentToolsTest {
   void anInvalidTimeoutIsRefused_andNothingIsWritten() {
     for (Object timeout : List.of("soon", 0, -5, true)) {
       assertThat(TestClient.text(meet("a", "timeout", timeout)))
-          .startsWith("timeout has to be a positive duration")
+          .startsWith("`timeout` must be a positive duration")
           .contains("\"" + timeout + "\"");
     }
     assertThat(directory).isEmptyDirectory();
@@ -204,7 +205,7 @@ class AgentToolsTest {
   @Test
   void anUnknownArgumentIsAlsoNamedInTheFacts_andTheCallCounts() {
     assertThat(meet("a", "deadline", 5).at("/structuredContent/message").asString())
-        .contains("`deadline`", "timeout", "Still waiting for b, c");
+        .contains("`deadline`", "timeout", "Still waiting for b and c");
   }
 
   @Test
@@ -212,7 +213,7 @@ class AgentToolsTest {
     fail("c");
 
     assertThat(TestClient.text(meet("a")))
-        .endsWith("If the team can do without c, call propose first.");
+        .endsWith("If the team can continue without c, call propose first.");
   }
 
   @Test
@@ -253,7 +254,8 @@ class AgentToolsTest {
 
     assertThat(TestClient.text(meet("a", "after", 0)))
         .startsWith("aborted by ")
-        .contains("ABORTED", "(no disk); missing: b, c", "To try again: after=1.");
+        .contains("ABORTED", "(no disk). Missing: b, c.", "To retry, call meet with after=1.")
+        .doesNotContain("Go on");
   }
 
   @Test
@@ -269,7 +271,8 @@ class AgentToolsTest {
   @Test
   void theFirstCallAtASyncPointHasToNameTheOthers() {
     assertThat(client.ask("meet", Map.of("sync_point", "draft", "agent", "a")))
-        .isEqualTo("Nothing was done: draft is new. Name the other agents in `with`.");
+        .isEqualTo(
+            "Nothing was done: the sync point draft does not exist yet. Call meet again and list the other agents in `with`.");
   }
 
   @ParameterizedTest
@@ -284,8 +287,9 @@ class AgentToolsTest {
         client.ask(
             "meet", Map.of("sync_point", written, "agent", "a", "with", "b", "wait_seconds", 0));
 
-    assertThat(answer).contains("Still waiting for b in %s#1".formatted(name));
-    assertThat(answer.contains("\"%s\" is %s here".formatted(written, name)))
+    assertThat(answer).contains("Still waiting for b at %s#1".formatted(name));
+    assertThat(
+            answer.contains("\"%s\" is not a valid name, so %s was used".formatted(written, name)))
         .isEqualTo(!written.startsWith(name));
   }
 
@@ -323,7 +327,8 @@ class AgentToolsTest {
       JsonNode answer = meet("a");
 
       assertThat(answer.get("isError").asBoolean()).isTrue();
-      assertThat(TestClient.text(answer)).startsWith("Nothing was done: a is another agent, pid ");
+      assertThat(TestClient.text(answer))
+          .startsWith("Nothing was done: the name a is in use by another agent (pid ");
     }
     assertThat(client.synchronizer().admin().syncPointIds()).isEmpty();
   }
@@ -339,8 +344,7 @@ class AgentToolsTest {
 
   @Test
   void statusListsSyncPointsAndAgents() {
-    assertThat(client.ask("status", Map.of()))
-        .isEqualTo("There are no sync points and no agents yet.");
+    assertThat(client.ask("status", Map.of())).isEqualTo("There are no sync points or agents yet.");
     meet("a");
 
     assertThat(client.ask("status", Map.of()))
@@ -364,12 +368,15 @@ class AgentToolsTest {
         Map.of("sync_point", "build", "agent", "a", "without", "c", "reason", "it is optional");
     String answer = client.ask("propose", proposal);
 
-    assertThat(answer).startsWith("Proposed. ").endsWith(": sync-diag excuse 'build#1' c");
+    assertThat(answer)
+        .startsWith("Your proposal was recorded. ")
+        .endsWith(": sync-diag excuse 'build#1' c");
     assertThat(client.synchronizer().registry().getAgent("a").orElseThrow().proposal())
         .hasValue(new Proposal("build", Optional.empty(), 1, "c", "it is optional"));
     assertThat(build().missing()).containsExactly("b", "c");
     meet("c");
-    assertThat(client.ask("propose", proposal)).contains("build#1 waits for b, not for c");
+    assertThat(client.ask("propose", proposal))
+        .contains("build#1 is not waiting for c. Missing: b.");
   }
 
   @Test

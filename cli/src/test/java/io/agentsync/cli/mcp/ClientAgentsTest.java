@@ -50,7 +50,8 @@ class ClientAgentsTest {
   void r01_twoConversationsCannotHaveOneName() {
     meet("api", "one", "1");
 
-    assertThat(meet("api", "two", "2")).startsWith("Nothing was done: api is another agent");
+    assertThat(meet("api", "two", "2"))
+        .startsWith("Nothing was done: the name api is in use by another agent");
   }
 
   @Test

@@ -209,7 +209,7 @@ class McpServerTest {
 
     assertThat(progress.get("method").asString()).isEqualTo("notifications/progress");
     assertThat(progress.get("params").get("progressToken").asString()).isEqualTo("t");
-    assertThat(progress.get("params").get("message").asString()).isEqualTo("Waiting for b in p#1");
+    assertThat(progress.get("params").get("message").asString()).isEqualTo("Waiting for b at p#1");
   }
 
   @Test

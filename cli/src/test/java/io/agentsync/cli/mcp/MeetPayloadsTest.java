@@ -33,6 +33,6 @@ class MeetPayloadsTest {
   void nullMeansNoPayload_andTheAnswerSaysSo() {
     JsonNode result = meet("null");
 
-    assertThat(TestClient.text(result)).startsWith("payload is null, so no payload was sent.");
+    assertThat(TestClient.text(result)).startsWith("`payload` is null, so no payload was sent.");
   }
 }

@@ -91,7 +91,7 @@ class MeetTaskTest {
     for (JsonNode state : List.of(created, working)) {
       assertThat(state.get("status").asString()).isEqualTo("working");
       assertThat(state.get("statusMessage").asString())
-          .matches("Waiting for b in p#1, which times out in (30|29)m.*\\. End your turn.*");
+          .matches("Waiting for b at p#1, which times out in (30|29)m.*\\. End your turn.*");
       assertThat(state.get("createdAt")).isEqualTo(created.get("createdAt"));
       assertThat(state.get("lastUpdatedAt").asString()).endsWith("Z");
       assertThat(state.get("ttlMs").isNull()).isTrue();
@@ -101,7 +101,7 @@ class MeetTaskTest {
     JsonNode completed = get(id);
     assertThat(completed.get("status").asString()).isEqualTo("completed");
     assertThat(TestClient.text(completed.get("result")))
-        .contains("COMPLETED", "Go on. To meet here again: after=1.");
+        .contains("COMPLETED", "Go on. To meet here again, pass after=1.");
     assertThat(completed.get("result").get("structuredContent").get("after").asInt()).isEqualTo(1);
   }
 
@@ -115,7 +115,7 @@ class MeetTaskTest {
     assertThat(get(id).get("status").asString()).isEqualTo("working");
     String begunLongAgo = id.replaceFirst("#[0-9]+#600$", "#0#600");
     assertThat(TestClient.text(get(begunLongAgo).get("result")))
-        .startsWith("Still waiting for b in p#1")
+        .startsWith("Still waiting for b at p#1")
         .endsWith("Call meet again with after=0.");
   }
 
@@ -130,7 +130,7 @@ class MeetTaskTest {
       Thread.onSpinWait();
     }
 
-    assertThat(TestClient.text(get(id).get("result"))).contains("TIMED_OUT", "missing: b");
+    assertThat(TestClient.text(get(id).get("result"))).contains("TIMED_OUT", "Missing: b");
   }
 
   @Test
@@ -184,7 +184,9 @@ class MeetTaskTest {
     assertThat(get(id).get("status").asString()).isEqualTo("working");
     arrive("b", 0);
     arrive("b", 1);
-    assertThat(TestClient.text(get(id).get("result"))).startsWith("p#1 ").contains("COMPLETED");
+    assertThat(TestClient.text(get(id).get("result")))
+        .startsWith("Outcome of p#1: ")
+        .contains("COMPLETED");
     assertThat(client.synchronizer().getSyncStatus("p").arrived()).containsExactly("b");
   }
 

@@ -24,8 +24,8 @@ class ProposeToolTest {
           "2026-07-28",
           "io.modelcontextprotocol/clientCapabilities",
           Map.of("elicitation", Map.of()));
-  private static final String GO_ON =
-      "{\"action\":\"accept\",\"content\":{\"choice\":\"Go on without b\"}}";
+  private static final String CONTINUE =
+      "{\"action\":\"accept\",\"content\":{\"choice\":\"Continue without b\"}}";
 
   @TempDir Path directory;
   private TestClient client;
@@ -65,7 +65,7 @@ class ProposeToolTest {
 
   @Test
   void sp16_theChoiceExcusesTheAgent_inTheNameOfThePerson() {
-    assertThat(TestClient.text(answer(propose(), GO_ON))).startsWith("Your user has excused b");
+    assertThat(TestClient.text(answer(propose(), CONTINUE))).startsWith("Your user has excused b");
 
     assertThat(directory.resolve("syncpoints/p.jsonl"))
         .content()
@@ -80,7 +80,7 @@ class ProposeToolTest {
         "{\"action\":\"accept\",\"content\":{}}",
         "{\"action\":\"accept\",\"content\":{\"choice\":true}}",
         "{\"action\":\"accept\",\"content\":{\"choice\":\"Keep waiting\"}}",
-        "{\"action\":\"decline\",\"content\":{\"choice\":\"Go on without b\"}}",
+        "{\"action\":\"decline\",\"content\":{\"choice\":\"Continue without b\"}}",
         "{\"action\":\"cancel\"}",
       })
   void anyOtherAnswerExcusesNoAgent(String json) {
@@ -93,7 +93,7 @@ class ProposeToolTest {
     String key = propose();
     client.synchronizer().abortSync("p", "again");
     arrive(1);
-    answer(key, GO_ON);
+    answer(key, CONTINUE);
 
     assertThat(stillWaits()).isTrue();
   }
@@ -103,7 +103,7 @@ class ProposeToolTest {
     client.request("initialize", "{\"capabilities\":{\"elicitation\":{}}}");
     client.beginCall("propose", PROPOSAL);
     JsonNode question = client.next();
-    client.send("{\"id\":%s,\"result\":%s}".formatted(question.get("id"), GO_ON));
+    client.send("{\"id\":%s,\"result\":%s}".formatted(question.get("id"), CONTINUE));
 
     assertThat(question.get("method").asString()).isEqualTo("elicitation/create");
     assertThat(TestClient.text(client.next().get("result"))).startsWith("Your user has excused b");

@@ -124,7 +124,7 @@ class ClientSetupTest {
     assertThat(codex.remove().notes())
         .singleElement()
         .asString()
-        .contains("line 4: your hook hooks.Other[0].hooks[0] stays");
+        .contains("line 4: kept your hook hooks.Other[0].hooks[0] and the script");
     assertThat(files.script()).exists();
   }
 
@@ -155,7 +155,7 @@ class ClientSetupTest {
     assertThat(codex.remove().notes())
         .singleElement()
         .asString()
-        .contains("line 1: mcp_servers.agent-sync stays", "(env)");
+        .contains("line 1: kept mcp_servers.agent-sync", "(env)");
     assertThat(files.servers()).hasContent(text);
   }
 

@@ -35,7 +35,7 @@ class SetupPlanTest {
     plan.file(root.resolve("last")).write("new");
     Files.writeString(root.resolve("last"), "of a client");
 
-    assertThatThrownBy(plan::apply).hasMessageContaining("another program has just written");
+    assertThatThrownBy(plan::apply).hasMessageContaining("another program modified");
     assertThat(file).hasContent("old");
     assertThat(root.toFile().list()).containsOnly("file", "last");
   }
@@ -63,7 +63,7 @@ class SetupPlanTest {
   void aLinkToAMissingFileIsRefused() throws IOException {
     plan.file(Files.createSymbolicLink(root.resolve("link"), root.resolve("gone"))).write("new");
 
-    assertThatThrownBy(plan::apply).hasMessageContaining("a link to a missing file");
+    assertThatThrownBy(plan::apply).hasMessageContaining("a symbolic link to a missing file");
   }
 
   @ParameterizedTest
