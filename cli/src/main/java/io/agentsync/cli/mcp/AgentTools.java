@@ -145,7 +145,7 @@ final class AgentTools implements AutoCloseable {
                         .formatted(point.syncId(), point.generation()))
             .orElse(
                 "If that was you before /clear or a restart, retry this call: an idle conversation ends one minute after its window is closed. If the name is still in use,");
-    return "%s ask your user to end that conversation: run `codex resume %s`, press Esc and type /quit or /clear. The name is released one minute later, and you can then retry this call."
+    return "%s ask your user to end that conversation: run `codex resume %s`, press Esc and type /quit. The name is released one minute after /quit or /clear, and you can then retry this call."
         .formatted(state, ShellWord.of(conversation));
   }
 

@@ -176,13 +176,17 @@ public record MeetAnswer(
             .filter(time -> Duration.between(time, now).toSeconds() > 0)
             .map(time -> " " + TimeText.ago(time, now))
             .orElse("");
+    // Leave out a reason that only repeats the list of missing agents.
+    Optional<String> reason =
+        end.reason()
+            .filter(text -> !text.equals("still missing: " + SentenceParts.list(missing())));
     return "Outcome of %s: %s%s%s%s."
         .formatted(
             generation(point),
             end.outcome(),
             end.actor().map(name -> " by " + name).orElse(""),
             age,
-            end.reason().map(reason -> " (" + reason + ")").orElse(""));
+            reason.map(text -> " (" + text + ")").orElse(""));
   }
 
   private String missingAgents() {

@@ -130,7 +130,9 @@ class MeetTaskTest {
       Thread.onSpinWait();
     }
 
-    assertThat(TestClient.text(get(id).get("result"))).contains("TIMED_OUT", "Missing: b");
+    assertThat(TestClient.text(get(id).get("result")))
+        .contains("TIMED_OUT", "Missing: b")
+        .doesNotContain("(still missing");
   }
 
   @Test
