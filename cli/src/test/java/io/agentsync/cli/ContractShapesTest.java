@@ -31,18 +31,18 @@ import org.junit.jupiter.params.provider.MethodSource;
 class ContractShapesTest {
 
   static Stream<Row> shapes() {
-    return Contract.rows().stream().filter(row -> row.header().get(0).equals("shape"));
+    return Contract.rows().stream().filter(row -> row.header().get(0).equals("signature"));
   }
 
   static Stream<Row> words() {
-    return Contract.rows("Words").stream();
+    return Contract.rows("Enum constants").stream();
   }
 
   @ParameterizedTest
   @MethodSource("shapes")
   void everyShapeIsThere(Row row) throws ClassNotFoundException {
-    assertThat(row.code("shape")).isNotEmpty();
-    assertThat(shapesOf(type(row.section()))).containsAll(row.code("shape"));
+    assertThat(row.code("signature")).isNotEmpty();
+    assertThat(shapesOf(type(row.section()))).containsAll(row.code("signature"));
   }
 
   @ParameterizedTest

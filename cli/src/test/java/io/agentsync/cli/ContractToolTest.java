@@ -17,21 +17,21 @@ import org.junit.jupiter.api.Test;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.OptionSpec;
 
-/** The modes, options, formats and exit codes are those in the tables of the contract. */
+/** The contract's tables match the actual subcommands, options, output formats and exit codes. */
 class ContractToolTest {
 
-  private static final List<Row> MODES = Contract.rows("Modes");
+  private static final List<Row> SUBCOMMANDS = Contract.rows("Subcommands");
 
   @Test
-  void everyModeIsInTheTable() {
-    assertThat(MODES)
-        .extracting(row -> row.word("mode"))
+  void everySubcommandIsInTheTable() {
+    assertThat(SUBCOMMANDS)
+        .extracting(row -> row.word("subcommand"))
         .containsExactlyInAnyOrderElementsOf(Modes.all().keySet());
   }
 
   @Test
-  void everyOptionOfAModeIsInTheTable() {
-    assertThat(fromTable("options of its own"))
+  void everySubcommandOptionIsInTheTable() {
+    assertThat(fromTable("options"))
         .isEqualTo(
             fromModes(
                 mode ->
@@ -43,9 +43,9 @@ class ContractToolTest {
   }
 
   @Test
-  void everyOptionOfAModeIsExplained() {
+  void everySubcommandOptionIsExplained() {
     Set<String> explained = new TreeSet<>();
-    for (Row row : Contract.rows("Options of modes")) {
+    for (Row row : Contract.rows("Subcommand options")) {
       for (String call : row.code("option")) {
         String mode = call.substring(0, call.indexOf(' '));
         Stream.of(call.split("[ =\\[]", -1))
@@ -54,24 +54,24 @@ class ContractToolTest {
       }
     }
     Set<String> options = new TreeSet<>();
-    fromTable("options of its own")
+    fromTable("options")
         .forEach((mode, own) -> own.forEach(option -> options.add(mode + " " + option)));
     assertThat(explained).isEqualTo(options);
   }
 
   @Test
-  void everyFormIsInTheTable() {
-    assertThat(fromTable("forms"))
+  void everyFormatIsInTheTable() {
+    assertThat(fromTable("formats"))
         .isEqualTo(fromModes(mode -> Format.offeredBy(mode).stream().map(Format::toString)));
-    assertThat(Contract.rows("Forms").stream().flatMap(row -> row.code("form").stream()))
+    assertThat(Contract.rows("Output formats").stream().flatMap(row -> row.code("format").stream()))
         .containsExactlyInAnyOrder(
             "table", "plain", "json", "jsonl", "prometheus", "nagios", "html");
   }
 
   @Test
   void everySchemaIsThere() {
-    for (Row row : MODES) {
-      assertThat(row.code("schema")).hasSize(row.words("forms").contains("json") ? 1 : 0);
+    for (Row row : SUBCOMMANDS) {
+      assertThat(row.code("schema")).hasSize(row.words("formats").contains("json") ? 1 : 0);
       for (String schema : row.code("schema")) {
         assertThat(AnswerSchema.DIRECTORY.resolve(schema + ".schema.json")).exists();
       }
@@ -79,10 +79,8 @@ class ContractToolTest {
   }
 
   @Test
-  void everyOptionOfAllModesIsInTheTable() {
-    assertThat(
-            Contract.rows("Options of all modes").stream()
-                .flatMap(row -> row.code("option").stream()))
+  void everyGlobalOptionIsInTheTable() {
+    assertThat(Contract.rows("Global options").stream().flatMap(row -> row.code("option").stream()))
         .containsExactlyInAnyOrderElementsOf(
             Modes.tool().getCommandSpec().options().stream()
                 .flatMap(option -> Stream.of(option.names()))
@@ -122,10 +120,10 @@ class ContractToolTest {
   }
 
   private static Map<String, Set<String>> fromTable(String column) {
-    return MODES.stream()
+    return SUBCOMMANDS.stream()
         .collect(
             Collectors.toMap(
-                row -> row.word("mode"),
+                row -> row.word("subcommand"),
                 row -> new TreeSet<>(row.words(column)),
                 (one, other) -> one,
                 TreeMap::new));
