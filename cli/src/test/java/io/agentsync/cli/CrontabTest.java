@@ -22,13 +22,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * The crontab of the front page, run as cron does: by {@code /bin/sh}, with nothing in the
- * environment but what the crontab itself sets. What it prints is what is mailed.
+ * Runs the crontab of the monitoring page as cron would: with {@code /bin/sh}, and with only the
+ * variables that the crontab sets. Whatever a job prints would be sent as an email.
  */
 @Tag("slow")
 class CrontabTest {
 
-  private static final String INSTALLED = "/opt/agent-sync";
+  private static final String INSTALLED = "/home/agents/.local";
   private static final String SHARED = "/srv/agents/shared-state";
 
   @TempDir Path directory;
@@ -42,7 +42,13 @@ class CrontabTest {
         Checkout.javaIsFoundByItself(), "needs a Java where the launcher looks for one under cron");
     store = directory.resolve("store");
     installed = directory.resolve("installed");
-    Checkout.in(installed).putJarInPlace();
+    // This is the layout that scripts/install creates.
+    Path tool = installed.resolve("lib/sync-diag");
+    Path launcher = Files.createDirectories(tool.resolve("bin")).resolve("sync-diag");
+    Checkout.makeExecutable(Files.copy(Page.ROOT.resolve("scripts/sync-diag"), launcher));
+    Checkout.putJar(Files.createDirectories(tool.resolve("lib")).resolve("sync-diag.jar"));
+    Path bin = Files.createDirectories(installed.resolve("bin"));
+    Files.createSymbolicLink(bin.resolve("sync-diag"), launcher);
   }
 
   @Test
@@ -79,7 +85,7 @@ class CrontabTest {
 
   /** Runs each line of the crontab once, and returns what cron would mail. */
   private List<String> mails() throws IOException, InterruptedException {
-    List<String> crontab = Page.of("README.md").blocks("crontab").get(0).lines();
+    List<String> crontab = Page.of("docs/monitoring.md").blocks("crontab").get(0).lines();
     List<String> environment =
         new ArrayList<>(List.of("env", "-i", "HOME=" + directory, "LOGNAME=agents", "LANG=C"));
     crontab.stream()
