@@ -13,7 +13,7 @@
   <artifactId>agent-sync-sdk</artifactId>
 
   <name>agent-sync sdk</name>
-  <description>The library that agents use to meet at sync points.</description>
+  <description>Barriers across processes: the Java library with which agents wait for each other at named sync points.</description>
 
   <dependencies>
     <dependency>

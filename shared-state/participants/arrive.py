@@ -1,15 +1,15 @@
 #!/usr/bin/env python3
-"""Takes part in a sync point with Python's standard library alone.
+"""Arrives at a sync point using only Python's standard library.
 
-Appends an arrival to the journal, and waits for the record that says how it ended:
+Usage: arrive.py STORE SYNC_POINT AGENT AGENT,AGENT,... [SECONDS]
 
-    arrive.py STORE POINT AGENT AGENT,AGENT,… [SECONDS]
+Appends an arrival to the journal, waits for the generation's "ended" record, and prints it.
 
-Exits with 0 if the generation succeeded, 1 if it failed or did not end in time (then the arrival
-is withdrawn), 2 after wrong usage. Prints the ended record.
+Exits with 0 if the generation succeeded, 1 if it failed or did not end in time (in which case the
+arrival is withdrawn), and 2 on a usage error.
 
-At least one participant has to use agent-sync itself (the library, or sync-diag sync or wait): it
-judges deadlines and writes the ended record.
+At least one process must use agent-sync itself (the library, sync-diag sync or sync-diag wait),
+because this script does not enforce deadlines or write the "ended" record.
 """
 
 import json
@@ -26,19 +26,19 @@ from pathlib import Path
 NAME = re.compile(r"[A-Za-z0-9_][A-Za-z0-9._:/@+-]{0,127}\Z")
 LONGEST = 256 * 1024
 
-# Windows reserves these names, and does not know a dot at the end.
+# Windows reserves these names, and does not allow a trailing dot.
 RESERVED = re.compile(r"(con|prn|aux|nul|com[0-9]|lpt[0-9])(\.|\Z)|.*\.\Z", re.IGNORECASE)
 
 
 def file_name(name):
-    """The name of a file for the name of a sync point: readable, and apart on every file system."""
+    """Returns a sync point's file name, which is readable and unique on every file system."""
     capitals = sum(1 << i for i, c in enumerate(name) if c.isupper())
     plain = name.replace("/", ",").replace(":", ";")
     return f"{plain}~{capitals:x}" if capitals or RESERVED.match(plain) else plain
 
 
 def is_valid(record):
-    """Whether a record has the fields that this script reads; all readers ignore one without."""
+    """Checks that a record has the fields this script reads. Readers ignore invalid records."""
     if not isinstance(record, dict):
         return False
     if record.get("kind") == "journal":
@@ -49,7 +49,7 @@ def is_valid(record):
 
 
 def boot():
-    """The id of the machine's boot; empty if unknown, or if a container has one of its own."""
+    """Returns the boot ID, or an empty string if it is unknown or a container overrides it."""
     if sys.platform == "darwin":
         command = ["/usr/sbin/sysctl", "-n", "kern.bootsessionuuid"]
         return subprocess.run(command, capture_output=True, text=True).stdout.strip()
@@ -60,7 +60,7 @@ def boot():
 
 
 def clock():
-    """The domain of time.monotonic_ns(), by which all processes of a machine judge deadlines."""
+    """Identifies the clock behind time.monotonic_ns(), which processes use for deadlines."""
     domain = {"boot": boot()}
     namespace = Path("/proc/self/ns/time")
     if namespace.is_symlink():
@@ -69,7 +69,7 @@ def clock():
 
 
 class Journal:
-    """The journal of one sync point: appends whole lines, reads whole ones."""
+    """The journal of one sync point. Appends and reads complete lines only."""
 
     def __init__(self, store, point):
         name = file_name(point)
@@ -77,21 +77,21 @@ class Journal:
         self.tombstone = Path(store) / "tombstones" / "syncpoints" / f"{name}.json"
 
     def append(self, record):
-        """Appends with one write, so that the line stays whole while other processes write."""
+        """Appends with a single write, so that concurrent writers cannot split the line."""
         text = json.dumps(record, separators=(",", ":")).encode()
         if len(text) > LONGEST:
-            sys.exit("arrive.py: a record of more than 256 KiB: name fewer agents")
+            sys.exit("arrive.py: The record is larger than 256 KiB. List fewer agents.")
         line = b"\n" + text + b"\n"
         self.path.parent.mkdir(parents=True, exist_ok=True)
         descriptor = os.open(self.path, os.O_WRONLY | os.O_APPEND | os.O_CREAT, 0o600)
         try:
             if os.write(descriptor, line) < len(line):
-                sys.exit(f"arrive.py: cannot write to {self.path}: the disk is full")
+                sys.exit(f"arrive.py: Cannot write to {self.path}: the disk is full.")
         finally:
             os.close(descriptor)
 
     def records(self):
-        """The valid records; text after the last line feed is not judged yet."""
+        """Returns the valid records. Text after the last line feed may be incomplete."""
         if not self.path.exists():
             return []
         found = []
@@ -100,7 +100,7 @@ class Journal:
                 try:
                     record = json.loads(line.decode("utf-8"))
                 except ValueError:
-                    continue  # All readers ignore it.
+                    continue  # All readers ignore damaged lines.
                 if is_valid(record):
                     found.append(record)
         return found
@@ -112,7 +112,7 @@ class Journal:
 
 
 class Participant:
-    """One agent's part in one generation."""
+    """One agent's participation in one generation."""
 
     def __init__(self, journal, agent, agents, seconds):
         self.journal, self.agent, self.seconds = journal, agent, seconds
@@ -121,7 +121,7 @@ class Participant:
         self.clock = clock()
 
     def arrive(self):
-        """Arrives in the generation that is open, or opens the next one."""
+        """Joins the open generation, or opens the next one."""
         records = self.journal.records()
         if not records:
             self.journal.append(self.journal.head())
@@ -161,7 +161,7 @@ class Participant:
         )
 
     def meet(self):
-        """The ended record of the generation in which the arrival stood; None if time ran out."""
+        """Arrives and returns the generation's "ended" record, or None on a timeout."""
         deadline = time.monotonic() + self.seconds + 2
         self.arrive()
         while time.monotonic() < deadline:
@@ -169,7 +169,7 @@ class Participant:
             if ended is not None and self.agent in ended["arrived"]:
                 return ended
             if ended is not None:
-                self.arrive()  # It ended before the arrival stood: the next one, then.
+                self.arrive()  # The generation ended without this arrival, so join the next one.
             time.sleep(0.1)
         self.withdraw()
         return None
@@ -197,17 +197,20 @@ def main(arguments):
     store, point, agent, agents = arguments[:4]
     seconds = arguments[4] if len(arguments) == 5 else "30"
     if not os.path.isabs(store) and not os.path.isdir(store):
-        return refuse(f"not a directory: {store!r}")
+        return refuse(f"The store {store!r} is not a directory. Give an absolute path.")
     for name in [point, agent, *agents.split(",")]:
         if not NAME.match(name):
-            return refuse(f"not a name: {name!r}")
+            return refuse(
+                f"Invalid name {name!r}. Use up to 128 letters, digits and . _ - : / @ +,"
+                " starting with a letter, digit or _."
+            )
     try:
         seconds = float(seconds)
     except ValueError:
         seconds = 0
     if not 0.001 <= seconds < 1e9:
-        return refuse(f"not a number of seconds: {arguments[4]!r}")
-    os.umask(0o077)  # Only the user of a store may use its files.
+        return refuse(f"Invalid timeout {arguments[4]!r}. Give a positive number of seconds.")
+    os.umask(0o077)  # Only the store's owner may access its files.
     signal.signal(signal.SIGTERM, signal.default_int_handler)
     participant = Participant(Journal(store, point), agent, agents.split(","), seconds)
     try:
@@ -216,7 +219,7 @@ def main(arguments):
         participant.withdraw()
         return 130
     if ended is None:
-        print(f"arrive.py: {point} did not end within {seconds:g} s", file=sys.stderr)
+        print(f"arrive.py: {point} did not end within {seconds:g}s.", file=sys.stderr)
         return 1
     print(json.dumps(ended))
     return 0 if ended["outcome"] in ("COMPLETED", "FORCED") else 1

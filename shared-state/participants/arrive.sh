@@ -1,22 +1,24 @@
 #!/usr/bin/env bash
 #
-# Takes part in a sync point with nothing but a shell: appends an arrival to the journal, and waits
-# for the record that says how it ended.
+# Arrives at a sync point using only a shell and standard tools.
 #
-#   arrive.sh STORE POINT AGENT AGENT,AGENT,… [SECONDS]
+# Usage: arrive.sh STORE SYNC_POINT AGENT AGENT,AGENT,... [SECONDS]
 #
-# Exits with 0 if the generation succeeded, 1 if it failed or did not end in time (then the arrival
-# is withdrawn), 2 after wrong usage. Prints the ended record.
+# Appends an arrival to the journal, waits for the generation's "ended" record, and prints it.
+# Names must be lowercase and cannot contain / or :.
 #
-# At least one participant has to use agent-sync itself (the library, or sync-diag sync or wait): it
-# judges deadlines and writes the ended record. Names are lower case, without / and :.
+# Exits with 0 if the generation succeeded, 1 if it failed or did not end in time (in which case the
+# arrival is withdrawn), and 2 on a usage error.
+#
+# At least one process must use agent-sync itself (the library, sync-diag sync or sync-diag wait),
+# because this script does not enforce deadlines or write the "ended" record.
 
 set -euo pipefail
-export LC_ALL=C # [a-z] has no capitals, and journals are bytes.
-umask 077       # Only the user of a store may use its files.
+export LC_ALL=C # Makes [a-z] match only lowercase letters, and treats journals as bytes.
+umask 077       # Only the store's owner may access its files.
 
 if (($# < 4)); then
-  sed -n '3,13s/^# \{0,1\}//p' "$0" >&2
+  sed -n '3,14s/^# \{0,1\}//p' "$0" >&2
   exit 2
 fi
 store=$1 point=$2 agent=$3 agents=$4 seconds=${5:-30}
@@ -27,35 +29,37 @@ refuse() {
 }
 
 name='[a-z0-9_][a-z0-9._@+-]{0,127}'
-[[ $store == /* || -d $store ]] || refuse "not a directory: $store"
-[[ $point =~ ^$name$ ]] || refuse "not a name: $point"
-[[ $agent =~ ^$name$ ]] || refuse "not a name: $agent"
-[[ $agents =~ ^$name(,$name)*$ ]] || refuse "not a list of names, with commas alone between them: $agents"
-[[ $seconds =~ ^[1-9][0-9]{0,7}$ ]] || refuse "not a whole number of seconds: $seconds"
+rule='Use up to 128 lowercase letters, digits and . _ - @ +, starting with a letter, digit or _.'
+[[ $store == /* || -d $store ]] || refuse "The store '$store' is not a directory. Give an absolute path."
+[[ $point =~ ^$name$ ]] || refuse "Invalid name '$point'. $rule"
+[[ $agent =~ ^$name$ ]] || refuse "Invalid name '$agent'. $rule"
+[[ $agents =~ ^$name(,$name)*$ ]] || refuse "Invalid list of agents '$agents'. Separate lowercase names with commas only."
+[[ $seconds =~ ^[1-9][0-9]{0,7}$ ]] || refuse "Invalid timeout '$seconds'. Give a positive whole number of seconds."
 
 agents=$(tr , '\n' <<<"$agents,$agent" | sort -u | paste -s -d , -)
 file=$point
-# Windows reserves these names, and does not know a dot at the end.
+# Windows reserves these names, and does not allow a trailing dot.
 [[ ! $point =~ ^(con|prn|aux|nul|com[0-9]|lpt[0-9])(\.|$)|\.$ ]] || file=$point~0
 journal=$store/syncpoints/$file.jsonl
 deadline=$((SECONDS + seconds))
 op=
 
-# Appends a record with one write, so that it stays whole while others write. The shell itself would
-# write a long one in pieces.
+# Appends a record with a single write, so that concurrent writers cannot split it. This needs dd,
+# because the shell would write a long record in pieces.
 append() {
-  ((${#1} <= 262144)) || refuse "a record of more than 256 KiB: name fewer agents"
+  ((${#1} <= 262144)) || refuse "The record is larger than 256 KiB. List fewer agents."
   if ! printf '\n%s\n' "$1" | dd obs=262146 2>/dev/null >>"$journal"; then
-    echo "arrive.sh: cannot write to $journal" >&2
+    echo "arrive.sh: Cannot write to $journal." >&2
     exit 1
   fi
 }
 
-# The fields that say when a record is written.
+# Prints the timestamp fields of a record.
 now() { printf '"at":"%s"%s' "$(date -u +%Y-%m-%dT%H:%M:%S.000Z)" "$(clock)"; }
 
-# The monotonic clock of the machine, by which all processes judge deadlines. Bash cannot read it:
-# nothing without Perl, nor in a container with a boot id of its own, where it cannot be compared.
+# Prints the fields for the machine's monotonic clock, which processes use for deadlines. Prints
+# nothing if Perl is missing (bash cannot read that clock), or if a container overrides the boot ID
+# (other processes could not compare the value).
 clock() {
   local file=/proc/sys/kernel/random/boot_id mono timens
   [[ -r $file ]] && ! grep -q " $file " /proc/mounts || return 0
@@ -67,13 +71,14 @@ clock() {
 
 new_op() { od -An -N16 -tx1 /dev/urandom | tr -d ' \n'; }
 
-# The beginning of a record, up to a field. It ends before any payload, which may have such fields.
+# Matches the start of a record up to one of its own fields. It stops before any payload, which
+# might have fields with the same names.
 own='^ *\{[^{]*'
 
-# Gives the number in field $1 of the lines on stdin.
+# Prints the numeric field $1 of each record on stdin.
 number() { sed -nE "s/$own\"$1\" *: *([0-9]+).*/\1/p"; }
 
-# The records of kind $1, of generation $2 or of any.
+# Prints the records of kind $1, limited to generation $2 if that is given.
 of_kind() {
   grep -aE "$own\"kind\" *: *\"($1)\"" "$journal" | grep -aE "$own${2:+\"generation\" *: *$2[^0-9]}" || true
 }
@@ -94,7 +99,7 @@ begin_journal() {
   fi
 }
 
-# Arrives in the generation that is open, or opens the next one.
+# Joins the open generation, or opens the next one.
 arrive() {
   [[ -s $journal ]] || begin_journal
   op=$(new_op)
@@ -122,10 +127,10 @@ while ((SECONDS <= deadline + 2)); do
       [[ $ended =~ \"outcome\"\ *:\ *\"(COMPLETED|FORCED)\" ]]
       exit
     fi
-    arrive # It ended before the arrival stood: the next one, then.
+    arrive # The generation ended without this arrival, so join the next one.
   fi
   sleep 0.2
 done
 withdraw
-echo "arrive.sh: $point did not end within $seconds s" >&2
+echo "arrive.sh: $point did not end within ${seconds}s." >&2
 exit 1

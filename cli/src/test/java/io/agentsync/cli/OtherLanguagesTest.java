@@ -124,7 +124,7 @@ class OtherLanguagesTest {
       String point, String agent, String agents, String seconds) throws Exception {
     Assumptions.assumeTrue(canRun("bash") && canRun("python3"), "needs bash and python3");
     for (String script : List.of("arrive.sh", "arrive.py")) {
-      assertEnded(run(script, store.toString(), point, agent, agents, seconds), 2, "not a");
+      assertEnded(run(script, store.toString(), point, agent, agents, seconds), 2, ": Invalid ");
       assertEnded(run(script, "file:/srv/a", "build", "a", "b"), 2, "not a directory");
     }
     assertThat(store).isEmptyDirectory();

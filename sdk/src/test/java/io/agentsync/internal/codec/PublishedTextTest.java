@@ -13,15 +13,15 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The description of the format names every kind and every field of the schemas. */
+/** The format specification lists every record kind and every field of the schemas. */
 class PublishedTextTest {
 
   private static final Path FORMAT = Path.of("..", "shared-state");
-  private static final Set<String> SAID_BEFORE_THE_TABLE =
+  private static final Set<String> COMMON_FIELDS =
       Set.of("kind", "op", "generation", "at", "boot", "timens", "mono");
 
   @ParameterizedTest
-  @CsvSource({"syncpoint-record, Journals", "agent-record, Agents' journals"})
+  @CsvSource({"syncpoint-record, Record kinds", "agent-record, Agent journals"})
   void theTableNamesEveryKindAndField(String schema, String section) throws Exception {
     Map<?, ?> definitions = (Map<?, ?>) read(schema).get("$defs");
     List<String> rows = rows(section);
@@ -60,7 +60,7 @@ class PublishedTextTest {
         fields.addAll(fields((Map<?, ?>) definitions.get(name((Map<?, ?>) part)), definitions));
       }
     }
-    fields.removeAll(SAID_BEFORE_THE_TABLE);
+    fields.removeAll(COMMON_FIELDS);
     return fields;
   }
 
@@ -72,11 +72,13 @@ class PublishedTextTest {
     return ((String) reference.get("$ref")).replace("#/$defs/", "");
   }
 
+  /** Returns the rows of the first table after a heading. */
   private static List<String> rows(String section) throws IOException {
-    String text = Files.readString(FORMAT.resolve("README.md"));
-    String from = text.substring(text.indexOf("\n## " + section + "\n"));
-    int next = from.indexOf("\n## ", 4);
-    return from.substring(0, next).lines().filter(line -> line.startsWith("| `")).toList();
+    return Files.readAllLines(FORMAT.resolve("README.md")).stream()
+        .dropWhile(line -> !line.matches("#+ " + section))
+        .dropWhile(line -> !line.startsWith("| `"))
+        .takeWhile(line -> line.startsWith("| `"))
+        .toList();
   }
 
   private static Map<?, ?> read(String schema) throws IOException, DamagedRecordException {
