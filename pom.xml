@@ -11,7 +11,7 @@
   <packaging>pom</packaging>
 
   <name>agent-sync</name>
-  <description>Sync points for agents that work side by side: SDK, contract test kit, diagnosis tool and examples.</description>
+  <description>Barriers across processes, with built-in diagnosis: the SDK, the sync-diag tool, storage engines, a test kit and examples.</description>
   <url>https://github.com/agent-sync/agent-sync</url>
   <licenses>
     <license>
@@ -46,7 +46,7 @@
   <properties>
     <maven.compiler.release>17</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
-    <!-- A fixed time in every archive, so that the same sources give the same bytes. -->
+    <!-- A fixed timestamp in every archive makes the build reproducible. -->
     <project.build.outputTimestamp>2025-01-01T00:00:00Z</project.build.outputTimestamp>
 
     <!-- -DskipChecks skips the linters, the formatter and Javadoc. Tests still run. -->
@@ -56,11 +56,11 @@
     <mdep.analyze.skip>${skipChecks}</mdep.analyze.skip>
     <spotless.check.skip>${skipChecks}</spotless.check.skip>
 
-    <!-- Two test classes run side by side, each in its own JVM: many of them wait for other processes. -->
+    <!-- Two test classes run in parallel, each in its own JVM, because many tests mostly wait for other processes. -->
     <forkCount>2</forkCount>
-    <!-- For the person at the keyboard: -DargLine=... adds JVM flags to the tests' JVM. -->
+    <!-- Pass -DargLine=... on the command line to add flags to the test JVM. -->
     <argLine></argLine>
-    <!-- How hard the concurrency tests try: "short" fits every build, "full" is profile torture. -->
+    <!-- The length of the concurrency tests: "short" for every build, "full" in the torture profile. -->
     <agentsync.torture>short</agentsync.torture>
     <!-- Keeps the build's log readable; each test class's output is in target/surefire-reports. -->
     <maven.test.redirectTestOutputToFile>true</maven.test.redirectTestOutputToFile>
@@ -75,11 +75,11 @@
     <jspecify.version>1.0.0</jspecify.version>
     <junit.version>5.14.4</junit.version>
     <langchain4j.version>1.24.0</langchain4j.version>
-    <!-- ZooKeeper asks for an older one, which has known holes. -->
+    <!-- ZooKeeper depends on an older version that has known vulnerabilities. -->
     <netty.version>4.1.140.Final</netty.version>
     <picocli.version>4.7.7</picocli.version>
     <slf4j.version>2.0.18</slf4j.version>
-    <!-- The starter is compiled with the oldest Spring Boot that it supports, and tested with both. -->
+    <!-- The starter is compiled with the oldest Spring Boot that it supports, and tested with versions 3 and 4. -->
     <spring-boot.version>3.2.12</spring-boot.version>
     <spring-boot-4.version>4.2.0</spring-boot-4.version>
     <postgresql.version>42.7.15</postgresql.version>
@@ -90,7 +90,7 @@
     <google-java-format.version>1.28.0</google-java-format.version>
     <nullaway.version>0.14.3</nullaway.version>
 
-    <!-- Error Prone's warnings are fatal too, by -Werror. -->
+    <!-- -Werror makes Error Prone's warnings fatal too. -->
     <errorprone>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode</errorprone>
     <errorprone.main>${errorprone} -Xep:NullAway:ERROR -XepOpt:NullAway:AnnotatedPackages=io.agentsync</errorprone.main>
     <!-- Tests pass null on purpose. -->
@@ -162,7 +162,7 @@
         <artifactId>curator-client</artifactId>
         <version>${curator.version}</version>
         <exclusions>
-          <!-- It has its own copy within. -->
+          <!-- Curator includes its own shaded copy of Guava. -->
           <exclusion>
             <groupId>com.google.guava</groupId>
             <artifactId>*</artifactId>
@@ -194,12 +194,12 @@
             <groupId>ch.qos.logback</groupId>
             <artifactId>*</artifactId>
           </exclusion>
-          <!-- Native code of a TLS library; the JDK's own does it, too. -->
+          <!-- A native TLS library. The JDK's TLS implementation is used instead. -->
           <exclusion>
             <groupId>io.netty</groupId>
             <artifactId>netty-tcnative-boringssl-static</artifactId>
           </exclusion>
-          <!-- What only a server needs of a quorum of two, and annotations. -->
+          <!-- Libraries that only a ZooKeeper server needs, and annotations. -->
           <exclusion>
             <groupId>commons-io</groupId>
             <artifactId>commons-io</artifactId>
@@ -279,7 +279,7 @@
           <configuration>
             <showWarnings>true</showWarnings>
             <parameters>true</parameters>
-            <!-- Error Prone is a javac plugin, which is found on this path as processors are. -->
+            <!-- Error Prone is a javac plugin, and javac finds plugins on the processor path. -->
             <annotationProcessorPaths>
               <path>
                 <groupId>com.google.errorprone</groupId>
@@ -300,10 +300,10 @@
                 <compilerArgs>
                   <arg>-Xlint:all,-processing,-serial,-try</arg>
                   <arg>-Werror</arg>
-                  <!-- Both are what Error Prone asks of javac. -->
+                  <!-- Error Prone requires these two javac options. -->
                   <arg>-XDcompilePolicy=simple</arg>
                   <arg>--should-stop=ifError=FLOW</arg>
-                  <!-- Otherwise Java links each concatenation at run time, which slows the start. -->
+                  <!-- Otherwise Java links each concatenation at run time, which slows down startup. -->
                   <arg>-XDstringConcat=inline</arg>
                   <arg>${errorprone.main}</arg>
                 </compilerArgs>
@@ -331,12 +331,12 @@
           <artifactId>maven-surefire-plugin</artifactId>
           <version>3.6.1</version>
           <configuration>
-            <!-- Most tests are over before the JVM's second compiler would pay off. -->
+            <!-- Most tests finish before the C2 compiler would pay off. -->
             <argLine>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Djava.awt.headless=true ${argLine}</argLine>
             <trimStackTrace>false</trimStackTrace>
             <useModulePath>false</useModulePath>
             <environmentVariables>
-              <!-- So that no test lets sync-diag save its classes in the background. -->
+              <!-- Prevents sync-diag from creating a class archive in the background during tests. -->
               <XDG_CACHE_HOME>/dev/null</XDG_CACHE_HOME>
             </environmentVariables>
             <systemPropertyVariables>
@@ -399,7 +399,7 @@
             </additionalJOptions>
             <show>protected</show>
             <excludePackageNames>io.agentsync.internal.*</excludePackageNames>
-            <!-- A build must not depend on what a web site answers. -->
+            <!-- The build must not depend on external websites. -->
             <detectJavaApiLink>false</detectJavaApiLink>
             <detectLinks>false</detectLinks>
             <detectOfflineLinks>false</detectOfflineLinks>
@@ -456,7 +456,7 @@
               <configuration>
                 <failOnWarning>true</failOnWarning>
                 <ignoredUsedUndeclaredDependencies>
-                  <!-- Come with an aggregator, or with a library that has their types in its API. -->
+                  <!-- These come with an aggregator, or with a library that exposes their types in its API. -->
                   <dependency>com.fasterxml.jackson.core:jackson-annotations</dependency>
                   <dependency>com.tngtech.archunit:*</dependency>
                   <dependency>net.bytebuddy:byte-buddy</dependency>
@@ -465,16 +465,16 @@
                   <dependency>tools.jackson.core:jackson-core</dependency>
                 </ignoredUsedUndeclaredDependencies>
                 <ignoredNonTestScopedDependencies>
-                  <!-- Comes with the JSON library, and is named by tests only. -->
+                  <!-- Comes with Jackson, and only tests refer to it directly. -->
                   <dependency>com.fasterxml.jackson.core:jackson-annotations</dependency>
                 </ignoredNonTestScopedDependencies>
                 <ignoredUnusedDeclaredDependencies>
-                  <!-- Only for the compiler. -->
+                  <!-- Needed only by the compiler. -->
                   <dependency>org.checkerframework:checker-qual</dependency>
                   <!-- Aggregators have no classes of their own. -->
                   <dependency>com.tngtech.archunit:archunit-junit5</dependency>
                   <dependency>org.junit.jupiter:junit-jupiter</dependency>
-                  <!-- Found by the sdk, by zookeeper, by jline-terminal and by slf4j-api at run time. -->
+                  <!-- Loaded at run time by the SDK, ZooKeeper, jline-terminal and slf4j-api. -->
                   <dependency>io.agentsync:agent-sync-postgresql</dependency>
                   <dependency>io.agentsync:agent-sync-zookeeper</dependency>
                   <dependency>io.netty:*</dependency>
@@ -529,7 +529,7 @@
         <artifactId>maven-dependency-plugin</artifactId>
       </plugin>
       <plugin>
-        <!-- Published modules do without this parent. -->
+        <!-- The published modules do not refer to this parent, so it is not deployed. -->
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-deploy-plugin</artifactId>
         <inherited>false</inherited>
@@ -557,7 +557,7 @@
       </properties>
     </profile>
     <profile>
-      <!-- The formatter for Java 17 does not run on Java 25, nor this one on Java 17. -->
+      <!-- No single version of the formatter runs on both Java 17 and Java 25. -->
       <id>format-on-java-25</id>
       <activation>
         <jdk>[25,)</jdk>
@@ -567,14 +567,14 @@
       </properties>
     </profile>
     <profile>
-      <!-- Adds what Maven Central requires. Checks nothing else: scripts/check has done that. -->
+      <!-- Adds what Maven Central requires. It runs no other checks, because scripts/check covers them. -->
       <id>release</id>
       <properties>
         <skipChecks>true</skipChecks>
         <maven.test.skip>true</maven.test.skip>
         <errorprone.main>-g</errorprone.main>
         <maven.javadoc.skip>false</maven.javadoc.skip>
-        <!-- A version that is not published yet must not get into local repositories. -->
+        <!-- An unpublished release version must not end up in local repositories. -->
         <maven.install.skip>true</maven.install.skip>
       </properties>
       <build>
@@ -661,7 +661,7 @@
             <artifactId>maven-javadoc-plugin</artifactId>
           </plugin>
           <plugin>
-            <!-- Last, since it signs what the others have attached. -->
+            <!-- Must come last, because it signs the artifacts that the other plugins attach. -->
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-gpg-plugin</artifactId>
             <version>3.2.8</version>
@@ -681,7 +681,7 @@
       <id>torture</id>
       <properties>
         <agentsync.torture>full</agentsync.torture>
-        <!-- Here the second compiler pays off. -->
+        <!-- These tests run long enough for the C2 compiler to pay off. -->
         <argLine>-XX:TieredStopAtLevel=4</argLine>
       </properties>
     </profile>

@@ -16,12 +16,12 @@
   <description>Compares agent-sync with other barriers. Run it with scripts/bench.</description>
 
   <properties>
-    <!-- Run in the repository, not fetched. -->
+    <!-- The benchmark runs from a checkout and is not published. -->
     <maven.deploy.skip>true</maven.deploy.skip>
   </properties>
 
   <dependencies>
-    <!-- At run time it comes from the revision that is measured. -->
+    <!-- At run time, the SDK comes from the revision that is being measured. -->
     <dependency>
       <groupId>io.agentsync</groupId>
       <artifactId>agent-sync-sdk</artifactId>
@@ -74,7 +74,7 @@
         <artifactId>maven-dependency-plugin</artifactId>
         <executions>
           <execution>
-            <!-- Each measured process is a java of its own, with this directory on its class path. -->
+            <!-- Each measured process is a separate JVM, with this directory on its class path. -->
             <id>class-path</id>
             <phase>package</phase>
             <goals>

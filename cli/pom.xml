@@ -13,7 +13,7 @@
   <artifactId>agent-sync-cli</artifactId>
 
   <name>agent-sync cli</name>
-  <description>sync-diag: looks into a shared state and says what is wrong with it.</description>
+  <description>sync-diag, the command-line tool that joins, inspects, diagnoses and repairs sync points.</description>
 
   <dependencies>
     <dependency>
@@ -96,7 +96,7 @@
         <artifactId>maven-surefire-plugin</artifactId>
         <executions>
           <execution>
-            <!-- What looks into the packaged jars. -->
+            <!-- The tests that need the packaged jars. -->
             <id>packaged</id>
             <phase>verify</phase>
             <goals>
@@ -125,15 +125,15 @@
                 </path>
               </annotationProcessorPaths>
               <compilerArgs combine.children="append">
-                <!-- Where the generated files lie, so that two tools in one jar could not clash. -->
+                <!-- Gives the generated files their own directory, so that two tools in one jar cannot clash. -->
                 <arg>-Aproject=${project.groupId}/${project.artifactId}</arg>
               </compilerArgs>
             </configuration>
           </execution>
         </executions>
       </plugin>
-      <!-- Java refuses to archive the classes of picocli, which are compiled for Java 5. So the
-           runnable jar has them compiled anew, which makes sync-diag start faster. -->
+      <!-- Java cannot put picocli's classes in a class archive, because they are compiled for Java 5.
+           The runnable jar contains recompiled classes, so that sync-diag starts faster. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-dependency-plugin</artifactId>
@@ -194,7 +194,7 @@
             <configuration>
               <finalName>sync-diag</finalName>
               <artifactSet>
-                <!-- They are in the jars beside it. -->
+                <!-- These go into the separate engine jars. -->
                 <excludes>
                   <exclude>io.agentsync:agent-sync-postgresql</exclude>
                   <exclude>io.agentsync:agent-sync-zookeeper</exclude>
@@ -209,7 +209,7 @@
               </extraJars>
               <shadedArtifactAttached>true</shadedArtifactAttached>
               <shadedClassifierName>runnable</shadedClassifierName>
-              <!-- The plain jar stays the artifact that others depend on, with its true dependencies. -->
+              <!-- The plain jar stays the artifact that other modules depend on, with its real dependencies. -->
               <createDependencyReducedPom>false</createDependencyReducedPom>
               <filters>
                 <filter>
@@ -220,7 +220,7 @@
                     <exclude>META-INF/*.RSA</exclude>
                     <exclude>META-INF/*.SF</exclude>
                     <exclude>**/module-info.class</exclude>
-                    <!-- Each jar has one; this jar's is written below. -->
+                    <!-- Every jar has a manifest. The manifest of the merged jar is written below. -->
                     <exclude>META-INF/MANIFEST.MF</exclude>
                   </excludes>
                 </filter>
@@ -230,7 +230,7 @@
                     <exclude>picocli/**</exclude>
                   </excludes>
                 </filter>
-                <!-- The same text again; the jars not named here keep theirs. -->
+                <!-- Drop duplicates of the same license text. Jars that are not listed here keep their license. -->
                 <filter>
                   <artifact>com.fasterxml.jackson.core:jackson-annotations</artifact>
                   <excludes>
@@ -244,7 +244,7 @@
                   </excludes>
                 </filter>
                 <filter>
-                  <!-- Its text differs, and is added below under another name. -->
+                  <!-- This license text differs, so it is added below under another name. -->
                   <artifact>tools.jackson.dataformat:jackson-dataformat-toml</artifact>
                   <excludes>
                     <exclude>META-INF/LICENSE</exclude>
@@ -263,25 +263,25 @@
                   <resource>META-INF/Jackson-TOML-LICENSE</resource>
                   <file>${project.basedir}/licenses/Jackson-TOML-LICENSE</file>
                 </transformer>
-                <!-- Its jars come without it. -->
+                <!-- JLine's jars do not include its license. -->
                 <transformer implementation="org.apache.maven.plugins.shade.resource.IncludeResourceTransformer">
                   <resource>META-INF/JLine-LICENSE</resource>
                   <file>${project.basedir}/licenses/JLine-LICENSE</file>
                 </transformer>
-                <!-- The notices differ, and the licence asks to pass each on. -->
+                <!-- The notices differ, and the license requires each one to be passed on. -->
                 <transformer implementation="org.apache.maven.plugins.shade.resource.AppendingTransformer">
                   <resource>META-INF/NOTICE</resource>
                 </transformer>
                 <transformer implementation="org.apache.maven.plugins.shade.resource.ManifestResourceTransformer">
                   <mainClass>io.agentsync.cli.Main</mainClass>
                   <manifestEntries>
-                    <!-- For stores of its kind: docs/internals/decisions.md -->
+                    <!-- Each engine jar is needed only for its kind of store. See docs/internals/decisions.md. -->
                     <Class-Path>sync-diag-postgresql.jar sync-diag-zookeeper.jar</Class-Path>
                     <Implementation-Title>sync-diag</Implementation-Title>
                     <Implementation-Version>${project.version}</Implementation-Version>
-                    <!-- The terminal library loads native code, of which Java 24 and later warn. -->
+                    <!-- The terminal library loads native code, which Java 24 and later warn about. -->
                     <Enable-Native-Access>ALL-UNNAMED</Enable-Native-Access>
-                    <!-- Jackson has classes for newer Javas. -->
+                    <!-- Jackson includes classes for newer Java versions. -->
                     <Multi-Release>true</Multi-Release>
                   </manifestEntries>
                 </transformer>
@@ -355,21 +355,21 @@
                     <exclude>META-INF/*.SF</exclude>
                     <exclude>**/module-info.class</exclude>
                     <exclude>META-INF/MANIFEST.MF</exclude>
-                    <!-- An index of one jar is untrue of the merged one. -->
+                    <!-- The index of a single jar is wrong for the merged jar. -->
                     <exclude>META-INF/INDEX.LIST</exclude>
                     <exclude>META-INF/native-image/**</exclude>
-                    <!-- For a tool of others that is not here. -->
+                    <!-- An integration with BlockHound, which is not included. -->
                     <exclude>META-INF/services/reactor.blockhound.*</exclude>
                   </excludes>
                 </filter>
-                <!-- Whatever is asked for, the module's own classes are taken. -->
+                <!-- The plugin always includes this module's own classes unless they are filtered out. -->
                 <filter>
                   <artifact>io.agentsync:agent-sync-cli</artifact>
                   <excludes>
                     <exclude>**</exclude>
                   </excludes>
                 </filter>
-                <!-- The same text again; it is the licence of the jars without one, too. -->
+                <!-- Drop duplicates of the same license text, which also covers the jars that have none. -->
                 <filter>
                   <artifact>org.apache.curator:curator-framework</artifact>
                   <excludes>
@@ -382,7 +382,7 @@
                 <transformer implementation="org.apache.maven.plugins.shade.resource.AppendingTransformer">
                   <resource>META-INF/NOTICE</resource>
                 </transformer>
-                <!-- Their jars come without them. -->
+                <!-- These libraries do not include their licenses in their jars. -->
                 <transformer implementation="org.apache.maven.plugins.shade.resource.IncludeResourceTransformer">
                   <resource>META-INF/Netty-LICENSES</resource>
                   <file>${project.basedir}/licenses/Netty-LICENSES</file>
@@ -395,7 +395,7 @@
                   <resource>META-INF/ZooKeeper-NOTICE</resource>
                   <file>${project.basedir}/licenses/ZooKeeper-NOTICE</file>
                 </transformer>
-                <!-- What the jars of Curator come with, each by its own parent. -->
+                <!-- Each Curator jar has its own version of these files, so they are concatenated. -->
                 <transformer implementation="org.apache.maven.plugins.shade.resource.AppendingTransformer">
                   <resource>META-INF/DEPENDENCIES</resource>
                 </transformer>

@@ -13,10 +13,10 @@
   <artifactId>agent-sync-examples</artifactId>
 
   <name>agent-sync examples</name>
-  <description>Small programs that show the SDK at work.</description>
+  <description>Small example programs that use the SDK.</description>
 
   <properties>
-    <!-- Examples are read in the repository, not fetched. -->
+    <!-- The examples are meant to be read in the repository and are not published. -->
     <maven.deploy.skip>true</maven.deploy.skip>
   </properties>
 

@@ -41,7 +41,7 @@
       <artifactId>slf4j-api</artifactId>
     </dependency>
 
-    <!-- Optional, since the application brings its own version of all these. -->
+    <!-- Optional, because the application provides its own versions of these libraries. -->
     <dependency>
       <groupId>io.micrometer</groupId>
       <artifactId>micrometer-core</artifactId>
@@ -73,7 +73,7 @@
       <optional>true</optional>
     </dependency>
     <dependency>
-      <!-- The health indicators of Spring Boot 4, without the rest of it. -->
+      <!-- Only the health indicator API of Spring Boot 4. -->
       <groupId>org.springframework.boot</groupId>
       <artifactId>spring-boot-health</artifactId>
       <version>${spring-boot-4.version}</version>
@@ -143,7 +143,7 @@
             </configuration>
           </execution>
           <execution>
-            <!-- The same tests with Spring Boot 4 and the libraries that it brings. -->
+            <!-- Runs the same tests with Spring Boot 4 and the library versions that it manages. -->
             <id>boot-4</id>
             <goals>
               <goal>test</goal>

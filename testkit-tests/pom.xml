@@ -10,7 +10,7 @@
     <version>0.1.0-SNAPSHOT</version>
   </parent>
 
-  <!-- A module of its own: Maven tests a module before it builds those that depend on it. -->
+  <!-- A separate module, because Maven tests the SDK before it builds the test kit, which depends on the SDK. -->
   <artifactId>agent-sync-testkit-tests</artifactId>
 
   <name>agent-sync testkit tests</name>

@@ -20,7 +20,7 @@
       <groupId>io.agentsync</groupId>
       <artifactId>agent-sync-sdk</artifactId>
     </dependency>
-    <!-- Named here, so that users of the library get this version too, and not ZooKeeper's. -->
+    <!-- Declared here so that users of this library also get this version instead of ZooKeeper's. -->
     <dependency>
       <groupId>io.netty</groupId>
       <artifactId>netty-handler</artifactId>
@@ -88,7 +88,7 @@
             <id>default-compile</id>
             <configuration>
               <compilerArgs combine.children="append">
-                <!-- ZooKeeper's classes carry annotations of a tool that is not on the class path. -->
+                <!-- ZooKeeper's classes carry annotations from a tool that is not on the class path. -->
                 <arg>-Xlint:-classfile</arg>
               </compilerArgs>
             </configuration>

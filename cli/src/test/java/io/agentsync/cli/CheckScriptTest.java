@@ -42,7 +42,7 @@ class CheckScriptTest {
     assertThat(check(0, "-Dtest=a b"))
         .isEqualTo(
             """
-            Left out without --all: slow tests, packages, clients, release, speed
+            Skipping slow tests, packages, clients, release and speed (--all runs them)
             Checking modules
               Java 17.0.15 in /opt/jdk
               sdk
@@ -89,13 +89,14 @@ class CheckScriptTest {
 
     assertThat(check(1, "--all"))
         .contains(failure)
-        .endsWith("\nFAILED at modules, and stopped there: 7 passed, 0 failed, 2 skipped\n");
+        .endsWith(
+            "\nFAILED at modules; no further steps were run: 7 passed, 0 failed, 2 skipped\n");
   }
 
   @Test
   void laterStepsSayWhatTheyLeaveOut_keepTheirExitCode_andCountNoTestTwice() throws Exception {
     replay("bin/mvn", PASSING, 0);
-    replay("scripts/check-packages", "check-packages: skipped, since there is no npm\n", 0);
+    replay("scripts/check-packages", "check-packages: skipped because npm is not installed\n", 0);
     replay(
         "scripts/check-clients",
         """
@@ -106,8 +107,10 @@ class CheckScriptTest {
     replay("scripts/release", "release: no section\n", 3);
 
     assertThat(check(3, "--all"))
-        .contains("Checking packages\n  skipped, since there is no npm\n", "release: no section")
-        .endsWith("\nFAILED at release, and stopped there: 9 passed, 0 failed, 0 skipped\n");
+        .contains(
+            "Checking packages\n  skipped because npm is not installed\n", "release: no section")
+        .endsWith(
+            "\nFAILED at release; no further steps were run: 9 passed, 0 failed, 0 skipped\n");
 
     replay("scripts/release", "", 0);
     replay("bin/java", "the cost\n", 0);
@@ -118,9 +121,10 @@ class CheckScriptTest {
   void aStrictCheckFailsIfAStepLeavesSomethingOut() throws Exception {
     replay("bin/mvn", PASSING, 0);
     replay("scripts/check-packages", "", 0);
-    replay("scripts/check-clients", "check-clients: left out codex, which npm cannot install\n", 0);
+    replay(
+        "scripts/check-clients", "check-clients: skipped codex, which npm could not install\n", 0);
 
-    assertThat(check(1, "--all", "--strict")).contains("left out codex", "FAILED at clients");
+    assertThat(check(1, "--all", "--strict")).contains("skipped codex", "FAILED at clients");
   }
 
   @Test

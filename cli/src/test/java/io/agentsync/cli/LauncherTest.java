@@ -94,7 +94,7 @@ class LauncherTest {
     Process user = start();
     String said = said(user);
     assertThat(user.waitFor()).isEqualTo(126);
-    assertThat(said).endsWith("cli/target/sync-diag.jar, and it could not be built\n");
+    assertThat(said).endsWith("cli/target/sync-diag.jar does not exist and could not be built.\n");
   }
 
   @Test

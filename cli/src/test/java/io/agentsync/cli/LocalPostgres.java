@@ -19,8 +19,8 @@ final class LocalPostgres {
             .start();
     try {
       String said = server.inputReader().readLine();
-      assumeFalse(said.contains("no initdb"), said);
-      assertThat(said).contains("server answers");
+      assumeFalse(said.contains("Cannot find initdb"), said);
+      assertThat(said).contains("is listening");
       test.at(said.substring(said.indexOf("postgresql://")));
     } finally {
       server.destroy();

@@ -6,7 +6,7 @@ import java.util.Set;
 import java.util.stream.LongStream;
 
 /**
- * A barrier: each agent does its part, and continues when all have finished.
+ * A barrier: each agent does its share of the work, then waits until all agents have finished.
  *
  * <p>{@code BarrierPattern [STORE]}
  */
@@ -14,7 +14,7 @@ public final class BarrierPattern {
 
   private BarrierPattern() {}
 
-  /** Lets three agents work and meet. */
+  /** Runs three agents that do some work and then meet. */
   public static void main(String[] args) throws Exception {
     try (AgentSynchronizer sync = AgentSynchronizer.open(ExampleStore.of(args))) {
       Crew.run(
@@ -22,9 +22,9 @@ public final class BarrierPattern {
           Set.of("agent1", "agent2", "agent3"),
           agent -> {
             long part = LongStream.rangeClosed(1, 1_000_000).sum();
-            agent.doing("has counted to " + part);
+            agent.doing("reporting a sum of " + part);
             SyncResult result = agent.meet("work_complete");
-            System.out.println("finished with %s".formatted(result.arrived()));
+            System.out.println("all agents have finished: %s".formatted(result.arrived()));
           });
     }
   }

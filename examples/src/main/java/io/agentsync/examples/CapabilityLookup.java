@@ -9,8 +9,8 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * Agents find each other by capability instead of by name. They wait for each other first, so that
- * all are registered when they look.
+ * Agents find each other by capability instead of by name. They meet once at the start, so that
+ * every agent is registered before any of them queries the registry.
  *
  * <p>{@code CapabilityLookup [STORE]}
  */
@@ -47,15 +47,16 @@ public final class CapabilityLookup {
           new TreeSet<>(synchronizer.registry().getAgentsWithSyncCapability("review"));
       if (reviewers.contains(getName())) {
         SyncResult review = syncWithAgents("review", reviewers).get();
-        System.out.println("%s reviewed with %s".formatted(getName(), review.arrived()));
+        System.out.println(
+            "%s finished the review; reviewers: %s".formatted(getName(), review.arrived()));
       }
-      // An agent that has finished is deregistered, so all wait until each has looked.
+      // An agent that has finished is deregistered, so wait until all have queried the registry.
       syncWithAgents("finished", ALL).get();
       return Map.of("reviewers", reviewers);
     }
   }
 
-  /** Executes three agents. Two of them review together. */
+  /** Runs three agents, two of which have the "review" capability. */
   public static void main(String[] args) throws Exception {
     try (AgentSynchronizer synchronizer = AgentSynchronizer.open(ExampleStore.of(args))) {
       Crew.execute(

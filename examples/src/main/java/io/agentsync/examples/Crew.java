@@ -13,17 +13,17 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 
-/** Runs several agents in threads. In processes of their own, they would behave the same. */
+/** Runs several agents, one per thread. They would behave the same way in separate processes. */
 final class Crew {
 
   private Crew() {}
 
-  /** What an agent does. */
+  /** The work that each agent does. */
   interface Work {
     void run(Agent agent) throws Exception;
   }
 
-  /** Lets agents that meet each other work at the same time, and returns when all have finished. */
+  /** Runs the named agents concurrently as one team, and returns when all have finished. */
   static void run(AgentSynchronizer sync, Set<String> names, Work work)
       throws InterruptedException, ExecutionException {
     together(names.stream().map(name -> task(sync, name, names, work)).toList());
@@ -39,7 +39,7 @@ final class Crew {
     };
   }
 
-  /** Executes all agents at the same time, and returns their results in order. */
+  /** Executes the agents concurrently, and returns their results in order. */
   static List<Map<String, Object>> execute(List<? extends SynchronizedAgent> agents)
       throws InterruptedException, ExecutionException {
     return together(

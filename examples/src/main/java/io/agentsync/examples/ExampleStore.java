@@ -1,6 +1,6 @@
 package io.agentsync.examples;
 
-/** The store of an example: its first argument, or the directory shared-state. */
+/** Chooses an example's store: the first argument, or {@code shared-state} by default. */
 final class ExampleStore {
 
   private ExampleStore() {}

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Phases: all agents go through the same phases, and begin each one together.
+ * Phases: no agent starts the next phase until every agent has finished the current one.
  *
  * <p>{@code PhasesPattern [STORE]}
  */
@@ -13,7 +13,7 @@ public final class PhasesPattern {
 
   private PhasesPattern() {}
 
-  /** Lets three agents print each phase that they begin. */
+  /** Runs three agents, each of which prints a line when it starts a phase. */
   public static void main(String[] args) throws Exception {
     try (AgentSynchronizer sync = AgentSynchronizer.open(ExampleStore.of(args))) {
       Crew.run(
@@ -25,7 +25,7 @@ public final class PhasesPattern {
               agent.meet("phase:" + phase);
             }
           });
-      System.out.println("all phases are over");
+      System.out.println("all phases are complete");
     }
   }
 }

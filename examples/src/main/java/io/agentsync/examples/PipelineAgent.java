@@ -12,8 +12,8 @@ import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One agent of a pipeline, in a process of its own. Collectors pass numbers to processors, which
- * pass squares to the storage. The data travels as payloads of the sync points between the phases.
+ * One agent of a five-process pipeline that passes its data as payloads. Two collectors send
+ * numbers to two processors, which send the sums of their squares to the storage agent.
  *
  * <p>{@code PipelineAgent STORE collector1|collector2|processor1|processor2|storage}
  */
@@ -83,10 +83,11 @@ public final class PipelineAgent extends SynchronizedAgent {
     SyncOptions options = SyncOptions.builder().timeout(TIMEOUT).payload(payload).build();
     SyncResult result = syncWithAgents(point, agents, options).get();
     System.out.println(
-        "%s: %s %s, with %s".formatted(getName(), point, result.outcome(), result.arrived()));
+        "%s: %s %s; arrived: %s".formatted(getName(), point, result.outcome(), result.arrived()));
     if (!result.success()) {
       throw new IllegalStateException(
-          "%s ended as %s without %s".formatted(point, result.outcome(), result.missing()));
+          "Sync point %s ended with %s; missing: %s"
+              .formatted(point, result.outcome(), result.missing()));
     }
     return result;
   }
@@ -101,10 +102,10 @@ public final class PipelineAgent extends SynchronizedAgent {
         : LongStream.empty();
   }
 
-  /** Executes one agent. It fails if a phase fails. */
+  /** Runs one agent, which fails if any of its phases fails. */
   public static void main(String[] args) throws Exception {
     if (args.length != 2) {
-      System.err.println("usage: PipelineAgent STORE AGENT");
+      System.err.println("Usage: PipelineAgent STORE AGENT");
       System.exit(2);
     }
     try (AgentSynchronizer synchronizer = AgentSynchronizer.open(args[0])) {

@@ -8,9 +8,9 @@ import java.time.Duration;
 import java.util.stream.LongStream;
 
 /**
- * One agent in a process of its own: it works, then waits for the others.
+ * One agent in its own process, which does some work and then waits for the other agents.
  *
- * <p>{@code QuickStartAgent STORE AGENT SYNC-POINT AGENT,AGENT,… [TIMEOUT-SECONDS]}
+ * <p>{@code QuickStartAgent STORE AGENT SYNC-POINT AGENT,AGENT,... [TIMEOUT-SECONDS]}
  */
 public final class QuickStartAgent {
 
@@ -20,17 +20,17 @@ public final class QuickStartAgent {
   public static void main(String[] args) throws Exception {
     if (args.length < 4) {
       System.err.println(
-          "usage: QuickStartAgent STORE AGENT SYNC-POINT AGENT,AGENT,… [TIMEOUT-SECONDS]");
+          "Usage: QuickStartAgent STORE AGENT SYNC-POINT AGENT,AGENT,... [TIMEOUT-SECONDS]");
       System.exit(2);
     }
     Duration timeout = Duration.ofSeconds(args.length > 4 ? Long.parseLong(args[4]) : 60);
     try (AgentSynchronizer sync = AgentSynchronizer.open(args[0]);
         Agent agent = sync.agent(args[1]).role("counter").with(args[3].split(",", -1)).join()) {
-      say(agent, "works: counted %d primes".formatted(primesBelow(200_000)));
-      say(agent, "has finished, and waits at " + args[2]);
+      say(agent, "counted %d primes".formatted(primesBelow(200_000)));
+      say(agent, "is waiting at " + args[2]);
       SyncResult result = agent.at(args[2]).within(timeout).meet();
       String all = String.join(", ", result.arrived());
-      say(agent, "continues: %s met in generation %d".formatted(all, result.generation()));
+      say(agent, "is continuing: %s met in generation %d".formatted(all, result.generation()));
     } catch (SyncFailedException e) {
       System.err.println(e.getMessage());
       System.exit(1);

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A tour of the registry: registers agents, updates, finds, counts and removes them.
+ * A tour of the registry: registering, updating, finding, counting and removing agents.
  *
  * <p>{@code RegistryTour [STORE]}
  */
@@ -24,7 +24,7 @@ public final class RegistryTour {
       registry.registerAgent("crawler", "fetches pages", List.of("fetch", "report"));
       registry.registerAgent("indexer", "builds the index", List.of("index", "report"));
       registry.registerAgent(
-          "archivist", "keeps what is old", List.of("store"), Map.of("disk", "/srv/archive"));
+          "archivist", "archives old pages", List.of("store"), Map.of("disk", "/srv/archive"));
 
       registry.updateAgentStatus("crawler", AgentStatus.ACTIVE, "fetching example.org");
       registry.updateAgentStatus("archivist", AgentStatus.INACTIVE);
@@ -39,7 +39,7 @@ public final class RegistryTour {
             agent.liveness(),
             agent.lastAction().map(action -> ", " + action).orElse(""));
       }
-      System.out.println("at work: " + registry.getActiveAgents());
+      System.out.println("active: " + registry.getActiveAgents());
       System.out.println("can report: " + registry.getAgentsWithSyncCapability("report"));
 
       RegistryStats stats = registry.getRegistryStats();
@@ -48,11 +48,11 @@ public final class RegistryTour {
           stats.total(), stats.byStatus().get(AgentStatus.INACTIVE));
 
       int stale = registry.cleanupStaleAgents(Duration.ofHours(24));
-      System.out.println("removed after a day without heartbeat: " + stale);
+      System.out.println("removed after a day without a heartbeat: " + stale);
       for (String agent : List.of("crawler", "indexer", "archivist")) {
         registry.deregisterAgent(agent);
       }
-      System.out.println("left: " + registry.agents().size());
+      System.out.println("still registered: " + registry.agents().size());
     }
   }
 }

@@ -11,10 +11,11 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * An agent that may crash. When it is started again within the same run, it repeats its steps from
- * the beginning. Steps that were completed before return at once, until it has caught up.
+ * An agent that recovers from a crash by replaying its steps. When it restarts within the same run,
+ * it starts again from the first step. Steps that have already completed return immediately, so it
+ * soon catches up with the other agents.
  *
- * <p>{@code ReplayingAgent STORE RUN AGENT AGENT,AGENT,… [STEPS-BEFORE-THE-CRASH]}
+ * <p>{@code ReplayingAgent STORE RUN AGENT AGENT,AGENT,... [STEPS-BEFORE-CRASH]}
  */
 public final class ReplayingAgent extends SynchronizedAgent {
 
@@ -43,8 +44,7 @@ public final class ReplayingAgent extends SynchronizedAgent {
       SyncResult result = syncWithAgents("step", required, Duration.ofMinutes(1)).get();
       System.out.println(
           "%s: step %d %s%s"
-              .formatted(
-                  getName(), step, result.outcome(), result.late() ? ", completed before" : ""));
+              .formatted(getName(), step, result.outcome(), result.late() ? " (replayed)" : ""));
       generations.put("step" + step, result.generation());
       if (step == crashAfter) {
         // Like kill -9: the arrival is not withdrawn, and the agent is not deregistered.
@@ -54,11 +54,11 @@ public final class ReplayingAgent extends SynchronizedAgent {
     return generations;
   }
 
-  /** Executes one agent, which completes three steps or crashes before. */
+  /** Runs one agent, which completes three steps unless it is told to crash earlier. */
   public static void main(String[] args) throws Exception {
     if (args.length < 4) {
       System.err.println(
-          "usage: ReplayingAgent STORE RUN AGENT AGENT,AGENT,… [STEPS-BEFORE-THE-CRASH]");
+          "Usage: ReplayingAgent STORE RUN AGENT AGENT,AGENT,... [STEPS-BEFORE-CRASH]");
       System.exit(2);
     }
     Set<String> required = new TreeSet<>(Arrays.asList(args[3].split(",", -1)));

@@ -10,8 +10,8 @@ import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 
 /**
- * Reacts to each outcome of a sync point. It tries again with a longer timeout if an agent was
- * missing, and fails at once if another attempt would not help.
+ * An agent that retries with a longer timeout when another agent is missing. It handles every
+ * outcome, and fails immediately if a retry would not help.
  *
  * <p>{@code RetryingAgent [STORE]}
  */
@@ -50,7 +50,7 @@ public final class RetryingAgent extends SynchronizedAgent {
       }
       firstFailure.countDown();
     }
-    throw new IllegalStateException("no agent arrived in %d attempts".formatted(ATTEMPTS));
+    throw new IllegalStateException("The handover failed after %d attempts.".formatted(ATTEMPTS));
   }
 
   /** The other agent, which starts after the first attempt has failed. */
@@ -75,7 +75,7 @@ public final class RetryingAgent extends SynchronizedAgent {
     }
   }
 
-  /** Executes two agents, of which one is late. */
+  /** Runs two agents, one of which is late. */
   public static void main(String[] args) throws Exception {
     CountDownLatch firstFailure = new CountDownLatch(1);
     try (AgentSynchronizer synchronizer = AgentSynchronizer.open(ExampleStore.of(args))) {

@@ -4,8 +4,8 @@ import io.agentsync.AgentSynchronizer;
 import java.util.Set;
 
 /**
- * A subset: two writers wait for each other while the readers go on. At the end, all agents wait
- * for each other.
+ * A subset: two writers wait for each other while the readers continue. At the end, all four agents
+ * meet.
  *
  * <p>{@code SubsetPattern [STORE]}
  */
@@ -13,7 +13,7 @@ public final class SubsetPattern {
 
   private SubsetPattern() {}
 
-  /** Lets four agents print the sync points that they have passed. */
+  /** Runs four agents, each of which prints the sync points that it passes. */
   public static void main(String[] args) throws Exception {
     try (AgentSynchronizer sync = AgentSynchronizer.open(ExampleStore.of(args))) {
       Crew.run(

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Registered agents in processes of their own, some of which are killed. */
+/** Registered agents in separate processes, some of which are killed. */
 class AgentProcessesTest {
 
   @TempDir private Path directory;
@@ -53,7 +53,7 @@ class AgentProcessesTest {
   @Test
   void twoProcessesCompleteASyncPoint_andDeregister() throws Exception {
     Program a = agent("a");
-    AgentInfo waiting = awaitAgent("a", "waits", agent -> agent.waitingAt().isPresent());
+    AgentInfo waiting = awaitAgent("a", "is waiting", agent -> agent.waitingAt().isPresent());
     assertThat(waiting.waitingAt()).contains("p");
     assertThat(waiting.status()).isEqualTo(AgentStatus.ACTIVE);
     assertThat(waiting.liveness()).isEqualTo(Liveness.ALIVE);
@@ -68,21 +68,21 @@ class AgentProcessesTest {
   @Test
   void r02_aKilledAgentIsDead_andRemovedAsStale() throws Exception {
     Program a = agent("a");
-    awaitAgent("a", "waits", agent -> agent.waitingAt().isPresent());
+    awaitAgent("a", "is waiting", agent -> agent.waitingAt().isPresent());
     a.kill();
 
     AgentInfo dead = awaitAgent("a", "is dead", agent -> agent.liveness() == Liveness.DEAD);
     assertThat(dead.status()).isEqualTo(AgentStatus.ACTIVE);
     assertThat(registry.getActiveAgents()).isEmpty();
     Programs.awaitThat(
-        "a is taken away", () -> registry.cleanupStaleAgents(Duration.ofMillis(1)) == 1);
+        "a is removed", () -> registry.cleanupStaleAgents(Duration.ofMillis(1)) == 1);
     assertThat(registry.getAgent("a")).isEmpty();
   }
 
   @Test
   void r01_anAgentIdBelongsToOneLivingProcess() throws Exception {
     Program first = agent("a");
-    awaitAgent("a", "waits", agent -> agent.waitingAt().isPresent());
+    awaitAgent("a", "is waiting", agent -> agent.waitingAt().isPresent());
 
     assertThat(agent("a").ended(1)).contains("a", "pid " + first.process().pid());
     assertThat(registry.getAgent("a").orElseThrow().status()).isEqualTo(AgentStatus.ACTIVE);

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Every example does what it says, so that none of them rots. */
+/** Runs every example and checks its output. */
 class ExamplesTest {
 
   @TempDir private Path directory;
@@ -35,21 +35,21 @@ class ExamplesTest {
   void registryTour() throws Exception {
     assertThat(run(RegistryTour.class))
         .containsExactly(
-            "archivist (keeps what is old): INACTIVE, ALIVE",
+            "archivist (archives old pages): INACTIVE, ALIVE",
             "crawler (fetches pages): ACTIVE, ALIVE, fetching example.org",
             "indexer (builds the index): ACTIVE, ALIVE",
-            "at work: [crawler, indexer]",
+            "active: [crawler, indexer]",
             "can report: [crawler, indexer]",
             "3 agents, 1 of them inactive",
-            "removed after a day without heartbeat: 0",
-            "left: 0");
+            "removed after a day without a heartbeat: 0",
+            "still registered: 0");
   }
 
   @Test
   void barrierPattern() throws Exception {
     assertThat(run(BarrierPattern.class))
         .hasSize(3)
-        .containsOnly("finished with [agent1, agent2, agent3]");
+        .containsOnly("all agents have finished: [agent1, agent2, agent3]");
   }
 
   @Test
@@ -60,7 +60,7 @@ class ExamplesTest {
       assertThat(said.subList(3 * phase, 3 * phase + 3))
           .containsExactlyInAnyOrder(name + ": agent1", name + ": agent2", name + ": agent3");
     }
-    assertThat(said).hasSize(10).endsWith("all phases are over");
+    assertThat(said).hasSize(10).endsWith("all phases are complete");
   }
 
   @Test
@@ -78,14 +78,16 @@ class ExamplesTest {
   @Test
   void capabilityLookup() throws Exception {
     assertThat(run(CapabilityLookup.class))
-        .containsExactlyInAnyOrder("ann reviewed with [ann, cid]", "cid reviewed with [ann, cid]");
+        .containsExactlyInAnyOrder(
+            "ann finished the review; reviewers: [ann, cid]",
+            "cid finished the review; reviewers: [ann, cid]");
   }
 
   @Test
   void retryingAgent() throws Exception {
     assertThat(run(RetryingAgent.class))
-        .anyMatch(line -> line.contains("ended with TIMED_OUT: tardy"))
-        .filteredOn(line -> !line.contains(" WARN "))
+        .anyMatch(line -> isWarning(line) && line.contains("TIMED_OUT") && line.contains("tardy"))
+        .filteredOn(line -> !isWarning(line))
         .startsWith("attempt 1: TIMED_OUT, missing [tardy]")
         .last()
         .asString()
@@ -107,6 +109,10 @@ class ExamplesTest {
     assertThat(agents.get(4).said()).contains("storage: the sum of the squares is 338350\n");
   }
 
+  private static boolean isWarning(String line) {
+    return line.contains(" WARN ");
+  }
+
   private Programs.Program pipelineAgent(String name) throws Exception {
     return programs.start(PipelineAgent.class, store, name);
   }
@@ -120,14 +126,14 @@ class ExamplesTest {
 
     Programs.Program again = programs.start(ReplayingAgent.class, store, "run1", "b", "a,b");
     assertThat(again.ended(0).lines())
-        .filteredOn(line -> !line.contains("Unless this is a restart"))
+        .filteredOn(line -> !isWarning(line))
         .containsExactly(
-            "b: step 1 COMPLETED, completed before",
-            "b: step 2 COMPLETED, completed before",
+            "b: step 1 COMPLETED (replayed)",
+            "b: step 2 COMPLETED (replayed)",
             "b: step 3 COMPLETED");
-    // If the restart is slow, a is told why it waits.
+    // If the restart is slow, a logs why it is waiting.
     assertThat(steady.ended(0).lines())
-        .filteredOn(line -> !line.contains("still waiting at step"))
+        .filteredOn(line -> !isWarning(line))
         .containsExactly("a: step 1 COMPLETED", "a: step 2 COMPLETED", "a: step 3 COMPLETED");
   }
 }

@@ -12,7 +12,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 
-/** Examples that run in processes of their own, as users start them; closing kills what is left. */
+/** Starts examples in separate processes, as a user would. Closing kills any that are left. */
 final class Programs implements AutoCloseable {
 
   static final Duration MAX_WAIT = Duration.ofSeconds(60);
@@ -24,22 +24,22 @@ final class Programs implements AutoCloseable {
     this.directory = directory;
   }
 
-  /** One of them, and where its output goes. */
+  /** A started example and the file that receives its output. */
   record Program(Process process, Path output) {
 
-    /** What it has said so far, errors included. */
+    /** Returns the output so far, including standard error. */
     String said() throws IOException {
       return Files.readString(output);
     }
 
-    /** Waits until it has ended, and returns what it said. */
+    /** Waits for the process to exit with the expected code, and returns its output. */
     String ended(int expectedCode) throws IOException, InterruptedException {
       assertThat(process.waitFor(MAX_WAIT.toSeconds(), TimeUnit.SECONDS)).as(said()).isTrue();
       assertThat(process.exitValue()).as(said()).isEqualTo(expectedCode);
       return said();
     }
 
-    /** Ends it as {@code kill -9} does. */
+    /** Kills the process, like {@code kill -9}. */
     void kill() throws InterruptedException {
       process.destroyForcibly().waitFor();
     }
@@ -63,7 +63,7 @@ final class Programs implements AutoCloseable {
     return new Program(process, output);
   }
 
-  /** Looks until it is so, but not for ever. */
+  /** Polls until the condition holds, and fails after {@link #MAX_WAIT}. */
   static void awaitThat(String what, BooleanSupplier condition) {
     long end = System.nanoTime() + MAX_WAIT.toNanos();
     while (!condition.getAsBoolean()) {
