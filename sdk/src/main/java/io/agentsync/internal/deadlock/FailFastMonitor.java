@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * complete (SP-15). This takes two snapshots that are a second apart and show the same arrivals. An
  * arrival that was withdrawn never comes back, so all of them were there at one time.
  *
- * <p>Not safe for several threads.
+ * <p>This class is not thread-safe.
  */
 public final class FailFastMonitor {
 

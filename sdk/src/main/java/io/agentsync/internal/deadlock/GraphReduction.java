@@ -21,7 +21,7 @@ final class GraphReduction {
   enum Blocking {
     /** Only the agents that have declared it. */
     DECLARED,
-    /** Also the agents that wait at one sync point only: others use futures, and may go on. */
+    /** Also the agents that wait at one sync point only: others use futures, and may continue. */
     APPARENT,
     /** All agents that wait. */
     POSSIBLE;

@@ -16,7 +16,7 @@ import java.util.TreeSet;
 /**
  * Finds deadlocks and the agents that block others, among the sync points of one run or of no run.
  *
- * <p>Not safe for several threads.
+ * <p>This class is not thread-safe.
  */
 public final class WaitAnalysis {
 
@@ -86,7 +86,7 @@ public final class WaitAnalysis {
    * @param agents the agent, or the agents that wait for each other, sorted
    * @param blocked the other agents that cannot continue because of them, sorted
    * @param syncIds the sync points at which all of them wait, sorted
-   * @param syncId the sync point to look at first: there the agent is missing, or the cycle begins
+   * @param syncId the sync point to check first: there the agent is missing, or the cycle begins
    */
   public record WaitRoot(
       Kind kind, Set<String> agents, Set<String> blocked, Set<String> syncIds, String syncId) {
@@ -108,7 +108,7 @@ public final class WaitAnalysis {
     }
   }
 
-  /** Finds the agents that cannot go on until one agent arrives, or until a deadlock is broken. */
+  /** Finds the agents that are blocked until one agent arrives, or until a deadlock is broken. */
   private final class BlockedAgents {
 
     private final GraphReduction reduction;

@@ -19,6 +19,7 @@ import java.util.Set;
  */
 public final class WaitGraphSnapshot {
 
+  /** Keeps the reason that is stored with an abort short. */
   private static final int LONGEST_CHAIN = 8;
 
   private final Moment began;
@@ -54,7 +55,7 @@ public final class WaitGraphSnapshot {
   /**
    * A generation that can never complete.
    *
-   * @param arrivals the operation ids of its arrivals
+   * @param arrivals the operation IDs of its arrivals
    * @param evidence these, and the arrivals at all sync points on which it depends
    * @param reason the chain of waits in words
    */
@@ -66,12 +67,12 @@ public final class WaitGraphSnapshot {
     if (point < 0 || !graph.point(point).nonce().equals(nonce) || !reduction.stuck(point)) {
       return Optional.empty();
     }
-    String kind = deadlocks.contains(point) ? "deadlock: " : "waits for a deadlock: ";
+    String kind = deadlocks.contains(point) ? "deadlock: " : "blocked by a deadlock: ";
     String reason = kind + chain(point);
     return Optional.of(new StuckGeneration(graph.point(point).claims(), evidence(point), reason));
   }
 
-  /** Returns such as {@code a waits at p for b; b waits at q for a}. */
+  /** Returns text such as {@code a is waiting at p for b; b is waiting at q for a}. */
   private String chain(int first) {
     Map<Integer, String> waits = new LinkedHashMap<>();
     int point = first;
@@ -81,7 +82,7 @@ public final class WaitGraphSnapshot {
           graph.missing(point).stream().filter(reduction::neverArrives).findFirst().orElseThrow();
       waits.put(
           point,
-          "%s waits at %s for %s"
+          "%s is waiting at %s for %s"
               .formatted(graph.agent(agent), graph.point(point).syncId(), graph.agent(awaited)));
       agent = awaited;
       point = graph.waitsAt(awaited).get(0);

@@ -11,13 +11,13 @@ import java.util.Set;
 /**
  * A sync point where agents wait for others.
  *
- * @param syncId the id of the sync point
- * @param nonce the operation id that opened its open generation
+ * @param syncId the ID of the sync point
+ * @param nonce the operation ID that opened its open generation
  * @param waiting the agents that have arrived, sorted; never empty
  * @param blocked those of them that have declared that they are blocked while they wait, sorted
  * @param missing the agents that have not arrived, sorted; never empty
  * @param spare the number of missing agents that the sync point can do without
- * @param claims the operation ids of the arrivals
+ * @param claims the operation IDs of the arrivals
  */
 public record WaitingAgents(
     String syncId,

@@ -1,11 +1,13 @@
 /**
- * Finds deadlocks: which agents wait for which others across sync points, and which waits can never
- * end.
+ * Detects deadlocks by working out which agents are waiting for which others, across sync points.
  *
- * <p>{@link io.agentsync.internal.deadlock.WaitAnalysis} explains them to operators, {@link
- * io.agentsync.internal.deadlock.FailFastMonitor} ends them. Both build a {@code WaitGraph}, reduce
- * it, and look for strongly connected components in the rest. This package is pure, and each step
- * takes linear time.
+ * <p>{@link io.agentsync.internal.deadlock.WaitAnalysis} finds the root of each wait for the
+ * diagnosis, and {@link io.agentsync.internal.deadlock.FailFastMonitor} aborts deadlocked
+ * generations for callers that have asked to fail fast. Both build a {@code WaitGraph}, remove the
+ * waits that can still complete, and search the remainder for cycles (strongly connected
+ * components). Each step takes linear time.
+ *
+ * <p>This package is pure: it uses no clock, thread, file or randomness.
  */
 @NullMarked
 package io.agentsync.internal.deadlock;

@@ -31,19 +31,23 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * Finds out why one agent is missing at one sync point. {@link #ownCause} asks about the agent; the
- * past of the sync point may give a better answer.
+ * Determines why one agent is missing from one sync point. {@link RootCauses} calls it for the
+ * agent at the end of each chain of waits, and itself handles the causes that involve several
+ * agents, such as a deadlock.
  *
- * <p>A new cause of an absence is a value of {@link CauseKind} and a question in {@link #ownCause}.
- * The compiler then asks for all else that it needs, above all its words in {@link CauseText}.
- * {@link RootCauses} finds the causes that lie in no single agent, such as a deadlock.
+ * <p>{@link #ownCause} examines the agent with a series of rules, and the first rule that applies
+ * wins. {@link #reason} then checks whether there is a better explanation: a failed wait that held
+ * the agent up elsewhere, repeated failures, or a timeout that is too short.
+ *
+ * <p>To add a reason for an absence, add a {@link CauseKind} and a rule in {@link #ownCause}. The
+ * compiler then points to the switches that need a new case, including those in {@link CauseText}.
  */
 final class AbsentAgents {
 
   /** A generation that ended longer before a wait began belongs to another job. */
   private static final Duration SAME_JOB = Duration.ofMinutes(10);
 
-  /** The time that an agent may take to start, to call again, or to exit after a failed wait. */
+  /** The time that an agent may take to start, to retry, or to exit after a failed wait. */
   private static final Duration REACTION = Facts.STARTUP_GRACE;
 
   /** The causes that last until an agent is started, also when a wait for it has failed. */
@@ -61,9 +65,9 @@ final class AbsentAgents {
   record Absence(CauseFacts cause, Severity severity) {}
 
   /**
-   * Prepares the answers.
+   * Creates an instance for one set of facts.
    *
-   * @param points the open sync points, by id
+   * @param points the open sync points, by ID
    * @param horizon the time after which nothing counts
    */
   AbsentAgents(Map<String, Facts> points, Sightings sightings, Instant horizon) {
@@ -224,7 +228,8 @@ final class AbsentAgents {
   }
 
   /**
-   * Finds an agent that took part in the generation before, which the waiting agents have missed.
+   * Finds an agent that participated in the previous generation, which the waiting agents have
+   * missed.
    */
   private Optional<Absence> cameEarlier(String agent, Facts at) {
     return at.past()
@@ -242,7 +247,7 @@ final class AbsentAgents {
         .map(before -> endOfItsWait(agent, at.status().syncId(), before));
   }
 
-  /** Returns whether an agent had died before its wait ended, and so cannot have gone on. */
+  /** Returns whether an agent had died before its wait ended, and so cannot have continued. */
   private static boolean diedWaiting(String agent, Generation before, Facts at) {
     Instant heartbeatDue =
         before.end().orElseThrow().due().minus(AgentLiveness.HEARTBEAT.plusSeconds(2));
@@ -276,7 +281,7 @@ final class AbsentAgents {
                         .with(Fact.NAMES, absent)));
   }
 
-  /** Finds an agent that has waited in vain for the same team, under a similar id. */
+  /** Finds an agent whose wait for the same team failed under a similar ID. */
   private Optional<Absence> atOtherSpelling(String agent, Facts at) {
     SyncStatus here = at.status();
     return lastFailure(agent, at)
@@ -349,8 +354,8 @@ final class AbsentAgents {
   }
 
   /**
-   * Returns the cause for which an agent has waited in vain elsewhere during this wait, unless it
-   * has had most of the time to come since, or has lived on and ended for a reason of its own.
+   * Returns why the agent's wait at another sync point failed during this wait. That does not apply
+   * if the agent has since had most of the time to arrive, or later ended for an unrelated reason.
    */
   private Optional<Absence> heldUpElsewhere(String agent, CauseFacts own, Facts at) {
     boolean atWork = isAtWork(agent, at);
@@ -362,7 +367,7 @@ final class AbsentAgents {
             seen -> !seen.syncId().equals(at.status().syncId()) && waitedUntil(seen).isAfter(from))
         .filter(seen -> ended.filter(waitedUntil(seen).plus(REACTION)::isBefore).isEmpty())
         .flatMap(seen -> seen.generation().flatMap(Generation::end).flatMap(End::cause))
-        // That an agent of this wait was missing there is no news, unless they wait in a circle.
+        // That an agent of this wait was missing there explains nothing, except in a deadlock.
         .filter(
             cause ->
                 cause.kind() == CauseKind.DEADLOCK

@@ -15,77 +15,98 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Makes the sentences of a cause: what it is, what proves it, and what to do. Any fact may be
- * missing, as other programs may write causes.
+ * Puts a cause into words. This class holds the text of every {@link CauseKind}: the {@link
+ * #message} (what is wrong), the {@link #evidence} (how that is known) and the {@link #advice}
+ * (what to do next).
+ *
+ * <p>The message and the evidence are lowercase clauses without a period, because callers combine
+ * them with other text. The advice is a full sentence. A cause may name several agents, so verbs
+ * and pronouns have to agree with their number, but its facts describe only the first agent. Any
+ * fact may be missing, because other programs can write causes too.
  *
  * @param run the run of the waiting agents
- * @param now the present, or the end of a wait that is over: so its sentences never change
+ * @param now the current time, or the end of the wait if it is over, so that the text for a failed
+ *     wait never changes
+ * @param over whether the wait has ended
  */
 record CauseText(
     CauseFacts cause, Severity severity, Optional<String> run, Instant now, boolean over) {
 
+  /** The actor in records that agent-sync writes on its own, for example after a reboot. */
+  private static final String NO_OPERATOR = "agent-sync";
+
+  /** Returns what is wrong. It must not vary with time, as callers use it to detect repeats. */
   String message() {
     String agents = agents();
-    boolean one = cause.agents().size() == 1;
-    String has = agents + (one ? " has" : " have");
-    String was = agents + (one ? " was" : " were");
-    String is = over ? was : agents + (one ? " is" : " are");
+    String has = agents + agree(" has", " have");
+    String was = agents + agree(" was", " were");
+    String is = agents + " " + be();
     String action = say(" (%s)", Fact.ACTION);
     return switch (cause.kind()) {
       case NEEDS_PERSON ->
           agents
-              + (over ? " needed" : one ? " needs" : " need")
-              + " a person"
+              + (over ? " needed" : agree(" needs", " need"))
+              + " input from a person"
               + say(" (%s)", Fact.TEXT);
       case DEADLOCK ->
-          agents
-              + (over ? " waited" : severity == Severity.ERROR ? " wait" : " may wait")
-              + " for each other";
+          is
+              + " waiting for each other"
+              + (over || severity == Severity.ERROR ? " (deadlock)" : " (possible deadlock)");
       case DIED -> agents + " died";
       case FAILED -> has + " failed" + say(" (%s)", Fact.TEXT);
       case DIED_WAITING -> agents + " died after arriving" + say(" at %s", Fact.POINT);
-      case LEFT -> has + " left";
-      // An agent may be at work for long before it uses a sync point for the first time.
+      case LEFT -> agents + " left without arriving";
+      // An agent may work for a long time before it first uses a sync point.
       case NEVER_STARTED ->
           over
               ? was + " never seen"
               : severity == Severity.INFO ? has + " not been seen yet" : was + " never started";
-      case MISSPELT_AGENT -> agents + " may be misspelt" + say(" (is it %s?)", Fact.NAME);
+      case MISSPELT_AGENT ->
+          agents + agree(" may be a typo", " may be typos") + say(" (did you mean %s?)", Fact.NAME);
       case MISSPELT_SYNC_POINT ->
-          "%s and %s look like one sync point".formatted(fact(Fact.POINT), fact(Fact.NAME));
+          "%s and %s look like two spellings of one sync point"
+              .formatted(fact(Fact.POINT), fact(Fact.NAME));
       case DIFFERENT_SETS ->
-          "%s expected %s, and %s refused"
-              .formatted(
-                  agents, sameTeam() ? "another quorum" : "other agents", one ? "was" : "were");
-      case FAILS_REPEATEDLY -> is + " missing again and again";
-      case TIMEOUT_TOO_SHORT -> (over ? agents + " had" : has) + " too little time";
+          "%s refused for expecting a different %s".formatted(was, sameTeam() ? "quorum" : "team");
+      case FAILS_REPEATEDLY -> (over ? agents : has) + " repeatedly failed to arrive";
+      case TIMEOUT_TOO_SHORT -> "the timeout %s too short for %s".formatted(isOrWas(), agents);
       case DEADLINE_PASSED -> agents + " did not arrive in time" + action;
       case DEADLINE_NEAR -> agents + " may miss the deadline" + action;
-      case SILENT -> has + " been silent" + action;
+      case SILENT -> agents + " stopped sending heartbeats" + action;
       case BUSY -> has + " not arrived yet" + action;
       case ABORTED -> "aborted" + say(" by %s", Fact.NAME);
       case DAMAGED -> fact(Fact.POINT) + " has damaged records";
-      case OTHER_RUN -> is + " in another run";
-      case RUN_USED_AGAIN -> "the run %s is used again".formatted(run.orElse("?"));
-      case GONE_ON -> has + " gone on";
-      case STOPPED -> is + " stopped";
+      case OTHER_RUN -> is + " in a different run";
+      case RUN_USED_AGAIN -> "run %s is being reused".formatted(run.orElse("?"));
+      case GONE_ON -> "%s arrived earlier but %s no longer waiting".formatted(agents, be());
+      case STOPPED -> is + " suspended";
       case DUPLICATE_AGENT ->
-          fact(Fact.NAME) + " has arrived twice" + (isItsOwnCopy() ? "" : ", " + agents + " never");
-      case WAITS_FOR_ITSELF -> "%s and %s look like one agent".formatted(fact(Fact.NAME), agents);
+          "more than one process arrived as "
+              + fact(Fact.NAME)
+              + (isItsOwnCopy() ? "" : ", while " + agents + " never arrived");
+      case WAITS_FOR_ITSELF ->
+          one()
+              ? "%s and %s look like two spellings of one agent".formatted(fact(Fact.NAME), agents)
+              : "%s look like other spellings of %s".formatted(agents, fact(Fact.NAME));
     };
   }
 
+  /** Returns the facts that support the message. */
   String evidence() {
     String agent = first();
     String since = when(Fact.SINCE);
-    String process = "the process of " + agent + say(" (%s)", Fact.PROCESS);
+    String process =
+        (cause.agents().isEmpty() ? "the" : "the " + agent)
+            + " process"
+            + say(" (%s)", Fact.PROCESS);
     String action = say("; last action: %s", Fact.ACTION);
     return switch (cause.kind()) {
-      case NEEDS_PERSON -> agent + " asked" + since + ", and got no answer";
+      case NEEDS_PERSON ->
+          agent + " asked" + since + (over ? " and got no response" : " and has had no response");
       case DEADLOCK ->
-          "each of them %s at a sync point that needs another one"
-              .formatted(over ? "was" : "waits");
-      case DIED -> process + death() + say("; its error: %s", Fact.TEXT) + action;
+          "each %s blocked at a sync point that needs %s"
+              .formatted(isOrWas(), cause.agents().size() == 2 ? "the other" : "one of the others");
+      case DIED -> process + death() + say("; error: %s", Fact.TEXT) + action;
       case FAILED ->
           agent
               + " reported "
@@ -93,100 +114,117 @@ record CauseText(
               + say(" at %s", Fact.POINT)
               + since
               + action;
-      case DIED_WAITING -> "the process is gone; the arrival still counts";
-      case LEFT -> "the registration of " + agent + " ended" + since + action;
+      case DIED_WAITING ->
+          agree(
+              "its process is no longer running, but its arrival still counts",
+              "their processes are no longer running, but their arrivals still count");
+      case LEFT -> agent + " was deregistered" + since + action;
       case NEVER_STARTED, DEADLINE_PASSED, DEADLINE_NEAR, BUSY -> lastSign();
       case MISSPELT_AGENT ->
-          "no agent has used the name %s, but %s has".formatted(agent, fact(Fact.NAME));
-      case MISSPELT_SYNC_POINT -> "both require the agents " + fact(Fact.TEAM);
+          "no agent named %s has been seen, but %s has".formatted(agent, fact(Fact.NAME));
+      case MISSPELT_SYNC_POINT -> "both require the same team {%s}".formatted(fact(Fact.TEAM));
       case DIFFERENT_SETS ->
           sameTeam()
-              ? "%s and the others name the same team {%s}, but different quorums"
+              ? "%s and the others agree on the team {%s}, but not on the quorum"
                   .formatted(agent, fact(Fact.TEAM))
-              : "%s came with {%s}, the others with {%s}"
+              : "%s expected {%s}, but the others expected {%s}"
                   .formatted(agent, fact(Fact.NAMES), fact(Fact.TEAM));
       case FAILS_REPEATEDLY ->
-          "%s was missing in %s failed generations in a row; %s%s"
+          "%s was missing from %s failed generations in a row; %s%s"
               .formatted(agent, fact(Fact.COUNT), lastSign(), action);
       case TIMEOUT_TOO_SHORT ->
-          "%s usually takes %s; the timeout %s %s"
-              .formatted(
-                  fact(Fact.POINT), length(Fact.USUAL), over ? "was" : "is", length(Fact.TIMEOUT));
+          "%s usually takes %s, but the timeout %s %s"
+              .formatted(fact(Fact.POINT), length(Fact.USUAL), isOrWas(), length(Fact.TIMEOUT));
       case SILENT -> agent + say(" (%s)", Fact.PROCESS) + " sent its last heartbeat" + since;
       case ABORTED, DAMAGED -> Phrases.reason(cause.get(Fact.TEXT));
       case OTHER_RUN ->
-          "%s arrived at %s %s%s; this wait %s %s"
+          "%s arrived at %s %s%s, but the waiting agents %s %s"
               .formatted(
                   agent,
                   fact(Fact.POINT),
                   place(cause.get(Fact.RUN)),
                   since,
-                  over ? "was" : "is",
+                  over ? "were" : "are",
                   place(run));
       case RUN_USED_AGAIN ->
-          "%s completed %s%s, and has got that outcome and data without waiting"
+          "%s already completed %s%s, so it received that outcome and its payloads without waiting"
               .formatted(agent, fact(Fact.POINT), since);
       case GONE_ON -> earlierWait();
       case STOPPED ->
           process
-              + " was suspended, as by Ctrl-Z or by reading the terminal in the background"
+              + " was stopped, for example by Ctrl-Z or by reading from the terminal in the background"
               + action;
       case DUPLICATE_AGENT ->
-          "several processes%s use that name, and only the data of the last one counts"
+          "several processes%s share that name, and only the last payload counts"
               .formatted(say(" (%s)", Fact.PROCESS));
       case WAITS_FOR_ITSELF ->
-          "%s is there, and no other process has used the name %s"
-              .formatted(fact(Fact.NAME), agent);
+          "%s has arrived, but no agent named %s has been seen".formatted(fact(Fact.NAME), agent);
     };
   }
 
-  /** Returns the next step; empty if only a command helps. */
+  /** Returns the next step, or an empty string if only a command can help. */
   String advice() {
     String agents = agents();
-    String located = agents + (cause.agents().size() == 1 ? say(" (%s)", Fact.PROCESS) : "");
+    String located = agents + agree(say(" (%s)", Fact.PROCESS), "");
+    String them = agree("it", "them");
     String step =
         switch (cause.kind()) {
-          case NEEDS_PERSON -> "Answer " + located;
-          case DIED -> "Start %s again".formatted(agents);
-          case LEFT -> "Start %s again, and let it arrive before it ends".formatted(agents);
-          case FAILED -> "Mend that error and start %s again".formatted(agents);
-          case DIED_WAITING ->
-              "Start %s again; the others continue without its help".formatted(agents);
+          case NEEDS_PERSON -> "Respond to " + located;
+          case DIED -> "Restart " + agents;
+          case LEFT ->
+              "Restart %s and make sure that %s before exiting"
+                  .formatted(agents, agree("it arrives", "they arrive"));
+          case FAILED -> "Fix the error and restart " + agents;
+          case DIED_WAITING -> "Restart %s; the others will continue either way".formatted(agents);
           case FAILS_REPEATEDLY ->
-              "Check whether %s hangs or skips this sync point; start it again or stop waiting for it"
-                  .formatted(located);
+              "Check whether %s %s hanging or skipping this sync point. Restart %s or remove %s from the team"
+                  .formatted(located, agree("is", "are"), them, them);
           case NEVER_STARTED ->
               "Start "
                   + agents
                   + (over
-                      ? " with this store%s (if it does run, use a longer timeout)"
-                          .formatted(run.map(name -> " in run " + name).orElse(""))
+                      ? " with this store%s (or use a longer timeout if %s already running)"
+                          .formatted(
+                              run.map(name -> " in run " + name).orElse(""),
+                              agree("it is", "they are"))
                       : "");
           case MISSPELT_AGENT ->
-              "Use either %s or %s in all agents".formatted(agents, fact(Fact.NAME));
-          case MISSPELT_SYNC_POINT, WAITS_FOR_ITSELF -> "Use one spelling in all agents";
+              one()
+                  ? "Use the same name in every agent, either %s or %s"
+                      .formatted(agents, fact(Fact.NAME))
+                  : "Use the same name for %s in every agent".formatted(fact(Fact.NAME));
+          case MISSPELT_SYNC_POINT, WAITS_FOR_ITSELF -> "Use the same spelling in every agent";
           case DIFFERENT_SETS ->
               "Give every agent the same %s and restart %s".formatted(disputedSetting(), agents);
-          case SILENT -> "Check whether %s hangs, and if so start it again".formatted(located);
+          case SILENT ->
+              "Check whether %s %s hanging. If so, restart %s"
+                  .formatted(located, agree("is", "are"), them);
           case BUSY -> "Wait for " + agents;
           case ABORTED ->
-              "Ask %s whether the agents may go on"
-                  .formatted(cause.get(Fact.NAME).orElse("the operator"));
-          case OTHER_RUN -> "Give all agents the same run (AGENT_SYNC_RUN or --run)";
+              cause
+                  .get(Fact.NAME)
+                  .filter(actor -> !actor.equals(NO_OPERATOR))
+                  .map("Check with %s that it is safe to continue"::formatted)
+                  .orElse("Check that it is safe to continue");
+          case OTHER_RUN -> "Give every agent the same run (AGENT_SYNC_RUN or --run)";
           case RUN_USED_AGAIN ->
-              "Unless this is a restart, use a new run for each job, such as a name with the date";
+              "Unless this is a restart, give each job its own run name, such as one that includes the date";
           case GONE_ON ->
               over && fact(Fact.OUTCOME).equals(SyncOutcome.WITHDRAWN.name())
-                  ? "Keep %s from being cancelled while it waits".formatted(agents)
+                  ? "Make sure that %s %s not canceled while waiting"
+                      .formatted(agents, agree("is", "are"))
                   : over
-                      ? "Start %s and the others closer together or use a longer timeout"
-                          .formatted(agents)
-                      : "Let %s call again".formatted(agents);
+                      ? "Start the agents closer together or use a longer timeout"
+                      : "Have %s retry".formatted(agents);
           case STOPPED ->
-              "Continue %s by fg or by %s"
+              "Resume %s with fg or with %s"
                   .formatted(
-                      first(), fact(Fact.PROCESS).replaceFirst("^pid (\\d+)", "\"kill -CONT $1\""));
-          case DUPLICATE_AGENT -> "Give each process its own name, or each job its own run";
+                      first(),
+                      cause
+                          .get(Fact.PROCESS)
+                          .map(label -> label.replaceFirst("^pid (\\d+)", "\"kill -CONT $1\""))
+                          .orElse("kill -CONT"));
+          case DUPLICATE_AGENT -> "Give each process its own agent name, or each job its own run";
           case DEADLINE_PASSED, TIMEOUT_TOO_SHORT -> over ? "Use a longer timeout" : "";
           case DEADLOCK ->
               over
@@ -196,10 +234,10 @@ record CauseText(
         };
     return step.isEmpty()
         ? ""
-        : step + (over && severity == Severity.ERROR ? ", then call again." : ".");
+        : step + (over && severity == Severity.ERROR ? ", then retry." : ".");
   }
 
-  /** Returns the sentence with which the advice after a refusal begins. */
+  /** Returns the first sentence of the advice for a refused agent. */
   String sameSetting() {
     return "Give every agent the same %s.".formatted(disputedSetting());
   }
@@ -209,11 +247,11 @@ record CauseText(
     if (sameTeam()) {
       return "quorum";
     }
-    // An agent may name a part of the team, so such an agent was refused for its quorum.
+    // Naming only part of the team is allowed, so the quorum must have differed as well.
     return names(Fact.TEAM).containsAll(names(Fact.NAMES)) ? "team and quorum" : "team";
   }
 
-  /** Returns whether the team has a place for the refused agent; true if that is not known. */
+  /** Returns whether the refused agent belongs to the team, or true if that is unknown. */
   boolean refusedAgentIsRequired() {
     return names(Fact.TEAM).contains(first()) || fact(Fact.TEAM).endsWith("...");
   }
@@ -230,7 +268,7 @@ record CauseText(
                 "%s %s at %s for %s"
                     .formatted(
                         some(wait.arrived()),
-                        over ? "waited" : wait.arrived().size() == 1 ? "waits" : "wait",
+                        over ? "waited" : wait.arrived().size() == 1 ? "is waiting" : "are waiting",
                         wait.syncId(),
                         some(wait.missing())))
         .toList();
@@ -238,44 +276,49 @@ record CauseText(
 
   private String death() {
     if (has(Fact.EXIT)) {
-      String lived =
+      String uptime =
           instant(Fact.BEGAN)
               .flatMap(
                   start ->
                       instant(Fact.SINCE)
                           .map(end -> ", after running for " + Phrases.since(start, end)))
               .orElse("");
-      return " ended with exit code " + fact(Fact.EXIT) + commaAndWhen() + lived;
+      return " ended with exit code " + fact(Fact.EXIT) + commaAndWhen() + uptime;
     }
-    return " is gone"
+    return " is no longer running"
         + (has(Fact.SINCE) ? "; last seen" + say(" at %s", Fact.POINT) + when(Fact.SINCE) : "");
   }
 
   private String lastSign() {
     if (has(Fact.POINT)) {
-      return "%s arrived at %s%s; it is not registered"
+      return "%s is not registered and was last seen at %s%s"
           .formatted(first(), fact(Fact.POINT), when(Fact.SINCE));
     }
     if (has(Fact.SINCE)) {
-      return first()
-          + say(" (%s)", Fact.PROCESS)
-          + (has(Fact.BEGAN) ? " was started" + when(Fact.BEGAN) + ", and" : " was")
-          + " last seen"
-          + when(Fact.SINCE);
+      String agent = first() + say(" (%s)", Fact.PROCESS);
+      return has(Fact.BEGAN)
+          ? "%s started%s and was last seen%s"
+              .formatted(agent, when(Fact.BEGAN), when(Fact.SINCE, "the end"))
+          : agent + " was last seen" + when(Fact.SINCE);
     }
     return cause.kind() == CauseKind.DEADLINE_PASSED
-        ? "nothing more is known of " + agents()
-        : "neither the registry nor another sync point shows " + agents();
+        ? "nothing else is known about " + agents()
+        : "there %s no record of %s in the registry or at any other sync point"
+            .formatted(isOrWas(), agents());
   }
 
   private String earlierWait() {
     String generation = "generation %s of %s".formatted(fact(Fact.GENERATION), fact(Fact.POINT));
     String outcome = fact(Fact.OUTCOME);
-    return outcome.equals(SyncOutcome.WITHDRAWN.name())
-        ? "%s was cancelled or gave up in %s%s".formatted(first(), generation, when(Fact.SINCE))
-        : "%s waited in %s, which ended as %s%s%s"
-            .formatted(
-                first(), generation, outcome, say(" without %s", Fact.NAMES), commaAndWhen());
+    if (outcome.equals(SyncOutcome.WITHDRAWN.name())) {
+      return "%s was canceled or gave up in %s%s".formatted(first(), generation, when(Fact.SINCE));
+    }
+    // The agents that were missing are not the reason for an abort, so naming them would mislead.
+    boolean named =
+        !outcome.equals(SyncOutcome.ABORTED.name()) && !cause.get(Fact.NAMES).orElse("").isEmpty();
+    String awaited = named ? " for " + Phrases.and(names(Fact.NAMES)) : "";
+    return "%s waited%s in %s, which ended with %s%s"
+        .formatted(first(), awaited, generation, outcome, when(Fact.SINCE));
   }
 
   private boolean sameTeam() {
@@ -287,11 +330,29 @@ record CauseText(
   }
 
   private static String place(Optional<String> run) {
-    return run.map(name -> "in run " + name).orElse("without a run");
+    return run.map(name -> "in run " + name).orElse("outside any run");
   }
 
   String agents() {
     return some(cause.agents(), number(Fact.MORE));
+  }
+
+  private boolean one() {
+    return cause.agents().size() + number(Fact.MORE) == 1;
+  }
+
+  /** Picks the form that agrees with the number of agents. */
+  private String agree(String singular, String plural) {
+    return one() ? singular : plural;
+  }
+
+  /** Returns the form of "to be" that agrees with the agents and the tense. */
+  private String be() {
+    return over ? agree("was", "were") : agree("is", "are");
+  }
+
+  private String isOrWas() {
+    return over ? "was" : "is";
   }
 
   private String first() {
@@ -306,7 +367,7 @@ record CauseText(
     return cause.get(fact).orElse("?");
   }
 
-  /** Returns words around a fact; nothing if it is missing. */
+  /** Inserts a fact into a phrase, or returns an empty string if the fact is missing. */
   private String say(String words, Fact fact) {
     return cause
         .get(fact)
@@ -315,11 +376,15 @@ record CauseText(
         .orElse("");
   }
 
-  /** Returns how long before a time was, with a blank in front. */
+  /** Returns a phrase such as {@code " 5s ago"}, or an empty string if the time is unknown. */
   private String when(Fact fact) {
+    return when(fact, "this wait ended");
+  }
+
+  private String when(Fact fact, String end) {
     return instant(fact)
         .filter(then -> !over || then.isBefore(now))
-        .map(then -> " " + Phrases.since(then, now) + (over ? " before this wait ended" : " ago"))
+        .map(then -> " " + Phrases.since(then, now) + (over ? " before " + end : " ago"))
         .orElse("");
   }
 

@@ -26,7 +26,7 @@ final class DeadlockExits {
 
   /**
    * Returns the ways out, the most used sync point first. That one is usually in a loop, which the
-   * missing agents have left for good.
+   * missing agents have already left.
    *
    * @param agents the agents that are waiting for each other
    * @param points the sync points that the deadlock blocks
@@ -64,7 +64,7 @@ final class DeadlockExits {
         : Remedies.command(words, "force", status);
   }
 
-  /** Returns such as {@code a has passed it 3 times, b and c 2 times}. */
+  /** Returns a phrase such as {@code a has passed it 3 times, b and c 2 times}. */
   private static String passes(Facts point) {
     TrackRecord.Usage usage = point.past().usage();
     Map<Integer, Set<String>> byCount = new TreeMap<>(Comparator.reverseOrder());

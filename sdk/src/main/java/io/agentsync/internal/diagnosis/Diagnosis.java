@@ -27,8 +27,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Shows the causes at a sync point as findings, under the codes that programs know. It judges
- * nothing itself: {@link RootCauses} explains the waits, and {@link Remarks} has the rest.
+ * Presents the causes at a sync point as findings, each with a stable code for programs. This class
+ * draws no conclusions: {@link RootCauses} explains the waits, and {@link Remarks} adds the rest.
  */
 public final class Diagnosis {
 
@@ -72,7 +72,7 @@ public final class Diagnosis {
     return new SyncDiagnosis(facts.status(), participants, causes, findings, problems);
   }
 
-  /** Programs find each code once. */
+  /** Merges two findings, because programs expect each code to occur only once. */
   private static Finding joined(Finding first, Finding next, Set<String> agents) {
     List<Finding> both = List.of(first, next);
     return new Finding(
@@ -127,7 +127,7 @@ public final class Diagnosis {
     };
   }
 
-  /** Returns how far an open generation is. What helps is what helps against its first cause. */
+  /** Describes the progress of an open generation, with the remedy for its first cause. */
   private static List<Finding> state(Facts facts, List<Cause> causes) {
     SyncStatus status = facts.status();
     if (!status.open() || causes.isEmpty()) {
@@ -138,8 +138,12 @@ public final class Diagnosis {
     String waited =
         status.arrived().isEmpty()
             ? "no agent has arrived in generation %d".formatted(status.generation())
-            : "%s waited for %s in generation %d"
-                .formatted(some(status.arrived()), time(status.waited()), status.generation());
+            : "%s %s been waiting for %s in generation %d"
+                .formatted(
+                    some(status.arrived()),
+                    status.arrived().size() == 1 ? "has" : "have",
+                    time(status.waited()),
+                    status.generation());
     String left = time(facts.untilDeadline().orElse(Duration.ZERO));
     boolean unlikely =
         first.urgent()
@@ -151,7 +155,7 @@ public final class Diagnosis {
           new Finding(
               "overdue",
               Severity.ERROR,
-              "should have ended %s ago".formatted(left),
+              "the deadline passed %s ago".formatted(left),
               waited,
               remedy,
               Set.of()));
@@ -160,7 +164,7 @@ public final class Diagnosis {
           new Finding(
               "deadline-near",
               Severity.WARNING,
-              "reaches its deadline in " + left,
+              "the deadline is in " + left,
               waited,
               remedy,
               Set.of()));
@@ -169,7 +173,8 @@ public final class Diagnosis {
         && first.syncIds().size() > 1
         && first.kind() != CauseKind.DIED_WAITING
         && !code(first, facts).equals("can-never-complete")) {
-      String blocks = list(first.agents(), "blocks", "block") + " " + others(first.blocked());
+      String blocks =
+          list(first.agents(), "is blocking", "are blocking") + " " + others(first.blocked());
       state.add(
           new Finding(
               "root-blocker",
@@ -180,11 +185,12 @@ public final class Diagnosis {
               first.agents()));
     }
     String missing =
-        "%s missing: %d of %d agents have arrived"
+        "%s missing: %d of %s %s arrived"
             .formatted(
                 list(status.missing(), "is", "are"),
                 status.arrived().size(),
-                status.required().size());
+                Phrases.count(status.required().size(), "agent"),
+                status.arrived().size() == 1 || status.required().size() == 1 ? "has" : "have");
     state.add(new Finding("missing-agents", severity, missing, waited, remedy, status.missing()));
     return state;
   }

@@ -34,7 +34,7 @@ import java.util.TreeSet;
  * @param registry what is known of agents
  * @param waiting the agents that wait there; empty if none does
  * @param quorum whether a number of agents decides, and not all of them
- * @param past what its earlier generations tell
+ * @param past what its earlier generations show
  * @param died the agents that have arrived, and have died since
  * @param now that moment
  */
@@ -83,7 +83,7 @@ public record Facts(
       return Set.of();
     }
 
-    /** Returns the ids of all registered agents, and perhaps of earlier ones. */
+    /** Returns the IDs of all registered agents, and perhaps of earlier ones. */
     Set<String> names();
 
     List<AgentInfo> proposing();

@@ -58,7 +58,7 @@ public final class FailedWaits {
     }
   }
 
-  /** Returns the causes of failures for an onlooker. Those with the same cause are one. */
+  /** Returns the causes of failures for an observer, merging failures that share a cause. */
   public static List<Cause> explain(List<Failure> failures) {
     Map<Object, List<Failure>> together = new LinkedHashMap<>();
     for (Failure each : failures) {

@@ -34,8 +34,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Explains what happened at a sync point by one journal: a line for each record, for each end, and
- * for a generation that is still open.
+ * Explains what happened at a sync point by replaying one journal. It produces a line for each
+ * record, for each outcome, and for a generation that is still open.
  */
 public final class JournalExplainer {
 
@@ -60,8 +60,8 @@ public final class JournalExplainer {
       return List.of(
           remark(
               "stale",
-              "%s is ignored with its %d records: their writer had not seen that the sync point was removed"
-                  .formatted(journal.place(), journal.lines().size())));
+              "ignored %s (%s): it was written by a process that had not noticed that the sync point was removed"
+                  .formatted(journal.place(), Phrases.count(journal.lines().size(), "record"))));
     }
     JournalExplainer explainer = new JournalExplainer();
     for (JournalTranscript.Line line : journal.lines()) {
@@ -162,18 +162,18 @@ public final class JournalExplainer {
             .filter(given -> end.outcome() != SyncOutcome.TIMED_OUT)
             .map(given -> "; " + given)
             .orElse("");
+    String absent = missing.isEmpty() ? "" : ", %s missing".formatted(list(missing));
+    // The reason for an abort comes first, because the missing agents did not cause it.
+    String meaning =
+        end.outcome() == SyncOutcome.ABORTED
+            ? end.reason().map(given -> given + "; ").orElse("") + arrived + absent
+            : arrived + absent + reason;
     add(
         "outcome",
         generation.number(),
         end.actor().orElse(null),
         end.at(),
-        Explanation.effect(
-            "%s: %s%s%s"
-                .formatted(
-                    end.outcome(),
-                    arrived,
-                    missing.isEmpty() ? "" : ", %s missing".formatted(list(missing)),
-                    reason)));
+        Explanation.effect(end.outcome() + ": " + meaning));
   }
 
   private void explainOpen(Generation open, Moment now) {
@@ -183,7 +183,7 @@ public final class JournalExplainer {
         open.number(),
         null,
         now,
-        Explanation.effect("not ended yet, %s missing".formatted(missing)));
+        Explanation.effect("still open, %s missing".formatted(missing)));
   }
 
   /**

@@ -1,17 +1,20 @@
 package io.agentsync.internal.diagnosis;
 
+import io.agentsync.model.Durations;
 import io.agentsync.model.SyncStatus;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/** The wording that findings and explanations share: lists, times and commands. */
+/** Wording shared by causes, findings and explanations: lists, durations and commands. */
 final class Phrases {
 
+  // These limits keep a sentence about a large team readable.
   private static final int MOST_NAMES = 10;
   private static final int FEW = 6;
 
@@ -22,7 +25,7 @@ final class Phrases {
     return String.join(", ", names);
   }
 
-  /** Returns {@code a, b, c}, or other words if there are none. */
+  /** Returns {@code a, b, c}, or {@code none} if the list is empty. */
   static String listOr(String none, Collection<String> names) {
     return names.isEmpty() ? none : list(names);
   }
@@ -34,12 +37,12 @@ final class Phrases {
     return last < 1 ? list(all) : list(all.subList(0, last)) + " and " + all.get(last);
   }
 
-  /** Returns {@code a, b and c}; of more than six only the first five, and how many there are. */
+  /** Returns {@code a, b and c}, shortened to five names and a count if there are more than six. */
   static String some(Collection<String> names) {
     return some(names, 0);
   }
 
-  /** Returns the same for a list of which some names are not known. */
+  /** Returns the same for a list that has {@code more} names than the ones that are known. */
   static String some(Collection<String> names, long more) {
     if (names.size() <= FEW && more == 0) {
       return and(names);
@@ -48,15 +51,15 @@ final class Phrases {
     return "%s and %d more".formatted(list(first), more + names.size() - first.size());
   }
 
-  /** Returns a list with its verb, such as {@code a is} or {@code a, b are}. */
+  /** Returns a list with its verb, such as {@code a is} or {@code a and b are}. */
   static String list(Collection<String> names, String singular, String plural) {
-    return list(names) + " " + (names.size() == 1 ? singular : plural);
+    return and(names) + " " + (names.size() == 1 ? singular : plural);
   }
 
-  /** Returns such as {@code 2 others: a, b}; of many only the first names. */
+  /** Returns a phrase such as {@code 2 other agents: a, b}, shortened if the list is long. */
   static String others(Collection<String> names) {
     String shown = names.stream().limit(MOST_NAMES).collect(Collectors.joining(", "));
-    return "%d other%s: %s%s"
+    return "%d other agent%s: %s%s"
         .formatted(
             names.size(),
             names.size() == 1 ? "" : "s",
@@ -64,9 +67,14 @@ final class Phrases {
             names.size() > MOST_NAMES ? ", …" : "");
   }
 
-  /** Returns what is said of each, separated by semicolons. */
+  /** Describes each item, and joins the distinct descriptions with semicolons. */
   static <T> String each(Collection<T> things, Function<T, String> words) {
     return things.stream().map(words).distinct().collect(Collectors.joining("; "));
+  }
+
+  /** Returns a count with its noun, such as {@code 1 record} or {@code 2 records}. */
+  static String count(long count, String noun) {
+    return count + " " + noun + (count == 1 ? "" : "s");
   }
 
   static String reason(Optional<String> reason) {
@@ -78,25 +86,22 @@ final class Phrases {
     return status.run().map(run -> " --run " + run).orElse("");
   }
 
-  /** Returns the time since an event; zero if the clocks of two machines differ. */
+  /** Returns the time since an event, or zero if clock skew puts the event in the future. */
   static String since(Instant then, Instant now) {
     return time(then.isAfter(now) ? Duration.ZERO : Duration.between(then, now));
   }
 
-  /** Returns a time in its two largest units, such as {@code 1 min 20 s}. */
+  /** Returns a duration in its two largest units, such as {@code 1m20s} or {@code 500ms}. */
   static String time(Duration time) {
     Duration shown = time.abs();
+    ChronoUnit smallest;
     if (shown.toDays() > 0) {
-      return "%d d %d h".formatted(shown.toDays(), shown.toHoursPart());
+      smallest = ChronoUnit.HOURS;
+    } else if (shown.toHours() > 0) {
+      smallest = ChronoUnit.MINUTES;
+    } else {
+      smallest = shown.toSeconds() > 0 ? ChronoUnit.SECONDS : ChronoUnit.MILLIS;
     }
-    if (shown.toHours() > 0) {
-      return "%d h %d min".formatted(shown.toHours(), shown.toMinutesPart());
-    }
-    if (shown.toMinutes() > 0) {
-      return "%d min %d s".formatted(shown.toMinutes(), shown.toSecondsPart());
-    }
-    return shown.toSeconds() > 0
-        ? "%d s".formatted(shown.toSeconds())
-        : "%d ms".formatted(shown.toMillis());
+    return Durations.format(shown.truncatedTo(smallest));
   }
 }

@@ -55,11 +55,11 @@ record RecordExplainer(SyncPoint point) {
     boolean first = point.blank();
     point.accept(record);
     if (!first) {
-      return ignored("only the first record of a journal can begin it");
+      return ignored("the journal had already been started");
     }
     String after = record.after() == 0 ? "" : " after generation " + record.after();
     String agents = record.spec().map(spec -> ", for " + list(spec.required())).orElse("");
-    return effect("began journal %d%s%s".formatted(record.epoch(), after, agents));
+    return effect("started journal %d%s%s".formatted(record.epoch(), after, agents));
   }
 
   Explanation removed(Removed record) {
@@ -67,14 +67,14 @@ record RecordExplainer(SyncPoint point) {
     if (point.removed().isPresent()) {
       return effect(
           record.rotated()
-              ? "closed this journal because it was long; the next one continues it"
+              ? "closed this journal because of its size; the sync point continues in the next journal"
               : "removed the sync point");
     }
     return ignored(
         point
             .open()
             .map(open -> "generation %d is open".formatted(open.number()))
-            .orElse("generation %d is not the newest".formatted(record.generation())));
+            .orElse("generation %d is not the latest".formatted(record.generation())));
   }
 
   Explanation declare(Declare record) {
@@ -99,10 +99,11 @@ record RecordExplainer(SyncPoint point) {
     return switch (fate) {
       case COUNTED -> arrived(record, number == next, known);
       case MISMATCHED -> refused(record);
-      case WITHDRAWN -> ignored("was withdrawn before");
+      case WITHDRAWN -> ignored("this arrival had already been withdrawn");
       case IGNORED, UNSEEN ->
           number == point.open().map(Generation::number).orElse(point.nextNumber())
-              ? ignored("expects other agents than declared, or refers to an unknown record")
+              ? ignored(
+                  "its team differs from the declared team, or it refers to an unknown record")
               : notOpened(number);
     };
   }
@@ -116,7 +117,7 @@ record RecordExplainer(SyncPoint point) {
         record
             .atLeast()
             .filter(agents -> agents > 0)
-            .map("; at the deadline, %d are enough"::formatted)
+            .map("; at the deadline, continue with at least %d"::formatted)
             .orElse("");
     if (first) {
       return effect(
@@ -131,20 +132,20 @@ record RecordExplainer(SyncPoint point) {
         point
             .generation(record.generation())
             .map(it -> "{%s}".formatted(list(it.spec().required())))
-            .orElse("the required agents");
+            .orElse("of this generation");
     String refused =
         record
             .view()
             .spec()
-            .map(spec -> "refused: expected {%s}, not ".formatted(list(spec.required())))
-            .orElse("refused: not one of ");
+            .map(spec -> "refused: expected {%s}, not the team ".formatted(list(spec.required())))
+            .orElse("refused: not in the team ");
     return new Explanation(false, refused + required);
   }
 
   Explanation mismatch(Mismatch record) {
     point.accept(record);
     return generation(record.generation(), record.nonce()).isPresent()
-        ? effect("was refused: expected {%s}".formatted(list(record.expected())))
+        ? effect("refused: expected {%s}".formatted(list(record.expected())))
         : ignored("no such generation in this journal");
   }
 
@@ -177,7 +178,7 @@ record RecordExplainer(SyncPoint point) {
           generation
               .map(
                   it ->
-                      "withdrew, %d of %d left"
+                      "withdrew, leaving %d of %d"
                           .formatted(it.arrived().size(), it.spec().required().size()))
               .orElse("withdrew"));
     }
@@ -191,7 +192,7 @@ record RecordExplainer(SyncPoint point) {
     return ending(
         record,
         generation,
-        "the deadline had passed" + after(generation, Optional.of(record.deadline())),
+        "the deadline passed" + after(generation, Optional.of(record.deadline())),
         "the deadline no longer applied");
   }
 
@@ -201,7 +202,7 @@ record RecordExplainer(SyncPoint point) {
       for (Deadline passed : open.deadlines()) {
         if (deadline.filter(passed.id()::equals).isPresent()) {
           return open.arrivalOf(passed)
-              .map(it -> " %s after %s had arrived".formatted(time(passed.after()), it.agent()))
+              .map(it -> " %s after %s arrived".formatted(time(passed.after()), it.agent()))
               .orElse("");
         }
       }
@@ -214,7 +215,7 @@ record RecordExplainer(SyncPoint point) {
     return ending(
         record,
         generation,
-        "let the waiting agents go on"
+        "let the waiting agents continue"
             + after(generation, record.deadline())
             + why(record.reason()),
         "the deadline no longer applied, or too few agents were left");
@@ -225,7 +226,7 @@ record RecordExplainer(SyncPoint point) {
         record,
         generation(record.generation(), record.nonce()),
         "aborted the generation" + why(record.reason()),
-        "an arrival that it names was withdrawn");
+        "one of the arrivals that it refers to had been withdrawn");
   }
 
   Explanation lost(Lost record) {
@@ -233,7 +234,7 @@ record RecordExplainer(SyncPoint point) {
         record,
         generation(record.generation(), record.nonce()),
         "lost %s: %s".formatted(list(record.agents()), record.reason()),
-        "the agents had arrived, or were not needed");
+        "the agents had already arrived or were not needed");
   }
 
   private Explanation ending(
@@ -256,7 +257,7 @@ record RecordExplainer(SyncPoint point) {
           point.accept(record);
           return needed
               ? effect("excused %s%s".formatted(agent, why(record.reason())))
-              : ignored("the generation did not wait for " + agent);
+              : ignored("the generation was not waiting for " + agent);
         });
   }
 
@@ -269,7 +270,7 @@ record RecordExplainer(SyncPoint point) {
           String by = time(record.by());
           String change =
               record.overdue()
-                  ? "set the deadline to %s from then, as it had passed".formatted(by)
+                  ? "replaced the expired deadline with one %s from this time".formatted(by)
                   : "extended the deadline by " + by;
           return open.extensions().size() > before
               ? effect(change + why(record.reason()))
@@ -280,7 +281,7 @@ record RecordExplainer(SyncPoint point) {
   Explanation ended(Ended record) {
     point.accept(record);
     return generation(record.generation(), record.nonce()).isPresent()
-        ? effect("announced the end")
+        ? effect("announced the outcome")
         : ignored("no such generation in this journal");
   }
 
@@ -309,6 +310,6 @@ record RecordExplainer(SyncPoint point) {
   }
 
   private static String why(Optional<String> reason) {
-    return reason.map(given -> ": " + given).orElse(", no reason given");
+    return reason.map(given -> ": " + given).orElse(" (no reason given)");
   }
 }

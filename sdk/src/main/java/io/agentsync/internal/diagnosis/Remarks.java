@@ -2,7 +2,6 @@ package io.agentsync.internal.diagnosis;
 
 import static io.agentsync.internal.diagnosis.Phrases.each;
 import static io.agentsync.internal.diagnosis.Phrases.list;
-import static io.agentsync.internal.diagnosis.Phrases.listOr;
 import static io.agentsync.internal.diagnosis.Phrases.reason;
 import static io.agentsync.internal.diagnosis.Phrases.run;
 import static io.agentsync.internal.diagnosis.Phrases.time;
@@ -27,7 +26,7 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The findings that explain no wait: what people have done, and what is odd about the records. */
+/** Findings that do not explain a wait: operator actions, proposals and oddities in the records. */
 final class Remarks {
 
   private Remarks() {}
@@ -62,10 +61,10 @@ final class Remarks {
         each(
             proposing,
             agent ->
-                "%s proposes to go on without %s"
+                "%s proposes to continue without %s"
                     .formatted(agent.agentId(), agent.proposal().orElseThrow().without())),
         each(proposing, agent -> agent.proposal().orElseThrow().reason()),
-        "to accept: "
+        "to accept, run: "
             + each(
                 proposing,
                 agent ->
@@ -98,13 +97,13 @@ final class Remarks {
     return new Finding(
         "mismatched-sets",
         Severity.WARNING,
-        "refused because they expected other agents or another quorum: " + list(agents),
+        list(agents, "was", "were") + " refused for expecting a different team or quorum",
         "generation %d requires {%s}; %s"
             .formatted(
                 status.generation(),
                 list(status.required()),
                 each(facts.mismatches(), mismatch -> expected(mismatch, status.required()))),
-        "pass the same agents and quorum everywhere, or use another sync point id",
+        "give every agent the same team and quorum, or use a different sync point ID",
         agents);
   }
 
@@ -112,7 +111,7 @@ final class Remarks {
     Set<String> extra = new TreeSet<>(mismatch.expected());
     extra.removeAll(required);
     return "%s expected {%s}".formatted(mismatch.agent(), list(mismatch.expected()))
-        + (extra.isEmpty() ? "" : ", but {%s} is not required".formatted(list(extra)));
+        + (extra.isEmpty() ? "" : ", but %s not in the team".formatted(list(extra, "is", "are")));
   }
 
   private static @Nullable Finding duplicateAgents(Facts facts) {
@@ -126,7 +125,7 @@ final class Remarks {
         "several running processes arrived as " + list(agents),
         each(
             facts.duplicates().entrySet(), agent -> agent.getKey() + ": " + list(agent.getValue())),
-        "give each agent its own name, or stop the surplus processes",
+        "give each process its own agent name, or stop the extra processes",
         agents);
   }
 
@@ -139,10 +138,10 @@ final class Remarks {
         "damaged-records",
         Severity.WARNING,
         problems.size() == 1
-            ? "1 record is damaged and ignored"
-            : "%d records are damaged and ignored".formatted(problems.size()),
+            ? "1 damaged record was ignored"
+            : "%d damaged records were ignored".formatted(problems.size()),
         problems.get(0).path() + ": " + problems.get(0).reason(),
-        "find out what else writes to this file; agents write lost records again by themselves",
+        "find out which other program is writing to this file; agents rewrite lost records automatically",
         Set.of());
   }
 
@@ -154,9 +153,9 @@ final class Remarks {
     return new Finding(
         "unreadable-registry",
         Severity.WARNING,
-        "part of the registry cannot be read, so agents may seem not to be registered",
+        "part of the registry cannot be read, so registered agents may appear to be unregistered",
         problems.get(0).path() + ": " + problems.get(0).reason(),
-        "find out what else writes to this file; running agents register again by themselves",
+        "find out which other program is writing to this file; running agents register again automatically",
         Set.of());
   }
 
@@ -169,9 +168,9 @@ final class Remarks {
     return new Finding(
         "ended-badly",
         Severity.INFO,
-        "was aborted: " + reason(status.reason()),
-        "no agent was left in generation %d".formatted(status.generation()),
-        "nothing to do; the next call opens the next generation",
+        "the generation was aborted: " + reason(status.reason()),
+        "no agents remained in generation %d".formatted(status.generation()),
+        "nothing to do; the next arrival opens a new generation",
         status.missing());
   }
 
@@ -183,12 +182,12 @@ final class Remarks {
     return new Finding(
         "forced-through",
         Severity.INFO,
-        "was forced by %s without %s"
+        "the generation was forced by %s%s"
             .formatted(
                 status.actor().orElse("an operator"),
-                listOr("any agent missing", status.missing())),
+                status.missing().isEmpty() ? "" : " without " + Phrases.and(status.missing())),
         reason(status.reason()),
-        "nothing to do; in a run, missing agents get this outcome when they arrive",
+        "nothing to do; in a run, missing agents receive this outcome when they arrive",
         status.missing());
   }
 
@@ -202,11 +201,11 @@ final class Remarks {
     return new Finding(
         "excused-agents",
         Severity.INFO,
-        list(agents, "was", "were") + " excused by " + list(actors),
+        list(agents, "was", "were") + " excused by " + Phrases.and(actors),
         each(excuses, excuse -> excuse.agent() + ": " + reason(excuse.reason())),
         facts.status().open()
             ? "nothing to do; an excused agent that arrives in time still counts"
-            : "nothing to do; the generation ended without them",
+            : "nothing to do; the generation ended without " + Phrases.some(agents),
         agents);
   }
 
@@ -218,9 +217,9 @@ final class Remarks {
     return new Finding(
         "cleaned-up",
         Severity.INFO,
-        "has been cleaned up",
+        "the sync point has been cleaned up",
         "generation %d is the last one in the history".formatted(last),
-        "nothing to do; the next call opens generation %d".formatted(last + 1),
+        "nothing to do; the next arrival opens generation %d".formatted(last + 1),
         Set.of());
   }
 
@@ -231,12 +230,12 @@ final class Remarks {
     }
     List<String> times =
         extensions.stream()
-            .map(extension -> "%s by %s".formatted(time(extension.by()), extension.actor()))
+            .map(extension -> "%s added %s".formatted(extension.actor(), time(extension.by())))
             .toList();
     return new Finding(
         "extended-deadline",
         Severity.INFO,
-        "was given more time: " + list(times),
+        "the deadline was extended: " + list(times),
         each(extensions, extension -> reason(extension.reason())),
         "nothing to do",
         Set.of());

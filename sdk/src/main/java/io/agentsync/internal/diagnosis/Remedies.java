@@ -19,13 +19,18 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * Chooses what to do about a cause. Commands name the generation, so that they do nothing if they
- * are run too late.
+ * Chooses the remedies for a cause in an open wait: the advice from {@link CauseText}, followed by
+ * {@code sync-diag} commands that are ready to paste. {@link TeamChange} handles a wrong team, and
+ * {@link DeadlockExits} handles a deadlock.
+ *
+ * <p>Every repair command includes the generation, so a stale command cannot affect a later wait.
  */
 final class Remedies {
 
+  /** Keeps the advice short when one agent is blocking many sync points. */
   private static final int MOST_COMMANDS = 3;
 
+  /** Gives a person enough time to investigate before the new deadline. */
   private static final Duration LEAST_EXTENSION = Duration.ofMinutes(30);
 
   /** The causes in which the team of the open generation may be the mistake. */
@@ -93,7 +98,9 @@ final class Remedies {
     CauseKind kind = cause.cause().kind();
     if (kind == CauseKind.DAMAGED) {
       return List.of(
-          new Remedy("Find out what else writes there:", List.of("sync-diag", "doctor")));
+          new Remedy(
+              "Find out which other program is writing to the store:",
+              List.of("sync-diag", "doctor")));
     }
     if (kind == CauseKind.BUSY || kind == CauseKind.DIED_WAITING) {
       return List.of();
@@ -108,7 +115,8 @@ final class Remedies {
         SyncStatus smallest = smallerSpelling(cause.cause(), where);
         yield List.of(
             command(
-                "To call %s back from %s:".formatted(some(smallest.arrived()), smallest.syncId()),
+                "To release %s from %s, abort that generation:"
+                    .formatted(some(smallest.arrived()), smallest.syncId()),
                 "abort",
                 smallest));
       }
@@ -117,7 +125,7 @@ final class Remedies {
         List<Remedy> remedies = new ArrayList<>();
         for (Facts point : pressed.isEmpty() ? List.of(points.apply(where.syncId())) : pressed) {
           remedies.add(
-              extend(remedies.isEmpty() ? "Give it more time:" : andAt(point.status()), point));
+              extend(remedies.isEmpty() ? "Extend the deadline:" : andAt(point.status()), point));
         }
         yield Stream.concat(firstOf(remedies).stream(), without(where).stream()).toList();
       }
@@ -134,7 +142,7 @@ final class Remedies {
   }
 
   private static String andAt(SyncStatus point) {
-    return "And at %s:".formatted(point.syncId());
+    return "Do the same at %s:".formatted(point.syncId());
   }
 
   private boolean overdue(String syncId) {
@@ -147,8 +155,8 @@ final class Remedies {
       if (overdue(syncId)) {
         String words =
             found.isEmpty()
-                ? "The deadline of %s has passed. Give it more time first:"
-                : "The same for %s:";
+                ? "The deadline of %s has passed. Extend it first:"
+                : "Do the same at %s:";
         found.add(extend(words.formatted(syncId), points.apply(syncId)));
       }
     }
@@ -165,20 +173,24 @@ final class Remedies {
     return points.apply(syncId).status();
   }
 
-  /** Returns the commands by which the others continue, at each sync point that waits. */
+  /** Returns a command for each blocked sync point that lets the other agents continue. */
   private List<Remedy> without(WaitRoot where) {
     List<Remedy> found = new ArrayList<>();
     for (String syncId : where.syncIds()) {
       Facts facts = points.apply(syncId);
       List<String> missing = missing(facts.status(), where);
-      String words = found.isEmpty() ? "Or continue without %s:" : "And at %2$s:";
+      String words = found.isEmpty() ? "Or continue without %s:" : "Do the same at %2$s:";
       if (missing.size() == 1 && !facts.quorum()) {
         found.add(
             command(
                 words.formatted(missing.get(0), syncId), "excuse", facts.status(), missing.get(0)));
       } else if (!missing.isEmpty()
           && (facts.quorum() || missing.size() == facts.status().missing().size())) {
-        found.add(command(words.formatted("them", syncId), "force", facts.status()));
+        // With a quorum, forcing also leaves out missing agents that this cause does not name.
+        Set<String> skipped = facts.status().missing();
+        String who =
+            missing.size() > 1 && missing.size() == skipped.size() ? "them" : some(skipped);
+        found.add(command(words.formatted(who, syncId), "force", facts.status()));
       }
     }
     return firstOf(found);
@@ -190,7 +202,8 @@ final class Remedies {
       return all;
     }
     List<Remedy> first = new ArrayList<>(all.subList(0, MOST_COMMANDS));
-    String words = "These are the first %d of %d sync points. Diagnose again to get the next ones.";
+    String words =
+        "These are the first %d of %d sync points. After repairing them, run diagnose again.";
     first.add(new Remedy(words.formatted(MOST_COMMANDS, all.size()), List.of()));
     return first;
   }
@@ -206,7 +219,7 @@ final class Remedies {
     return command(words, "extend", point.status(), more.toMinutes() + "m");
   }
 
-  /** Returns the spelling where fewer agents wait: they are called back. */
+  /** Returns the sync point to abort: the spelling at which fewer agents are waiting. */
   private SyncStatus smallerSpelling(CauseFacts cause, WaitRoot where) {
     List<String> spellings =
         Stream.of(Fact.POINT, Fact.NAME).flatMap(fact -> cause.get(fact).stream()).toList();
@@ -219,9 +232,9 @@ final class Remedies {
         .orElseGet(() -> status(where.syncId()));
   }
 
-  static Remedy command(String words, String mode, SyncStatus point, String... more) {
+  static Remedy command(String words, String subcommand, SyncStatus point, String... more) {
     List<String> command = new ArrayList<>();
-    command.add(mode);
+    command.add(subcommand);
     command.add(point.syncId() + "#" + point.generation());
     command.addAll(List.of(more));
     return new Remedy(words, words(command, point.run()));

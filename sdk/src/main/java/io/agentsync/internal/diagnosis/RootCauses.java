@@ -31,14 +31,23 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
- * Finds the causes of the waits of one run, or of no run, from what is known at one moment: follows
- * the waits to their roots, and asks {@link AbsentAgents} about the agents there. Every explanation
- * of a wait comes from here, also the one that is stored with its end.
+ * Finds the root causes of the waits in one run, or outside any run.
+ *
+ * <p>A missing agent is often just waiting somewhere else, so reporting it would point at the wrong
+ * agent. This class follows each chain of waits to its end. If the chain is a cycle, the cause is a
+ * deadlock or a misspelled sync point. Otherwise, {@link AbsentAgents} explains why the agent at
+ * the end of the chain is missing. Agents that block the same waits for the same reason are
+ * reported together.
+ *
+ * <p>Live diagnoses, the warnings that waiting agents log and the cause that is stored with a
+ * failed wait all come from here, so they agree with each other.
  */
 public final class RootCauses {
 
+  /** Keeps a wait for many missing agents from flooding the log. */
   private static final int MOST_NEWS = 3;
 
+  /** Keeps the description of a long chain of waits readable. */
   private static final int MOST_WAITS = 8;
 
   private final Map<String, Facts> points = new TreeMap<>();
@@ -66,7 +75,7 @@ public final class RootCauses {
     return roots.stream().map(this::cause).toList();
   }
 
-  /** Returns the worst causes to tell the agents at a sync point. They know their deadline. */
+  /** Returns the worst causes to report to waiting agents, who already know their deadline. */
   public List<Cause> news(String syncId) {
     return rootsAt(syncId, false)
         .filter(root -> root.severity() != Severity.INFO)
@@ -126,7 +135,7 @@ public final class RootCauses {
         .toList();
   }
 
-  /** Puts waits in vain before failures, and both before waits in which all seems well. */
+  /** Ranks stuck waits first, then failed waits, then waits that appear healthy. */
   private static int rank(Cause cause) {
     return cause.urgent() ? (cause.over() ? 1 : 0) : 2;
   }
@@ -210,7 +219,7 @@ public final class RootCauses {
     return together.values().stream().map(this::merged).toList();
   }
 
-  /** Returns a value that is equal for causes of which one sentence can speak. */
+  /** Returns a key that is equal for causes that one message can describe together. */
   static Object likeness(CauseFacts cause) {
     boolean ended = cause.kind() == CauseKind.DIED || cause.kind() == CauseKind.LEFT;
     return List.of(
@@ -351,7 +360,8 @@ public final class RootCauses {
         new CauseText(root.cause(), root.severity(), first.status().run(), first.now(), false);
     List<String> waits = new ArrayList<>(text.waits());
     if (waits.size() == MOST_WAITS && where.syncIds().size() > MOST_WAITS) {
-      waits.add("and so on, at %d more sync points".formatted(where.syncIds().size() - MOST_WAITS));
+      waits.add(
+          "and so on, at " + Phrases.count(where.syncIds().size() - MOST_WAITS, "more sync point"));
     }
     return new Cause(
         root.cause().kind(),
@@ -416,7 +426,7 @@ public final class RootCauses {
     };
   }
 
-  /** Returns whether a cause can be why agents wait in a circle. */
+  /** Returns whether a cause can be why agents are waiting in a cycle. */
   public static boolean explainsCircle(CauseKind kind) {
     return kind == CauseKind.DEADLOCK
         || kind == CauseKind.MISSPELT_SYNC_POINT

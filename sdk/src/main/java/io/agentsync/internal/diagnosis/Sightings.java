@@ -18,7 +18,7 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Knows where agents have arrived in one run, or in no run. Not safe for several threads. */
+/** Knows where agents have arrived in one run, or in no run. This class is not thread-safe. */
 public final class Sightings {
 
   private final Map<String, List<Sighting>> byAgent = new HashMap<>();
@@ -30,7 +30,7 @@ public final class Sightings {
    * Collects the sightings.
    *
    * @param syncPoints the sightings at each sync point, by agent
-   * @param otherRuns reads the same for the sync points of one id in other runs
+   * @param otherRuns reads the same for the sync points of one ID in other runs
    */
   public Sightings(
       List<Map<String, Sighting>> syncPoints,
@@ -74,7 +74,7 @@ public final class Sightings {
     return Optional.empty();
   }
 
-  /** Returns the last sighting; instead of a withdrawal, a wait that went on and ended later. */
+  /** Returns the last sighting; instead of a withdrawal, a wait that continued and ended later. */
   Optional<Sighting> lastWait(String agent, Instant horizon) {
     Optional<Sighting> last = last(agent, horizon);
     return lastArrival(agent, horizon)

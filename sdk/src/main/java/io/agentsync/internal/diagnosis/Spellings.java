@@ -25,7 +25,7 @@ final class Spellings {
     this.few = names.size() <= FEW ? new TreeSet<>(names) : Set.of();
   }
 
-  /** Returns the first name that fulfils a condition and differs only in its spelling. */
+  /** Returns the first name that satisfies a condition and differs only in its spelling. */
   Optional<String> other(String name, Predicate<String> wanted) {
     Set<String> candidates = new TreeSet<>(few);
     candidates.addAll(bySpelling.getOrDefault(NearNames.spelling(name), Set.of()));

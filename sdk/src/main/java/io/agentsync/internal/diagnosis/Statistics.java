@@ -29,7 +29,7 @@ import java.util.TreeSet;
  * Counts how generations ended, how long they took, and which agents arrived last. Journals may be
  * added in any order; a generation that occurs twice counts once.
  *
- * <p>Not safe for several threads.
+ * <p>This class is not thread-safe.
  */
 public final class Statistics {
 

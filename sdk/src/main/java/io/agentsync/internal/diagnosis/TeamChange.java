@@ -5,9 +5,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The advice for agents that have to change their team or quorum. A generation keeps both until it
- * ends, and a declaration keeps them for later generations too (SP-2), so correcting the agents is
- * not enough.
+ * Builds the advice for agents that have to change their team or quorum. A generation keeps both
+ * until it ends, and a declaration keeps them for later generations too (SP-2), so correcting the
+ * agents is not enough.
  *
  * @param generation the generation that has the old team
  * @param declared whether a declaration binds the sync point
@@ -21,15 +21,21 @@ record TeamChange(String syncId, long generation, Optional<String> run, boolean 
     String setting = cause.disputedSetting();
     return abort(
         cause.refusedAgentIsRequired()
-            ? "%s If generation %d of %s has the right one, restart only %s. Otherwise,"
-                .formatted(cause.sameSetting(), generation, syncId, cause.agents())
+            ? "%s If generation %d of %s has the right %s, restart only %s. Otherwise,"
+                .formatted(cause.sameSetting(), generation, syncId, setting, cause.agents())
             : "%s To add %s to the team,".formatted(cause.sameSetting(), cause.agents()),
         setting);
   }
 
-  /** Returns the advice for an open generation that waits for a name that no agent uses. */
+  /** Returns the advice for an open generation that is waiting for a name that no agent uses. */
   Remedy afterTypo(CauseText cause) {
-    return abort("%s If %s is the typo,".formatted(cause.advice(), cause.agents()), "name");
+    return abort(
+        "%s If %s %s,"
+            .formatted(
+                cause.advice(),
+                cause.agents(),
+                cause.cause().agents().size() == 1 ? "is the typo" : "are the typos"),
+        "name");
   }
 
   /**

@@ -14,7 +14,7 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * What the earlier generations of a sync point tell about the next one.
+ * What the earlier generations of a sync point suggest about the next one.
  *
  * @param failures how many generations have failed in a row without the same agents
  * @param missing the agents that were missing in all of them, sorted; empty if there are none
@@ -34,7 +34,10 @@ public record TrackRecord(
   public static final TrackRecord NONE =
       new TrackRecord(0, Set.of(), Optional.empty(), Optional.empty(), Usage.NONE);
 
+  /** Fewer generations than this are not a pattern. */
   private static final int ENOUGH = 3;
+
+  /** Bounds the work, and keeps the usual duration current. */
   private static final int MOST = 200;
 
   /**
@@ -103,7 +106,7 @@ public record TrackRecord(
         new Usage(passes, since, point.boundSpec().isPresent()));
   }
 
-  /** Returns whether an agent fails again and again, with some more failures. */
+  /** Returns whether an agent is missing repeatedly, counting {@code more} further failures. */
   boolean repeatedly(String agent, int more) {
     return failures + more >= ENOUGH && missing.contains(agent);
   }

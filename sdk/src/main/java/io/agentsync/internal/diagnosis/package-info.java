@@ -1,16 +1,19 @@
 /**
- * Turns facts about sync points into findings, explanations and statistics.
+ * Explains why agents are waiting. The {@code follow} package collects the {@link
+ * io.agentsync.internal.diagnosis.Facts}, and this package draws the conclusions.
  *
  * <ul>
- *   <li>Facts: {@link io.agentsync.internal.diagnosis.Facts}.
- *   <li>Causes: {@code RootCauses} finds them, with {@code AbsentAgents} for the state of one
- *       agent. {@code CauseText} and {@code Remedies} put them in words, with {@code TeamChange}
- *       and {@code DeadlockExits} for the advice on a wrong team and on a deadlock.
- *   <li>The story of a journal: {@code JournalExplainer}.
- *   <li>Wording that they share: {@code Phrases}.
+ *   <li>{@code RootCauses} follows each wait to its root, and asks {@code AbsentAgents} why the
+ *       agent there is missing. {@code FailedWaits} reads the causes stored with failed waits.
+ *   <li>{@code CauseText} puts a cause into words. {@code Remedies} adds commands, with help from
+ *       {@code TeamChange} and {@code DeadlockExits}.
+ *   <li>{@code Diagnosis} and {@code Remarks} produce the findings for one sync point.
+ *   <li>{@code JournalExplainer} explains a journal record by record, and {@code Statistics}
+ *       summarizes outcomes and wait times.
  * </ul>
  *
- * <p>This package is pure: no clock, thread, file or randomness.
+ * <p>This package is pure: it uses no clock, thread, file or randomness. The same facts always lead
+ * to the same diagnosis, whichever process makes it.
  */
 @NullMarked
 package io.agentsync.internal.diagnosis;

@@ -38,7 +38,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Reads what a diagnosis asks about agents, each thing once. To be created after the sync points
- * were read. Not safe for several threads.
+ * were read. This class is not thread-safe.
  */
 public final class AgentFacts implements Facts.Registry {
 
@@ -64,7 +64,7 @@ public final class AgentFacts implements Facts.Registry {
     this.statuses = new SignsOfLifeReader(store);
   }
 
-  /** Reads all agents at once, with their proposals. */
+  /** Reads all agents in one pass, with their proposals. */
   public static AgentFacts ofAll(JournalStore store, TimeSource time) {
     AgentFacts all = new AgentFacts(store, time);
     RegistrySurvey survey = all.reader.survey();
@@ -137,7 +137,7 @@ public final class AgentFacts implements Facts.Registry {
     return List.copyOf(problems);
   }
 
-  /** Returns whether the same questions would lead to the same causes. Heartbeats change none. */
+  /** Returns whether the same queries would lead to the same causes. Heartbeats change none. */
   public boolean areUnchanged() {
     OptionalLong before = version;
     version = store.version(AgentJournals.SPACE.kind());
@@ -224,7 +224,7 @@ public final class AgentFacts implements Facts.Registry {
   }
 
   /**
-   * Returns the agents of a generation that arrived from several living processes, with these
+   * Returns the agents of a generation that arrived from several running processes, with these
    * processes, such as {@code pid 42 on host}.
    */
   Map<String, List<String>> duplicates(Generation generation) {

@@ -28,7 +28,7 @@ public enum AgentJournals implements JournalKind<AgentRecord, AgentState> {
   /**
    * Returns the journals of all agents, sorted; also those of which only a tombstone is left.
    *
-   * @param strays receives what looks like a journal there, and is none
+   * @param strays receives what looks like a journal there but is not one
    */
   public static Collection<JournalName> all(JournalStore store, Consumer<Problem> strays) {
     Set<JournalName> names = new TreeSet<>(store.tombstones(SPACE));

@@ -100,7 +100,7 @@ public final class ClientProcesses {
     return from > 0;
   }
 
-  /** A client passes the id of a conversation to its commands. */
+  /** A client passes the ID of a conversation to its commands. */
   private static boolean belongsTo(ProcessHandle process, String conversation) {
     return ProcessTable.environment(process.pid()).stream()
         .anyMatch(variable -> variable.endsWith("=" + conversation));

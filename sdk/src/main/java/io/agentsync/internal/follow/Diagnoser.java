@@ -39,7 +39,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Collects the facts about the sync points of one run, or of no run, and has them explained: open
- * waits as of now, failed ones as of their end. Not safe for several threads.
+ * waits as of now, failed ones as of their end. This class is not thread-safe.
  */
 public final class Diagnoser {
 
@@ -56,7 +56,7 @@ public final class Diagnoser {
   /**
    * Takes sync points that were read.
    *
-   * @param otherRuns reads the sync points of one id in other runs
+   * @param otherRuns reads the sync points of one ID in other runs
    */
   public Diagnoser(
       List<Subject> subjects,

@@ -24,6 +24,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class FoldedJournal<R, S extends JournalState<R>> {
 
+  /** Bounds the memory that a badly damaged journal takes up. */
   private static final int MOST_PROBLEMS = 20;
 
   private final JournalKind<R, S> kind;
@@ -180,7 +181,7 @@ public final class FoldedJournal<R, S extends JournalState<R>> {
       if (blank()) {
         throw new StoreException(journal.place(), String.valueOf(e.getMessage()), e);
       }
-      // Only the first head tells the format; later ones are ignored.
+      // Only the first head determines the format; later ones are ignored.
       report(entry, String.valueOf(e.getMessage()), false);
     }
   }

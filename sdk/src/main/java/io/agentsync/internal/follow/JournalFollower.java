@@ -16,10 +16,13 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads and appends to the current journal of a name. When that journal is closed, archives it and
- * follows the name to the next one.
+ * Reads and appends to the current journal of one sync point or agent.
  *
- * <p>One thread at a time may use it.
+ * <p>A name can have several journals over time, because a journal is closed when it is rotated or
+ * cleaned up. The follower hides this from its callers: it has the engine create a journal when one
+ * is needed, archives a closed journal, and continues with the next one.
+ *
+ * <p>This class is not thread-safe.
  *
  * @param <R> the records of the journals
  * @param <S> the state that the records lead to
@@ -109,7 +112,7 @@ public final class JournalFollower<R, S extends JournalState<R>> {
     }
   }
 
-  /** Reads as {@link #readOn} does, and looks whether the journal is still the current one. */
+  /** Reads as {@link #readOn} does, and checks whether the journal is still the current one. */
   public void readAndCheck() {
     readOn();
     currentWhenRead = current == null || current.journal().wasCurrentWhenRead();
@@ -178,7 +181,7 @@ public final class JournalFollower<R, S extends JournalState<R>> {
     salvaged = head;
   }
 
-  /** Returns whether another process could go on from the store as well as this one. */
+  /** Returns whether another process could continue from the store as well as this one. */
   public boolean remembersNothing() {
     return salvaged == null;
   }
@@ -243,7 +246,7 @@ public final class JournalFollower<R, S extends JournalState<R>> {
   /**
    * Appends the record that closes the journal, until one does: another record may come first.
    *
-   * @param record returns that record for a new operation id; empty if the journal has to stay
+   * @param record returns that record for a new operation ID; empty if the journal has to stay
    * @return whether this call has closed the journal
    */
   public boolean appendClosingRecord(
@@ -266,7 +269,9 @@ public final class JournalFollower<R, S extends JournalState<R>> {
   /** Returns the failure to throw after {@link #MOST_APPENDS} appends without an effect. */
   public StoreException losesRecords() {
     return new StoreException(
-        place(), "loses what is appended to it; look at what else writes to it", null);
+        place(),
+        "records appended to this journal keep disappearing; check whether another program is writing to it",
+        null);
   }
 
   private R expectedHead() {
@@ -296,7 +301,7 @@ public final class JournalFollower<R, S extends JournalState<R>> {
     currentWhenRead = true;
   }
 
-  /** Reads the journal again after an error. If it is the same one, waiting operations go on. */
+  /** Reads the journal again after an error. If it is the same one, waiting operations continue. */
   private void startOver(FoldedJournal<R, S> incomplete) {
     FoldedJournal<R, S> found = find();
     if (found == null || found.state().epoch() != incomplete.state().epoch()) {

@@ -54,8 +54,8 @@ public interface JournalKind<R, S extends JournalState<R>> {
 
   /**
    * Returns the head that the current journal of a name has to begin with. When a journal is
-   * archived, its tombstone keeps that head, so that generations go on being counted. To be called
-   * after the journal was opened, so that the answer is not older than the journal.
+   * archived, its tombstone keeps that head, so that generation numbering continues. To be called
+   * after the journal was opened, so that the result is not older than the journal.
    */
   default R expectedHead(JournalStore store, JournalName name) {
     Optional<byte[]> left = store.tombstone(name);
@@ -68,7 +68,7 @@ public interface JournalKind<R, S extends JournalState<R>> {
       if (record instanceof JournalHead) {
         return record;
       }
-      throw new StoreException(place, "is not the head of a journal", null);
+      throw new StoreException(place, "does not contain a journal header", null);
     } catch (DamagedRecordException | UnknownFormatException e) {
       throw new StoreException(place, String.valueOf(e.getMessage()), e);
     }
@@ -76,7 +76,7 @@ public interface JournalKind<R, S extends JournalState<R>> {
 
   /**
    * Returns whether a journal begins where an archived one did, and is to be ignored. A process
-   * creates one if it looked before the removal and wrote after it. A closed journal is not stale.
+   * creates one if it checked before the removal and wrote after it. A closed journal is not stale.
    */
   default boolean stale(S state, R expected) {
     return !state.blank() && !state.closed() && state.epoch() < head(expected).epoch();

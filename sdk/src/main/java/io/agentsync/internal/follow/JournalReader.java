@@ -40,7 +40,7 @@ public class JournalReader<R, S extends JournalState<R>> {
   /**
    * Reads the current journal of a name.
    *
-   * @return empty if there is none, or if it is being removed for good
+   * @return empty if there is none, or if it is being removed permanently
    */
   public Optional<Reading<S>> read(JournalName name) {
     return read(name, closed -> {});
@@ -52,7 +52,7 @@ public class JournalReader<R, S extends JournalState<R>> {
   }
 
   /**
-   * Reads as {@link #read} does, without looking for a tombstone. The caller looks afterwards
+   * Reads as {@link #read} does, without looking for a tombstone. The caller checks afterward
    * whether there is one, and then reads the journal again.
    */
   Optional<Reading<S>> readWithoutTombstone(JournalName name, Consumer<Reading<S>> closed) {
@@ -63,7 +63,7 @@ public class JournalReader<R, S extends JournalState<R>> {
    * Reads the current journal of a name and all archived ones. A journal that is being archived may
    * be passed on twice; one that cannot be read is passed on empty, with the problem.
    *
-   * @return empty if there is no current one, or if it is being removed for good
+   * @return empty if there is no current one, or if it is being removed permanently
    */
   public Optional<Reading<S>> readAll(JournalName name, Consumer<Reading<S>> past) {
     List<Reading<S>> closed = new ArrayList<>();

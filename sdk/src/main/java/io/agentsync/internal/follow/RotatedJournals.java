@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The rotated journals of one sync point, for one read. Joins them to the current journal, going
- * back as far as a diagnosis looks, and never past a cleanup.
+ * back as far as a diagnosis needs, and never past a cleanup.
  */
 final class RotatedJournals {
 

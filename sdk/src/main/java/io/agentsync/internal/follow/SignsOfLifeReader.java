@@ -34,7 +34,7 @@ public final class SignsOfLifeReader {
     this.store = store;
   }
 
-  /** Returns what the session or the process of an agent tells about it. */
+  /** Returns what the session or the process of an agent reveals about it. */
   public SignsOfLife of(String agent, Registration registration) {
     SignsOfLife probed = probe(registration);
     return registration

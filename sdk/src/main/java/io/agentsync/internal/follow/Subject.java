@@ -22,7 +22,7 @@ import java.util.function.BiConsumer;
  *
  * @param status its newest generation, as users see it
  * @param newest the same as the journal has it; empty if none was opened
- * @param past what its earlier generations tell
+ * @param past what its earlier generations show
  * @param seen the last sighting of each agent there
  * @param problems the records that cannot be read
  */

@@ -22,11 +22,12 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Reads the part of a store that may explain a wait, however large the store is: the sync points
- * that have changed last, and those of the same id in other runs. Keeps each until it changes. Not
- * safe for several threads.
+ * that have changed last, and those of the same ID in other runs. Keeps each until it changes. This
+ * class is not thread-safe.
  */
 public final class Surroundings {
 
+  // These limits bound what a waiting process reads each time it checks for a cause.
   private static final int MOST_SYNC_POINTS = 250;
   private static final int MOST_RUNS = 100;
   private static final long MOST_BYTES = 8L * 1024 * 1024;
@@ -36,9 +37,10 @@ public final class Surroundings {
 
   private static final long MOST_SEARCHED_BYTES = 2 * MOST_BYTES;
 
+  /** A longer journal is not worth rereading on each check unless a missing agent has used it. */
   private static final long LONG_BYTES = 64 * 1024;
 
-  // Costs, in looks at a file.
+  // Costs, in units of one file check.
   private static final int READ = 10;
   private static final int BYTES_PER_COST_UNIT = 500;
 
@@ -63,7 +65,7 @@ public final class Surroundings {
   }
 
   /**
-   * Lets the next questions look at the store again.
+   * Makes the next queries read the store again.
    *
    * @param agents a long journal with none of them is not read again, since each waiting process
    *     would else follow all busy sync points
@@ -79,7 +81,7 @@ public final class Surroundings {
     cost = 0;
   }
 
-  /** Returns what the same questions would cost after a refresh, in looks at a file. */
+  /** Returns what the same queries would cost after a refresh, in units of one file check. */
   public long cost() {
     return cost;
   }
@@ -90,7 +92,7 @@ public final class Surroundings {
         + listed.values().stream().mapToLong(names -> READ + names.size()).sum();
   }
 
-  /** Returns a sync point; reads it anew unless it is known and fits. */
+  /** Returns a sync point; rereads it unless it is known and fits. */
   public Optional<Subject> get(JournalName name, Predicate<Subject> fits) {
     if (known.containsKey(name) && subject(name).filter(fits).isEmpty()) {
       known.remove(name);
@@ -141,7 +143,7 @@ public final class Surroundings {
     return names;
   }
 
-  /** Returns the sync points of an id outside of runs, and in the runs with the nearest names. */
+  /** Returns the sync points of an ID outside of runs, and in the runs with the nearest names. */
   public List<Subject> inOtherRuns(Space own, String syncId) {
     List<Space> all = spaces == null ? store.spaces(own.kind()).stream().sorted().toList() : spaces;
     cost += spaces == null ? all.size() : 0;

@@ -46,7 +46,8 @@ public enum SyncPointJournals implements JournalKind<SyncRecord, SyncPoint> {
             && !arrival.view().spec().get().required().contains(arrival.agent())
             && after.fate(arrival.op(), arrival.generation()) == ArrivalFate.IGNORED
         ? Optional.of(
-            "has no effect: %s is not among its required agents".formatted(arrival.agent()))
+            "has no effect: %s is not in the team that the record specifies"
+                .formatted(arrival.agent()))
         : Optional.empty();
   }
 }

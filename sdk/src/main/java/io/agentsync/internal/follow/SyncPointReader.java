@@ -22,8 +22,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads sync points without changing them, as if their journals had never been rotated (J-8): a
- * sync point stays visible until its next journal exists, and keeps its recent generations.
+ * Lists and reads sync points without changing them, and hides journal rotation from its callers
+ * (J-8). A sync point whose journal has just been rotated stays visible until its next journal
+ * exists, and it keeps its recent generations, which the diagnosis needs.
  */
 public final class SyncPointReader extends JournalReader<SyncRecord, SyncPoint> {
 
@@ -95,7 +96,7 @@ public final class SyncPointReader extends JournalReader<SyncRecord, SyncPoint> 
   /**
    * Reads a sync point, including the recent generations of its rotated journals.
    *
-   * @return empty if there is none, or if it is being removed for good
+   * @return empty if there is none, or if it is being removed permanently
    */
   @Override
   public Optional<Reading<SyncPoint>> read(JournalName name) {

@@ -19,14 +19,14 @@ import java.util.Set;
 import java.util.function.Function;
 
 /**
- * The open generations of one space, as one read has found them.
+ * Guards against false alarms by recording the open generations that one read of a space found.
  *
- * <p>A store has no snapshots: journals and agents are read one after the other, while agents move
- * on. Facts from different moments can add up to a deadlock or a departure that never was. If a
- * later read finds the same waits, they lasted all the time, and what was read in between was true
- * while they did.
+ * <p>A store has no snapshots: journals and agents are read one after another while the agents keep
+ * running. Facts from different moments can therefore suggest a deadlock or a departure that never
+ * happened. If a second read finds the same waits, those waits lasted throughout, so everything
+ * that was read in between was true while the agents were waiting.
  *
- * <p>Not safe for several threads.
+ * <p>This class is not thread-safe.
  */
 public final class WaitEvidence {
 

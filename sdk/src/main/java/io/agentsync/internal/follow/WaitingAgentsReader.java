@@ -40,7 +40,7 @@ public final class WaitingAgentsReader {
             .flatMap(newest -> WaitingAgents.of(name.id(), newest))
             .ifPresent(found::add);
       } catch (StoreException e) {
-        LOG.debug("cannot read which agents wait at {}", name, e);
+        LOG.debug("Cannot read which agents are waiting at {}.", name, e);
       }
     }
     return found;

@@ -1,12 +1,17 @@
 /**
- * Reads the journals of sync points and agents.
+ * Connects the pure protocol packages to a storage engine by reading and appending to the journals
+ * of sync points and agents. Both participants ({@code session}) and observers ({@code inspect})
+ * build on it.
  *
  * <ul>
- *   <li>{@code FoldedJournal} is one open journal, with the state that its records lead to.
- *   <li>{@code JournalFollower} goes on to the next journal when one is closed. Only these two
- *       write; the readers below do not.
- *   <li>{@code JournalReader} reads the current and all archived journals of a name. {@code
- *       SyncPointReader} and {@code AgentReader} do so for sync points and agents.
+ *   <li>{@code FoldedJournal} is one open journal, together with the state that results from its
+ *       records. {@code JournalFollower} continues with the next journal when one is closed. Only
+ *       these two classes write to journals.
+ *   <li>{@code JournalReader} reads the current and archived journals of a name. {@code
+ *       SyncPointReader} and {@code AgentReader} specialize it for sync points and agents.
+ *   <li>{@code Diagnoser} collects the facts for the {@code diagnosis} package from {@code Subject}
+ *       (one sync point), {@code Surroundings} (other sync points) and {@code AgentFacts} (the
+ *       registry). {@code WaitEvidence} confirms an alarm before it is reported.
  * </ul>
  */
 @NullMarked

@@ -97,7 +97,7 @@ public final class AgentCleanup {
         log.removed(Kind.AGENT, name.id(), reason(agent));
         return;
       }
-      log.skipped(Kind.AGENT, name.id(), "is in use again");
+      log.skipped(Kind.AGENT, name.id(), "it is in use again");
     }
     agent.registration().flatMap(Registration::session).ifPresent(log.sessionsInUse::add);
   }
@@ -124,10 +124,10 @@ public final class AgentCleanup {
     Optional<Moment> heartbeat = agent.newest().map(Registration::lastSeen);
     String why =
         deregistered.isPresent()
-            ? "was deregistered"
+            ? "it was deregistered"
             : agent.newest().flatMap(Registration::session).isPresent()
-                ? "its process is gone"
-                : "no process holds it";
+                ? "its process is no longer running"
+                : "it is not tied to a process";
     return "%s; last seen at %s"
         .formatted(why, deregistered.or(() -> heartbeat).orElse(now).wall());
   }

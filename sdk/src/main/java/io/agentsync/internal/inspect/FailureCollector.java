@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Collects the failed generations of journals, with the causes that a diagnosis names. Reads the
- * rest of the store only for a timeout without a stored cause. Not safe for several threads.
+ * rest of the store only for a timeout without a stored cause. This class is not thread-safe.
  */
 final class FailureCollector {
 

@@ -30,6 +30,8 @@ import java.util.stream.Stream;
 final class JournalHistory {
 
   private static final SyncPointJournals KIND = SyncPointJournals.KIND;
+
+  /** Keeps a journal that is full of garbage from flooding the output. */
   private static final int MOST_DAMAGED = 100;
 
   private final JournalStore store;
@@ -202,7 +204,8 @@ final class JournalHistory {
 
     JournalTranscript finish(boolean counts) {
       if (damaged > MOST_DAMAGED) {
-        String more = "%d more records are damaged".formatted(damaged - MOST_DAMAGED);
+        long rest = damaged - MOST_DAMAGED;
+        String more = rest + (rest == 1 ? " more record is damaged" : " more records are damaged");
         lines.add(new Damaged(new Problem(journal.place(), more)));
       }
       return new JournalTranscript(journal.place(), lines, counts);

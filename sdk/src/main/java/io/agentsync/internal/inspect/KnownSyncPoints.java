@@ -20,8 +20,8 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Remembers sync points until their journals change, so that a store that is read again and again
- * costs little. Gives them up if memory is short. Not safe for several threads.
+ * Remembers sync points until their journals change, so that a store that is read repeatedly costs
+ * little. Gives them up if memory is short. This class is not thread-safe.
  */
 final class KnownSyncPoints {
 
@@ -43,7 +43,7 @@ final class KnownSyncPoints {
    * Returns the sync points of a space, in the order of their names.
    *
    * @param whole whether to read those again of which a file keeps only the status
-   * @param strays receives what looks like a journal, and is none
+   * @param strays receives what looks like a journal but is not one
    * @param read reads those that are not known, or have changed
    */
   List<Subject> read(

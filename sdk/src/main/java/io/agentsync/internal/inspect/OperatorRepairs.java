@@ -69,7 +69,8 @@ public record OperatorRepairs(
     if (step instanceof Step.Done<RepairReport> done) {
       return found.map(done.result()::foundAs).orElse(done.result());
     }
-    throw new IllegalStateException("a repair takes one record at most, but wants " + step);
+    throw new IllegalStateException(
+        "a repair may append only one record, but the next step is " + step);
   }
 
   /** Returns the record that ends a generation before it can be repaired (SP-12, SP-14). */

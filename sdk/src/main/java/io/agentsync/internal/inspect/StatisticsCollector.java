@@ -38,6 +38,7 @@ import java.util.function.Predicate;
  */
 public final class StatisticsCollector {
 
+  /** Keeps the timeline of a busy store small enough to display. */
   private static final int MOST_GENERATIONS = 500;
 
   private final JournalStore store;

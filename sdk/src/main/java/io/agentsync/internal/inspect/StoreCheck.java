@@ -43,9 +43,9 @@ public record StoreCheck(JournalStore store, String kind, TimeSource time) {
     checks.add(
         readable(
             "agents",
-            "all readable: %d".formatted(registry.agents().size()),
+            "all readable (%d checked)".formatted(registry.agents().size()),
             registry.problems(),
-            "find out what else writes there; agents that register again start anew"));
+            "find out which other program is writing to the store; an agent that registers again gets a fresh registration"));
     return checks;
   }
 
@@ -59,17 +59,18 @@ public record StoreCheck(JournalStore store, String kind, TimeSource time) {
     if (now.wall().isBefore(EARLIEST)) {
       return Check.warning(
           "clock",
-          "the wall clock says %s: times in reports are wrong, deadlines are not"
+          "the system clock reads %s, so reports show wrong times; deadlines are not affected"
               .formatted(now.wall()),
-          "set the clock");
+          "set the system clock");
     }
     return now.domain().filter(Domain::ofMachine).isPresent()
-        ? Check.ok("clock", "deadlines use the monotonic clock that all processes here share")
+        ? Check.ok(
+            "clock", "deadlines use a monotonic clock shared by all processes on this machine")
         : Check.warning(
             "clock",
-            "processes here share no monotonic clock: each counts from when it first reads a"
-                + " record",
-            "nothing to do; deadlines may end slightly later");
+            "processes on this machine do not share a monotonic clock, so each one times a deadline"
+                + " from when it first reads the record",
+            "nothing to do; waits may time out slightly late");
   }
 
   private Check journals() {
@@ -97,13 +98,14 @@ public record StoreCheck(JournalStore store, String kind, TimeSource time) {
           "journals",
           "%s is empty: its first record was never written, or was lost in a power cut"
               .formatted(empty.get(0)),
-          "nothing to do; the next agent that arrives there writes it");
+          "nothing to do; the next agent to arrive will write the record");
     }
     return readable(
         "journals",
-        "all readable, with their history; sync points: %d".formatted(names),
+        "all readable, including their history (%d sync point%s)"
+            .formatted(names, names == 1 ? "" : "s"),
         problems,
-        "sync-diag explain ID says what each record means; find out what else writes there");
+        "sync-diag explain ID shows the affected records; find out which other program is writing to the store");
   }
 
   private Check tombstones() {
@@ -126,9 +128,9 @@ public record StoreCheck(JournalStore store, String kind, TimeSource time) {
     }
     return readable(
         "tombstones",
-        "all readable: %d".formatted(known),
+        "all readable (%d checked)".formatted(known),
         problems,
-        "restore it from a backup: without it, generations count from 1 again");
+        "restore the tombstone from a backup; without it, generation numbers restart at 1");
   }
 
   private Check sessions() {
@@ -147,7 +149,7 @@ public record StoreCheck(JournalStore store, String kind, TimeSource time) {
           "sessions",
           "",
           List.of(new Problem(e.place(), e.reason())),
-          "make it readable, or move it away");
+          "make it readable, or move it out of the store");
     }
   }
 

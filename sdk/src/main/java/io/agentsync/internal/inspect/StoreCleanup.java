@@ -24,6 +24,7 @@ import io.agentsync.model.CleanupOptions;
 import io.agentsync.model.CleanupReport;
 import io.agentsync.model.CleanupReport.Item;
 import io.agentsync.model.CleanupReport.Kind;
+import io.agentsync.model.Durations;
 import io.agentsync.model.Moment;
 import io.agentsync.model.Problem;
 import io.agentsync.model.StoreBusyException;
@@ -45,8 +46,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Removes sync points that have ended, old agents, old history, and what dead processes left (W-3).
- * Open sync points stay, and so does what cannot be read.
+ * Implements {@code sync-diag cleanup}: removes sync points that have ended, stale agents, old
+ * history, and whatever dead processes have left behind (W-3).
+ *
+ * <p>A cleanup can run while agents are using the store. It never removes an open sync point or
+ * anything that it cannot read, and it checks each sync point and agent again as it removes it.
  */
 public final class StoreCleanup {
 
@@ -106,7 +110,7 @@ public final class StoreCleanup {
         removeSessions(sessions);
         removeTombstones();
         for (String file : store.deleteLeftovers(LEFTOVER_AGE)) {
-          log.removed(Kind.LEFTOVER, file, "older than 30 days");
+          log.removed(Kind.LEFTOVER, file, "older than " + Durations.format(LEFTOVER_AGE));
         }
       }
     }
@@ -135,7 +139,7 @@ public final class StoreCleanup {
   }
 
   private void pruneHistory(Duration age, Predicate<Space> where) {
-    String reason = age.equals(HISTORY_AGE) ? "older than 30 days" : "older than asked for";
+    String reason = "older than " + Durations.format(age);
     try {
       PrunedHistory pruned = store.prune(age, where, options.dryRun());
       pruned.deleted().forEach(file -> log.removed(Kind.LEFTOVER, file, reason));
@@ -177,11 +181,11 @@ public final class StoreCleanup {
     boolean overdue = new DeadlineClock().judge(open, now).isPresent();
     boolean earlierBoot = new EarlierBoots(store).left(open, now);
     if (overdue || earlierBoot) {
-      String why = overdue ? "was overdue" : "was left from an earlier boot";
+      String why = overdue ? "it was overdue" : "it was left open before a reboot";
       if (!options.dryRun()) {
         session.get().run(name, new IsOpenOperation());
       }
-      String then = options.dryRun() ? " and would be ended" : " and has just been ended";
+      String then = options.dryRun() ? " and would be ended" : " and has now been ended";
       log.skipped(Kind.SYNC_POINT, name.id(), why + then);
     }
   }
@@ -197,28 +201,29 @@ public final class StoreCleanup {
   }
 
   private void remove(JournalName name, Generation newest) {
-    String run = name.space().run().map(it -> ", in run " + it).orElse("");
+    String run = name.space().run().map(it -> " in run " + it).orElse("");
     if (options.dryRun() || session.get().remove(name, this::wanted, REMOVAL_TIMEOUT)) {
       SyncOutcome outcome = newest.end().orElseThrow().outcome();
       log.removed(
           Kind.SYNC_POINT,
           name.id(),
-          "generation %d ended %s%s".formatted(newest.number(), outcome, run));
+          "generation %d ended with %s%s".formatted(newest.number(), outcome, run));
     } else {
-      log.skipped(Kind.SYNC_POINT, name.id(), "is in use again" + run);
+      log.skipped(Kind.SYNC_POINT, name.id(), "it is in use again" + run);
     }
   }
 
   private void removeSessions(List<SessionInfo> sessions) {
     if (log.unreadJournals) {
-      log.skipped(Kind.LEFTOVER, "sessions", "journals that cannot be read may refer to them");
+      log.skipped(Kind.LEFTOVER, "sessions", "unreadable journals may still refer to them");
       return;
     }
     for (SessionInfo trace : sessions) {
       if (trace.life() == Life.DEAD && !log.sessionsInUse.contains(trace.id())) {
         try {
           store.deleteSession(trace.id());
-          String why = trace.ended().isPresent() ? "it has ended" : "its process is gone";
+          String why =
+              trace.ended().isPresent() ? "it has ended" : "its process is no longer running";
           log.removed(Kind.LEFTOVER, "session " + trace.id(), why);
         } catch (StoreException e) {
           log.problem(e);
@@ -254,7 +259,7 @@ public final class StoreCleanup {
       log.skipped(
           Kind.LEFTOVER,
           "tombstones",
-          "another process is removing something; the next cleanup removes them");
+          "another process holds the removal lock; the next cleanup will remove them");
     }
   }
 
@@ -329,7 +334,7 @@ public final class StoreCleanup {
     /**
      * Creates a finder that reads each run once.
      *
-     * @param quiet the time without events from which on a run is no longer in use
+     * @param quiet how long a run must have been idle before it no longer counts as in use
      */
     RunsInUse(JournalStore store, Duration quiet, Moment now) {
       this.store = store;
@@ -348,7 +353,7 @@ public final class StoreCleanup {
         return store.list(space).stream().anyMatch(this::openOrRecent)
             || store.tombstones(space).stream().anyMatch(this::recentlyRemoved);
       } catch (StoreException e) {
-        LOG.debug("{} may be in use", space, e);
+        LOG.debug("Cannot tell whether {} is still in use. Keeping its history.", space, e);
         return true;
       }
     }

@@ -35,10 +35,14 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
 
-/** Reads sync points without taking part: it writes nothing. */
+/**
+ * Provides the read-only views of a store behind {@code StoreAdmin}, such as the status and the
+ * diagnosis of its sync points. It does not participate in any sync point and writes nothing to the
+ * store, so it works with read-only access.
+ */
 public final class StoreInspector {
 
-  /** The number of sync points from which on all processors read. */
+  /** With this many sync points or more, reading them in parallel pays off. */
   private static final int MANY = 256;
 
   /** How often to read again before leaving out an alarm whose waits keep changing. */
@@ -97,7 +101,7 @@ public final class StoreInspector {
     return new StoreSurvey(run, found, Blocker.among(sorted), problems, sorted);
   }
 
-  /** Returns the sync points of one id in all runs, and in none. */
+  /** Returns the sync points of one ID in all runs, and in none. */
   public List<SyncStatus> everywhere(String kind, String id) {
     return store.spaces(kind).stream()
         .map(space -> space.journal(id))

@@ -2,14 +2,18 @@ package io.agentsync.internal.registry;
 
 import io.agentsync.internal.registry.SignsOfLife.ProcessLife;
 import io.agentsync.model.Domain;
+import io.agentsync.model.Durations;
 import io.agentsync.model.Liveness;
 import io.agentsync.model.Moment;
 import java.time.Duration;
 import java.util.Optional;
 
 /**
- * The liveness of an agent, and the reason for it. An agent is {@link Liveness#DEAD} only if its
- * session or its process is proven dead; without a heartbeat, it is late and then suspect.
+ * An agent's liveness, graded from its {@link SignsOfLife}, together with the reason for the grade.
+ *
+ * <p>An agent is {@link Liveness#DEAD} only if its session or its process is proven to have ended.
+ * Missing heartbeats make it {@link Liveness#LATE} and then {@link Liveness#SUSPECT}, but never
+ * dead, because a suspended or overloaded process may still continue.
  *
  * @param evidence the reason, in words
  */
@@ -29,29 +33,29 @@ public record AgentLiveness(Liveness liveness, String evidence) {
     if (session.life().isEmpty()) {
       if (registration.profile().conversation().isPresent() && session.provenAlive()) {
         // One process may serve many conversations, and outlive each of them.
-        String client = "its client (%s) runs".formatted(session.process().orElseThrow());
+        String client = "its client (%s) is running".formatted(session.process().orElseThrow());
         return byHeartbeatAlone(client, lastSeen, now);
       }
       return registration
           .process()
           .map(process -> byProcess(process, session.named(), lastSeen, now))
-          .orElseGet(() -> byHeartbeatAlone("no process holds it", lastSeen, now));
+          .orElseGet(() -> byHeartbeatAlone("it is not tied to a process", lastSeen, now));
     }
     String process = "its process" + session.process().map(p -> " (" + p + ")").orElse("");
     return switch (session.life().get()) {
-      case DEAD -> new AgentLiveness(Liveness.DEAD, process + " is gone");
+      case DEAD -> new AgentLiveness(Liveness.DEAD, process + " is no longer running");
       case UNKNOWN ->
           new AgentLiveness(
-              Liveness.UNKNOWN, "nothing proves that " + process + " lives, or that it is gone");
+              Liveness.UNKNOWN, "there is no way to tell whether " + process + " is running");
       case ALIVE ->
           lastSeen
               .until(now)
-              .map(age -> byAge(process + " lives", age))
+              .map(age -> byAge(process + " is running", age))
               .orElseGet(
                   () ->
                       new AgentLiveness(
                           Liveness.ALIVE,
-                          process + " lives; the clock of its heartbeats cannot be compared"));
+                          process + " is running; the age of its last heartbeat is unknown"));
     };
   }
 
@@ -59,12 +63,12 @@ public record AgentLiveness(Liveness liveness, String evidence) {
       AgentProcess named, ProcessLife life, Moment lastSeen, Moment now) {
     String process = "its process (" + named.label() + ")";
     return switch (life) {
-      case OWN, RUNNING -> new AgentLiveness(Liveness.ALIVE, process + " lives");
+      case OWN, RUNNING -> new AgentLiveness(Liveness.ALIVE, process + " is running");
       case GONE ->
           named.starter()
-              ? byHeartbeatAlone("the process that started it is gone", lastSeen, now)
-              : new AgentLiveness(Liveness.DEAD, process + " is gone");
-      case UNKNOWN -> byHeartbeatAlone(process + " cannot be seen from here", lastSeen, now);
+              ? byHeartbeatAlone("the process that started it is no longer running", lastSeen, now)
+              : new AgentLiveness(Liveness.DEAD, process + " is no longer running");
+      case UNKNOWN -> byHeartbeatAlone(process + " is not visible from here", lastSeen, now);
     };
   }
 
@@ -75,9 +79,8 @@ public record AgentLiveness(Liveness liveness, String evidence) {
     }
     return earlierBoot(lastSeen, now)
         ? new AgentLiveness(
-            Liveness.SUSPECT, alone + ", and its last heartbeat was before this boot")
-        : new AgentLiveness(
-            Liveness.UNKNOWN, alone + ", and the clock of its last heartbeat cannot be compared");
+            Liveness.SUSPECT, alone + "; its last heartbeat was before the last reboot")
+        : new AgentLiveness(Liveness.UNKNOWN, alone + "; the age of its last heartbeat is unknown");
   }
 
   private static AgentLiveness byAge(String process, Duration age) {
@@ -85,8 +88,8 @@ public record AgentLiveness(Liveness liveness, String evidence) {
         age.compareTo(LATE) <= 0
             ? Liveness.ALIVE
             : age.compareTo(SUSPECT) <= 0 ? Liveness.LATE : Liveness.SUSPECT;
-    return new AgentLiveness(
-        liveness, "%s, last heartbeat %d s ago".formatted(process, Math.max(0, age.toSeconds())));
+    String ago = Durations.format(Duration.ofSeconds(Math.max(0, age.toSeconds())));
+    return new AgentLiveness(liveness, "%s; last heartbeat %s ago".formatted(process, ago));
   }
 
   /** Without time namespaces, another domain may be another process of this boot. */

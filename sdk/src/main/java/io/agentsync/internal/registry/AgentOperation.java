@@ -20,7 +20,7 @@ public interface AgentOperation<T> {
    *
    * @param agent the state after all records that have been read
    * @param now the time for new records
-   * @param freshOp an operation id that has never been used, for a new record
+   * @param freshOp an operation ID that has never been used, for a new record
    * @throws AgentSyncException if the change is refused
    */
   Step<T> next(AgentState agent, Moment now, String freshOp);
@@ -38,7 +38,7 @@ public interface AgentOperation<T> {
     /** Append the record, read the journal at least up to it, and continue. */
     record Append<T>(AgentRecord record, AgentOperation<T> then) implements Step<T> {}
 
-    /** Look whether the session that holds the registration is alive, and continue. */
+    /** Check whether the session that holds the registration is alive, and continue. */
     record CheckLiveness<T>(Registration held, Function<SignsOfLife, AgentOperation<T>> then)
         implements Step<T> {}
 

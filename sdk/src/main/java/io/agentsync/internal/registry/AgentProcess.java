@@ -3,11 +3,11 @@ package io.agentsync.internal.registry;
 import io.agentsync.model.Domain;
 
 /**
- * The process that an agent without a session is. The processes of its machine can tell whether it
+ * The process of an agent that has no session. The processes of its machine can tell whether it
  * runs.
  *
- * @param pid its id in its pid namespace
- * @param started when it started, in ticks since the boot; no other process with this id has the
+ * @param pid its ID in its pid namespace
+ * @param started when it started, in ticks since the boot; no other process with this ID has the
  *     same. 0 if it had ended before
  * @param domain the boot and the time namespace that {@code started} is counted in
  * @param pidNamespace the namespace of {@code pid}

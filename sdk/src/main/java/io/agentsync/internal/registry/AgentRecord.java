@@ -9,7 +9,7 @@ import java.util.Optional;
 /**
  * One record of an agent's journal: a fact, and its effect at its place in the journal.
  *
- * <p>In every record, {@code op} is the operation id, which no other record has, and {@code at} is
+ * <p>In every record, {@code op} is the operation ID, which no other record has, and {@code at} is
  * when the record was written. {@code registration} names a registration by its {@code op}: if that
  * one is no longer current, the record is ignored (R-1).
  */
@@ -134,7 +134,7 @@ public sealed interface AgentRecord {
    *
    * @param after the last record that counted, by {@code op}; empty if there is none. If another
    *     one has counted since, this record is ignored.
-   * @param rotated whether the agent goes on in a new journal with its registration, or is gone
+   * @param rotated whether the agent continues in a new journal with its registration, or is gone
    */
   record Removed(String op, Optional<String> after, boolean rotated, Moment at) implements Dated {
     @Override

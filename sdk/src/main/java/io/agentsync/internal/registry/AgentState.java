@@ -17,11 +17,11 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The state of an agent, as the records of one journal have left it: its registrations in order, of
- * which at most the newest is current. Every process that has read the same records has the same
- * state.
+ * The state of an agent in the registry, built by applying the records of one journal in order. It
+ * holds a list of registrations, of which only the latest can be current. All processes that have
+ * read the same records have the same state, so they agree on who holds the agent's name.
  *
- * <p>Not safe for several threads.
+ * <p>This class is not thread-safe.
  */
 public final class AgentState implements JournalState<AgentRecord> {
 
@@ -108,7 +108,7 @@ public final class AgentState implements JournalState<AgentRecord> {
     return Optional.ofNullable(removed);
   }
 
-  /** Returns the operation id of the last record that counted. */
+  /** Returns the operation ID of the last record that counted. */
   public Optional<String> last() {
     return Optional.ofNullable(last);
   }
@@ -125,7 +125,7 @@ public final class AgentState implements JournalState<AgentRecord> {
   /**
    * Returns the record that closes this journal. Returns nothing if the agent is not wanted.
    *
-   * @param rotated whether the agent goes on in a new journal, or is gone
+   * @param rotated whether the agent continues in a new journal, or is gone
    */
   public Optional<Removed> closing(
       boolean rotated, Predicate<AgentState> wanted, String op, Moment at) {
@@ -202,7 +202,7 @@ public final class AgentState implements JournalState<AgentRecord> {
     }
   }
 
-  /** Notes the fate of a record, and returns whether it counts. The same id counts only once. */
+  /** Notes the fate of a record, and returns whether it counts. The same ID counts only once. */
   private boolean judge(String op, boolean counts) {
     if (fates.putIfAbsent(op, counts ? Fate.COUNTED : Fate.IGNORED) != null || !counts) {
       return false;

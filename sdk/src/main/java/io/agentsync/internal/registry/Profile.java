@@ -29,11 +29,11 @@ public record Profile(String role, Set<String> capabilities, Map<String, String>
     if (capabilities.stream().anyMatch(String::isBlank)
         || metadata.keySet().stream().anyMatch(String::isBlank)) {
       throw new InvalidRequestException(
-          "A capability or a key of the metadata is blank. Name it, or leave it out.");
+          "A capability or metadata key is blank. Give it a name or remove it.");
     }
   }
 
-  /** Returns the id of the conversation that the agent is, if it is one. */
+  /** Returns the ID of the conversation that the agent is, if it is one. */
   public Optional<String> conversation() {
     return Optional.ofNullable(metadata.get(AgentInfo.CONVERSATION));
   }

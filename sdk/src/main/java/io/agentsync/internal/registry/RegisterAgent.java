@@ -36,7 +36,7 @@ public record RegisterAgent(
   /**
    * A registration that may be replaced.
    *
-   * @param op its operation id
+   * @param op its operation ID
    * @param process the process that the next registration names
    * @param profile the profile of the next registration
    */
@@ -151,7 +151,7 @@ public record RegisterAgent(
     }
     boolean inItsTerminal =
         next.conversation().isPresent() && process.isPresent() && process.equals(held.process());
-    // A process may register itself anew, and what it has started may register in its place.
+    // A process may register itself again, and what it has started may register in its place.
     return inItsTerminal || session.named() == ProcessLife.OWN;
   }
 

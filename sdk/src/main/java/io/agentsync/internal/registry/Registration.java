@@ -14,7 +14,7 @@ import java.util.Optional;
 /**
  * One registration of an agent, as the records so far have left it.
  *
- * @param op the operation id of its last {@link Register} record
+ * @param op the operation ID of its last {@link Register} record
  * @param number 1 for the first registration of the agent
  * @param session the session that holds the agent; empty if none does
  * @param slot the cell in which that session notes the agent's heartbeats

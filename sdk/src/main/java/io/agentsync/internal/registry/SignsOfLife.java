@@ -4,12 +4,13 @@ import io.agentsync.model.Moment;
 import java.util.Optional;
 
 /**
- * The session that holds an agent, or the process that the agent is, as one look has found it.
+ * The result of checking on an agent's session or process once. The {@code follow} package collects
+ * these facts, and {@link AgentLiveness} grades them.
  *
  * @param life empty if no session holds the agent
  * @param process the process of the session, as {@code pid 42 on host}
  * @param heartbeat the last heartbeat that the session has noted for the agent
- * @param named whether the process runs that the registration names
+ * @param named whether the process named in the registration is running
  */
 public record SignsOfLife(
     Optional<SessionLife> life,

@@ -16,7 +16,7 @@ import java.util.Optional;
  * @param factory creates the record
  * @param holder updates only an agent that this session holds; empty for any agent
  * @param about the registration before the update, after the record was appended
- * @param op the operation id of that record
+ * @param op the operation ID of that record
  * @param record that record
  */
 public record UpdateAgent(

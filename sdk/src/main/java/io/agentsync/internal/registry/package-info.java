@@ -1,6 +1,12 @@
 /**
- * Defines the state of a registered agent: its records, its liveness, and the operations that
- * change a registration. This package is pure: no clock, thread, file or randomness.
+ * Defines the registry protocol, in the same way that {@code syncpoint} defines the barrier
+ * protocol.
+ *
+ * <p>Each agent has a journal of {@code AgentRecord}s, and {@code AgentState} is the state that
+ * results from applying them. {@code RegisterAgent} and {@code UpdateAgent} decide which record to
+ * append next. {@code AgentLiveness} grades an agent's {@code SignsOfLife} from ALIVE to DEAD.
+ *
+ * <p>This package is pure: it uses no clock, thread, file or randomness.
  */
 @NullMarked
 package io.agentsync.internal.registry;

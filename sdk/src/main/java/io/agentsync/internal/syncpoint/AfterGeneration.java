@@ -43,13 +43,13 @@ public record AfterGeneration(Optional<Long> last) implements Lookback {
     long newest = point.newestEnded();
     if (last > newest) {
       throw new InvalidRequestException(
-          "Generation %d of \"%s\" in %s has not ended, so no agent can come after it. The last one that has ended is %d."
+          "Cannot wait after generation %d of \"%s\" in %s, because it has not ended. Specify the last generation that has ended, which is %d."
               .formatted(last, request.syncId(), request.store(), newest));
     }
     List<EndedGeneration> ended = point.endedAfter(last);
     if (ended.size() < newest - last) {
       throw new InvalidRequestException(
-          "Generation %d of \"%s\" in %s is no longer in the history, which is kept for 30 days and 64 MiB. The last one that has ended is %d."
+          "Generation %d of \"%s\" in %s is no longer in the history, which is limited to 30 days and 64 MiB. Continue after the last generation that has ended, which is %d."
               .formatted(last + 1, request.syncId(), request.store(), newest));
     }
     List<EndedGeneration> missed = new ArrayList<>();

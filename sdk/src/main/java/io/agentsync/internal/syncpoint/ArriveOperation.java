@@ -6,7 +6,7 @@ import io.agentsync.model.SyncResult;
 import io.agentsync.model.SyncStatus;
 
 /**
- * Lets an agent arrive without waiting for the others: takes the steps of a call that takes part,
+ * Lets an agent arrive without waiting for the others: takes the steps of a {@link JoinOperation},
  * up to the one that would wait. Returns the generation, which may have ended by then.
  */
 public record ArriveOperation(JoinRequest request, Operation<SyncResult> join)

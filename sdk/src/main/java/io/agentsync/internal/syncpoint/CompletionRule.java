@@ -1,6 +1,10 @@
 package io.agentsync.internal.syncpoint;
 
-/** Decides when a generation is complete, and when it can no longer be completed (SP-8). */
+/**
+ * Decides when a generation is complete and when it can no longer complete (SP-8). A rule requires
+ * either all agents or a quorum. {@link Generation} consults it after each arrival, withdrawal and
+ * excuse.
+ */
 public sealed interface CompletionRule {
 
   CompletionRule ALL = new All();
@@ -25,7 +29,7 @@ public sealed interface CompletionRule {
   }
 
   /**
-   * The numbers of agents that a rule looks at.
+   * The numbers of agents that a rule considers.
    *
    * @param ok arrived with status OK
    * @param failed arrived with status FAILED

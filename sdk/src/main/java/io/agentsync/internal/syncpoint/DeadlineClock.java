@@ -10,12 +10,13 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tells one process whether deadlines have passed. Uses monotonic time, so a wall clock that is set
- * changes nothing (SP-11). If the clock of a record cannot be compared, or the record lies in the
- * future, its deadline counts from the first later arrival by a clock that can be compared. Without
- * one, it counts from when this process first saw it, which a short call has only just done.
+ * Determines, for one process, whether deadlines have passed. Uses monotonic time, so a wall clock
+ * that is set changes nothing (SP-11). If the clock of a record cannot be compared, or the record
+ * lies in the future, its deadline counts from the first later arrival by a clock that can be
+ * compared. Without one, it counts from when this process first saw it, which a short call has only
+ * just done.
  *
- * <p>Not safe for several threads.
+ * <p>This class is not thread-safe.
  */
 public final class DeadlineClock {
 

@@ -2,6 +2,7 @@ package io.agentsync.internal.syncpoint;
 
 import io.agentsync.internal.syncpoint.Operation.Step;
 import io.agentsync.internal.syncpoint.SyncRecord.Declare;
+import io.agentsync.model.Durations;
 import io.agentsync.model.Moment;
 import io.agentsync.model.SpecConflictException;
 import io.agentsync.model.SyncStatus;
@@ -49,6 +50,6 @@ public record DeclareOperation(
   }
 
   private static String words(Spec spec) {
-    return spec.words() + " and a timeout of " + spec.timeout().toMillis() + " ms";
+    return spec.words() + " and a timeout of " + Durations.format(spec.timeout());
   }
 }

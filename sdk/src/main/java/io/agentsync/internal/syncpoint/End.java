@@ -10,7 +10,7 @@ import java.util.Optional;
  *
  * @param reason why, if the outcome does not say it all
  * @param actor the operator that ended it, if one did
- * @param op the operation id of the record that ended it
+ * @param op the operation ID of the record that ended it
  * @param at when that record was written
  * @param cause the cause that this record names
  * @param due when the wait was over: at its deadline, or with this record if that came first

@@ -37,7 +37,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The state of one generation: its spec, its arrivals, and how it ended.
+ * One use of a sync point: its spec, its arrivals and deadlines, and how it ended. {@link
+ * SyncPoint} passes it the records that belong to it.
  *
  * <p>A generation ends in one of three ways. The first record that ends it decides, and later
  * records change nothing (SP-7).
@@ -45,7 +46,8 @@ import org.jspecify.annotations.Nullable;
  * <ul>
  *   <li>Its {@link CompletionRule} says so, after an arrival, a withdrawal or an excuse: {@code
  *       applyRule}.
- *   <li>All arrivals have been withdrawn: {@code withdraw}. A declared one is ready again instead.
+ *   <li>All arrivals have been withdrawn: {@code withdraw}. A declared generation becomes ready
+ *       again instead.
  *   <li>A record ends it: {@link Timeout}, {@link Lost}, {@link Abort} or {@link Force}.
  * </ul>
  */
@@ -81,7 +83,7 @@ public final class Generation {
     return number;
   }
 
-  /** Returns the operation id of the record that opened it. No other generation has this id. */
+  /** Returns the operation ID of the record that opened it. No other generation has this ID. */
   public String nonce() {
     return nonce;
   }
@@ -117,7 +119,7 @@ public final class Generation {
               .with(Fact.SINCE, first.at().wall())
               .with(Fact.TEXT, first.payload()));
     }
-    // If all agents have withdrawn, none has waited in vain.
+    // If all agents have withdrawn, there is no failed wait to explain.
     return end.actor().isEmpty() && claims.empty()
         ? Optional.empty()
         : Optional.of(
@@ -126,7 +128,7 @@ public final class Generation {
                 .with(Fact.TEXT, end.reason()));
   }
 
-  /** Returns whether it has ended with success, so that the waiting agents go on. */
+  /** Returns whether it has ended with success, so that the waiting agents continue. */
   public boolean completed() {
     return end != null && end.outcome().success();
   }
@@ -279,7 +281,7 @@ public final class Generation {
     return notCounted.isEmpty() ? unknown : notCounted.getOrDefault(op, unknown);
   }
 
-  /** Returns whether the {@link Excuse} or {@link Extend} with that operation id had an effect. */
+  /** Returns whether the {@link Excuse} or {@link Extend} with that operation ID had an effect. */
   boolean changedBy(String op) {
     return excuses.values().stream().anyMatch(excuse -> excuse.op().equals(op))
         || extensions.stream().anyMatch(extension -> extension.op().equals(op));
@@ -451,6 +453,7 @@ public final class Generation {
         : Optional.of(absent.stream().map(Excuse::words).collect(Collectors.joining("; ")));
   }
 
+  /** The wording of the reasons in this class is fixed by {@code shared-state/vectors}. */
   private String whyHopeless() {
     TreeSet<String> failed = new TreeSet<>();
     for (Arrive arrival : claims.inOrder()) {

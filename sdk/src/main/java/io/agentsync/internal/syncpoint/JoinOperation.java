@@ -12,7 +12,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A call that takes part in a generation. Each state of the call is one record:
+ * The state machine of one call that arrives at a sync point and waits for the outcome. It performs
+ * no I/O: given the current {@link SyncPoint}, it returns the next step for the session to carry
+ * out. Each state is a Java record:
  *
  * <pre>
  *                 ┌ arrival ignored ┐
@@ -24,7 +26,7 @@ import java.util.Optional;
  *        TurnedAway  NeverArrived             WithdrawArrival ─► WITHDRAWN or outcome
  * </pre>
  *
- * <p>If the journal is archived while the call waits, it goes on with {@code ResumeAfterRemoval}.
+ * <p>If the journal is archived while the call waits, it continues with {@code ResumeAfterRemoval}.
  */
 public interface JoinOperation extends WaitingOperation<SyncResult> {
 
@@ -37,7 +39,7 @@ public interface JoinOperation extends WaitingOperation<SyncResult> {
 
   /**
    * Decides which generation the call is for: one that has ended, the open one, or the next one.
-   * Then arrives there, or returns at once.
+   * Then arrives there, or returns immediately.
    */
   record FindGeneration(JoinRequest request) implements JoinOperation {
 
@@ -149,7 +151,7 @@ public interface JoinOperation extends WaitingOperation<SyncResult> {
     }
   }
 
-  /** Looks whether the arrival counts at its place in the journal; if not, begins again. */
+  /** Checks whether the arrival counts at its place in the journal; if not, begins again. */
   record ConfirmArrival(JoinRequest request, Arrive arrival, List<EndedGeneration> missed)
       implements JoinOperation {
 
@@ -212,7 +214,7 @@ public interface JoinOperation extends WaitingOperation<SyncResult> {
 
   /**
    * Returns the outcome of the generation that the call has waited for in an archived journal. If
-   * that generation did not end there, goes on with {@code otherwise}.
+   * that generation did not end there, continues with {@code otherwise}.
    */
   record ResumeAfterRemoval(
       JoinRequest request,

@@ -59,7 +59,7 @@ public record JoinRequest(
             .filter(last -> atLeast.isEmpty() || atLeast.equals(last.atLeast()));
   }
 
-  /** Returns the request that goes on once its agent has decided for a generation. */
+  /** Returns the request to continue with once its agent has chosen a generation. */
   JoinRequest decidedFor(long generation) {
     Lookback decided = lookback.decidedFor(generation);
     return decided == lookback

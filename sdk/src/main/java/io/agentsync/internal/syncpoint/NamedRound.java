@@ -30,8 +30,8 @@ public record NamedRound(int round, long received) implements Lookback {
     long completed = point.completed();
     if (round > completed + 1) {
       throw new InvalidRequestException(
-          "Round %d of \"%s\" in %s cannot begin: so far, %d are complete. Name round %d, or none for the next one."
-              .formatted(round, request.syncId(), request.store(), completed, completed + 1));
+          "Round %d of \"%s\" in %s cannot start, because round %d has not completed. Specify round %d, or omit the round to use the next one."
+              .formatted(round, request.syncId(), request.store(), completed + 1, completed + 1));
     }
     List<EndedGeneration> missed = new ArrayList<>();
     List<EndedGeneration> known = point.endedAfter(0);
@@ -47,7 +47,7 @@ public record NamedRound(int round, long received) implements Lookback {
     }
     if (round <= completed) {
       throw new InvalidRequestException(
-          "Round %d of \"%s\" in %s is no longer in the history, which is kept for 30 days and 64 MiB. Name round %d, or none for the next one."
+          "Round %d of \"%s\" in %s is no longer in the history, which is limited to 30 days and 64 MiB. Specify round %d, or omit the round to use the next one."
               .formatted(round, request.syncId(), request.store(), completed + 1));
     }
     return new Past(Optional.empty(), missed);

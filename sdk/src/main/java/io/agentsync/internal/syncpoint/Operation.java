@@ -18,7 +18,7 @@ public interface Operation<T> {
    *
    * @param point the state after all records that have been read
    * @param now the time for new records
-   * @param freshOp an operation id that has never been used, for a new record
+   * @param freshOp an operation ID that has never been used, for a new record
    * @throws AgentSyncException if the request is refused
    */
   Step<T> next(SyncPoint point, Moment now, String freshOp);
@@ -46,10 +46,10 @@ public interface Operation<T> {
     /** Wait until the generation ends that the operation waits for, or the journal is replaced. */
     record Wait<T>(Operation<T> then) implements Step<T> {}
 
-    /** Add more generations of earlier journals to the state, and continue at once. */
+    /** Add more generations of earlier journals to the state, and continue immediately. */
     record Recall<T>(Operation<T> then) implements Step<T> {}
 
-    /** Read a generation again of which only the outline is in memory, and continue at once. */
+    /** Read a generation again of which only the outline is in memory, and continue immediately. */
     record ReadAgain<T>(EndedGeneration generation, Operation<T> then) implements Step<T> {}
 
     /** Return the result. */

@@ -21,7 +21,7 @@ public final class RemovedGenerations {
     }
     Head head = journal.head().orElse(Head.FIRST);
     if (oldest == null || head.after() == 0) {
-      // If the numbers began anew, no session is left that could ask for the generations before.
+      // If the numbering restarted, no session is left that could ask for the generations before.
       byNonce.clear();
       oldest = head;
     }

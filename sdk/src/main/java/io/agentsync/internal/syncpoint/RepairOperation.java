@@ -17,8 +17,9 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * Repairs the open generation in the name of an operator. The report says whether this operation
- * ended or changed it.
+ * Forces, aborts or extends the open generation, or excuses an agent from it, on behalf of an
+ * operator. A repair appends at most one record. Another record may end the generation first, so
+ * the operation reads its record back, and the report says whether this repair took effect.
  *
  * @param store the location of the sync point, for messages
  * @param target the generation to repair; 0 for the open one
@@ -89,7 +90,7 @@ public record RepairOperation(
   private void requireNewest(long newest) {
     if (target != 0 && target != newest) {
       throw new AgentSyncException(
-          "Nothing was changed: generation %d of \"%s\" in %s is not the newest one. That is %d."
+          "Nothing was changed: generation %d of \"%s\" in %s is not the latest. Check the state of generation %d before repairing it."
               .formatted(target, syncId, store, newest));
     }
   }

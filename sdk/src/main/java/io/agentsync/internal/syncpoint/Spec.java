@@ -1,5 +1,6 @@
 package io.agentsync.internal.syncpoint;
 
+import io.agentsync.model.Durations;
 import io.agentsync.model.InvalidRequestException;
 import io.agentsync.model.Names;
 import io.agentsync.model.SpecConflictException;
@@ -35,32 +36,38 @@ public final class Spec {
     this.rule = rule;
     this.timeout = timeout;
     if (required.isEmpty()) {
-      throw new InvalidRequestException("The set of agents is empty. Name at least one agent.");
+      throw new InvalidRequestException(
+          "The set of required agents is empty. Specify at least one agent.");
     }
     if (rule instanceof CompletionRule.Quorum quorum
         && (quorum.least() < 1 || quorum.least() > required.size())) {
       throw new InvalidRequestException(
-          "A quorum of %d is not possible with %d agents: use 1 to %d."
-              .formatted(quorum.least(), required.size(), required.size()));
+          "A quorum of %d is not possible with %s"
+              .formatted(quorum.least(), validRange(required.size())));
     }
   }
 
   /**
-   * Refuses a number of agents that cannot be the least at the deadline (SP-20).
+   * Checks the minimum number of agents needed to continue at the deadline (SP-20).
    *
    * @throws InvalidRequestException if fewer agents are required, or there is a quorum
    */
   public void requireAtLeast(int agents) {
     if (rule instanceof CompletionRule.Quorum quorum) {
       throw new InvalidRequestException(
-          "\"At least %d\" is not possible with a quorum: the wait ends when %d agents have arrived. Leave it out."
+          "\"At least %d\" cannot be combined with a quorum of %d, which already ends the wait without the full team. Use one or the other."
               .formatted(agents, quorum.least()));
     }
     if (agents > required.size()) {
       throw new InvalidRequestException(
-          "\"At least %d\" is not possible with %d agents: use 1 to %d."
-              .formatted(agents, required.size(), required.size()));
+          "\"At least %d\" is not possible with %s".formatted(agents, validRange(required.size())));
     }
+  }
+
+  private static String validRange(int teamSize) {
+    return teamSize == 1
+        ? "1 agent. Use 1, or add agents to the team."
+        : "%d agents. Use a number from 1 to %d.".formatted(teamSize, teamSize);
   }
 
   /** Returns the view of an agent, which always requires that agent itself. */
@@ -111,7 +118,7 @@ public final class Spec {
     String agents = SpecConflictException.words(required);
     return rule instanceof CompletionRule.Quorum quorum
         ? "%d of the agents %s".formatted(quorum.least(), agents)
-        : "the agents " + agents;
+        : (required.size() == 1 ? "the agent " : "the agents ") + agents;
   }
 
   @Override
@@ -130,6 +137,6 @@ public final class Spec {
 
   @Override
   public String toString() {
-    return words() + " within " + timeout;
+    return words() + " within " + Durations.format(timeout);
   }
 }

@@ -17,20 +17,24 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The state of a sync point, as the records of one journal have left it: its generations in order,
- * of which at most the newest is open. {@link Generation} decides how a generation ends.
+ * The state of a sync point, built by applying the records of one journal in order. It holds a list
+ * of generations, of which only the latest can be open. This class decides which generation a
+ * record belongs to, and {@link Generation} decides how that generation ends.
  *
- * <p>Processes that begin a sync point at once write to one journal. Its first head counts, and the
- * first record that opens a generation says which agents are expected.
+ * <p>The state depends on the records alone, not even on a clock. All processes that have read the
+ * same records therefore agree on it, without any further coordination.
  *
- * <p>Every process that has read the same records has the same state: nothing else has a say, not
- * even a clock. Not safe for several threads.
+ * <p>Processes that create a sync point concurrently write to the same journal. The first head
+ * counts, and the first record that opens a generation determines which agents are expected.
+ *
+ * <p>This class is not thread-safe.
  */
 public final class SyncPoint implements JournalState<SyncRecord> {
 
   /** How many of the newest generations stay in memory as a whole: late agents ask for them. */
   private static final int WHOLE = 2;
 
+  /** Generations without payloads are small, so more of them can stay in memory. */
   private static final int WHOLE_WITHOUT_PAYLOADS = 16;
 
   private final List<EndedGeneration> outlined = new ArrayList<>();
@@ -66,7 +70,10 @@ public final class SyncPoint implements JournalState<SyncRecord> {
     return point;
   }
 
-  /** Returns whether this journal was begun by a rotation, rather than anew or after a cleanup. */
+  /**
+   * Returns whether this journal was begun by a rotation, rather than from scratch or after a
+   * cleanup.
+   */
   public boolean followsRotation() {
     return head != null && head.epoch() > 1 && head.spec().isPresent();
   }
@@ -289,7 +296,7 @@ public final class SyncPoint implements JournalState<SyncRecord> {
     return Optional.ofNullable(removed);
   }
 
-  /** Returns what became of the arrival with that operation id, meant for that generation. */
+  /** Returns what became of the arrival with that operation ID, meant for that generation. */
   public ArrivalFate fate(String op, long number) {
     Optional<Generation> generation = generation(number);
     if (generation.isPresent()) {
@@ -308,7 +315,7 @@ public final class SyncPoint implements JournalState<SyncRecord> {
    * Returns the record that closes this journal. Returns nothing if its newest generation is open,
    * or is not wanted.
    *
-   * @param rotated whether the sync point goes on in a new journal, or is gone
+   * @param rotated whether the sync point continues in a new journal, or is gone
    */
   public Optional<Removed> closing(
       boolean rotated, Predicate<Generation> wanted, String op, Moment at) {

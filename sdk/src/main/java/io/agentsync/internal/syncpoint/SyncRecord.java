@@ -17,7 +17,7 @@ import java.util.Set;
  * <p>These components mean the same in every record:
  *
  * <ul>
- *   <li>{@code op}: the operation id, which no other record has
+ *   <li>{@code op}: the operation ID, which no other record has
  *   <li>{@code generation}, {@code nonce}: the generation that the record is about. In any other
  *       generation, the record is ignored (J-3).
  *   <li>{@code session}: the session of the agent's process; empty if the writer has none
@@ -78,7 +78,7 @@ public sealed interface SyncRecord {
    *
    * @param view what the agent expects of the generation
    * @param timeout a shorter timeout than that of the spec, if the agent asked for one
-   * @param atLeast the number of agents with which the agent goes on at the deadline; 0 if it
+   * @param atLeast the number of agents with which the agent continues at the deadline; 0 if it
    *     accepts what the others ask for, empty if it needs all agents (SP-20)
    * @param status how the agent's own work went
    * @param payload what the agent gives to the others, in JDK values
@@ -149,7 +149,7 @@ public sealed interface SyncRecord {
     }
   }
 
-  /** Lets the other agents go on without one agent. If that agent still arrives, it counts. */
+  /** Lets the other agents continue without one agent. If that agent still arrives, it counts. */
   record Excuse(
       String op,
       long generation,
@@ -174,7 +174,7 @@ public sealed interface SyncRecord {
   /**
    * Replaces all running deadlines by a later one.
    *
-   * @param judged the id of the deadline that the writer saw. If it no longer runs, the record is
+   * @param judged the ID of the deadline that the writer saw. If it no longer runs, the record is
    *     ignored.
    * @param overdue whether that deadline had passed; then the new one counts from {@code at}
    * @param by how much later the new deadline is
@@ -207,7 +207,7 @@ public sealed interface SyncRecord {
   /**
    * Ends a generation because a deadline has passed.
    *
-   * @param deadline the id of that deadline. If it no longer runs, the record is ignored.
+   * @param deadline the ID of that deadline. If it no longer runs, the record is ignored.
    */
   record Timeout(
       String op,
@@ -269,8 +269,8 @@ public sealed interface SyncRecord {
   /**
    * Ends a generation as failed.
    *
-   * @param claims the arrivals that wait in vain, by {@code op}. If one of them does not count, the
-   *     record is ignored. Empty if an operator ends the generation, whatever its arrivals.
+   * @param claims the deadlocked arrivals, by {@code op}. If one of them does not count, the record
+   *     is ignored. Empty if an operator ends the generation, whatever its arrivals.
    */
   record Abort(
       String op,
@@ -311,7 +311,7 @@ public sealed interface SyncRecord {
   /**
    * Ends a generation as if it were complete.
    *
-   * @param deadline the id of the deadline that has passed. If it no longer runs, or too few agents
+   * @param deadline the ID of the deadline that has passed. If it no longer runs, or too few agents
    *     are left, the record is ignored (SP-20). Empty if an operator ends the generation, whatever
    *     its arrivals.
    */
@@ -334,7 +334,7 @@ public sealed interface SyncRecord {
         String op,
         Moment at) {
       String reason =
-          "the deadline passed with %d of %d agents; at least %d were asked for"
+          "the deadline passed with %d of %d agents; the minimum was %d"
               .formatted(enough.arrived().size(), enough.spec().required().size(), least);
       return new Force(
           op,
@@ -393,7 +393,7 @@ public sealed interface SyncRecord {
    * Closes a journal, so that no agent arrives in it while it is archived: every later record is
    * ignored (J-7). This record is ignored unless its generation is the newest and has ended.
    *
-   * @param rotated whether the sync point goes on in a new journal with its spec, or is gone
+   * @param rotated whether the sync point continues in a new journal with its spec, or is gone
    */
   record Removed(String op, long generation, String nonce, boolean rotated, Moment at)
       implements SyncRecord {

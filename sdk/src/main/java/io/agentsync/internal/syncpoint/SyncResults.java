@@ -89,7 +89,7 @@ final class SyncResults {
                 request
                     .view()
                     .map(view -> "expects " + words(view) + ", but")
-                    .orElse("is not a required agent:"),
+                    .orElse("is not in the team:"),
                 number,
                 request.syncId(),
                 words(spec));
@@ -141,7 +141,7 @@ final class SyncResults {
   }
 
   private static String mention(EndedGeneration failed) {
-    return "generation %d was missed, it ended %s".formatted(failed.number(), failed.outcome());
+    return "missed generation %d, which ended with %s".formatted(failed.number(), failed.outcome());
   }
 
   private static String words(Spec spec) {

@@ -12,11 +12,11 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
- * Waits for the end of a generation without taking part. Returns its outcome; empty if the caller
+ * Waits for the end of a generation without participating. Returns its outcome; empty if the caller
  * gave up before.
  *
  * @param location the location of the sync point, for messages
- * @param number the watched generation; 0 for the newest one, before the first look
+ * @param number the watched generation; 0 for the newest one, before the first read
  */
 public record WatchOperation(String syncId, String location, long number, boolean givenUpAlready)
     implements WaitingOperation<Optional<SyncResult>> {
@@ -50,7 +50,7 @@ public record WatchOperation(String syncId, String location, long number, boolea
     }
     if (point.head().filter(archived).isPresent()) {
       throw new AgentSyncException(
-          "Generation %d of \"%s\" in %s was cleaned up, and its outcome is no longer known. Wait again for the next one."
+          "Generation %d of \"%s\" in %s has been cleaned up, so its outcome is no longer known. Wait for the next generation instead."
               .formatted(pinned, syncId, location));
     }
     return new Step.Wait<>(pinnedTo(pinned));
@@ -68,7 +68,7 @@ public record WatchOperation(String syncId, String location, long number, boolea
     }
     if (generation > next) {
       throw new InvalidRequestException(
-          "There is no generation %d of \"%s\" in %s yet: the next one is %d."
+          "Generation %d of \"%s\" in %s does not exist yet. The next generation is %d."
               .formatted(generation, syncId, location, next));
     }
   }

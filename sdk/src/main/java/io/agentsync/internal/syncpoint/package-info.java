@@ -1,18 +1,20 @@
 /**
- * Defines the protocol: what each record of a sync point's journal means, and how a call takes
- * part.
+ * Defines the barrier protocol: what each record in a sync point's journal means, and which records
+ * a call appends.
  *
  * <ul>
  *   <li>{@link io.agentsync.internal.syncpoint.SyncRecord} lists the kinds of records.
- *   <li>{@link io.agentsync.internal.syncpoint.SyncPoint} is the state that they lead to, and
- *       {@link io.agentsync.internal.syncpoint.Generation} decides when a generation has ended.
- *   <li>An {@link io.agentsync.internal.syncpoint.Operation} looks at that state and returns its
- *       next step: a record to append, a wait, or its result. {@link
- *       io.agentsync.internal.syncpoint.JoinOperation} is the one that takes part.
+ *   <li>{@link io.agentsync.internal.syncpoint.SyncPoint} is the state that results from applying
+ *       them, and {@link io.agentsync.internal.syncpoint.Generation} decides when a generation
+ *       ends.
+ *   <li>An {@link io.agentsync.internal.syncpoint.Operation} examines that state and returns its
+ *       next step: append a record, wait, or finish with a result. The {@code session} package
+ *       carries out the steps. {@link io.agentsync.internal.syncpoint.JoinOperation} is the
+ *       operation that arrives and waits.
  * </ul>
  *
- * <p>This package is pure: no clock, thread, file or randomness. So a test can explore every order
- * of steps of several processes. The numbered rules (such as J-7) are those of {@code
+ * <p>This package is pure: it uses no clock, thread, file or randomness. That lets tests explore
+ * every interleaving of several processes. Rule numbers such as J-7 refer to {@code
  * docs/internals/rules.md}.
  */
 @NullMarked
