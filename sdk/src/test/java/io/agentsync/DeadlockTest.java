@@ -51,7 +51,7 @@ class DeadlockTest {
     Finding atQ = synchronizer.diagnoseSyncIssues("q").findings().get(0);
     assertThat(atP.code()).isEqualTo("deadlock");
     assertThat(atP.severity()).isEqualTo(Severity.ERROR);
-    assertThat(atP.evidence()).endsWith("a waits at p for b; b waits at q for a");
+    assertThat(atP.evidence()).endsWith("a is waiting at p for b; b is waiting at q for a");
     assertThat(atP.remedy()).contains(" excuse 'p#1' b");
     assertThat(atQ).isEqualTo(atP);
     assertThat(synchronizer.admin().diagnoseAll().causes())
@@ -79,8 +79,8 @@ class DeadlockTest {
           .satisfies(
               finding -> {
                 assertThat(finding.agents()).containsExactly("x");
-                assertThat(finding.message()).contains("3 others: a, b, c");
-                assertThat(finding.evidence()).contains("c waits at r for x");
+                assertThat(finding.message()).contains("3 other agents: a, b, c");
+                assertThat(finding.evidence()).contains("c is waiting at r for x");
                 assertThat(finding.severity()).isEqualTo(Severity.INFO);
               });
     }
@@ -108,7 +108,7 @@ class DeadlockTest {
 
     assertThat(finding.code()).isEqualTo("can-never-complete");
     assertThat(finding.severity()).isEqualTo(Severity.WARNING);
-    assertThat(finding.evidence()).contains("b waits at q for c; a waits at p for b");
+    assertThat(finding.evidence()).contains("b is waiting at q for c; a is waiting at p for b");
     assertThat(finding.remedy()).contains(" excuse 'q#1' c");
     assertThat(synchronizer.diagnoseSyncIssues("q").findings().get(0).code())
         .isEqualTo("departed-agents");
@@ -139,7 +139,8 @@ class DeadlockTest {
     SyncResult result = a.get(30, TimeUnit.SECONDS);
 
     assertThat(result.outcome()).isEqualTo(SyncOutcome.ABORTED);
-    assertThat(result.reason()).contains("deadlock: a waits at p for b; b waits at q for a");
+    assertThat(result.reason())
+        .contains("deadlock: a is waiting at p for b; b is waiting at q for a");
     assertThat(result.actor()).contains("agent-sync");
     assertThat(b).isNotDone();
     CompletableFuture<SyncResult> arrives = wait("q", "a", LONG);

@@ -68,7 +68,7 @@ class StoredCausesTest {
   void sp21_theExceptionNamesAgentReasonEvidenceAndNextStep_inThreeLines() {
     assertThat(new SyncFailedException(timeOut()).getMessage())
         .hasLineCount(3)
-        .contains("b died", "exit code 7", "after running for 12 s", "compiling", "Start b again");
+        .contains("b died", "exit code 7", "after running for 12s", "compiling", "Restart b");
   }
 
   @Test

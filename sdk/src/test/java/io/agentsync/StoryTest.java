@@ -53,7 +53,7 @@ class StoryTest {
     assertThat(whats(story)).containsExactly("journal", "arrive", "arrive", "outcome", "ended");
     assertThat(story.lines()).allMatch(StoryLine::counts);
     assertThat(story.lines().get(1).who()).contains("a");
-    assertThat(story.lines().get(1).meaning()).contains("1 of 2", "a, b", "30 s");
+    assertThat(story.lines().get(1).meaning()).contains("1 of 2", "a, b", "30s");
     assertThat(story.lines().get(3).meaning()).contains("COMPLETED", "a, b");
     assertThat(story.lines().get(3).offset()).isPresent();
   }

@@ -62,7 +62,7 @@ class AdviceTest {
     run("arrive p --agent a --with b");
 
     assertThat(refusal("sync p --agent b --with a,c"))
-        .contains("If generation 1 of p has the right one, restart only b.");
+        .contains("If generation 1 of p has the right team, restart only b.");
     run("sync p --agent b --with a");
   }
 

@@ -44,13 +44,16 @@ class DeadlockTest {
 
     assertThat(ran.code()).isEqualTo(1);
     assertThat(ran.out())
-        .contains("✗ a and b wait for each other: 3 agents have waited for ")
-        .contains("  a waits at p for b\n  b waits at q for a\n  c waits at r for a\n")
+        .contains("✗ a and b are waiting for each other (deadlock): 3 agents have waited for ")
+        .contains(
+            "  a is waiting at p for b\n  b is waiting at q for a\n  c is waiting at r for a\n")
         .contains(" excuse 'p#1' b\n")
-        .doesNotContain("Start b");
-    assertThat(tool.run("diagnose", "r").out()).contains("✗ a and b wait for each other");
+        .doesNotContain("Start b", "Restart b");
+    assertThat(tool.run("diagnose", "r").out())
+        .contains("✗ a and b are waiting for each other (deadlock)");
     assertThat(tool.run("stats", "--check", "-q").err())
-        .startsWith("sync-diag: sync point p: a and b wait for each other: 3 agents have waited");
+        .startsWith(
+            "sync-diag: sync point p: a and b are waiting for each other (deadlock): 3 agents have waited");
   }
 
   @Test
@@ -58,7 +61,7 @@ class DeadlockTest {
     waits("p", "a", "b");
     waits("q", "b", "a");
     waits("r", "c", "a");
-    String line = "✗ a and b wait for each other: 3 agents have waited for ";
+    String line = "✗ a and b are waiting for each other (deadlock): 3 agents have waited for ";
 
     assertThat(tool.run().lines().get(2)).startsWith(line);
     Ran all = tool.run("diagnose", "--all");
@@ -76,7 +79,8 @@ class DeadlockTest {
         .startsWith("◐ x has not been seen yet: 3 agents have waited for ");
     assertThat(tool.onTerminal().run().err()).contains("Next: sync-diag diagnose r");
     assertThat(tool.run("diagnose", "r").out())
-        .contains("  c waits at r for x\n  b waits at q for c\n  a waits at p for b\n")
+        .contains(
+            "  c is waiting at r for x\n  b is waiting at q for c\n  a is waiting at p for b\n")
         .contains(" excuse 'r#1' x\n");
     assertThat(tool.run("-o", "plain").lines())
         .contains("blocker\tagent\tx\t3\ta,b,c\tp,q,r\tr\t-");
@@ -95,7 +99,7 @@ class DeadlockTest {
         tool.run("sync", "p", "--agent", "a", "--with", "b", "--timeout", "10m", "--fail-fast");
 
     assertThat(ran.code()).isEqualTo(1);
-    assertThat(ran.err()).contains("deadlock: a waits at p for b; b waits at q for a");
+    assertThat(ran.err()).contains("deadlock: a is waiting at p for b; b is waiting at q for a");
   }
 
   private void waits(String point, String agent, String other) {

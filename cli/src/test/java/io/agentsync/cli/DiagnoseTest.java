@@ -73,9 +73,9 @@ class DiagnoseTest {
         .contains("p  generation 1  ✗ TIMED OUT\n")
         .contains(
             "✗ b was never seen: p timed out, ",
-            "neither the registry nor another sync point shows b")
+            "there was no record of b in the registry or at any other sync point")
         .contains(
-            "  Start b with this store (if it does run, use a longer timeout), then call again.\n")
+            "  Start b with this store (or use a longer timeout if it is already running), then retry.\n")
         .containsPattern("AGENT  ARRIVAL\na      arrived \\d+s ago\nb      missing\n");
     assertThat(ran.lastLine()).isEqualTo("UNHEALTHY: 1 error");
   }
@@ -249,7 +249,7 @@ class DiagnoseTest {
     assertThat(mistyped.out())
         .containsPattern("AGENT  ARRIVAL +REGISTRY\na      arrived \\d+s ago +not registered\n")
         .containsPattern("b      missing +never registered\n")
-        .contains("! b may be misspelt (is it B?): 1 agent has waited for ");
+        .contains("! b may be a typo (did you mean B?): 1 agent has waited for ");
 
     tool.run("register", "b", "--role", "builds", "-q");
     Ran alive = tool.run("diagnose", "p");
@@ -265,7 +265,7 @@ class DiagnoseTest {
     assertThat(left.code()).isEqualTo(1);
     assertThat(left.out())
         .containsPattern("b      missing +deregistered \\d+s ago\n")
-        .contains("! b has left: 1 agent has waited for ");
+        .contains("! b left without arriving: 1 agent has waited for ");
   }
 
   @Test
@@ -288,7 +288,7 @@ class DiagnoseTest {
             "✗ b was never seen: late timed out",
             "Start b",
             "◐ b has not been seen yet: 1 agent has waited")
-        .doesNotContain("a waits at p");
+        .doesNotContain("a is waiting at p");
     assertThat(ran.code()).isEqualTo(1);
   }
 

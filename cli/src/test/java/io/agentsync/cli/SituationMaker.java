@@ -303,7 +303,7 @@ final class SituationMaker implements AutoCloseable {
     long end = System.nanoTime() + MAX_WAIT.toNanos();
     while (!condition.call()) {
       if (System.nanoTime() - end > 0) {
-        throw new IllegalStateException("waited in vain until " + what);
+        throw new IllegalStateException("timed out waiting until " + what);
       }
       Thread.sleep(10);
     }

@@ -104,7 +104,7 @@ final class SituationRepair {
     List<List<Remedy>> ways = new ArrayList<>();
     for (JsonNode json : cause.get("remedies")) {
       Remedy remedy = new Remedy(json.get("advice").asString(), texts(json.get("command")));
-      if (!remedy.advice().matches("(And at|The same for) .*")) {
+      if (!remedy.advice().matches("Do the same at .*")) {
         ways.add(new ArrayList<>());
       }
       ways.get(ways.size() - 1).add(remedy);

@@ -42,7 +42,7 @@ class FailFastMonitorTest {
     assertThat(abort.claims()).containsExactly("p-a");
     End end = generation().end().orElseThrow();
     assertThat(end.outcome()).isEqualTo(SyncOutcome.ABORTED);
-    assertThat(end.reason()).contains("deadlock: a waits at p for b; b waits at q for a");
+    assertThat(end.reason()).contains("deadlock: a is waiting at p for b; b is waiting at q for a");
     assertThat(end.actor()).contains("agent-sync");
   }
 
@@ -118,7 +118,7 @@ class FailFastMonitorTest {
 
     assertThat(judge(behind, 1005, 1010).orElseThrow().reason())
         .contains(
-            "waits for a deadlock: a waits at p for b; b waits at q for d; d waits at r for b");
+            "blocked by a deadlock: a is waiting at p for b; b is waiting at q for d; d is waiting at r for b");
   }
 
   @Test

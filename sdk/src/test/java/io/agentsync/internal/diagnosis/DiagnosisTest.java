@@ -97,7 +97,7 @@ class DiagnosisTest {
 
     assertThat(codes()).containsExactly("overdue", "missing-agents");
     assertThat(finding("overdue").severity()).isEqualTo(Severity.ERROR);
-    assertThat(finding("overdue").message()).contains("5 s");
+    assertThat(finding("overdue").message()).contains("5s");
     assertThat(finding("overdue").remedy()).contains("sync-diag extend 'p#1' 30m");
   }
 
@@ -157,7 +157,7 @@ class DiagnosisTest {
     assertThat(diagnose().healthy()).isTrue();
     assertThat(codes()).contains("extended-deadline").doesNotContain("excused-agents");
     Finding finding = finding("extended-deadline");
-    assertThat(finding.message()).contains("5 min 0 s by ops", "1 h 0 min by eve");
+    assertThat(finding.message()).contains("ops added 5m", "eve added 1h");
     assertThat(finding.evidence()).contains("a long build", "no reason");
   }
 
@@ -198,8 +198,8 @@ class DiagnosisTest {
     assertThat(severities()).containsExactly(Severity.ERROR, Severity.WARNING);
     Finding finding = finding("dead-agents");
     assertThat(finding.agents()).containsExactly("c");
-    assertThat(finding.evidence()).contains("pid 7 on host", "1 min");
-    assertThat(finding.remedy()).contains("Start c again", "sync-diag excuse 'p#1' c");
+    assertThat(finding.evidence()).contains("pid 7 on host", "1m ago");
+    assertThat(finding.remedy()).contains("Restart c", "sync-diag excuse 'p#1' c");
   }
 
   @Test
@@ -220,7 +220,7 @@ class DiagnosisTest {
     registered(agent("c", Liveness.SUSPECT));
     assertThat(codes()).containsExactly("silent-agents", "missing-agents");
     assertThat(severities()).containsExactly(Severity.WARNING, Severity.INFO);
-    assertThat(finding("silent-agents").evidence()).contains("c", "heartbeat 1 min");
+    assertThat(finding("silent-agents").evidence()).contains("c", "heartbeat 1m ago");
   }
 
   @Test
@@ -258,7 +258,7 @@ class DiagnosisTest {
   void aRequiredAgentIsNotSuggestedAsASimilarName() {
     registered(agent("b", Liveness.ALIVE));
 
-    assertThat(finding("never-registered").message()).doesNotContain("misspelt");
+    assertThat(finding("never-registered").message()).doesNotContain("typo");
   }
 
   @Test
@@ -275,7 +275,7 @@ class DiagnosisTest {
 
     assertThat(codes()).containsExactly("departed-agents", "missing-agents");
     assertThat(severities()).containsExactly(Severity.WARNING, Severity.INFO);
-    assertThat(finding("departed-agents").evidence()).contains("c", "1 min 0 s");
+    assertThat(finding("departed-agents").evidence()).contains("c", "1m ago");
   }
 
   @Test
@@ -294,9 +294,10 @@ class DiagnosisTest {
 
     assertThat(codes()).startsWith("waits-for-you", "overdue");
     Finding finding = finding("waits-for-you");
-    assertThat(finding.message()).isEqualTo("c needs a person (permission to run npm test)");
+    assertThat(finding.message())
+        .isEqualTo("c needs input from a person (permission to run npm test)");
     assertThat(finding.agents()).containsExactly("c");
-    assertThat(finding.remedy()).contains("Answer c", "pid 7 on host");
+    assertThat(finding.remedy()).contains("Respond to c", "pid 7 on host");
   }
 
   @Test
@@ -319,7 +320,7 @@ class DiagnosisTest {
 
     assertThat(codes()).startsWith("proposal");
     Finding finding = finding("proposal");
-    assertThat(finding.message()).isEqualTo("a proposes to go on without c");
+    assertThat(finding.message()).isEqualTo("a proposes to continue without c");
     assertThat(finding.evidence()).isEqualTo("c is silent");
     assertThat(finding.remedy()).endsWith("sync-diag excuse 'p#1' c");
   }

@@ -63,7 +63,7 @@ class JournalExplainerTest {
         "ENDED  | 'withdraw','op':'w','generation':1,'nonce':'a1','claim':'b1','agent':'b' | false"
             + " | ended",
         "OPENED | 'timeout','op':'t','generation':1,'nonce':'a1','deadline':'spec:a1' | true |"
-            + " 30 s after a had arrived",
+            + " 30s after a arrived",
         "OPENED | 'timeout','op':'t','generation':1,'nonce':'a1','deadline':'spec:b1' | false |"
             + " deadline",
         "OPENED | 'timeout','op':'t','generation':1,'nonce':'zz','deadline':'spec:a1' | false | no"
@@ -78,7 +78,7 @@ class JournalExplainerTest {
             + " z",
         "OPENED |"
             + " 'extend','op':'x','generation':1,'nonce':'a1','deadline':'spec:a1','byMillis':5000,'actor':'ops'"
-            + " | true | 5 s",
+            + " | true | 5s",
         "OPENED |"
             + " 'extend','op':'x','generation':1,'nonce':'a1','deadline':'spec:b1','byMillis':5000,'actor':'ops'"
             + " | false | deadline",
@@ -93,17 +93,17 @@ class JournalExplainerTest {
             + " | false | no such generation",
         "ENDED  |"
             + " 'ended','op':'e','generation':1,'nonce':'a1','outcome':'FORCED','arrived':['a'],'missing':[],'tookMillis':1"
-            + " | true | end",
+            + " | true | outcome",
         "OPENED | 'removed','op':'r','generation':1,'nonce':'a1' | false | generation 1",
         "ENDED  | 'removed','op':'r','generation':1,'nonce':'a1' | true | removed the sync point",
-        "ENDED  | 'removed','op':'r','generation':1,'nonce':'a1','rotated':true | true | long",
+        "ENDED  | 'removed','op':'r','generation':1,'nonce':'a1','rotated':true | true | size",
         "OPENED | 'declare','op':'d','generation':1,'required':['a'],'rule':'all','timeoutMillis':9"
             + " | false | already open",
         "ENDED  | 'declare','op':'d','generation':2,'required':['a'],'rule':'all','timeoutMillis':9"
             + " | true | needs a",
         "OPENED | 'mismatch','op':'m','generation':1,'nonce':'a1','agent':'x','expected':['x'] |"
             + " true | {x}",
-        "OPENED | 'journal','version':1,'epoch':1,'after':0 | false | first record",
+        "OPENED | 'journal','version':1,'epoch':1,'after':0 | false | already been started",
       })
   void aRecordIsExplainedByTheRecordsBeforeIt(
       String before, String record, boolean counts, String meaning) {
@@ -147,7 +147,18 @@ class JournalExplainerTest {
     String oneIsEnough = "\"kind\":\"arrive\",\"atLeast\":1";
     assertThat(explain((OPENED + shortTimeout).replace("\"kind\":\"arrive\"", oneIsEnough)))
         .extracting(StoryLine::meaning)
-        .anyMatch(meaning -> meaning.contains(" 5 s after b had arrived"));
+        .anyMatch(meaning -> meaning.contains(" 5s after b arrived"));
+  }
+
+  @Test
+  void anAbortNamesTheFailedAgentBeforeTheMissingOnes() {
+    String failed =
+        """
+        {"kind":"arrive","op":"b2","generation":1,"agent":"b","like":"a1","status":"FAILED"}
+        """;
+    assertThat(explain(OPENED + failed))
+        .extracting(StoryLine::meaning)
+        .contains("ABORTED: b arrived with status FAILED; a, b arrived, c missing");
   }
 
   @Test

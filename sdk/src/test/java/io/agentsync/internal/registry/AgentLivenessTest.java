@@ -117,15 +117,15 @@ class AgentLivenessTest {
   @Test
   void r02_theEvidenceNamesTheProcessAndTheLastHeartbeat() {
     assertThat(judge(SessionLife.ALIVE, at(1045)).evidence())
-        .isEqualTo("its process (pid 42 on host) lives, last heartbeat 45 s ago");
+        .isEqualTo("its process (pid 42 on host) is running; last heartbeat 45s ago");
     assertThat(judge(SessionLife.DEAD, at(1045)).evidence())
-        .isEqualTo("its process (pid 42 on host) is gone");
+        .isEqualTo("its process (pid 42 on host) is no longer running");
     assertThat(judge(SessionLife.UNKNOWN, at(1045)).evidence())
-        .isEqualTo("nothing proves that its process (pid 42 on host) lives, or that it is gone");
+        .isEqualTo("there is no way to tell whether its process (pid 42 on host) is running");
     assertThat(alone(at(1045)).evidence())
-        .isEqualTo("no process holds it, last heartbeat 45 s ago");
+        .isEqualTo("it is not tied to a process; last heartbeat 45s ago");
     assertThat(alone(at(1045, "later", "1")).evidence())
-        .isEqualTo("no process holds it, and its last heartbeat was before this boot");
+        .isEqualTo("it is not tied to a process; its last heartbeat was before the last reboot");
   }
 
   private static AgentLiveness judge(SessionLife life, Moment now) {

@@ -38,8 +38,7 @@ class AtLeastRulesTest {
 
     End end = generation().end().orElseThrow();
     assertThat(end.outcome()).isEqualTo(SyncOutcome.FORCED);
-    assertThat(end.reason())
-        .hasValue("the deadline passed with 3 of 5 agents; at least 2 were asked for");
+    assertThat(end.reason()).hasValue("the deadline passed with 3 of 5 agents; the minimum was 2");
     assertThat(end.actor()).hasValue("agent-sync");
     assertThat(generation().missing()).containsExactly("d", "e");
   }
@@ -144,7 +143,7 @@ class AtLeastRulesTest {
 
     assertThatThrownBy(() -> join("a", Optional.empty(), Optional.of(6)))
         .isInstanceOf(InvalidRequestException.class)
-        .hasMessageContaining("use 1 to 5");
+        .hasMessageContaining("from 1 to 5");
   }
 
   @Test

@@ -193,7 +193,7 @@ class CompletionRulesTest {
     assertThatThrownBy(() -> quorum(0, "a")).isInstanceOf(InvalidRequestException.class);
     assertThatThrownBy(() -> quorum(2, "a"))
         .isInstanceOf(InvalidRequestException.class)
-        .hasMessageContaining("use 1 to 1");
+        .hasMessageContaining("not possible with 1 agent. Use 1,");
   }
 
   private void arrive(String op, String agent, Spec view, ArrivalStatus status) {

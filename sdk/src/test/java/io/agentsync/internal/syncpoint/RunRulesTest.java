@@ -35,7 +35,7 @@ class RunRulesTest {
     assertThat(first.late()).isTrue();
     SyncResult second = done(find(1));
     assertThat(second.generation()).isEqualTo(3);
-    assertThat(second.reason().orElseThrow()).contains("generation 2 was missed");
+    assertThat(second.reason().orElseThrow()).contains("missed generation 2");
     assertThat(arrival(find(3)).generation()).isEqualTo(4);
   }
 
@@ -68,7 +68,7 @@ class RunRulesTest {
     assertThat(done(named(1, 3)).generation()).isEqualTo(1);
     SyncResult second = done(named(2, 0));
     assertThat(second.generation()).isEqualTo(3);
-    assertThat(second.reason().orElseThrow()).contains("generation 2 was missed");
+    assertThat(second.reason().orElseThrow()).contains("missed generation 2");
     assertThat(arrival(named(3, 0)).generation()).isEqualTo(4);
   }
 
@@ -104,7 +104,7 @@ class RunRulesTest {
 
     assertThatThrownBy(() -> named(3, 0))
         .isInstanceOf(InvalidRequestException.class)
-        .hasMessageContaining("Name round 2");
+        .hasMessageContaining("Specify round 2");
   }
 
   @Test

@@ -195,9 +195,7 @@ class TakingPartRulesTest {
     assertThat(arrival.generation()).isEqualTo(2);
     records.add(arrival).arriveLike("a2", 2, "a", arrival.op());
     SyncResult result = done(step.then().next(records.point(), records.now(), "y"));
-    assertThat(result.reason().orElseThrow())
-        .contains("generation 1 was missed")
-        .contains("ABORTED");
+    assertThat(result.reason().orElseThrow()).contains("missed generation 1").contains("ABORTED");
   }
 
   @Test
@@ -263,7 +261,7 @@ class TakingPartRulesTest {
             next(new FindGeneration(call("b", 0, Optional.of(AB), at(0))), after);
     after.add(step.record()).arriveLike("a2", 2, "a", arrival(step).op());
     assertThat(done(next(step.then(), after)).reason().orElseThrow())
-        .contains("generation 1 was missed");
+        .contains("missed generation 1");
   }
 
   @Test
