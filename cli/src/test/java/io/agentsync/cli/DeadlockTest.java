@@ -44,16 +44,16 @@ class DeadlockTest {
 
     assertThat(ran.code()).isEqualTo(1);
     assertThat(ran.out())
-        .contains("✗ a and b are waiting for each other (deadlock): 3 agents have waited for ")
+        .contains("✗ deadlock: a and b are waiting for each other: 3 agents have waited for ")
         .contains(
             "  a is waiting at p for b\n  b is waiting at q for a\n  c is waiting at r for a\n")
         .contains(" excuse 'p#1' b\n")
         .doesNotContain("Start b", "Restart b");
     assertThat(tool.run("diagnose", "r").out())
-        .contains("✗ a and b are waiting for each other (deadlock)");
+        .contains("✗ deadlock: a and b are waiting for each other");
     assertThat(tool.run("stats", "--check", "-q").err())
         .startsWith(
-            "sync-diag: sync point p: a and b are waiting for each other (deadlock): 3 agents have waited");
+            "sync-diag: sync point p: deadlock: a and b are waiting for each other: 3 agents have waited");
   }
 
   @Test
@@ -61,7 +61,7 @@ class DeadlockTest {
     waits("p", "a", "b");
     waits("q", "b", "a");
     waits("r", "c", "a");
-    String line = "✗ a and b are waiting for each other (deadlock): 3 agents have waited for ";
+    String line = "✗ deadlock: a and b are waiting for each other: 3 agents have waited for ";
 
     assertThat(tool.run().lines().get(2)).startsWith(line);
     Ran all = tool.run("diagnose", "--all");

@@ -249,7 +249,7 @@ class DiagnoseTest {
     assertThat(mistyped.out())
         .containsPattern("AGENT  ARRIVAL +REGISTRY\na      arrived \\d+s ago +not registered\n")
         .containsPattern("b      missing +never registered\n")
-        .contains("! b may be a typo (did you mean B?): 1 agent has waited for ");
+        .contains("! b may be a typo for B: 1 agent has waited for ");
 
     tool.run("register", "b", "--role", "builds", "-q");
     Ran alive = tool.run("diagnose", "p");

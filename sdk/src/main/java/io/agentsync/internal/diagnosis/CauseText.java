@@ -49,9 +49,8 @@ record CauseText(
               + " input from a person"
               + say(" (%s)", Fact.TEXT);
       case DEADLOCK ->
-          is
-              + " waiting for each other"
-              + (over || severity == Severity.ERROR ? " (deadlock)" : " (possible deadlock)");
+          "%s: %s waiting for each other"
+              .formatted(over || severity == Severity.ERROR ? "deadlock" : "possible deadlock", is);
       case DIED -> agents + " died";
       case FAILED -> has + " failed" + say(" (%s)", Fact.TEXT);
       case DIED_WAITING -> agents + " died after arriving" + say(" at %s", Fact.POINT);
@@ -62,7 +61,7 @@ record CauseText(
               ? was + " never seen"
               : severity == Severity.INFO ? has + " not been seen yet" : was + " never started";
       case MISSPELT_AGENT ->
-          agents + agree(" may be a typo", " may be typos") + say(" (did you mean %s?)", Fact.NAME);
+          agents + agree(" may be a typo", " may be typos") + say(" for %s", Fact.NAME);
       case MISSPELT_SYNC_POINT ->
           "%s and %s look like two spellings of one sync point"
               .formatted(fact(Fact.POINT), fact(Fact.NAME));

@@ -97,7 +97,8 @@ final class Remarks {
     return new Finding(
         "mismatched-sets",
         Severity.WARNING,
-        list(agents, "was", "were") + " refused for expecting a different team or quorum",
+        "%s expected a different team or quorum and %s refused"
+            .formatted(Phrases.and(agents), agents.size() == 1 ? "was" : "were"),
         "generation %d requires {%s}; %s"
             .formatted(
                 status.generation(),
