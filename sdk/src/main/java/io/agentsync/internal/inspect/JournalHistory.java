@@ -204,7 +204,7 @@ final class JournalHistory {
 
     JournalTranscript finish(boolean counts) {
       if (damaged > MOST_DAMAGED) {
-        long rest = damaged - MOST_DAMAGED;
+        int rest = damaged - MOST_DAMAGED;
         String more = rest + (rest == 1 ? " more record is damaged" : " more records are damaged");
         lines.add(new Damaged(new Problem(journal.place(), more)));
       }
