@@ -161,7 +161,8 @@ class RegistryProcessesTest {
 
     try (SynchronizedAgentRegistry registry = SynchronizedAgentRegistry.open(directory)) {
       assertThat(registry.getAgent("p-0")).map(AgentInfo::liveness).hasValue(Liveness.DEAD);
-      assertThat(registry.getAgent("p-0").orElseThrow().evidence()).contains("is gone");
+      assertThat(registry.getAgent("p-0").orElseThrow().evidence())
+          .contains("is no longer running");
       assertThat(registry.cleanupStaleAgents(Duration.ofDays(1))).isZero();
       assertThat(registry.cleanupStaleAgents(Duration.ZERO)).isEqualTo(1);
       assertThat(registry.agents()).isEmpty();

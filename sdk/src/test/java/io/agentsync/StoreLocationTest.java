@@ -85,7 +85,8 @@ class StoreLocationTest {
       StoreLocation none = StoreLocation.find(NOTHING, Map.of(), NO_REPOSITORY);
       assertThatThrownBy(() -> Location.read(none.location(), Map.of()))
           .isInstanceOf(InvalidRequestException.class)
-          .hasMessageContainingAll("no home directory", "HOME", "AGENT_SYNC_STORE");
+          .hasMessageContainingAll(
+              "home directory, but this user has none", "HOME", "AGENT_SYNC_STORE");
       assertThat(new StoreLocation("/store", true).inCommands("sync-diag list", none))
           .isEqualTo("sync-diag --store /store list");
     } finally {

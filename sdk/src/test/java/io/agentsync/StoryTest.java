@@ -153,7 +153,7 @@ class StoryTest {
             "sessions",
             "agents");
     assertThat(checks).noneMatch(check -> check.grade() == Grade.PROBLEM);
-    assertThat(found(checks, "locks").found()).contains("was refused");
+    assertThat(found(checks, "locks").found()).contains("file locks work");
     assertThat(files()).isEqualTo(before);
   }
 

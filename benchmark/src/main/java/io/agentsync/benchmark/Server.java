@@ -51,7 +51,7 @@ final class Server implements AutoCloseable {
     int port = freePort();
     return new Server(
         port,
-        "server answers",
+        "is listening",
         List.of(
             "env",
             "TMPDIR=" + directory,
@@ -63,7 +63,7 @@ final class Server implements AutoCloseable {
   static Server postgres(String script, Path disk) throws IOException {
     int port = freePort();
     return new Server(
-        port, "server answers", List.of("env", "TMPDIR=" + disk, script, Integer.toString(port)));
+        port, "is listening", List.of("env", "TMPDIR=" + disk, script, Integer.toString(port)));
   }
 
   /** Returns the percentage of a core that the server's processes take within a time. */

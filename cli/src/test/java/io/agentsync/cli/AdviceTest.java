@@ -153,7 +153,7 @@ class AdviceTest {
     run("arrive p --agent a --with b");
     refusal("arrive p --agent b --with a,c");
 
-    assertThat(tool.run("diagnose", "--fix", "--yes").err()).contains("has changed nothing");
+    assertThat(tool.run("diagnose", "--fix", "--yes").err()).contains("--fix made no changes");
     run("sync p --agent b --with a");
   }
 

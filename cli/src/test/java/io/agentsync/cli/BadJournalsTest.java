@@ -61,9 +61,9 @@ class BadJournalsTest {
     LONG_LINE("\n" + "x".repeat(300 * 1024) + "\n", "record at byte 1 "),
     UNKNOWN_KIND("\n{\"kind\":\"dance\"}\n", "unknown kind"),
     ESCAPES("\n{\"kind\":\"a\u001b]0;x\u0007\u202e\"}\n", "record at byte 1 "),
-    EMPTIED("", "the journal is empty although it was written to"),
-    ZEROED("\0".repeat(4096), "does not begin with a record"),
-    CUT_OFF("\n" + ARRIVAL.substring(0, 40), "does not begin with a record"),
+    EMPTIED("", "the journal has been emptied"),
+    ZEROED("\0".repeat(4096), "does not start with a valid record"),
+    CUT_OFF("\n" + ARRIVAL.substring(0, 40), "does not start with a valid record"),
     NEWER(
         "\n{\"kind\":\"journal\",\"version\":2,\"epoch\":1,\"after\":0}\n" + ARRIVAL + "\n",
         "format 2");
@@ -113,7 +113,7 @@ class BadJournalsTest {
     assertThat(Duration.ofNanos(System.nanoTime() - began)).isLessThan(Duration.ofSeconds(1));
     assertThat(ran.code()).isEqualTo(4);
     assertThat(ran.out()).contains("fine");
-    assertThat(ran.err()).contains("bad.jsonl: is 2048 MiB long");
+    assertThat(ran.err()).contains("bad.jsonl: is too large for a journal (2048 MiB)");
   }
 
   @Test
@@ -140,7 +140,7 @@ class BadJournalsTest {
     Ran list = tool.run("list");
     assertThat(list.code()).isEqualTo(4);
     assertThat(list.out()).contains("fine");
-    assertThat(list.err()).contains("bad.jsonl: is not a regular file; move it away");
+    assertThat(list.err()).contains("bad.jsonl: is not a regular file. Move it out of the store.");
     for (String call : new String[] {"diagnose bad", "explain bad", "wait bad", "force bad"}) {
       assertThat(tool.run(call.split(" ", -1)).code()).as(call).isEqualTo(4);
     }

@@ -60,7 +60,7 @@ class CleanupTest {
     assertThat(ran.err()).isEmpty();
     assertThat(ran.out())
         .startsWith("Store: " + directory + "\n")
-        .containsPattern("removed +syncPoint +c +generation 1 ended COMPLETED");
+        .containsPattern("removed +syncPoint +c +generation 1 ended with COMPLETED");
     assertThat(ran.lastLine()).startsWith("Removed 1 sync point");
     assertThat(left()).containsExactly("e", "r", "s");
   }
@@ -133,9 +133,9 @@ class CleanupTest {
     points.overdue("late");
     String[] cleanup = {"cleanup", "--state", "error", "-o", "plain"};
     assertThat(tool.run(Tool.plus(cleanup, "--dry-run")).lines())
-        .containsExactly("skipped\tsyncPoint\tlate\twas overdue and would be ended");
+        .containsExactly("skipped\tsyncPoint\tlate\tit was overdue and would be ended");
     assertThat(tool.run(cleanup).lines())
-        .contains("skipped\tsyncPoint\tlate\twas overdue and has just been ended");
+        .contains("skipped\tsyncPoint\tlate\tit was overdue and has now been ended");
   }
 
   @Test
@@ -153,7 +153,7 @@ class CleanupTest {
   void plainPrintsOneLinePerItem() {
     points.completed("c");
     assertThat(tool.run("cleanup", "--dry-run", "-o", "plain").out())
-        .isEqualTo("would remove\tsyncPoint\tc\tgeneration 1 ended COMPLETED\n");
+        .isEqualTo("would remove\tsyncPoint\tc\tgeneration 1 ended with COMPLETED\n");
   }
 
   @Test

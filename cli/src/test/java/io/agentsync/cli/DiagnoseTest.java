@@ -60,7 +60,7 @@ class DiagnoseTest {
     points.ready(id.replace("parser", "printer"));
     Ran ran = tool.run("diagnose", "the-tests..green");
     assertThat(ran.code()).isEqualTo(3);
-    assertThat(ran.err()).contains("the-tests..green fits 2 sync points");
+    assertThat(ran.err()).contains("the-tests..green matches 2 sync points");
   }
 
   @Test
@@ -136,7 +136,7 @@ class DiagnoseTest {
     assertThat(near.out()).isEmpty();
     assertThat(near.err())
         .isEqualTo(
-            "sync-diag: no sync point \"nihgtly-build\" in "
+            "sync-diag: no sync point named \"nihgtly-build\" in "
                 + directory
                 + "; did you mean \"nightly-build\"?\n");
     Ran far = tool.run("diagnose", "xyz");

@@ -55,7 +55,7 @@ class DoctorTest {
       Ran ran = Tool.on(directory).run("doctor", "-q");
       assertThat(ran.code()).isEqualTo(1);
       assertThat(ran.out())
-          .contains("all users may write to " + directory)
+          .contains("any user can write to " + directory)
           .contains("Remedy for permissions: chmod o-w " + directory)
           .contains("jsonl", ", and 1 more");
       assertThat(ran.lastLine()).startsWith("UNFIT: 2 problems");
@@ -87,7 +87,7 @@ class DoctorTest {
     Path home = directory.resolve("state");
     Ran none = Tool.in(Map.of("XDG_STATE_HOME", home.toString())).run("doctor");
     assertThat(none.code()).isZero();
-    assertThat(none.out()).contains("there is no directory yet");
+    assertThat(none.out()).contains("the directory does not exist yet");
     assertThat(home).doesNotExist();
   }
 
@@ -104,10 +104,10 @@ class DoctorTest {
 
   @ParameterizedTest
   @CsvSource({
-    "syncpoints/Upper.jsonl, that of Upper is named Upper~1.jsonl",
-    "syncpoints/aux.jsonl, that of aux is named aux~0.jsonl",
-    "syncpoints/no name.jsonl, its name stands for no id",
-    "runs/Night/syncpoints/p.jsonl, that of Night is named Night~1"
+    "syncpoints/Upper.jsonl, the correct name for the ID Upper is Upper~1.jsonl",
+    "syncpoints/aux.jsonl, the correct name for the ID aux is aux~0.jsonl",
+    "syncpoints/no name.jsonl, its name does not correspond to a valid ID",
+    "runs/Night/syncpoints/p.jsonl, the correct name for the ID Night is Night~1"
   })
   void aJournalThatNoProcessReadsIsReported(String file, String right) throws IOException {
     Path journal = directory.resolve(file);
@@ -146,9 +146,9 @@ class DoctorTest {
     Files.writeString(directory.resolve("syncpoints/p.jsonl"), ARRIVAL.formatted("c"));
 
     assertThat(Tool.on(directory).run("doctor").out())
-        .contains("has no effect: c is not among its required agents");
+        .contains("has no effect: c is not in the team that the record specifies");
     assertThat(Tool.on(directory).run("list").err())
-        .contains("has no effect: c is not among its required agents");
+        .contains("has no effect: c is not in the team that the record specifies");
   }
 
   @Test

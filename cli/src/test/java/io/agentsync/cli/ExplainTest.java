@@ -78,7 +78,7 @@ class ExplainTest {
     Ran ran = tool.run("explain", "qp");
     assertThat(ran.code()).isEqualTo(3);
     assertThat(ran.out()).isEmpty();
-    assertThat(ran.err()).contains("no sync point \"qp\"", "did you mean \"pq\"?");
+    assertThat(ran.err()).contains("no sync point named \"qp\"", "did you mean \"pq\"?");
   }
 
   @Test
@@ -91,7 +91,8 @@ class ExplainTest {
     assertThat(tool.run("explain", "ruined").code()).isEqualTo(4);
     Ran broken = tool.run("explain", "broken");
     assertThat(broken.code()).isEqualTo(4);
-    assertThat(broken.out()).contains("broken.jsonl: is not a regular file; move it away");
+    assertThat(broken.out())
+        .contains("broken.jsonl: is not a regular file. Move it out of the store.");
   }
 
   @Test

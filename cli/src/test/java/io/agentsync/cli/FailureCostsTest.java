@@ -56,7 +56,7 @@ class FailureCostsTest {
             .tool();
     assertThat(tool.run("explain", "p").out())
         .contains(
-            "p#1 failed: b died", "exit code 137", "Start b again", "p#3 failed: b was stopped");
+            "p#1 failed: b died", "exit code 137", "Restart b", "p#3 failed: b was suspended");
     assertThat(tool.run("explain", "p#3", "--json").json().get("failures")).hasSize(1);
   }
 

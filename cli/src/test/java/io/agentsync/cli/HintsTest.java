@@ -133,6 +133,6 @@ class HintsTest {
   void anAgentThatIsNotRequiredIsToldSo() {
     run("arrive p --agent a --with b");
     assertThat(run("arrive p --agent z").err())
-        .contains("z is not a required agent: generation 1 of \"p\" requires {a, b}");
+        .contains("z is not in the team: generation 1 of \"p\" requires {a, b}");
   }
 }

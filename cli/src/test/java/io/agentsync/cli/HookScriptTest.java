@@ -138,13 +138,13 @@ class HookScriptTest {
     byte[] event = NPM_TEST.getBytes(StandardCharsets.UTF_8);
     assertThat(call(shell + " \"$HOOK\" PermissionRequest", event)).endsWith(" exit 0");
 
-    String request = "c needs a person (permission to run npm test): 1 agent has waited";
+    String request = "c needs input from a person (permission to run npm test): 1 agent has waited";
     assertThat(firstFinding(tool.run("diagnose", "p"))).contains(request);
     assertThat(firstFinding(tool.run("diagnose", "--all"))).contains(request);
     assertThat(tool.run("registry").out()).contains("NEEDS", "permission to");
 
     assertThat(call(shell + " \"$HOOK\" PostToolUse", event)).isEqualTo(" exit 0");
-    assertThat(tool.run("diagnose", "p").out()).doesNotContain("needs a person");
+    assertThat(tool.run("diagnose", "p").out()).doesNotContain("needs input from a person");
     assertThat(agent().get("needs").isNull()).isTrue();
   }
 
@@ -429,7 +429,7 @@ class HookScriptTest {
     report("PostToolUse", NPM_TEST);
 
     assertThat(tool.run("diagnose", "p").out())
-        .contains("c proposes to go on without c", "\"I\" {need} \\ time")
+        .contains("c proposes to continue without c", "\"I\" {need} \\ time")
         .contains("sync-diag excuse 'p#1' c");
   }
 

@@ -165,7 +165,7 @@ class ListTest {
     Ran byOption = tool.run("--store", nowhere, "list");
     assertThat(byOption.code()).isEqualTo(4);
     assertThat(byOption.out()).isEmpty();
-    assertThat(byOption.err()).contains(nowhere, "--store", "Check the path");
+    assertThat(byOption.err()).contains(nowhere, "--store", "Check the location");
     Ran byVariable = Tool.in(Map.of("AGENT_SYNC_STORE", nowhere)).run();
     assertThat(byVariable.code()).isEqualTo(4);
     assertThat(byVariable.err()).contains(nowhere, "AGENT_SYNC_STORE");

@@ -192,7 +192,7 @@ class RepairTest {
       value = {
         "excuse p a | 1 | a has already arrived in generation 1 of p",
         "excuse p b | 1 | b is already excused from generation 1 of p",
-        "excuse p cc | 3 | Generation 1 of \"p\" does not require \"cc\" but a, b, c; did you mean \"c\"?",
+        "excuse p cc | 3 | Generation 1 of \"p\" does not require \"cc\". It requires a, b, c. Did you mean \"c\"?",
         "excuse q b | 3 | no sync point named \"q\"",
         "extend q 1m | 3 | no sync point named \"q\"",
       })
@@ -306,7 +306,7 @@ class RepairTest {
         "force p --reason r  | forced-through    | was forced by %s",
         "abort p --reason r  | ended-badly       | was aborted by %s: r",
         "excuse p b --reason r | excused-agents  | b was excused by %s",
-        "extend p 5m --reason r | extended-deadline | was given more time: 5 min 0 s by %s",
+        "extend p 5m --reason r | extended-deadline | the deadline was extended: %s added 5m",
       })
   void sp16_operatorAndReasonAreShown(String call, String code, String message) {
     points.waiting("p");

@@ -49,7 +49,7 @@ class ScarceTest {
     assertThat(Tool.on(store).run("explain", "p").code()).isZero();
     Ran doctor = Tool.on(store).run("doctor");
     assertThat(doctor.code()).isEqualTo(1);
-    assertThat(doctor.out()).contains("0 MiB are free", "No space left on device");
+    assertThat(doctor.out()).contains("0 MiB free", "No space left on device");
     assertThat(Files.readAllBytes(store.resolve("syncpoints").resolve("p.jsonl")))
         .isEqualTo(before);
     assertThat(leftovers(store)).isEmpty();
@@ -96,7 +96,7 @@ class ScarceTest {
     }
     Ran doctor = Tool.on(store).run("doctor");
     assertThat(doctor.code()).isEqualTo(1);
-    assertThat(doctor.out()).contains("is read-only for you, so nothing was tried out");
+    assertThat(doctor.out()).contains("is read-only for you, so writing was not tested");
   }
 
   @Test

@@ -37,7 +37,7 @@ class SetupTest {
 
   @Test
   void claudeCodeGetsServerHooksAndSkill() throws IOException {
-    assertThat(setup("claude").err()).contains("Restart Claude Code. If it asks, trust");
+    assertThat(setup("claude").err()).contains("Restart Claude Code. If prompted, trust");
 
     assertThat(read(".mcp.json"))
         .isEqualTo(
@@ -206,7 +206,8 @@ class SetupTest {
 
   @Test
   void withoutATerminalANoteOffersThePermission() throws IOException {
-    assertThat(setup("claude").err()).contains("--allow lets Claude Code call the tools");
+    assertThat(setup("claude").err())
+        .contains("Use --allow to let Claude Code call the agent-sync tools");
     assertThat(read(".claude/settings.json")).doesNotContain("mcp__agent-sync");
   }
 

@@ -172,7 +172,7 @@ class SyncTest {
       points.synchronizer().registry().deregisterAgent("b");
 
       assertThat(soon.get().code()).isEqualTo(1);
-      assertThat(soon.get().err()).contains("AGENT_LOST: b is lost: was deregistered");
+      assertThat(soon.get().err()).contains("AGENT_LOST: b was lost: it was deregistered");
       assertThat(never.get().code()).isEqualTo(1);
       assertThat(never.get().err()).contains("timed out after");
     }

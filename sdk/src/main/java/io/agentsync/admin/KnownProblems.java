@@ -32,7 +32,7 @@ public final class KnownProblems {
    * @param relapse replaces {@code pause} for a problem that has already come back once within this
    *     time
    */
-  public record Delays(Duration failure, Duration pause, Duration relapse) {}
+  public record Patience(Duration failure, Duration pause, Duration relapse) {}
 
   /**
    * A problem found by the current poll.
@@ -86,7 +86,7 @@ public final class KnownProblems {
     }
   }
 
-  private final Delays delays;
+  private final Patience delays;
   private final Map<String, Known> known;
   private final Set<String> present = new HashSet<>();
 
@@ -95,7 +95,7 @@ public final class KnownProblems {
    *
    * @param known the value of {@link #all} from an earlier instance, or an empty map
    */
-  public KnownProblems(Delays delays, Map<String, Known> known) {
+  public KnownProblems(Patience delays, Map<String, Known> known) {
     this.delays = delays;
     this.known = new HashMap<>(known);
   }

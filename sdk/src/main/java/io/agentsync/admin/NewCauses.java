@@ -1,7 +1,7 @@
 package io.agentsync.admin;
 
 import io.agentsync.admin.KnownProblems.Current;
-import io.agentsync.admin.KnownProblems.Delays;
+import io.agentsync.admin.KnownProblems.Patience;
 import io.agentsync.model.Cause;
 import io.agentsync.model.Severity;
 import java.time.Duration;
@@ -19,7 +19,7 @@ public final class NewCauses {
   private static final Duration PAUSE = Duration.ofMinutes(1);
 
   private final KnownProblems known =
-      new KnownProblems(new Delays(Duration.ZERO, PAUSE, PAUSE), Map.of());
+      new KnownProblems(new Patience(Duration.ZERO, PAUSE, PAUSE), Map.of());
 
   /** Takes all causes found by one poll and returns the new ones. */
   public List<Cause> among(List<Cause> causes, Instant now) {

@@ -3,7 +3,7 @@ package io.agentsync.admin;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.agentsync.admin.KnownProblems.Current;
-import io.agentsync.admin.KnownProblems.Delays;
+import io.agentsync.admin.KnownProblems.Patience;
 import io.agentsync.model.Severity;
 import java.time.Duration;
 import java.time.Instant;
@@ -21,7 +21,7 @@ class KnownProblemsTest {
 
   private final KnownProblems known =
       new KnownProblems(
-          new Delays(Duration.ofHours(12), Duration.ZERO, Duration.ofHours(1)), Map.of());
+          new Patience(Duration.ofHours(12), Duration.ZERO, Duration.ofHours(1)), Map.of());
   private Instant now = START;
 
   private static Current waiting(Severity severity, Set<String> agents, String... places) {

@@ -228,7 +228,7 @@ class DecidedReadingsTest {
     assertSays(() -> sync.createSyncPoint("p", Set.of("z")), "\"p\"", "Wait until it ends");
     SynchronizedAgentRegistry closed = SynchronizedAgentRegistry.open(directory);
     closed.close();
-    assertSays(() -> closed.registerAgent("a", "", List.of()), "closed", "open it again");
+    assertSays(() -> closed.registerAgent("a", "", List.of()), "closed", "Open a new one");
   }
 
   private void assertSays(ThrowingCallable call, String... words) {

@@ -99,7 +99,7 @@ public interface RegistryContract extends StoreOfTest {
     try (SynchronizedAgentRegistry registry = SynchronizedAgentRegistry.open(location())) {
       assertThatThrownBy(() -> registry.registerAgent("../x", "", List.of()))
           .isInstanceOf(InvalidRequestException.class)
-          .hasMessageContaining("is not a valid agent id");
+          .hasMessageContaining("is not a valid agent ID");
       assertThatThrownBy(() -> registry.registerAgent("a", "", List.of(" ")))
           .isInstanceOf(InvalidRequestException.class);
       assertThatThrownBy(() -> registry.registerAgent("a", "x".repeat(70_000), List.of()))
@@ -119,7 +119,7 @@ public interface RegistryContract extends StoreOfTest {
       assertThat(agent.process()).isEqualTo(Optional.empty());
       assertThat(agent.syncCapabilities()).containsExactly("y");
       assertThat(registry.heartbeat("shell")).isTrue();
-      assertThat(agent.evidence()).contains("no process holds it");
+      assertThat(agent.evidence()).contains("not tied to a process");
     }
   }
 }

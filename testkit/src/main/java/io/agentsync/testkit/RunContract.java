@@ -127,7 +127,7 @@ public interface RunContract extends StoreOfTest {
     try (AgentSynchronizer again = synchronizerIn("nightly")) {
       SyncResult passed = again.meet("p", "a", AB, round(1));
       assertThat(passed.generation()).isEqualTo(2);
-      assertThat(passed.reason().orElseThrow()).contains("generation 1 was missed");
+      assertThat(passed.reason().orElseThrow()).contains("missed generation 1");
     }
   }
 
@@ -149,7 +149,7 @@ public interface RunContract extends StoreOfTest {
       assertThat(sync.joinOrCreateSyncPoint("p", "a", AB, round(2)))
           .failsWithin(Duration.ofSeconds(10))
           .withThrowableThat()
-          .withMessageContaining("Name round 1");
+          .withMessageContaining("Specify round 1");
     }
   }
 

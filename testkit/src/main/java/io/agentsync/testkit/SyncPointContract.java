@@ -65,7 +65,7 @@ public interface SyncPointContract extends StoreOfTest {
       assertThat(result.outcome()).isEqualTo(SyncOutcome.AGENT_LOST);
       assertThat(result.missing()).containsExactly("b");
       assertThat(result.reason().orElseThrow())
-          .contains("b is lost: was deregistered, known since");
+          .contains("b was lost: it was deregistered, as detected at");
       assertThat(withLongTimeout.isDone()).isFalse();
     }
   }

@@ -142,6 +142,6 @@ class EnsembleLocationTest {
         .hasValue(Path.of("/100%/a b"));
     assertThatThrownBy(() -> EnsembleLocation.parse("zookeeper://h1/ns?config=/a%00"))
         .isInstanceOf(InvalidRequestException.class)
-        .hasMessageContaining("\"config\" names no file");
+        .hasMessageContaining("\"config\" is not a valid file name");
   }
 }

@@ -265,7 +265,8 @@ class AgentToolsTest {
     }
     client.synchronizer().registry().deregisterAgent("c");
 
-    assertThat(TestClient.text(meet("a"))).startsWith("c has left: the registration of c ended ");
+    assertThat(TestClient.text(meet("a")))
+        .startsWith("c left without arriving: c was deregistered ");
   }
 
   @Test

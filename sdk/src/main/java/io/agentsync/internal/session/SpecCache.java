@@ -61,12 +61,12 @@ public final class SpecCache {
    *     empty
    */
   public Spec of(String agent, Set<String> agents, CompletionRule rule, Duration timeout) {
-    Names.require("agent id", agent);
+    Names.require("agent ID", agent);
     Entry entry = last;
     if (entry != null && entry.isFor(agent, agents, rule, timeout)) {
       return entry.spec();
     }
-    Names.requireAll("agent id", agents);
+    Names.requireAll("agent ID", agents);
     Spec spec = Spec.viewOf(agent, agents, rule, timeout);
     last = Entry.of(agents, spec);
     return spec;

@@ -49,7 +49,7 @@ class FileSystemsTest {
   void thePageOfInstallationNamesAllThatAreRefused() throws IOException {
     String page = Files.readString(Path.of("..", "docs", "install.md"));
     String line =
-        page.lines().filter(each -> each.startsWith("| refused")).findFirst().orElseThrow();
+        page.lines().filter(each -> each.startsWith("| Rejected")).findFirst().orElseThrow();
     Set<String> named =
         Pattern.compile("`(\\w+)`")
             .matcher(line)

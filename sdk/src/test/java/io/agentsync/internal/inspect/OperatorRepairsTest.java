@@ -133,7 +133,7 @@ class OperatorRepairsTest {
     set(Scene.ONE_OF_TWO);
     assertThatThrownBy(() -> preview(new SyncRepair.Excuse("bb", WHY)))
         .isInstanceOf(NotRequiredException.class)
-        .hasMessageEndingWith("does not require \"bb\" but a, b; did you mean \"b\"?");
+        .hasMessageEndingWith("does not require \"bb\". It requires a, b. Did you mean \"b\"?");
   }
 
   private void set(Scene scene) {

@@ -106,7 +106,7 @@ class AppendingTest {
     store.onTheWay(records -> List.of());
 
     StoreException refusal = (StoreException) mine.call("a").failure();
-    assertThat(refusal).hasMessageContaining("loses what is appended to it");
+    assertThat(refusal).hasMessageContaining("records appended to this journal keep disappearing");
     assertThat(refusal.place()).contains("syncpoints/p");
     assertThat(store.calls("append")).isEqualTo(100);
   }

@@ -37,7 +37,7 @@ class LostAgentMonitorTest {
 
     assertThat(lost(open).orElseThrow().agents()).containsExactly("b");
     assertThat(lost(open).orElseThrow().reason())
-        .contains("b was lost", "is gone", "1970-01-01T01:00:00Z");
+        .contains("b was lost", "is no longer running", "1970-01-01T01:00:00Z");
   }
 
   @Test

@@ -117,7 +117,7 @@ class WaitingTest {
     mine.call("a", "b").result();
     other.poll();
     assertThat(b.result().generation()).isEqualTo(2);
-    assertThat(b.result().reason().orElseThrow()).contains("generation 1 was missed");
+    assertThat(b.result().reason().orElseThrow()).contains("missed generation 1");
   }
 
   @Test

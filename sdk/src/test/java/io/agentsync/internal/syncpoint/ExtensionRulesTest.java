@@ -107,7 +107,7 @@ class ExtensionRulesTest {
     Assertions.assertThatThrownBy(() -> repairStep(excuse("x"), "h"))
         .isInstanceOf(NotRequiredException.class)
         .isInstanceOf(InvalidRequestException.class)
-        .hasMessageContaining("Generation 1 of \"p\" does not require \"x\" but a, b, c");
+        .hasMessageContaining("Generation 1 of \"p\" does not require \"x\". It requires a, b, c");
   }
 
   @Test
