@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -22,12 +23,23 @@ record Page(Path file, List<String> prose, List<Block> blocks) {
   static final Path ROOT = Path.of("..").toAbsolutePath().normalize();
 
   private static final Pattern SPAN = Pattern.compile("`([^`]+)`");
+  private static final Pattern JAVA_CLASS = Pattern.compile("(?m)^(?:public )?class (\\w+)");
+  private static final Pattern PYTHON_FILE = Pattern.compile("^# (\\w+\\.py)");
   private static final Pattern LINK = Pattern.compile("\\]\\(([^)\\s]+)\\)");
 
   /** A fenced block with its language, or an indented block. */
   record Block(String language, List<String> lines) {
     String text() {
       return String.join("\n", lines) + "\n";
+    }
+
+    /** Returns the name under which a reader saves the block, if it is a whole program. */
+    Optional<String> fileName() {
+      return switch (language) {
+        case "java" -> found(JAVA_CLASS, text()).findFirst().map(name -> name + ".java");
+        case "python" -> found(PYTHON_FILE, text()).findFirst();
+        default -> Optional.empty();
+      };
     }
   }
 

@@ -2,104 +2,147 @@ package io.agentsync.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.agentsync.Agent;
+import io.agentsync.AgentSynchronizer;
 import java.io.IOException;
 import java.io.StringWriter;
-import java.net.URI;
-import java.nio.charset.StandardCharsets;
+import java.lang.reflect.Method;
+import java.net.URL;
+import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.UUID;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import javax.tools.JavaCompiler;
-import javax.tools.JavaFileObject;
-import javax.tools.SimpleJavaFileObject;
+import javax.tools.StandardJavaFileManager;
 import javax.tools.ToolProvider;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Named;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** The Java examples of the pages compile, and the first program of the README runs. */
+/** Runs the samples in the manual. CONTRIBUTING.md describes the kinds of samples. */
 class PageExamplesTest {
 
-  private static final long MAX_WAIT_SECONDS = 60;
+  private static final String SNIPPET_CLASS =
+      """
+      import io.agentsync.*;
+      import io.agentsync.model.*;
+      import java.io.IOException;
+      import java.nio.file.*;
+      import java.time.*;
+      import java.util.*;
+      import java.util.concurrent.*;
+
+      public class Snippet {
+        public static void run(AgentSynchronizer sync, Agent agent) throws Exception {
+      %s
+        }
+      }
+      """;
 
   @TempDir Path directory;
-  private final List<Process> started = new ArrayList<>();
 
-  @AfterEach
-  void killTheRest() {
-    started.forEach(Process::destroyForcibly);
+  static Stream<Named<Page.Block>> programs() {
+    return javaBlocks().filter(named -> named.getPayload().fileName().isPresent());
   }
 
-  static List<Page> pages() {
-    return Page.all().stream().filter(page -> !page.blocks("java").isEmpty()).toList();
+  static Stream<Named<Page.Block>> snippets() {
+    return javaBlocks().filter(named -> named.getPayload().fileName().isEmpty());
+  }
+
+  static Stream<Page> pagesWithTranscripts() {
+    return Page.all().stream().filter(page -> !page.blocks("console").isEmpty());
   }
 
   @ParameterizedTest
-  @MethodSource("pages")
-  void compilesWithoutWarnings(Page page) {
-    for (Page.Block block : page.blocks("java")) {
-      JavaCompiler compiler = ToolProvider.getSystemJavaCompiler();
-      StringWriter said = new StringWriter();
-      List<String> options =
-          List.of("-Xlint:all", "-Werror", "-proc:none", "-d", directory.toString());
-      boolean compiled =
-          compiler.getTask(said, null, null, options, null, List.of(source(block))).call();
-      assertThat(compiled).as("%s%n%s", page, said).isTrue();
+  @MethodSource("programs")
+  void aProgramCompilesWithoutWarnings(Page.Block program) throws IOException {
+    compile(program.fileName().orElseThrow(), program.text());
+  }
+
+  @ParameterizedTest
+  @MethodSource("snippets")
+  void aSnippetWorksWhenTwoAgentsRunIt(Page.Block snippet) throws Exception {
+    compile("Snippet.java", SNIPPET_CLASS.formatted(snippet.text()));
+    ExecutorService threads = Executors.newFixedThreadPool(2);
+    try (URLClassLoader loader =
+            new URLClassLoader(new URL[] {directory.toUri().toURL()}, getClass().getClassLoader());
+        AgentSynchronizer sync = AgentSynchronizer.open("memory://" + UUID.randomUUID());
+        Agent writer = sync.agent("writer").with("reviewer").join();
+        Agent reviewer = sync.agent("reviewer").with("writer").join()) {
+      loader.setDefaultAssertionStatus(true);
+      Method run =
+          loader.loadClass("Snippet").getMethod("run", AgentSynchronizer.class, Agent.class);
+      List<Callable<Object>> agents =
+          List.of(() -> run.invoke(null, sync, writer), () -> run.invoke(null, sync, reviewer));
+      for (Future<Object> agent : threads.invokeAll(agents, 1, TimeUnit.MINUTES)) {
+        assertThat(agent).succeedsWithin(0, TimeUnit.SECONDS);
+      }
+    } finally {
+      threads.shutdownNow();
     }
   }
 
   @Tag("slow")
-  @Test
-  void threeAgentsOfTheFrontPageMeetTwice() throws Exception {
-    Page page = Page.of("README.md");
-    String command =
-        page.spans().stream().filter(span -> span.startsWith("java ")).findFirst().orElseThrow();
-    Files.writeString(directory.resolve("Worker.java"), page.blocks("java").get(0).text());
-    for (int round = 1; round <= 2; round++) {
-      List<Process> agents = new ArrayList<>();
-      for (String agent : List.of("agent1", "agent2", "agent3")) {
-        agents.add(start(command, agent));
-      }
-      for (Process agent : agents) {
-        String said = new String(agent.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        assertThat(agent.waitFor(MAX_WAIT_SECONDS, TimeUnit.SECONDS)).isTrue();
-        assertThat(said).matches("agent[123] goes on\\R");
-        assertThat(agent.exitValue()).isZero();
+  @ParameterizedTest
+  @MethodSource("pagesWithTranscripts")
+  void commandsPrintWhatThePageShows(Page page) throws Exception {
+    try (ReadersShell shell = new ReadersShell(directory)) {
+      for (Page.Block block : page.blocks()) {
+        if (block.fileName().isPresent()) {
+          shell.save(block.fileName().get(), block.text());
+        } else if (block.language().equals("console")) {
+          for (TranscriptStep step : TranscriptStep.in(block)) {
+            step.checkIn(shell);
+          }
+        }
       }
     }
-    assertThat(Tool.on(directory.resolve("shared-state")).run("list", "-o", "plain").out())
-        .startsWith("work_complete\tCOMPLETED\tCOMPLETED\t2\t3/3\t");
   }
 
-  /** Runs the command of the page. The jar is built after the tests, so its classes replace it. */
-  private Process start(String command, String agent) throws IOException {
-    List<String> words = new ArrayList<>(List.of(command.split(" ", -1)));
-    assertThat(words).contains("cli/target/sync-diag.jar", "Worker.java", "agent1");
-    words.set(0, Path.of(System.getProperty("java.home"), "bin", "java").toString());
-    words.replaceAll(word -> word.equals("agent1") ? agent : word);
-    words.replaceAll(word -> word.endsWith(".jar") ? System.getProperty("java.class.path") : word);
-    ProcessBuilder builder =
-        new ProcessBuilder(words).directory(directory.toFile()).redirectErrorStream(true);
-    builder.environment().remove("JAVA_TOOL_OPTIONS");
-    Process process = builder.start();
-    started.add(process);
-    return process;
+  @Test
+  void theReadmeOpensWithOutputFromTheTutorial() {
+    String opening = Page.of("README.md").blocks("text").get(0).text();
+    assertThat(Page.of("docs/getting-started.md").blocks("console"))
+        .anySatisfy(block -> assertThat(block.text()).containsIgnoringWhitespaces(opening));
   }
 
-  private static JavaFileObject source(Page.Block block) {
-    String text = block.text();
-    String name = text.replaceFirst("(?s).*?\\bclass (\\w+).*", "$1");
-    return new SimpleJavaFileObject(
-        URI.create("string:///" + name + ".java"), JavaFileObject.Kind.SOURCE) {
-      @Override
-      public CharSequence getCharContent(boolean ignoreEncodingErrors) {
-        return text;
-      }
-    };
+  private static Stream<Named<Page.Block>> javaBlocks() {
+    return Page.all().stream()
+        .flatMap(
+            page ->
+                page.blocks("java").stream()
+                    .map(block -> Named.of(page + ": " + block.lines().get(0), block)));
+  }
+
+  private void compile(String name, String source) throws IOException {
+    Path file = Files.writeString(directory.resolve(name), source);
+    JavaCompiler compiler = ToolProvider.getSystemJavaCompiler();
+    StringWriter messages = new StringWriter();
+    List<String> options =
+        List.of(
+            "-Xlint:all",
+            "-Werror",
+            "-proc:none",
+            "-encoding",
+            "UTF-8",
+            "-d",
+            directory.toString());
+    try (StandardJavaFileManager files = compiler.getStandardFileManager(null, null, null)) {
+      boolean compiled =
+          compiler
+              .getTask(messages, files, null, options, null, files.getJavaFileObjects(file))
+              .call();
+      assertThat(compiled).as("%s", messages).isTrue();
+    }
   }
 }

@@ -20,36 +20,24 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import picocli.CommandLine;
 import picocli.CommandLine.MissingParameterException;
 import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Model.OptionSpec;
 
 /** Links, commands, options, tables and versions in the documentation are correct. */
 class PagesTest {
 
   private static final Pattern OPTION = Pattern.compile("(?<![\\w-])--[a-z][a-z-]+");
-  private static final Pattern HEADING = Pattern.compile("[A-Z][A-Z-]*( +[A-Z][A-Z-]*)+");
   private static final Pattern WORD = Pattern.compile("(?:\"[^\"]*\"|'[^']*'|\\S)+");
   private static final Pattern THREAD = Pattern.compile("\"(agent-sync-[a-z]+)\"");
-  private static final Pattern CLASS = Pattern.compile("`(\\w+)`");
-  private static final Pattern LOGGER = Pattern.compile("getLogger\\((\\w+)\\.class\\)");
-  private static final Pattern ERROR = Pattern.compile("LOG\\.error\\(|BestEffort\\.log\\(");
-  private static final Pattern WARN = Pattern.compile("LOG\\.warn\\(|new OnceLogger\\(");
-
-  @TempDir Path directory;
 
   static List<Page> all() {
     return Page.all();
@@ -99,10 +87,8 @@ class PagesTest {
 
   @Test
   void commandsAreFound() {
-    assertThat(typed(Page.of("README.md")))
-        .contains(
-            "sync-diag diagnose review",
-            "sync-diag cleanup -q --older-than=7d --state=completed,error --stale-agents");
+    assertThat(typed(Page.of("docs/getting-started.md")))
+        .contains("sync-diag diagnose", "sync-diag sync draft --agent reviewer --with writer");
   }
 
   @ParameterizedTest
@@ -113,9 +99,9 @@ class PagesTest {
     known.add("--no-daemon");
     CommandSpec root = tree(new GlobalOptions()).getCommandSpec();
     known.addAll(names(root));
-    for (CommandLine mode : root.subcommands().values()) {
-      known.addAll(names(mode.getCommandSpec()));
-      known.addAll(List.of(mode.getCommandSpec().aliases()));
+    for (CommandLine subcommand : root.subcommands().values()) {
+      known.addAll(names(subcommand.getCommandSpec()));
+      known.addAll(List.of(subcommand.getCommandSpec().aliases()));
     }
     Stream<String> blocks = page.blocks().stream().flatMap(block -> block.lines().stream());
     assertThat(Stream.concat(page.spans().stream(), blocks).flatMap(PagesTest::options))
@@ -129,77 +115,21 @@ class PagesTest {
   }
 
   @Test
-  void thePageOfTheToolNamesEveryModeWithItsOwnOptions() {
-    Page page = Page.of("docs/sync-diag.md");
-    Modes.all()
-        .forEach(
-            (name, mode) -> {
-              String row =
-                  page.prose().stream()
-                      .filter(line -> line.matches("\\|[^|]*`%s[` ].*".formatted(name)))
-                      .findFirst()
-                      .orElse("");
-              assertThat(options(row).toList())
-                  .as("row of %s", name)
-                  .containsAll(own(mode.getCommandSpec()));
-            });
-  }
-
-  @Test
-  void headingsOfTablesAreThoseOfTheTool() {
-    Set<String> printed = new HashSet<>();
-    try (TestStore points = new TestStore(directory)) {
-      points.synchronizer().registry().registerAgent("a", "works", Set.of("build"));
-      points.waiting("p").completed("q");
-      awaitThatItIsKnownWhereTheyWait();
-      for (String call :
-          List.of("list", "stats", "diagnose p", "registry", "explain q", "doctor", "cleanup")) {
-        headings(Tool.on(directory).run(call.split(" ", -1)).lines()).forEach(printed::add);
-      }
-    }
-    for (Page page : forUsers()) {
-      List<String> shown =
-          page.blocks("").stream().flatMap(block -> headings(block.lines())).toList();
-      assertThat(printed).as("headings in %s", page).containsAll(shown);
-    }
-    assertThat(
-            headings(
-                Page.of("README.md").blocks("").stream().flatMap(b -> b.lines().stream()).toList()))
-        .isNotEmpty();
-  }
-
-  @Test
   void versionsAreThoseOfTheBuild() throws IOException {
     String pom = Files.readString(Page.ROOT.resolve("pom.xml"));
-    String text = Files.readString(Page.ROOT.resolve("docs/guide.md"));
+    String text = Files.readString(Page.ROOT.resolve("docs/java.md"));
     String version = "<version>" + between(pom, "<version>", "</version>") + "</version>";
     assertThat(text)
         .contains(version)
         .contains("jackson-databind-" + between(pom, "<jackson.version>", "<") + ".jar")
+        .contains("agent-sync-sdk:" + between(pom, "<version>", "</version>"))
+        .contains("jspecify-" + between(pom, "<jspecify.version>", "<") + ".jar")
         .contains("slf4j-api-" + between(pom, "<slf4j.version>", "<") + ".jar");
   }
 
   @Test
-  void everyLoggerIsInTheTable_withItsHighestLevel() throws IOException {
-    Map<String, String> listed = new TreeMap<>();
-    for (String line : Page.of("docs/guide.md").prose()) {
-      if (line.matches("\\| (ERROR|WARN|DEBUG) .*")) {
-        String level = line.split(" ", 3)[1];
-        CLASS.matcher(line).results().forEach(match -> listed.put(match.group(1), level));
-      }
-    }
-    Map<String, String> logged = new TreeMap<>();
-    for (String source : sources()) {
-      String level =
-          ERROR.matcher(source).find() ? "ERROR" : WARN.matcher(source).find() ? "WARN" : "DEBUG";
-      LOGGER.matcher(source).results().forEach(match -> logged.put(match.group(1), level));
-    }
-    assertThat(listed).isNotEmpty().isEqualTo(logged);
-  }
-
-  @Test
   void everyThreadIsInTheTable() throws IOException {
-    Set<String> listed = new TreeSet<>(Page.of("docs/guide.md").spans());
+    Set<String> listed = new TreeSet<>(Page.of("docs/reference.md").spans());
     listed.removeIf(span -> !span.matches("agent-sync-(?!sdk)[a-z]+"));
     assertThat(listed).isNotEmpty().isEqualTo(inSources(THREAD));
   }
@@ -222,14 +152,6 @@ class PagesTest {
     return texts;
   }
 
-  private void awaitThatItIsKnownWhereTheyWait() {
-    long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(30);
-    while (!Tool.on(directory).run("registry").out().contains("WAITING-AT")) {
-      assertThat(System.nanoTime()).as("time limit").isLessThan(end);
-      LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(20));
-    }
-  }
-
   private static List<String> typed(Page page) {
     return commands(page.blocks().stream().flatMap(block -> block.lines().stream()));
   }
@@ -240,7 +162,7 @@ class PagesTest {
 
   private static List<String> commands(Stream<String> lines) {
     return lines
-        .flatMap(line -> Arrays.stream(line.split(" # | > |;|&&|\\|\\|?|\\* {2}", -1)))
+        .flatMap(line -> Arrays.stream(line.split(" # | 2?>|;| &|\\|\\|?|\\* {2}", -1)))
         .map(text -> text.strip().replaceFirst("^\\$ ", "").replaceFirst("^scripts/", ""))
         .filter(text -> text.matches("sync-diag( \\S.*)?"))
         .toList();
@@ -254,7 +176,7 @@ class PagesTest {
             .results()
             .map(MatchResult::group)
             .map(word -> word.replaceAll("[\"']", ""))
-            // In the description of a mode, D stands for any duration.
+            // In the description of a subcommand, D stands for any duration.
             .map(word -> word.equals("D") ? "5m" : word)
             .skip(1)
             .toList();
@@ -284,21 +206,8 @@ class PagesTest {
     return names;
   }
 
-  private static List<String> own(CommandSpec spec) {
-    return spec.options().stream()
-        .filter(option -> !option.inherited() && !option.usageHelp() && !option.versionHelp())
-        .map(OptionSpec::longestName)
-        .toList();
-  }
-
   private static Stream<String> options(String text) {
     return OPTION.matcher(text).results().map(MatchResult::group);
-  }
-
-  private static Stream<String> headings(List<String> lines) {
-    return lines.stream()
-        .filter(line -> HEADING.matcher(line).matches())
-        .map(line -> line.replaceAll(" +", " "));
   }
 
   private static String between(String text, String from, String to) {
