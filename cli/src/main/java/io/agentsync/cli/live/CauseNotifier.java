@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
-/** Runs a command once for each new cause that needs attention. Not safe for several threads. */
+/** Runs a command once for each new cause that needs attention. Not thread-safe. */
 public final class CauseNotifier {
 
   private static final Duration COMMAND_TIMEOUT = Duration.ofSeconds(30);
@@ -37,7 +37,7 @@ public final class CauseNotifier {
     this.failures = failures;
   }
 
-  /** Tells about the causes of a result that were not there before. */
+  /** Runs the command for each cause in the result that is new. */
   public void accept(PollResult result) {
     if (!(result instanceof PollResult.Snapshot snapshot)) {
       return;
@@ -63,12 +63,12 @@ public final class CauseNotifier {
       Process process = shell.start();
       if (!process.waitFor(COMMAND_TIMEOUT.toSeconds(), TimeUnit.SECONDS)) {
         process.destroyForcibly();
-        failures.accept("the command of --notify took more than 30s, and was stopped");
+        failures.accept("the --notify command was killed because it ran for more than 30s");
       } else if (process.exitValue() != 0) {
-        failures.accept("the command of --notify exited with " + process.exitValue());
+        failures.accept("the --notify command failed with exit code " + process.exitValue());
       }
     } catch (IOException e) {
-      failures.accept("the command of --notify cannot be started: " + e.getMessage());
+      failures.accept("cannot start the --notify command: " + e.getMessage());
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }

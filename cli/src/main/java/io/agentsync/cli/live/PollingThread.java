@@ -61,7 +61,7 @@ public final class PollingThread implements AutoCloseable {
     return taken;
   }
 
-  /** Selects the sync point to diagnose. A new selection is read at once. */
+  /** Selects the sync point to diagnose. A new selection is read immediately. */
   synchronized void focus(Optional<SyncPointId> point) {
     if (!focus.equals(point)) {
       focus = point;
@@ -97,7 +97,7 @@ public final class PollingThread implements AutoCloseable {
     }
   }
 
-  /** Returns the selection for the next read; empty if the thread shall end. */
+  /** Returns the selection for the next read; empty if the thread should end. */
   private synchronized Optional<Optional<SyncPointId>> nextTarget() {
     urgent = false;
     return closed ? Optional.empty() : Optional.of(focus);

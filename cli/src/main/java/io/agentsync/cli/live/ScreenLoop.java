@@ -8,6 +8,7 @@ import io.agentsync.cli.monitor.MonitorView;
 import io.agentsync.cli.monitor.PollResult;
 import io.agentsync.cli.monitor.ViewControls;
 import io.agentsync.cli.render.TextStyle;
+import io.agentsync.cli.render.TimeText;
 import io.agentsync.model.Moment;
 import io.agentsync.model.TimeSource;
 import java.io.IOException;
@@ -20,7 +21,7 @@ import java.util.Optional;
 /** Shows the store on a terminal, and reacts to keys. */
 public final class ScreenLoop {
 
-  /** How long a result may wait for a key. A key is handled at once. */
+  /** How long to wait for a key before checking for a new result. Keys are handled immediately. */
   private static final long KEY_WAIT_MILLIS = 100;
 
   private final PollingThread polling;
@@ -126,6 +127,6 @@ public final class ScreenLoop {
   private String pace() {
     Duration interval = polling.interval();
     return "every "
-        + (interval.toMillisPart() == 0 ? interval.toSeconds() + "s" : interval.toMillis() + "ms");
+        + (interval.toMillisPart() == 0 ? TimeText.length(interval) : interval.toMillis() + "ms");
   }
 }

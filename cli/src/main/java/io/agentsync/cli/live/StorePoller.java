@@ -13,7 +13,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
-/** Reads a store again and again, without writing. Not safe for several threads. */
+/** Polls a store without writing to it. Not thread-safe. */
 public final class StorePoller {
 
   private final AgentSynchronizer synchronizer;
@@ -51,7 +51,7 @@ public final class StorePoller {
       // Checked after reading: a store that vanishes meanwhile would seem empty.
       boolean exists = synchronizer.admin().locationExists();
       if (existed && !exists) {
-        return failed("the store is gone. It may have been moved or unmounted.");
+        return failed("the store no longer exists. It may have been moved or unmounted.");
       }
       existed = exists;
       Optional<SyncDiagnosis> diagnosis = focus.flatMap(this::diagnose);

@@ -137,7 +137,7 @@ final class TerminalScreen implements AutoCloseable {
               .start()
               .waitFor();
     } catch (IOException e) {
-      // Without kill, Ctrl-Z only paints the screen anew.
+      // Without kill, Ctrl-Z only repaints the screen.
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }

@@ -1,8 +1,10 @@
 /**
- * Runs the monitor: a thread that reads the store, and one loop each for a terminal and for a pipe.
+ * Connects the monitor to the outside world. A background thread polls the store, so that the
+ * keyboard stays responsive when the store is slow. One loop draws the results on a terminal;
+ * another prints one line per change to a pipe or a file.
  *
- * <p>Only {@link io.agentsync.cli.live.TerminalScreen} and the classes behind it use the terminal
- * library, so that no other mode loads it.
+ * <p>Only {@link io.agentsync.cli.live.TerminalScreen} and its helpers use the terminal library, so
+ * that other subcommands do not pay for loading it.
  */
 @NullMarked
 package io.agentsync.cli.live;

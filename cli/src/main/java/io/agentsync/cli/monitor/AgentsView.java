@@ -11,9 +11,8 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Locale;
 
-/** The registered agents and what they do. Those that need attention come first. */
+/** The registered agents and what they are doing. Those that need attention come first. */
 record AgentsView(List<AgentInfo> agents, Instant now, ScreenSize size, TextStyle style) {
 
   private static final int COLUMN = 38;
@@ -70,14 +69,14 @@ record AgentsView(List<AgentInfo> agents, Instant now, ScreenSize size, TextStyl
       return "died, last seen " + TimeText.ago(agent.lastSeen(), now);
     }
     if (agent.needs().isPresent()) {
-      return "needs a person: " + agent.needs().get();
+      return "needs input: " + agent.needs().get();
     }
     if (agent.waitingAt().isPresent()) {
-      return "waits at " + agent.waitingAt().get();
+      return "waiting at " + agent.waitingAt().get();
     }
     if (agent.liveness() == Liveness.SUSPECT) {
-      return "silent, last seen " + TimeText.ago(agent.lastSeen(), now);
+      return "unresponsive, last seen " + TimeText.ago(agent.lastSeen(), now);
     }
-    return agent.lastAction().orElse(agent.status().name().toLowerCase(Locale.ROOT));
+    return agent.lastAction().orElse(agent.status().name());
   }
 }

@@ -138,7 +138,7 @@ final class ChangeDetector {
     }
     Set<String> excused = difference(current.excused(), old.excused());
     if (!excused.isEmpty()) {
-      add(Kind.EXCUSED, current, excused, "continues without " + names(excused));
+      add(Kind.EXCUSED, current, excused, "excused " + names(excused));
     }
     if (old.open() && !current.open()) {
       ended(current, 0);
@@ -210,7 +210,8 @@ final class ChangeDetector {
   private static String unseen(long generations) {
     return generations <= 0
         ? ""
-        : "; %s ended in between".formatted(SentenceParts.count(generations, "generation"));
+        : "; %s ended since the last poll"
+            .formatted(SentenceParts.count(generations, "earlier generation"));
   }
 
   private static Map<SyncPointId, SyncStatus> byId(StoreSurvey survey) {

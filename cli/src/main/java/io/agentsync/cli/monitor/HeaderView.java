@@ -1,6 +1,7 @@
 package io.agentsync.cli.monitor;
 
 import io.agentsync.cli.render.CauseLines;
+import io.agentsync.cli.render.SentenceParts;
 import io.agentsync.cli.render.StateCounts;
 import io.agentsync.cli.render.SyncPointMark;
 import io.agentsync.cli.render.SyncPointOrder;
@@ -42,14 +43,14 @@ record HeaderView(
     List<String> lines = new ArrayList<>();
     lines.add(title());
     List<String> problemLines = problemLines();
-    // On a low screen, a problem is more urgent than the counts.
+    // On a short screen, a problem is more urgent than the counts.
     if (problemLines.isEmpty() || size.rows() >= 10) {
       lines.add(summary());
     }
     lines.addAll(problemLines);
     lines.addAll(causes());
     if (size.rows() >= 12) {
-      lines.add("");
+      lines.add(furtherCauses());
     }
     return lines;
   }
@@ -91,7 +92,7 @@ record HeaderView(
       modes.add("PAUSED");
     }
     if (controls.order() != SyncPointOrder.PROBLEMS) {
-      modes.add("by " + controls.order());
+      modes.add("sorted by " + controls.order());
     }
     if (size.columns() < MIN_COLUMNS_FOR_MODES) {
       return controls.paused() ? "PAUSED" : "";
@@ -100,10 +101,23 @@ record HeaderView(
     return String.join(style.unicode() ? " · " : ", ", modes);
   }
 
+  private int causesShown() {
+    return size.rows() < 10 ? 0 : size.rows() < 20 ? 1 : 3;
+  }
+
+  /** Returns the line below the header: empty, unless some causes did not fit. */
+  private String furtherCauses() {
+    int hidden = state.causes().size() - causesShown();
+    return hidden <= 0
+        ? ""
+        : new ScreenRow(size, style)
+            .put(Tone.MUTED, "  and " + SentenceParts.count(hidden, "more cause"))
+            .text();
+  }
+
   private List<String> causes() {
-    int most = size.rows() < 10 ? 0 : size.rows() < 20 ? 1 : 3;
     return state.causes().stream()
-        .limit(most)
+        .limit(causesShown())
         .map(
             cause -> {
               String line = CauseLines.headline(cause, now, plain());
@@ -124,7 +138,7 @@ record HeaderView(
 
   private String counts() {
     if (state.seen().isEmpty()) {
-      return state.failed().isPresent() ? "not read yet" : "reading...";
+      return state.failed().isPresent() ? "no data yet" : "reading...";
     }
     List<SyncStatus> points = state.points();
     if (points.isEmpty()) {

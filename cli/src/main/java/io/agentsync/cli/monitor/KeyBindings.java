@@ -12,7 +12,7 @@ import java.util.Optional;
  */
 public record KeyBindings(ViewControls controls, Range range) {
 
-  /** The sort orders in which the key {@code s} goes round. */
+  /** The sort orders that the {@code s} key cycles through. */
   private static final List<SyncPointOrder> ORDERS =
       List.of(
           SyncPointOrder.PROBLEMS, SyncPointOrder.ID, SyncPointOrder.AGE, SyncPointOrder.DEADLINE);
@@ -23,7 +23,7 @@ public record KeyBindings(ViewControls controls, Range range) {
    * @param shown the listed sync points, in order
    * @param page lines that a page key moves
    * @param depth lines by which the details can be scrolled
-   * @param remedy the command that helps the selected sync point
+   * @param remedy the suggested command for the selected sync point
    */
   public record Range(List<SyncPointId> shown, int page, int depth, Optional<String> remedy) {}
 

@@ -16,36 +16,39 @@ record KeyHelp(ViewControls controls, ScreenSize size, TextStyle style) {
           new Hint("?", "help"),
           new Hint("Enter", "details"),
           new Hint("f", "filter"),
-          new Hint("c", "copy remedy"),
+          new Hint("c", "copy command"),
           new Hint("s", "sort"),
           new Hint("p", "pause"),
           new Hint("arrows", "select"));
   private static final List<Hint> TYPING =
-      List.of(new Hint("Enter", "keep"), new Hint("Esc", "clear"), new Hint("arrows", "select"));
+      List.of(new Hint("Enter", "apply"), new Hint("Esc", "clear"), new Hint("arrows", "select"));
   private static final List<Hint> DETAILS =
       List.of(
           new Hint("q", "quit"),
           new Hint("Esc", "back"),
-          new Hint("c", "copy remedy"),
+          new Hint("c", "copy command"),
           new Hint("arrows", "scroll"));
   private static final List<Hint> HELP = List.of(new Hint("q", "quit"), new Hint("Esc", "back"));
 
   private static final List<String> PAGE =
       List.of(
-          "q         quit (or Ctrl-C)",
-          "p         pause the display, and resume it",
-          "c         copy the command that helps the selected sync point",
-          "s         sort by urgency, id, age or deadline",
-          "f  /      filter by id; Enter keeps the filter, Esc clears it",
-          "up down   select a sync point (or j k, Page, Home, End)",
-          "Enter     show details and findings; Esc goes back",
-          "?         show this page",
+          "q         Quit (or press Ctrl-C).",
+          "p         Pause or resume the display.",
+          "c         Copy the suggested command for the selected sync point.",
+          "s         Sort by problems, ID, age or deadline.",
+          "f or /    Filter by ID. Enter applies the filter, and Esc clears it.",
+          "Up, Down  Select a sync point (also j, k, PgUp, PgDn, Home and End).",
+          "Enter     Diagnose the selected sync point. Esc returns to the list.",
+          "?         Show this help.",
           "",
-          "ARRIVED   arrived and required agents",
-          "SINCE     time since the start, or since the end",
-          "LEFT      time until the deadline",
+          "ARRIVED   Agents that have arrived, out of those required.",
+          "SINCE     Time since the first arrival, or since the generation ended.",
+          "LEFT      Time left until the deadline.",
+          "BLOCKED   The sync point is held up by an error, such as a dead agent.",
           "",
           "The monitor never changes the store.");
+
+  private static final int KEY_COLUMN = 10;
 
   /** Returns the last row, with the most useful keys first. */
   String row() {
@@ -63,7 +66,9 @@ record KeyHelp(ViewControls controls, ScreenSize size, TextStyle style) {
 
   /** Returns the help page. */
   List<String> page() {
-    return PAGE.stream().flatMap(line -> TextWrapper.of(line, size.columns()).stream()).toList();
+    return PAGE.stream()
+        .flatMap(line -> TextWrapper.hanging(line, size.columns(), KEY_COLUMN).stream())
+        .toList();
   }
 
   private List<Hint> hints() {

@@ -12,7 +12,7 @@ record LogView(List<StoreChange> log, ScreenSize size, TextStyle style) {
 
   List<String> lines(int height) {
     List<String> lines = new ArrayList<>();
-    lines.add(rule("changes", size, style));
+    lines.add(rule("recent changes", size, style));
     int room = height - 1;
     List<StoreChange> shown = log.subList(Math.max(0, log.size() - room), log.size());
     if (shown.isEmpty() && room > 0) {

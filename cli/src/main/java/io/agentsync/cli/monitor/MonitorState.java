@@ -74,7 +74,7 @@ public record MonitorState(
     return seen.map(snapshot -> snapshot.survey().syncPoints()).orElse(List.of());
   }
 
-  /** Returns why agents wait, or have waited in vain, the worst first. */
+  /** Returns why agents are waiting, or why their waits failed, the worst first. */
   List<Cause> causes() {
     return seen.map(snapshot -> snapshot.survey().causes()).orElse(List.of());
   }

@@ -16,11 +16,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.OptionalInt;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/** The whole screen. Not safe for several threads. */
+/** Lays out the whole screen. Not thread-safe. */
 public final class MonitorView {
 
   private static final int MIN_LOG = 3;
@@ -28,7 +26,7 @@ public final class MonitorView {
   private static final int MIN_COLUMNS_FOR_STATE = 60;
   private static final int MIN_COLUMNS_FOR_WAITING = 36;
 
-  /** The columns that a narrow screen does without: a live view keeps the time that is left. */
+  /** The columns that a narrow screen drops, in order. A live view keeps LEFT longer than SINCE. */
   private static final String[] DISPENSABLE = {"SINCE", "GEN", "LEFT", "RUN"};
 
   private final MonitorState state;
@@ -69,8 +67,8 @@ public final class MonitorView {
     List<String> body =
         switch (controls.page()) {
           case LIST -> list(height);
-          case DETAILS -> window(details(), controls.scroll(), height);
-          case HELP -> window(keys().page(), 0, height);
+          case DETAILS -> page(details(), controls.scroll(), height);
+          case HELP -> page(keys().page(), 0, height);
         };
     lines.addAll(body);
     while (lines.size() < size.rows() - 1) {
@@ -107,8 +105,10 @@ public final class MonitorView {
 
   private List<String> list(int height) {
     List<SyncStatus> points = points();
-    int log = height < 12 ? 0 : Math.min(Math.max(MIN_LOG, height / 3), log().size() + 2);
     List<String> agents = new AgentsView(state.agents(), now, size, style).lines(height / 4);
+    // The log gives way to sync points that would otherwise be hidden, down to its minimum.
+    int spare = Math.min(height / 3, height - agents.size() - points.size() - 2);
+    int log = height < 12 ? 0 : Math.min(Math.max(MIN_LOG, spare), log().size() + 2);
     List<String> lines = new ArrayList<>();
     if (points.isEmpty()) {
       lines.add(state.points().isEmpty() ? "" : nothingMatches());
@@ -125,9 +125,11 @@ public final class MonitorView {
 
   /** Returns the table of {@code list}, scrolled to the selected sync point. */
   private List<String> table(List<SyncStatus> points, int height) {
-    // On a low screen, a sync point is worth more than a header.
+    // On a short screen, a sync point is worth more than a header.
     boolean header = height >= 6;
     int room = height - (header ? 1 : 0);
+    boolean scrolls = points.size() > room && room > 1;
+    room -= scrolls ? 1 : 0;
     int position = controls.position(ids(points));
     int top = Math.max(0, position - room + 1);
     List<SyncStatus> visible = window(points, top, room);
@@ -141,9 +143,34 @@ public final class MonitorView {
       margins.add(margin(selected, SyncPointMark.of(point, waits, now)));
     }
     List<String> table = fitted(new ListColumns(points, waits, now, style).table(rows));
-    return IntStream.range(header ? 0 : 1, table.size())
-        .mapToObj(i -> margins.get(i) + table.get(i))
-        .toList();
+    List<String> lines = new ArrayList<>();
+    for (int i = header ? 0 : 1; i < table.size(); i++) {
+      lines.add(margins.get(i) + table.get(i));
+    }
+    if (scrolls) {
+      lines.add(more(top, points.size() - top - room, "sync point"));
+    }
+    return lines;
+  }
+
+  /** Returns the visible part of a page. Its last line says if the page continues below. */
+  private List<String> page(List<String> all, int top, int height) {
+    List<String> lines = new ArrayList<>(window(all, top, height));
+    int below = all.size() - top - height;
+    if (below > 0 && height > 1) {
+      lines.set(height - 1, more(0, below + 1, "line"));
+    }
+    return lines;
+  }
+
+  /** Returns the line that says how many items are off the screen. */
+  private String more(int above, int below, String noun) {
+    String what = narrow() ? "" : " " + noun + ((above > 0 ? above : below) == 1 ? "" : "s");
+    String words =
+        above == 0
+            ? "%d more%s below".formatted(below, what)
+            : "%d more%s above%s".formatted(above, what, below == 0 ? "" : ", " + below + " below");
+    return new ScreenRow(size, style).gap(marginWidth()).put(Tone.MUTED, words).text();
   }
 
   /** Returns the lines of the table, none wider than the room beside the margin. */
@@ -155,8 +182,7 @@ public final class MonitorView {
       table.hide("WAITING FOR");
     }
     int room = size.columns() - marginWidth();
-    TextStyle beside = new TextStyle(style.colour(), style.unicode(), OptionalInt.of(room));
-    return table.lines(beside, DISPENSABLE).stream()
+    return table.lines(style.within(room), DISPENSABLE).stream()
         .map(line -> TextWrapper.of(line, room).get(0))
         .toList();
   }
@@ -176,13 +202,15 @@ public final class MonitorView {
   }
 
   private String nothingMatches() {
-    return new ScreenRow(size, style).put(Tone.MUTED, "no id contains " + controls.filter()).text();
+    return new ScreenRow(size, style)
+        .put(Tone.MUTED, "no sync point matches " + controls.filter())
+        .text();
   }
 
   private List<String> details() {
     Optional<SyncDiagnosis> diagnosis = controls.selected().flatMap(state::diagnosisOf);
     if (diagnosis.isPresent()) {
-      return DiagnosisText.lines(diagnosis.get(), now, style).stream()
+      return DiagnosisText.lines(diagnosis.get(), now, style.within(size.columns())).stream()
           .flatMap(line -> TextWrapper.of(line, size.columns()).stream())
           .toList();
     }

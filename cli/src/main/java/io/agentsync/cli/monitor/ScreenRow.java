@@ -24,7 +24,7 @@ final class ScreenRow {
     return cell(tone, text, Math.min(room(), TextWidth.of(style.shown(text))));
   }
 
-  /** Appends a cell of that width: the text is padded with blanks, or visibly cut. */
+  /** Appends a cell of that width: the text is padded with spaces, or visibly cut. */
   ScreenRow cell(Tone tone, String text, int width) {
     int wide = Math.min(width, room());
     if (wide <= 0) {
@@ -36,8 +36,8 @@ final class ScreenRow {
     return gap(wide - TextWidth.of(shown));
   }
 
-  ScreenRow gap(int blanks) {
-    int fitting = Math.min(blanks, room());
+  ScreenRow gap(int spaces) {
+    int fitting = Math.min(spaces, room());
     if (fitting > 0) {
       painted.append(" ".repeat(fitting));
       used += fitting;

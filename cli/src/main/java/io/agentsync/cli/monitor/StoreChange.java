@@ -22,7 +22,7 @@ import java.util.Set;
  * @param point the sync point after the change, or before its removal; empty if it is about none
  * @param agents the agents concerned; may be empty
  * @param problem what became unreadable or readable
- * @param words what happened, in a few words that do not repeat the id
+ * @param words what happened, in a few words that do not repeat the ID
  */
 public record StoreChange(
     Instant at,
@@ -89,7 +89,7 @@ public record StoreChange(
         : kind.tone;
   }
 
-  /** Returns the id as it is shown, or a dash. */
+  /** Returns the ID as it is shown, or a dash. */
   String label() {
     return id().map(SyncPointId::label).orElse("-");
   }

@@ -4,7 +4,7 @@ import io.agentsync.model.SyncStatus;
 import java.util.Optional;
 
 /**
- * Identifies a sync point in all runs, which may use the same ids.
+ * Identifies a sync point in all runs, which may use the same IDs.
  *
  * @param run empty if it is in none
  */

@@ -7,7 +7,7 @@ import java.util.Optional;
 /**
  * What the user has selected by keys.
  *
- * @param filter part of the ids or runs to show; empty for all
+ * @param filter part of the IDs or runs to show; empty for all
  * @param typing whether keys edit the filter
  * @param selected empty for the first sync point
  * @param scroll how many lines of the details are above the screen
@@ -51,7 +51,7 @@ public record ViewControls(
     return page == Page.DETAILS ? selected : Optional.empty();
   }
 
-  /** Returns the index of the selection among the listed ids. */
+  /** Returns the index of the selection among the listed IDs. */
   int position(List<SyncPointId> shown) {
     return Math.max(0, selected.map(shown::indexOf).orElse(0));
   }

@@ -19,11 +19,11 @@ record AgentNumbers(RegistryStats numbers) {
     List<String> lines = new ArrayList<>();
     lines.add(
         style.plain(
-            "%s: %s; %s"
-                .formatted(
-                    SentenceParts.count(numbers.total(), "agent"),
-                    occurring(numbers.byStatus()),
-                    occurring(numbers.byLiveness()))));
+            SentenceParts.count(numbers.total(), "registered agent")
+                + ": "
+                + occurring(numbers.byLiveness())));
+    // A dead agent keeps the status that it reported last.
+    lines.add(style.plain("Last reported status: " + occurring(numbers.byStatus())));
     if (!numbers.capabilities().isEmpty()) {
       lines.add(
           style.plain(
@@ -32,7 +32,7 @@ record AgentNumbers(RegistryStats numbers) {
                       .map(each -> each.getKey() + " (" + each.getValue() + ")")
                       .collect(Collectors.joining(", "))));
     }
-    return lines;
+    return style.wrap(lines);
   }
 
   List<String> plain() {

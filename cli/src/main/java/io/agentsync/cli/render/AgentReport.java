@@ -7,7 +7,7 @@ import java.util.Optional;
 /**
  * What a command changed in the registration of an agent.
  *
- * @param action name of the mode
+ * @param action the name of the subcommand
  * @param sentence what has changed
  * @param agent the agent as it is now; empty if it is no longer registered
  */
@@ -17,7 +17,7 @@ public record AgentReport(
 
   @Override
   public List<String> table(TextStyle style) {
-    return List.of(style.plain("Store: " + store), style.plain(sentence));
+    return style.briefly(store, sentence);
   }
 
   @Override

@@ -11,7 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Why agents wait, in all output formats. */
+/** Formats the causes of waits, for people and for programs. */
 public final class CauseLines {
 
   private static final String INDENT = "  ";
@@ -22,7 +22,7 @@ public final class CauseLines {
   static List<String> headlines(List<Cause> causes, int most, Instant now, TextStyle style) {
     List<String> lines = new ArrayList<>();
     for (Cause cause : causes.subList(0, Math.min(most, causes.size()))) {
-      lines.addAll(wrapped(headline(cause, now, style), style));
+      lines.addAll(style.wrap(headline(cause, now, style), INDENT.length()));
     }
     if (causes.size() > most) {
       lines.add(
@@ -31,61 +31,49 @@ public final class CauseLines {
     return lines;
   }
 
-  /** Breaks a headline between words; its other lines are indented. */
-  private static List<String> wrapped(String headline, TextStyle style) {
-    if (style.width().isEmpty()) {
-      return List.of(headline);
-    }
-    List<String> lines = new ArrayList<>();
-    for (String line : TextWrapper.of(headline, style.width().getAsInt() - INDENT.length())) {
-      lines.add(lines.isEmpty() ? line : INDENT + line);
-    }
-    return lines;
-  }
-
-  /** Returns the cause, and how long how many agents have waited because of it. */
+  /** Returns the cause, with the number of agents that it holds up and for how long. */
   public static String headline(Cause cause, Instant now, TextStyle style) {
     return style.paint(Tone.of(cause.severity()), mark(cause, style) + " " + cause.message())
         + style.plain(effect(cause, now));
   }
 
-  /** Returns why agents are missing; empty if they just have not arrived. */
+  /** Returns why agents are missing; empty if they simply have not arrived yet. */
   public static Optional<Cause> urgent(SyncDiagnosis diagnosis) {
     return diagnosis.causes().stream().filter(Cause::urgent).findFirst();
   }
 
   static String effect(Cause cause, Instant now) {
     if (cause.over()) {
-      return cause.since().map(end -> ", " + TimeText.ago(end, now)).orElse("");
+      return cause.since().map(end -> " (" + TimeText.ago(end, now) + ")").orElse("");
     }
     int waiting = cause.waiting();
     if (waiting == 0 || cause.since().isEmpty()) {
       return "";
     }
-    return ": %s waited for %s"
+    return " (%s waiting for %s)"
         .formatted(
-            SentenceParts.count(waiting, "agent") + (waiting == 1 ? " has" : " have"),
+            SentenceParts.count(waiting, "agent"),
             TimeText.length(Duration.between(cause.since().get(), now)));
   }
 
   /** Returns the cause with its evidence, the waits that it leads to, and what to do. */
   static List<String> full(Cause cause, Instant now, TextStyle style) {
-    List<String> lines = new ArrayList<>(wrapped(headline(cause, now, style), style));
-    lines.add(style.paint(Tone.MUTED, INDENT + cause.evidence()));
+    List<String> lines = new ArrayList<>(style.wrap(headline(cause, now, style)));
+    lines.addAll(style.wrap(style.paint(Tone.MUTED, INDENT + cause.evidence())));
     if (!cause.waits().isEmpty()) {
       lines.add("");
-      cause.waits().forEach(wait -> lines.add(style.plain(INDENT + wait)));
-    }
-    lines.add("");
-    List<String> wrapped = new ArrayList<>(style.wrap(lines));
-    for (Remedy remedy : cause.remedies()) {
-      wrapped.addAll(style.wrap(List.of(style.plain(INDENT + remedy.advice()))));
-      if (!remedy.command().isEmpty()) {
-        // Stays one line for the clipboard.
-        wrapped.add(style.paint(Tone.STRONG, INDENT + INDENT + remedy.line()));
+      for (String wait : cause.waits()) {
+        lines.addAll(style.wrap(style.plain(INDENT + wait), 2 * INDENT.length()));
       }
     }
-    return wrapped;
+    lines.add("");
+    for (Remedy remedy : cause.remedies()) {
+      lines.addAll(AdviceLines.of(INDENT, remedy.advice(), style));
+      if (!remedy.command().isEmpty()) {
+        lines.addAll(AdviceLines.command(INDENT + INDENT, remedy.line(), style));
+      }
+    }
+    return lines;
   }
 
   private static String mark(Cause cause, TextStyle style) {

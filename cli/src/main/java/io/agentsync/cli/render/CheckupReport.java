@@ -11,21 +11,23 @@ public record CheckupReport(String store, List<Check> checks) implements Report 
   @Override
   public List<String> table(TextStyle style) {
     List<String> lines = style.pageOf(store);
-    Table table = new Table("CHECK", "RESULT", "FOUND");
+    Table table = new Table("CHECK", "RESULT", "DETAILS");
     checks.forEach(
         check ->
             table.row(
                 Table.cell(check.name()),
                 Table.cell(tone(check.grade()), word(check)),
                 Table.cell(check.found())));
-    lines.addAll(table.lines(style));
+    lines.addAll(table.wrapped(style));
     lines.add("");
     for (Check check : checks) {
       check
           .remedy()
           .ifPresent(
               remedy ->
-                  lines.add(style.plain("Remedy for %s: %s".formatted(check.name(), remedy))));
+                  lines.addAll(
+                      AdviceLines.of(
+                          "", "Advice (%s): %s".formatted(check.name(), remedy), style)));
     }
     lines.add(style.paint(fit() ? Tone.GOOD : Tone.BAD, verdict()));
     return lines;
@@ -57,7 +59,7 @@ public record CheckupReport(String store, List<Check> checks) implements Report 
 
   private String verdict() {
     String found = SentenceParts.counts(count(Grade.PROBLEM), "problem", warnings(), "warning");
-    return (fit() ? "FIT" : "UNFIT") + (found.isEmpty() ? "" : ": " + found);
+    return fit() ? "PASSED" + (found.isEmpty() ? "" : " with " + found) : "FAILED: " + found;
   }
 
   private long count(Grade grade) {

@@ -18,7 +18,7 @@ public record CleanupSummary(String store, CleanupReport cleanup) implements Rep
       cleanup.removed().forEach(item -> row(table, removing(), item));
       cleanup.skipped().forEach(item -> row(table, "skipped", item));
       lines.add("");
-      lines.addAll(table.lines(style));
+      lines.addAll(table.wrapped(style));
       lines.add("");
     }
     lines.add(style.plain(sentence()));
@@ -45,20 +45,22 @@ public record CleanupSummary(String store, CleanupReport cleanup) implements Rep
 
   private String sentence() {
     String all =
-        count(Kind.SYNC_POINT, "sync point", true)
-            + count(Kind.AGENT, "agent", false)
-            + count(Kind.LEFTOVER, "leftover", false);
+        count(Kind.SYNC_POINT, true) + count(Kind.AGENT, false) + count(Kind.LEFTOVER, false);
     return (cleanup.dryRun() ? "Would remove" : "Removed")
         + " "
         + all
         + (cleanup.skipped().isEmpty() ? "" : "; skipped " + cleanup.skipped().size());
   }
 
-  private String count(Kind kind, String word, boolean first) {
+  private String count(Kind kind, boolean first) {
     long number = cleanup.removed().stream().filter(item -> item.kind() == kind).count();
     return first
-        ? SentenceParts.count(number, word)
-        : number == 0 ? "" : ", " + SentenceParts.count(number, word);
+        ? SentenceParts.count(number, noun(kind))
+        : number == 0 ? "" : ", " + SentenceParts.count(number, noun(kind));
+  }
+
+  private static String noun(Kind kind) {
+    return kind == Kind.SYNC_POINT ? "sync point" : kind.label();
   }
 
   private String removing() {
@@ -68,7 +70,7 @@ public record CleanupSummary(String store, CleanupReport cleanup) implements Rep
   private static void row(Table table, String action, Item item) {
     table.row(
         Table.cell(action),
-        Table.cell(item.kind().label()),
+        Table.cell(noun(item.kind())),
         Table.shortened(Tone.STRONG, item.id()),
         Table.cell(item.reason()));
   }

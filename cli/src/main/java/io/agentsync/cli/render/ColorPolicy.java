@@ -10,7 +10,7 @@ public enum ColorPolicy {
   ALWAYS,
   NEVER;
 
-  /** Returns whether to use colors in a stream that is a terminal, or is none. */
+  /** Returns whether to use colors in a stream, which may or may not be a terminal. */
   public boolean allows(boolean terminal, Map<String, String> environment) {
     return switch (this) {
       case ALWAYS -> true;

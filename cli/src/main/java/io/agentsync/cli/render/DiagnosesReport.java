@@ -11,8 +11,8 @@ import java.util.stream.Stream;
 /**
  * The diagnoses of all sync points. The last line is the verdict.
  *
- * @param causes why agents wait, or have waited in vain, the worst first
- * @param most how many causes people see in full
+ * @param causes why agents are waiting, or why their waits failed, the worst first
+ * @param most how many causes the text shows in full
  * @param problems what kept further sync points from being diagnosed
  */
 public record DiagnosesReport(
@@ -41,10 +41,8 @@ public record DiagnosesReport(
       lines.addAll(
           CauseLines.headlines(causes.subList(full, causes.size()), MOST_HEADLINES, now, style));
       lines.add("");
-      lines.add(
-          style.plain(
-              "What to do about all of them: sync-diag --store %s diagnose --all"
-                  .formatted(ShellWord.of(store))));
+      String all = "To see every cause in full: sync-diag --store %s diagnose --all";
+      lines.addAll(AdviceLines.of("", all.formatted(ShellWord.of(store)), style));
       lines.add("");
     }
     for (SyncDiagnosis diagnosis : diagnoses) {

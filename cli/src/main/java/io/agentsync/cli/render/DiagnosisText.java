@@ -9,7 +9,6 @@ import io.agentsync.model.SyncStatus;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Set;
 
 /** One diagnosis for people: state, participants and findings. */
@@ -17,7 +16,7 @@ public final class DiagnosisText {
 
   private static final String INDENT = "  ";
 
-  /** The findings of which a cause tells more. */
+  /** The findings that are not shown because a cause explains them better. */
   private static final Set<String> EXPLAINED =
       Set.of(
           "waits-for-you",
@@ -47,12 +46,12 @@ public final class DiagnosisText {
     this.style = style;
   }
 
-  /** Returns the lines of one diagnosis, not cut to any width. */
+  /** Returns the lines of one diagnosis, wrapped if the style has a width. */
   public static List<String> lines(SyncDiagnosis diagnosis, Instant now, TextStyle style) {
     return new DiagnosisText(diagnosis, now, style).lines();
   }
 
-  private List<String> lines() {
+  private List<String> heading() {
     List<String> lines = new ArrayList<>();
     lines.add(
         style.paint(Tone.STRONG, point.syncId())
@@ -67,6 +66,11 @@ public final class DiagnosisText {
         .reason()
         .filter(reason -> diagnosis.causes().isEmpty())
         .ifPresent(reason -> lines.add(style.plain("Reason: " + reason)));
+    return style.wrap(lines);
+  }
+
+  private List<String> lines() {
+    List<String> lines = new ArrayList<>(heading());
     for (Cause cause : diagnosis.causes()) {
       lines.add("");
       lines.addAll(CauseLines.full(cause, now, style));
@@ -84,9 +88,9 @@ public final class DiagnosisText {
   private String facts() {
     List<String> facts = new ArrayList<>();
     facts.add(ModelFields.arrivals(point) + " arrived");
-    point.startedAt().ifPresent(start -> facts.add("began " + TimeText.ago(start, now)));
-    point.endedAt().ifPresent(end -> facts.add("ended " + TimeText.ago(end, now)));
-    point.actor().ifPresent(actor -> facts.add("by " + actor));
+    point.startedAt().ifPresent(start -> facts.add("started " + TimeText.ago(start, now)));
+    String by = point.actor().map(actor -> " by " + actor).orElse("");
+    point.endedAt().ifPresent(end -> facts.add("ended " + TimeText.ago(end, now) + by));
     if (point.open() && point.deadline().isPresent()) {
       Instant deadline = point.deadline().get();
       facts.add(
@@ -98,9 +102,7 @@ public final class DiagnosisText {
     return String.join(", ", facts);
   }
 
-  /**
-   * Returns one row per agent. The column of the registry is absent if the registry is not used.
-   */
+  /** Returns one row per agent. The REGISTRY column is omitted if the registry is not in use. */
   private List<String> participants() {
     boolean registry = diagnosis.participants().stream().anyMatch(DiagnosisText::inRegistry);
     Table table =
@@ -112,7 +114,7 @@ public final class DiagnosisText {
         table.row(Table.cell(each.agent()), arrival(each));
       }
     }
-    return table.lines(style);
+    return table.wrapped(style);
   }
 
   private static boolean inRegistry(Participant each) {
@@ -154,10 +156,7 @@ public final class DiagnosisText {
             .orElse("");
     String text =
         "%s, last seen %s%s"
-            .formatted(
-                agent.liveness().name().toLowerCase(Locale.ROOT),
-                TimeText.ago(agent.lastSeen(), now),
-                elsewhere);
+            .formatted(agent.liveness(), TimeText.ago(agent.lastSeen(), now), elsewhere);
     return Table.cell(LivenessMark.of(agent.liveness()).tone(), text);
   }
 
@@ -179,12 +178,15 @@ public final class DiagnosisText {
   }
 
   private static List<String> note(Finding finding, TextStyle style) {
-    return style.wrap(
-        List.of(
-            style.paint(Tone.of(finding.severity()), finding.severity().name())
-                + " "
-                + style.plain("%s [%s]".formatted(finding.message(), finding.code())),
-            style.plain(INDENT + finding.evidence()),
-            style.plain(INDENT + finding.remedy())));
+    List<String> lines =
+        new ArrayList<>(
+            style.wrap(
+                List.of(
+                    style.paint(Tone.of(finding.severity()), finding.severity().name())
+                        + " "
+                        + style.plain("%s [%s]".formatted(finding.message(), finding.code())),
+                    style.plain(INDENT + finding.evidence()))));
+    lines.addAll(AdviceLines.of(INDENT, finding.remedy(), style));
+    return lines;
   }
 }

@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** The waiting time that failed generations have cost, by kind of cause and by agent. */
+/** The time that agents lost in failed generations, by kind of cause and by agent. */
 final class FailureCosts {
 
   private static final int SHOWN = 10;
@@ -70,7 +70,7 @@ final class FailureCosts {
   private static List<String> table(String heading, Map<String, Sum> sums, TextStyle style) {
     List<String> lines = new ArrayList<>();
     if (!sums.isEmpty()) {
-      Table table = new Table(heading, "FAILURES", "WAITED IN VAIN");
+      Table table = new Table(heading, "FAILURES", "TIME LOST");
       for (Sum sum : costliestFirst(sums).limit(SHOWN).toList()) {
         table.row(
             Table.cell(Tone.STRONG, sum.name()),

@@ -11,7 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Statistics of generations: numbers, waiting times, and the agents that arrived last. */
+/** Statistics of generations: counts, wait times, and the agents that arrived last. */
 record GenerationNumbers(SyncStatistics numbers) {
 
   private static final int STRAGGLERS_SHOWN = 10;
@@ -24,7 +24,7 @@ record GenerationNumbers(SyncStatistics numbers) {
             waits ->
                 lines.add(
                     style.plain(
-                        "Waiting time: median %s, p95 %s, max %s"
+                        "Wait time: median %s, p95 %s, max %s"
                             .formatted(
                                 TimeText.exact(waits.median()),
                                 TimeText.exact(waits.p95()),
@@ -32,7 +32,7 @@ record GenerationNumbers(SyncStatistics numbers) {
     numbers
         .waitingSince()
         .ifPresent(
-            since -> lines.add(style.plain("Longest open wait: " + TimeText.since(since, now))));
+            since -> lines.add(style.plain("Longest current wait: " + TimeText.since(since, now))));
     lines.addAll(new FailureCosts(numbers.failures()).lines(style));
     if (!numbers.stragglers().isEmpty()) {
       lines.add("");

@@ -23,7 +23,7 @@ import java.util.stream.Collectors;
  *
  * @param severity {@code WARNING} or {@code ERROR}
  * @param reason what is wrong with it
- * @param origin what its reason was made of
+ * @param origin the facts behind the reason
  */
 public record HealthProblem(Kind kind, Severity severity, String id, String reason, Origin origin) {
 
@@ -31,13 +31,13 @@ public record HealthProblem(Kind kind, Severity severity, String id, String reas
       Set.of(CauseKind.DIED, CauseKind.FAILED, CauseKind.SILENT);
 
   /**
-   * What a problem was found by. Unlike its reason, this has no times.
+   * The facts that identify a problem. Unlike its reason, they do not change as time passes.
    *
    * @param topic what kind of problem it is, if a sync point may have several at once
    * @param ids all sync points that it concerns
    * @param agents the agents that cause it
-   * @param failedAt the time of the failure; empty if agents still wait
-   * @param command the arguments with which {@code sync-diag} tells more
+   * @param failedAt the time of the failure; empty if agents are still waiting
+   * @param command the arguments that make {@code sync-diag} show the details
    */
   public record Origin(
       String topic,
@@ -64,7 +64,11 @@ public record HealthProblem(Kind kind, Severity severity, String id, String reas
       return label;
     }
 
-    /** Returns a name in sentences, such as {@code sync point deploy}. */
+    String noun() {
+      return word.strip();
+    }
+
+    /** Returns a name for use in sentences, such as {@code sync point deploy}. */
     public String named(String id) {
       return word + id;
     }
@@ -73,8 +77,8 @@ public record HealthProblem(Kind kind, Severity severity, String id, String reas
   /**
    * How long agents may wait before a check complains, even if all seems well.
    *
-   * @param warning the time from which on a wait is a warning
-   * @param error the time from which on it is an error
+   * @param warning how long a wait may last before it is a warning
+   * @param error how long a wait may last before it is an error
    */
   public record WaitLimits(Optional<Duration> warning, Optional<Duration> error, Instant now) {
 
@@ -183,7 +187,8 @@ public record HealthProblem(Kind kind, Severity severity, String id, String reas
   /** Returns what is wrong with an agent, if anything is. */
   private static Optional<HealthProblem> of(AgentInfo agent) {
     if (agent.status() == AgentStatus.ERROR) {
-      String reason = "status ERROR" + agent.lastAction().map(action -> ": " + action).orElse("");
+      String reason =
+          "reported status ERROR" + agent.lastAction().map(action -> ": " + action).orElse("");
       return Optional.of(of(agent.agentId(), Severity.ERROR, reason));
     }
     if (agent.liveness() == Liveness.DEAD || agent.liveness() == Liveness.SUSPECT) {

@@ -7,7 +7,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Markup in which the text of users stays text. */
+/** HTML markup. Text that comes from users is always escaped. */
 record Html(String markup) {
 
   static final Html NONE = new Html("");
@@ -22,7 +22,7 @@ record Html(String markup) {
     return new Html(things.stream().map(html).map(Html::markup).collect(Collectors.joining("\n")));
   }
 
-  /** Shows the first things, and the others on request. */
+  /** Shows the first items, and folds the rest away behind a "more" link. */
   static <T> Html folded(List<T> things, int shown, String noun, Function<T, Html> html) {
     return things.size() <= shown + 1
         ? each(things, html)

@@ -20,17 +20,17 @@ public final class JsonFields {
   /** The object without its last brace. */
   final StringBuilder text = new StringBuilder(400).append('{');
 
-  /** Begins an answer about one store. */
+  /** Starts a report on one store. */
   static JsonFields ofStore(String store) {
     return versioned().put("store", store);
   }
 
-  /** Begins an answer. */
+  /** Starts a report. */
   public static JsonFields versioned() {
     return new JsonFields().put("schemaVersion", SCHEMA_VERSION);
   }
 
-  /** Begins one line of JSON Lines. */
+  /** Starts one line of JSON Lines. */
   static JsonFields ofLine(String kind) {
     return versioned().put("kind", kind);
   }
@@ -89,7 +89,7 @@ public final class JsonFields {
   public static String iso(Instant time) {
     LocalDateTime utc =
         LocalDateTime.ofInstant(time.truncatedTo(ChronoUnit.MILLIS), ZoneOffset.UTC);
-    // Much faster than the text of an Instant, but without a second of 0.
+    // Much faster than the text of an Instant, but omits the seconds if they are 0.
     return utc + (utc.getSecond() + utc.getNano() == 0 ? ":00Z" : "Z");
   }
 

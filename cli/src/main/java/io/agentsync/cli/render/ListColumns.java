@@ -9,10 +9,11 @@ import java.util.List;
 import java.util.function.Function;
 
 /**
- * Defines the columns of the table of sync points, which {@code list} and {@code monitor} show. The
- * fields for programs are in {@link ModelFields}.
+ * Defines the table of sync points that {@code list} and {@code monitor} share, so that both show
+ * the same columns in the same way. To add a column for people, add it here; the fields for
+ * programs are in {@link ModelFields}. RUN and GEN appear only if some sync point needs them.
  *
- * @param points all sync points, also those without a row
+ * @param points all sync points, including those that have no row on the screen
  */
 public record ListColumns(List<SyncStatus> points, WaitingFor waits, Instant now, TextStyle style) {
 
@@ -20,7 +21,7 @@ public record ListColumns(List<SyncStatus> points, WaitingFor waits, Instant now
    * A row of the table.
    *
    * @param alike the sync points that share it; the first one stands for all
-   * @param tone the tone of a single id
+   * @param tone the tone of a single ID
    */
   public record Row(List<SyncStatus> alike, Tone tone) {}
 

@@ -15,7 +15,7 @@ import java.util.Optional;
 /**
  * Sync points, one per line, in the {@link ListColumns}.
  *
- * @param causes why agents wait, or have waited in vain, the worst first
+ * @param causes why agents are waiting, or why their waits failed, the worst first
  * @param points the sync points to show, in order
  * @param problems what could not be read
  */
@@ -25,7 +25,7 @@ public record ListReport(
 
   private static final int MOST_CAUSES = 3;
 
-  /** The columns that a narrow terminal does without: the missing agents matter most. */
+  /** The columns that a narrow terminal drops, in order. The missing agents matter most. */
   private static final String[] DISPENSABLE = {"LEFT", "RUN", "SINCE", "STATE"};
 
   @Override
@@ -40,7 +40,7 @@ public record ListReport(
     }
     lines.addAll(rows(style));
     lines.add("");
-    lines.add(style.plain(new StateCounts(points).sentence()));
+    lines.addAll(style.wrap(style.plain(new StateCounts(points).sentence())));
     return lines;
   }
 
@@ -49,9 +49,9 @@ public record ListReport(
     List<SyncStatus> others =
         points.stream().filter(point -> point.state() != SyncState.COMPLETED).toList();
     if (style.width().isEmpty() || others.isEmpty() || others.size() == points.size()) {
-      return table(points, style).lines(style, DISPENSABLE);
+      return table(points, style);
     }
-    List<String> lines = new ArrayList<>(table(others, style).lines(style, DISPENSABLE));
+    List<String> lines = new ArrayList<>(table(others, style));
     List<String> completed =
         points.stream()
             .filter(point -> point.state() == SyncState.COMPLETED)
@@ -96,16 +96,30 @@ public record ListReport(
         .put("problems", ModelFields.json(problems));
   }
 
-  private Table table(List<SyncStatus> shown, TextStyle style) {
+  private List<String> table(List<SyncStatus> shown, TextStyle style) {
     WaitingFor waits = new WaitingFor(points, causes);
     List<ListColumns.Row> rows =
         alike(shown, waits, style).stream()
             .map(alike -> new ListColumns.Row(alike, Tone.STRONG))
             .toList();
-    return new ListColumns(points, waits, now, style).table(rows);
+    Table table = new ListColumns(points, waits, now, style).table(rows);
+    List<String> lines = table.lines(style, DISPENSABLE);
+    if (lines.get(0).contains("STATE")) {
+      return lines;
+    }
+    // Without the STATE column, the symbol alone still shows which sync points are in trouble.
+    table.hide("STATE");
+    lines =
+        new ArrayList<>(table.lines(style.within(style.width().orElseThrow() - 2), DISPENSABLE));
+    lines.set(0, "  " + lines.get(0));
+    for (int i = 1; i < lines.size(); i++) {
+      SyncPointMark mark = SyncPointMark.of(rows.get(i - 1).alike().get(0), waits, now);
+      lines.set(i, style.paint(mark.tone(), mark.symbol(style)) + " " + lines.get(i));
+    }
+    return lines;
   }
 
-  /** Returns the sync points of each row: on a terminal, those that wait for the same share one. */
+  /** Returns the sync points of each row: on a terminal, identical waits share one. */
   private Collection<List<SyncStatus>> alike(
       List<SyncStatus> shown, WaitingFor waits, TextStyle style) {
     if (style.width().isEmpty()) {

@@ -26,8 +26,8 @@ import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 
 /**
- * Metrics in the text format of Prometheus. Names of metrics are published: they never change, even
- * where they use an older word than their help.
+ * Metrics in the text format of Prometheus. Metric names are part of the contract and never change,
+ * even where their help text uses a newer word.
  */
 public final class Metrics {
 
@@ -45,24 +45,27 @@ public final class Metrics {
 
   /** Returns the metrics of single sync points. */
   Metrics ofSyncPoints(List<SyncStatus> points, List<Problem> problems, Instant now) {
-    Family counts = gauge("sync_points", "Sync points by state.");
+    Family counts = gauge("sync_points", "Number of sync points, by state.");
     for (SyncState state : SyncState.values()) {
       long number = points.stream().filter(point -> point.state() == state).count();
       counts.sample(number, "state", label(state));
     }
-    gauge("generation", "Number of the newest generation.").samples(points, SyncStatus::generation);
-    gauge("required_agents", "Required agents.").samples(points, point -> point.required().size());
-    gauge("missing_agents", "Required agents that have not arrived.")
+    gauge("generation", "The latest generation number of the sync point.")
+        .samples(points, SyncStatus::generation);
+    gauge("required_agents", "Number of agents that the sync point requires.")
+        .samples(points, point -> point.required().size());
+    gauge("missing_agents", "Number of required agents that have not arrived.")
         .samples(points, point -> point.missing().size());
-    gauge("failed", "1 if the newest generation failed, else 0.")
+    gauge("failed", "1 if the latest generation failed, 0 otherwise.")
         .samples(points, point -> point.state() == SyncState.ERROR ? 1 : 0);
-    gauge("overdue", "1 if the deadline has passed, else 0.")
+    gauge("overdue", "1 if the deadline has passed, 0 otherwise.")
         .samples(points, point -> SyncPointMark.overdue(point, now) ? 1 : 0);
-    Family waiting = gauge("waiting_seconds", "Time since the first arrival.");
+    Family waiting =
+        gauge("waiting_seconds", "Seconds since the first arrival in the open generation.");
     points.stream()
         .filter(point -> point.open() && point.startedAt().isPresent())
         .forEach(point -> waiting.sample(JsonFields.seconds(point.waited()), labels(point)));
-    gauge("unreadable_sync_points", "Unreadable files and records of sync points.")
+    gauge("unreadable_sync_points", "Number of sync point files and records that cannot be read.")
         .sample(problems.size());
     return this;
   }
@@ -79,15 +82,18 @@ public final class Metrics {
     addAgents(agents);
     addCauses(causes);
     StoreHealth store = generations.store();
-    gauge("journals", "Journals of sync points.")
+    gauge("journals", "Number of sync point journals: current (standing) or archived (removed).")
         .sample(store.journals(), "kind", "standing")
         .sample(store.removedJournals(), "kind", "removed");
-    gauge("history_bytes", "Size of archived journals.").sample(store.historyBytes());
-    gauge("dead_sessions", "Sessions of processes that have ended.").sample(store.deadSessions());
-    gauge("unreadable", "Unreadable files and records.").sample(problems.size());
+    gauge("history_bytes", "Total size of archived journals, in bytes.")
+        .sample(store.historyBytes());
+    gauge("dead_sessions", "Number of sessions whose process has exited.")
+        .sample(store.deadSessions());
+    gauge("unreadable", "Number of files and records that cannot be read.").sample(problems.size());
     unhealthy.ifPresent(
-        number -> gauge("unhealthy", "Unhealthy sync points and agents.").sample(number));
-    gauge("last_read_timestamp_seconds", "Time of these numbers.").sample(now.getEpochSecond());
+        number -> gauge("unhealthy", "Number of unhealthy sync points and agents.").sample(number));
+    gauge("last_read_timestamp_seconds", "Unix time at which the store was read.")
+        .sample(now.getEpochSecond());
     return this;
   }
 
@@ -97,11 +103,13 @@ public final class Metrics {
   }
 
   private void addGenerations(SyncStatistics generations) {
-    Family states = gauge("meetings", "Generations by state, including history.");
+    Family states = gauge("meetings", "Number of generations, including archived ones, by state.");
     for (SyncState state : SyncState.values()) {
       states.sample(generations.in(state), "state", label(state));
     }
-    Family outcomes = gauge("meetings_ended", "Ended generations by outcome, including history.");
+    Family outcomes =
+        gauge(
+            "meetings_ended", "Number of ended generations, including archived ones, by outcome.");
     for (SyncOutcome outcome : SyncOutcome.values()) {
       long ended = generations.byOutcome().getOrDefault(outcome, 0L);
       if (ended > 0) {
@@ -115,16 +123,16 @@ public final class Metrics {
                 family(
                         "summary",
                         "wait_seconds",
-                        "Time from the first arrival to the end of a generation.")
+                        "Seconds from the first arrival to the end of a generation.")
                     .sample(JsonFields.seconds(waits.median()), "quantile", "0.5")
                     .sample(JsonFields.seconds(waits.p95()), "quantile", "0.95")
                     .sample(JsonFields.seconds(waits.longest()), "quantile", "1"));
-    Family last = gauge("times_last", "Generations in which the agent arrived last.");
+    Family last = gauge("times_last", "Number of generations in which the agent arrived last.");
     generations.stragglers().forEach(each -> last.sample(each.timesLast(), "agent", each.agent()));
   }
 
   private void addCauses(List<Cause> causes) {
-    Family kinds = gauge("causes", "Why agents wait or have waited in vain, by kind.");
+    Family kinds = gauge("causes", "Number of causes of current and failed waits, by kind.");
     for (CauseKind kind : CauseKind.values()) {
       long number = causes.stream().filter(cause -> cause.kind() == kind).count();
       kinds.sample(number, "kind", label(kind));
@@ -133,15 +141,16 @@ public final class Metrics {
     causes.stream()
         .filter(cause -> cause.urgent() && !cause.over())
         .forEach(cause -> blocked.addAll(cause.blocked()));
-    gauge("blocked_agents", "Agents that wait in vain.").sample(blocked.size());
+    gauge("blocked_agents", "Number of agents blocked by a cause that needs attention.")
+        .sample(blocked.size());
   }
 
   private void addAgents(RegistryStats agents) {
-    Family status = gauge("agents", "Registered agents by status.");
+    Family status = gauge("agents", "Number of registered agents, by last reported status.");
     for (AgentStatus each : AgentStatus.values()) {
       status.sample(agents.byStatus().getOrDefault(each, 0), "status", label(each));
     }
-    Family liveness = gauge("agents_live", "Registered agents by liveness.");
+    Family liveness = gauge("agents_live", "Number of registered agents, by liveness.");
     for (Liveness each : Liveness.values()) {
       liveness.sample(agents.byLiveness().getOrDefault(each, 0), "liveness", label(each));
     }

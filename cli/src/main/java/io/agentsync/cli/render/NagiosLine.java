@@ -5,16 +5,16 @@ import io.agentsync.model.Severity;
 import java.util.List;
 
 /**
- * The answer of a check as Nagios and its relatives read it.
+ * The result of a health check in the plugin format of Nagios and compatible systems.
  *
  * @param code 0 for OK, 1 for WARNING, 2 for CRITICAL, 3 for UNKNOWN
- * @param text the state, the worst problem, and the numbers to draw
+ * @param text the state, the worst problem, and the performance data
  */
 public record NagiosLine(int code, String text) {
 
   private static final List<String> STATES = List.of("OK", "WARNING", "CRITICAL", "UNKNOWN");
 
-  /** Returns the answer for a store that could be read. */
+  /** Returns the result for a store that could be read. */
   public static NagiosLine of(List<HealthProblem> unhealthy, List<Cause> causes) {
     boolean critical = unhealthy.stream().anyMatch(each -> each.severity() == Severity.ERROR);
     int code = unhealthy.isEmpty() ? 0 : critical ? 2 : 1;
@@ -24,7 +24,7 @@ public record NagiosLine(int code, String text) {
             .filter(each -> !critical || each.severity() == Severity.ERROR)
             .findFirst()
             .map(HealthProblem::sentence)
-            .orElse("no agent waits in vain");
+            .orElse("no problems found");
     String more = unhealthy.size() > 1 ? " (and %d more)".formatted(unhealthy.size() - 1) : "";
     return line(
         code,
@@ -32,7 +32,7 @@ public record NagiosLine(int code, String text) {
             .formatted(worst.replace('|', '/'), more, unhealthy.size(), waiting));
   }
 
-  /** Returns the answer if the store cannot be read. */
+  /** Returns the result if the store cannot be read. */
   public static NagiosLine unknown(String reason) {
     return line(3, reason.replace('|', '/'));
   }

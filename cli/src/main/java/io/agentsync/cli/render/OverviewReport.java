@@ -4,16 +4,17 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** The whole store: why agents wait, all sync points, and the statistics. */
+/** The whole store: why agents are waiting, all sync points, and the statistics. */
 public record OverviewReport(StatsReport stats, ListReport list) implements Report {
 
   @Override
   public List<String> table(TextStyle style) {
     List<String> lines = new ArrayList<>(list.table(style));
-    if (!lines.isEmpty()) {
-      lines.add("");
+    if (lines.isEmpty()) {
+      return stats.table(style);
     }
-    lines.addAll(stats.table(style));
+    lines.add("");
+    lines.addAll(stats.body(style));
     return lines;
   }
 

@@ -35,8 +35,11 @@ public record RegistryReport(
           .thenComparing(agent -> LivenessMark.of(agent.liveness()))
           .thenComparing(AgentInfo::agentId);
 
-  /** The columns that a narrow terminal does without. */
-  private static final String[] DISPENSABLE = {"CAPABILITIES", "ROLE"};
+  /** A name up to this width is never shortened while a column can be dropped instead. */
+  private static final int WHOLE_NAME = 48;
+
+  /** Enough of an action to recognize it. */
+  private static final int START_OF_TEXT = 16;
 
   /** Sorts the agents: those with problems come first. */
   public RegistryReport {
@@ -49,10 +52,27 @@ public record RegistryReport(
       return List.of();
     }
     List<String> lines = style.pageOf(store);
-    lines.addAll(Table.of(columns(style), agents).lines(style, DISPENSABLE));
+    List<Column<AgentInfo>> columns = columns(style);
+    List<String> table = Table.of(columns, agents).lines(style, dispensable());
+    lines.addAll(table);
     lines.add("");
-    lines.add(style.plain(counts()));
+    List<String> dropped =
+        columns.stream().map(Column::header).filter(name -> !table.get(0).contains(name)).toList();
+    if (!dropped.isEmpty()) {
+      String note = "Not shown: %s (widen the terminal or use --json)";
+      lines.addAll(
+          style.wrap(style.paint(Tone.MUTED, note.formatted(SentenceParts.list(dropped)))));
+    }
+    lines.addAll(style.wrap(style.plain(counts())));
     return lines;
+  }
+
+  /** Returns the columns that a narrow terminal drops, the least useful first. */
+  private String[] dispensable() {
+    // LAST SEEN holds the "stale" mark, which matters if the user has asked for it.
+    return staleAfter.isPresent()
+        ? new String[] {"PROCESS", "CAPABILITIES", "ROLE", "LAST ACTION", "STATUS"}
+        : new String[] {"PROCESS", "CAPABILITIES", "ROLE", "LAST SEEN", "LAST ACTION", "STATUS"};
   }
 
   @Override
@@ -92,11 +112,12 @@ public record RegistryReport(
   private List<Column<AgentInfo>> columns(TextStyle style) {
     List<Column<AgentInfo>> columns = new ArrayList<>();
     columns.add(new Column<>("LIVENESS", agent -> LivenessMark.of(agent.liveness()).cell(style)));
-    columns.add(new Column<>("AGENT", agent -> Table.cell(Tone.STRONG, agent.agentId())));
+    columns.add(new Column<>("AGENT", agent -> name(Tone.STRONG, agent.agentId())));
     columns.add(new Column<>("STATUS", RegistryReport::status));
-    columns.add(new Column<>("LAST-SEEN", this::lastSeen));
+    columns.add(new Column<>("LAST SEEN", this::lastSeen));
     if (any(AgentInfo::waitingAt)) {
-      columns.add(new Column<>("WAITING-AT", agent -> text(agent.waitingAt())));
+      columns.add(
+          new Column<>("WAITING AT", agent -> name(Tone.PLAIN, agent.waitingAt().orElse("-"))));
     }
     if (any(AgentInfo::needs)) {
       columns.add(new Column<>("NEEDS", agent -> text(agent.needs())));
@@ -104,7 +125,7 @@ public record RegistryReport(
     columns.add(new Column<>("ROLE", agent -> text(Optional.of(agent.role()))));
     columns.add(new Column<>("CAPABILITIES", agent -> Table.names(agent.syncCapabilities())));
     if (any(AgentInfo::lastAction)) {
-      columns.add(new Column<>("LAST-ACTION", agent -> text(agent.lastAction())));
+      columns.add(new Column<>("LAST ACTION", agent -> text(agent.lastAction())));
     }
     if (any(AgentInfo::process)) {
       columns.add(new Column<>("PROCESS", agent -> Table.cell(agent.process().orElse("-"))));
@@ -127,7 +148,12 @@ public record RegistryReport(
   }
 
   private static Table.Cell text(Optional<String> text) {
-    return Table.shortened(Tone.PLAIN, text.filter(known -> !known.isEmpty()).orElse("-"));
+    return Table.truncated(text.filter(known -> !known.isEmpty()).orElse("-"))
+        .atLeast(START_OF_TEXT);
+  }
+
+  private static Table.Cell name(Tone tone, String name) {
+    return Table.shortened(tone, name).atLeast(WHOLE_NAME);
   }
 
   private String counts() {

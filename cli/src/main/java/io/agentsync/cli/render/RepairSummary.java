@@ -10,7 +10,7 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * What a repair by hand did or, in a dry run, would do.
+ * What a manual repair did or, in a dry run, would do.
  *
  * @param how the requested repair
  * @param report the generation before and after it
@@ -21,7 +21,7 @@ public record RepairSummary(
 
   @Override
   public List<String> table(TextStyle style) {
-    return List.of(style.plain("Store: " + store), style.plain(sentence()));
+    return style.briefly(store, sentence());
   }
 
   @Override
@@ -95,7 +95,7 @@ public record RepairSummary(
   }
 
   private String action() {
-    return RepairText.mode(how);
+    return RepairText.subcommand(how);
   }
 
   private Optional<String> excused() {

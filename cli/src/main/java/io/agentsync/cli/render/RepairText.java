@@ -19,8 +19,8 @@ record RepairText(SyncRepair repair, boolean dryRun, RepairReport report, Instan
     return report.effective() ? effect() : refusal();
   }
 
-  /** Returns the mode that asks for a repair. */
-  static String mode(SyncRepair repair) {
+  /** Returns the subcommand that requests a repair. */
+  static String subcommand(SyncRepair repair) {
     return repair.getClass().getSimpleName().toLowerCase(Locale.ROOT);
   }
 
@@ -31,7 +31,7 @@ record RepairText(SyncRepair repair, boolean dryRun, RepairReport report, Instan
               .formatted(
                   done("Extended", "Would extend"), generation(), TimeText.length(extension.by()));
       return after().open()
-          ? "%s; new deadline: %s; before: %s"
+          ? "%s; new deadline: %s; previous deadline: %s"
               .formatted(extended, deadline(after()), deadline(report.before()))
           : extended + endedSince();
     }
@@ -50,15 +50,15 @@ record RepairText(SyncRepair repair, boolean dryRun, RepairReport report, Instan
     if (success()) {
       return "%s, which completes %s%s".formatted(excused, generation(), consequence());
     }
-    return "%s, which ends %s as %s: a quorum of %s is out of reach"
+    return "%s, which ends %s as %s: a quorum of %s can no longer be reached"
         .formatted(
             excused, generation(), outcome(), report.quorum().map(String::valueOf).orElse("all"));
   }
 
-  /** Returns what an open generation still waits for. */
+  /** Returns what an open generation is still waiting for. */
   private String rest() {
     if (after().missing().isEmpty()) {
-      return "; no agent is missing, and none has arrived: force ends it";
+      return "; every agent is now excused, so use force to end the generation";
     }
     return "; still missing: "
         + SentenceParts.list(after().missing())
@@ -87,7 +87,7 @@ record RepairText(SyncRepair repair, boolean dryRun, RepairReport report, Instan
 
   /** Another operator or agent may end the generation before the report is made. */
   private String endedSince() {
-    return ", which has ended since: " + ending();
+    return "; the generation has since ended as " + ending();
   }
 
   private String refusal() {
@@ -95,17 +95,18 @@ record RepairText(SyncRepair repair, boolean dryRun, RepairReport report, Instan
       return refusalWhileOpen();
     }
     if (!report.before().open()) {
-      return "%s had already ended: %s".formatted(generation(), ending());
+      return "%s has already ended as %s".formatted(generation(), ending());
     }
     boolean timedOut = after().outcome().equals(Optional.of(SyncOutcome.TIMED_OUT));
     if (!timedOut || !SyncPointMark.overdue(report.before(), now)) {
-      return "%s %s before that: %s".formatted(generation(), done("ended", "would end"), ending());
+      return "%s %s as %s before the repair could take effect"
+          .formatted(generation(), done("ended", "would end"), ending());
     }
     return dryRun
-        ? "%s is %s, and would only time out. Extend it first."
+        ? "%s is %s and would time out instead. Extend its deadline first."
             .formatted(generation(), TimeText.until(report.before().deadline().orElseThrow(), now))
-        : "%s was overdue, and has timed out. Nothing is left to %s."
-            .formatted(generation(), mode(repair));
+        : "%s was past its deadline and has timed out. There is nothing to %s."
+            .formatted(generation(), subcommand(repair));
   }
 
   private String refusalWhileOpen() {
@@ -116,12 +117,13 @@ record RepairText(SyncRepair repair, boolean dryRun, RepairReport report, Instan
       return "%s is already excused from %s".formatted(excuse.agent(), generation());
     }
     if (repair instanceof SyncRepair.Extend && after().state() == SyncState.READY) {
-      return "%s has no deadline yet. It starts with the first arrival.".formatted(generation());
+      return "%s has no deadline yet. The timeout starts when the first agent arrives."
+          .formatted(generation());
     }
     return repair instanceof SyncRepair.Extend
-        ? "another operator has just changed the deadline of %s. Check it before you try again."
+        ? "another operator has just changed the deadline of %s. Check the new deadline before you retry."
             .formatted(generation())
-        : "%s has not begun. There is nothing to %s.".formatted(generation(), mode(repair));
+        : "%s has not started. There is nothing to %s.".formatted(generation(), subcommand(repair));
   }
 
   private String deadline(SyncStatus point) {

@@ -3,7 +3,7 @@ package io.agentsync.cli.render;
 import java.util.List;
 import java.util.Optional;
 
-/** One answer of the tool, in all its output formats. */
+/** The result of a subcommand, in each of its output formats. */
 public interface Report {
 
   /** Returns lines for people. */
@@ -15,15 +15,15 @@ public interface Report {
   /** Returns one object for programs. */
   JsonFields json();
 
-  /** Returns one object per item; a single one unless the answer is a list. */
+  /** Returns one object per item; a single one unless the report is a list. */
   default List<JsonFields> jsonLines() {
     return List.of(json());
   }
 
   /**
-   * Returns metrics for Prometheus, if the answer has numbers.
+   * Returns metrics for Prometheus, if the report has any.
    *
-   * @param run the run that the answer is about; empty if it is about the whole store
+   * @param run the run that the report covers; empty if it covers the whole store
    */
   default Metrics metrics(Optional<String> run) {
     throw new UnsupportedOperationException("no metrics");

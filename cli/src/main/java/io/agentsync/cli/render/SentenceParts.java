@@ -3,7 +3,6 @@ package io.agentsync.cli.render;
 import io.agentsync.model.SyncOutcome;
 import java.util.Collection;
 import java.util.List;
-import java.util.Locale;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -17,7 +16,7 @@ public final class SentenceParts {
     return number + " " + one + (number == 1 ? "" : "s");
   }
 
-  /** Returns two numbers of things, such as {@code 2 errors, 1 warning}, but none that is 0. */
+  /** Returns two numbers of things, such as {@code 2 errors, 1 warning}, omitting any that is 0. */
   static String counts(long first, String ofFirst, long second, String ofSecond) {
     return Stream.of(
             first == 0 ? "" : count(first, ofFirst), second == 0 ? "" : count(second, ofSecond))
@@ -57,8 +56,8 @@ public final class SentenceParts {
     return TextWidth.withoutMiddle(names.get(0), Math.max(1, columns - rest.length())) + rest;
   }
 
-  /** Returns an outcome in words, such as {@code timed out}. */
+  /** Returns an outcome as it is spelled everywhere, such as {@code TIMED_OUT}. */
   public static String outcome(SyncOutcome outcome) {
-    return outcome.name().toLowerCase(Locale.ROOT).replace('_', ' ');
+    return outcome.name();
   }
 }

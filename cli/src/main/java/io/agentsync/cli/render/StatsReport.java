@@ -12,7 +12,7 @@ import java.util.Optional;
 /**
  * Statistics of the whole store.
  *
- * @param causes why agents wait, or have waited in vain
+ * @param causes why agents are waiting, or why their waits failed
  * @param problems what could not be read
  * @param unhealthy unhealthy sync points and agents; empty if health was not checked
  */
@@ -29,11 +29,17 @@ public record StatsReport(
   @Override
   public List<String> table(TextStyle style) {
     List<String> lines = style.pageOf(store);
-    lines.addAll(new GenerationNumbers(generations).lines(style, now));
+    lines.addAll(body(style));
+    return lines;
+  }
+
+  /** Returns the statistics without the store's location. */
+  List<String> body(TextStyle style) {
+    List<String> lines = new ArrayList<>(new GenerationNumbers(generations).lines(style, now));
     lines.add("");
     lines.addAll(new AgentNumbers(agents).lines(style));
     lines.add("");
-    lines.addAll(storeNumbers().lines(style));
+    lines.addAll(style.wrap(storeNumbers().lines(style)));
     unhealthy.ifPresent(found -> lines.addAll(verdict(found, style)));
     return lines;
   }
@@ -87,11 +93,11 @@ public record StatsReport(
     Table table = new Table("UNHEALTHY", "ID", "REASON");
     for (HealthProblem each : found) {
       table.row(
-          Table.cell(Tone.BAD, each.kind().label()),
+          Table.cell(Tone.BAD, each.kind().noun()),
           Table.cell(Tone.STRONG, each.id()),
           Table.cell(each.reason()));
     }
-    lines.addAll(style.wrap(table.lines(style)));
+    lines.addAll(table.wrapped(style));
     lines.add("");
     lines.add(style.paint(Tone.BAD, "UNHEALTHY: " + SentenceParts.count(found.size(), "problem")));
     return lines;

@@ -17,7 +17,7 @@ record StoreNumbers(StoreHealth numbers, List<Problem> problems) {
     String unreadable =
         problems.isEmpty()
             ? ""
-            : "; %s unreadable, so the numbers may be too low"
+            : "; %s could not be read, so these statistics may be incomplete"
                 .formatted(SentenceParts.count(problems.size(), "item"));
     return List.of(
         style.plain("Journals: %d current%s".formatted(numbers.journals(), archived)),
@@ -54,7 +54,7 @@ record StoreNumbers(StoreHealth numbers, List<Problem> problems) {
 
   private static String size(long bytes) {
     if (bytes < 1024) {
-      return bytes + " bytes";
+      return SentenceParts.count(bytes, "byte");
     }
     long kib = bytes / 1024;
     return kib < 1024 ? kib + " KiB" : "%d.%d MiB".formatted(kib / 1024, kib % 1024 * 10 / 1024);

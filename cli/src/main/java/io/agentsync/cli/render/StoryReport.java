@@ -5,6 +5,7 @@ import io.agentsync.model.Problem;
 import io.agentsync.model.StoryLine;
 import io.agentsync.model.SyncOutcome;
 import io.agentsync.model.SyncStory;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -16,32 +17,41 @@ import java.util.Optional;
  */
 public record StoryReport(String store, Optional<String> run, SyncStory story) implements Report {
 
+  /** On a narrower terminal, full timestamps would leave too little room for MEANING. */
+  private static final int WIDE = 120;
+
   @Override
   public List<String> table(TextStyle style) {
     List<String> lines = style.pageOf(store);
-    Table table = new Table("GEN", "TIME", "OFFSET", "EVENT", "BY", "MEANING");
+    boolean narrow = style.width().orElse(WIDE) < WIDE;
+    Table table =
+        new Table("GEN", narrow ? "TIME (UTC)" : "TIME", "OFFSET", "EVENT", "BY", "MEANING");
     for (StoryLine line : story.lines()) {
       table.row(
           Table.cell(line.generation() == 0 ? "-" : Long.toString(line.generation())),
-          Table.cell(line.at().map(JsonFields::iso).orElse("-")),
-          Table.cell(
-              line.offset().map(offset -> "+" + JsonFields.decimal(offset) + "s").orElse("-")),
+          Table.cell(line.at().map(narrow ? TimeAxis::label : JsonFields::iso).orElse("-")),
+          Table.cell(line.offset().map(StoryReport::offset).orElse("-")),
           Table.cell(tone(line), line.what()),
           Table.cell(Tone.STRONG, line.who().orElse("-")),
           Table.cell(line.counts() ? Tone.PLAIN : Tone.MUTED, line.meaning()));
     }
-    lines.addAll(style.wrap(table.lines(style)));
+    lines.addAll(table.wrapped(style));
     lines.add("");
     for (FailedGeneration failure : story.failures()) {
       List<String> summary = failure.cause().summary();
       String name = style.paint(Tone.BAD, story.syncId() + "#" + failure.number() + " failed: ");
-      lines.addAll(
-          style.wrap(
-              List.of(name + style.plain(summary.get(0)), style.plain("  " + summary.get(1)))));
+      lines.addAll(style.wrap(name + style.plain(summary.get(0))));
+      lines.addAll(AdviceLines.of("  ", summary.get(1), style));
       lines.add("");
     }
-    lines.add(style.plain(sentence()));
+    lines.addAll(style.wrap(style.plain(sentence())));
     return lines;
+  }
+
+  /** Keeps the milliseconds within the first minute, where they show the order of arrivals. */
+  private static String offset(Duration offset) {
+    return "+"
+        + (offset.toMinutes() > 0 ? TimeText.length(offset) : JsonFields.decimal(offset) + "s");
   }
 
   @Override
@@ -100,10 +110,10 @@ public record StoryReport(String store, Optional<String> run, SyncStory story) i
   private String sentence() {
     long ignored =
         story.lines().stream().filter(line -> !line.counts() && line.at().isPresent()).count();
-    return "%s: the newest generation %s%s%s"
+    return "%s: the latest generation %s%s%s"
         .formatted(
             story.syncId(),
-            story.outcome().map(outcome -> "ended " + outcome).orElse("has not ended"),
+            story.outcome().map(outcome -> "ended as " + outcome).orElse("is still open"),
             ignored == 0 ? "" : "; %s ignored".formatted(SentenceParts.count(ignored, "record")),
             story.damaged().isEmpty()
                 ? ""

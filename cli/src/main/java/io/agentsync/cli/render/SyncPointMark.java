@@ -8,6 +8,8 @@ public enum SyncPointMark {
   READY("○", "-", Tone.PLAIN),
   SYNCING("◐", "~", Tone.WAITING),
   DEADLOCK("✗", "x", Tone.BAD),
+  /** Still open, but held up by an error, such as the death of a missing agent. */
+  BLOCKED("✗", "x", Tone.BAD),
   OVERDUE("!", "!", Tone.BAD),
   COMPLETED("✓", "+", Tone.GOOD),
   ERROR("✗", "x", Tone.BAD);
@@ -32,9 +34,13 @@ public enum SyncPointMark {
     };
   }
 
-  /** Returns the mark of a sync point, by the causes of the waits. */
+  /** Returns the mark of a sync point, taking into account why its agents are waiting. */
   public static SyncPointMark of(SyncStatus point, WaitingFor waits, Instant now) {
-    return waits.deadlocked(point) ? DEADLOCK : of(point, now);
+    if (waits.deadlocked(point)) {
+      return DEADLOCK;
+    }
+    SyncPointMark mark = of(point, now);
+    return mark == SYNCING && waits.blocked(point) ? BLOCKED : mark;
   }
 
   /** Returns whether the deadline of an open sync point has passed. */
@@ -64,10 +70,10 @@ public enum SyncPointMark {
     return tone;
   }
 
-  /** Returns the state in one or two words, such as {@code TIMED OUT}. */
+  /** Returns the state as one word, such as {@code TIMED_OUT}. */
   public String word(SyncStatus point) {
-    return this == OVERDUE || this == DEADLOCK
+    return this == OVERDUE || this == DEADLOCK || this == BLOCKED
         ? name()
-        : point.outcome().map(Enum::name).orElse(point.state().name()).replace('_', ' ');
+        : point.outcome().map(Enum::name).orElse(point.state().name());
   }
 }

@@ -36,7 +36,7 @@ public enum SyncPointOrder {
           .thenComparing(Key::id)
           .thenComparing(Key::run);
 
-  /** Sorts sync points. Among the problems, those at which agents wait in vain come first. */
+  /** Sorts sync points. Among the problems, those with blocked agents come first. */
   public List<SyncStatus> sort(List<SyncStatus> points, List<Cause> causes, Instant now) {
     List<SyncStatus> sorted = sort(points, point -> point, now);
     return this == PROBLEMS ? new WaitingFor(sorted, causes).urgentFirst(sorted) : sorted;

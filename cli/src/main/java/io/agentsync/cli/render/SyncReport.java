@@ -18,10 +18,10 @@ import java.util.stream.Stream;
 /**
  * The outcome of a sync point, with the fields of its JSON schema.
  *
- * @param agent the agent that took part; empty if the user only waited for the outcome
+ * @param agent the participating agent; empty if the user only waited for the outcome
  * @param outcome empty if the sync point has not ended
  * @param late whether the sync point had ended before the agent arrived
- * @param payloads the data of each agent
+ * @param payloads the payload of each agent
  * @param deadline when it times out; empty if it has ended
  * @param waited how long this call took
  * @param cause why it has failed or is still open, or a warning about its outcome
@@ -77,7 +77,7 @@ public record SyncReport(
   public static SyncReport stillOpen(String store, SyncDiagnosis diagnosis, Duration waited) {
     SyncStatus point = diagnosis.status();
     String reason =
-        "%s has not ended after %s; missing: %s%s"
+        "%s is still open after %s; missing: %s%s"
             .formatted(
                 point.syncId(),
                 TimeText.length(waited),
@@ -93,7 +93,7 @@ public record SyncReport(
   public static SyncReport notBegun(
       String store, SyncStatus newest, long generation, Duration waited) {
     String reason =
-        "%s#%d has not begun after %s; the newest generation is %d"
+        "%s#%d has not started after %s; the latest generation is %d"
             .formatted(newest.syncId(), generation, TimeText.length(waited), newest.generation());
     return new SyncReport(
         store,
@@ -180,9 +180,13 @@ public record SyncReport(
           .filter(why -> !why.urgent())
           .ifPresent(why -> lines.add(style.plain("Cause: " + why.summary().get(0))));
     }
+    List<String> wrapped = new ArrayList<>(lines.subList(0, 1));
+    wrapped.addAll(style.wrap(lines.subList(1, lines.size())));
+    // Payloads are not wrapped, so that they stay valid JSON when they are copied.
     payloads.forEach(
-        (from, data) -> lines.add(style.plain("Data of " + from + ": " + JsonText.write(data))));
-    return lines;
+        (from, data) ->
+            wrapped.add(style.plain("Payload from " + from + ": " + JsonText.write(data))));
+    return wrapped;
   }
 
   @Override
@@ -246,7 +250,7 @@ public record SyncReport(
           "%s timed out%s; missing: %s"
               .formatted(
                   syncId,
-                  tookPart() ? " after " + TimeText.length(waited) : "",
+                  participated() ? " after " + TimeText.length(waited) : "",
                   SentenceParts.list(missing));
       default ->
           "%s ended as %s%s%s%s"
@@ -270,13 +274,13 @@ public record SyncReport(
 
   private String time() {
     if (late) {
-      return "  had already ended";
+      return "  (ended before this arrival)";
     }
-    return tookPart() != open() ? "  after " + TimeText.length(waited) : "";
+    return participated() != open() ? "  after " + TimeText.length(waited) : "";
   }
 
   /** Returns whether the waiting time says how long the generation took. */
-  private boolean tookPart() {
+  private boolean participated() {
     return agent.isPresent() && !late;
   }
 }

@@ -2,23 +2,29 @@ package io.agentsync.cli.render;
 
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.IntFunction;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A table with aligned columns and a header. On a terminal that is too narrow, it leaves out
- * columns, then shortens single cells.
+ * A table with aligned columns and a header. On a terminal that is too narrow, it first drops
+ * columns, then shortens cells or wraps the last column.
  */
 public final class Table {
 
   private static final String GAP = "  ";
 
-  /** No cell is made shorter than this as long as a column can be left out instead. */
+  /** By default, no cell is made shorter than this while a column can be dropped instead. */
   private static final int LEAST = 24;
+
+  /** The indent of wrapped text that has no room beside the other columns. */
+  private static final String BELOW = "    ";
 
   private final List<List<Cell>> rows = new ArrayList<>();
   private final Set<String> hidden = new HashSet<>();
@@ -26,9 +32,19 @@ public final class Table {
   /**
    * A cell.
    *
-   * @param shorter returns a text for a number of columns; null if it cannot be shortened
+   * @param shorter returns the text for a given width; null if the cell cannot be shortened
+   * @param least the width below which it is shortened only if no column can be dropped
    */
-  record Cell(Tone tone, String text, @Nullable IntFunction<String> shorter) {}
+  record Cell(Tone tone, String text, @Nullable IntFunction<String> shorter, int least) {
+
+    Cell(Tone tone, String text, @Nullable IntFunction<String> shorter) {
+      this(tone, text, shorter, LEAST);
+    }
+
+    Cell atLeast(int columns) {
+      return new Cell(tone, text, shorter, columns);
+    }
+  }
 
   /** A column: its header, and its cell for an item. */
   record Column<T>(String header, Function<T, Cell> cell) {}
@@ -63,6 +79,11 @@ public final class Table {
     return new Cell(tone, text, columns -> TextWidth.withoutMiddle(text, columns));
   }
 
+  /** Returns a cell with free text, which is shortened at its end. */
+  static Cell truncated(String text) {
+    return new Cell(Tone.PLAIN, text, columns -> TextWidth.withoutEnd(text, columns));
+  }
+
   /** Returns a cell with as many names as fit, and the number of the others. */
   static Cell names(Collection<String> names) {
     List<String> all = List.copyOf(names);
@@ -85,8 +106,7 @@ public final class Table {
   /**
    * Returns the lines, the header first.
    *
-   * @param dispensable the headers of the columns that a narrow terminal does without, the first
-   *     one first
+   * @param dispensable the headers of the columns that may be dropped, the least useful first
    */
   public List<String> lines(TextStyle style, String... dispensable) {
     List<Integer> columns = new ArrayList<>();
@@ -113,6 +133,40 @@ public final class Table {
     return rows.stream().map(row -> line(row, columns, widths, style, line)).toList();
   }
 
+  /**
+   * Returns the lines of a table whose last column is prose. That column wraps within its own
+   * width, or moves below its row if the other columns leave too little room.
+   */
+  List<String> wrapped(TextStyle style) {
+    if (style.width().isEmpty()) {
+      return lines(style);
+    }
+    int room = style.width().getAsInt();
+    int last = rows.get(0).size() - 1;
+    List<String> whole = lines(new TextStyle(false, style.unicode(), OptionalInt.empty()));
+    if (whole.stream().allMatch(line -> TextWidth.of(line) <= room)) {
+      return lines(style);
+    }
+    int start = whole.get(0).length() - header(last).length();
+    if (room - start >= LEAST) {
+      List<String> lines = new ArrayList<>();
+      for (String line :
+          lines(new TextStyle(style.colour(), style.unicode(), OptionalInt.empty()))) {
+        lines.addAll(TextWrapper.column(line, room, start));
+      }
+      return lines;
+    }
+    hide(header(last));
+    List<String> others = lines(style);
+    List<String> lines = new ArrayList<>(style.wrap(others.get(0)));
+    for (int i = 1; i < rows.size(); i++) {
+      Cell prose = rows.get(i).get(last);
+      lines.addAll(style.wrap(others.get(i)));
+      lines.addAll(style.wrap(BELOW + style.paint(prose.tone(), prose.text())));
+    }
+    return lines;
+  }
+
   private String header(int column) {
     return rows.get(0).get(column).text();
   }
@@ -125,27 +179,33 @@ public final class Table {
   private int least(List<Integer> columns, int[] widths) {
     int sum = -GAP.length();
     for (int column : columns) {
-      sum += GAP.length() + (flexible(column) ? Math.min(widths[column], LEAST) : widths[column]);
+      sum += GAP.length() + Math.min(widths[column], least(column));
     }
     return sum;
   }
 
-  /** Takes the missing room from the widest of the columns that can be shortened. */
+  private int least(int column) {
+    return rows.stream()
+        .map(row -> row.get(column))
+        .filter(cell -> cell.shorter() != null)
+        .mapToInt(Cell::least)
+        .max()
+        .orElse(Integer.MAX_VALUE);
+  }
+
+  /** Takes the missing room from the columns that have the most to spare. */
   private void shorten(List<Integer> columns, int[] widths, int room) {
     List<Integer> flexible = columns.stream().filter(this::flexible).toList();
     int width = -GAP.length();
     for (int column : columns) {
       width += GAP.length() + widths[column];
     }
-    for (; width > room && !flexible.isEmpty(); width--) {
-      int widest = flexible.get(0);
-      for (int column : flexible) {
-        widest = widths[column] > widths[widest] ? column : widest;
-      }
-      if (widths[widest] <= 1) {
-        return;
-      }
-      widths[widest]--;
+    int[] least = IntStream.range(0, widths.length).map(this::least).toArray();
+    for (; width > room; width--) {
+      flexible.stream()
+          .filter(column -> widths[column] > 1)
+          .max(Comparator.comparingInt(column -> widths[column] - least[column]))
+          .ifPresent(column -> widths[column]--);
     }
   }
 

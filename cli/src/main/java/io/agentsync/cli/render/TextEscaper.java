@@ -6,8 +6,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Escapes text from a store before it is printed. Ids, reasons and paths come from files that any
- * program may have written, and could drive the terminal or deceive the reader.
+ * Escapes text from a store before it is printed. IDs, reasons and paths come from files that any
+ * program may have written, and could control the terminal or deceive the reader.
  */
 public final class TextEscaper {
 

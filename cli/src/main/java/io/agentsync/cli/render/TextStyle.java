@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.OptionalInt;
 
 /**
- * What the output can show.
+ * What the terminal, pipe or file that receives the output can display.
  *
  * @param unicode whether it can show characters beyond ASCII
  * @param width columns of the terminal, if known
@@ -22,16 +22,37 @@ public record TextStyle(boolean colour, boolean unicode, OptionalInt width) {
     return unicode ? TextEscaper.text(text) : TextEscaper.ascii(text);
   }
 
-  /** Begins an answer about one store: its location, and an empty line. */
+  /** Returns the same style for another width. */
+  public TextStyle within(int columns) {
+    return new TextStyle(colour, unicode, OptionalInt.of(columns));
+  }
+
+  /** Starts a report on one store with its location and an empty line. */
   List<String> pageOf(String store) {
     return new ArrayList<>(List.of(plain("Store: " + store), ""));
   }
 
-  /** Breaks lines between words where the terminal is too narrow for them. */
+  /** Returns a report that consists of the store's location and one sentence. */
+  List<String> briefly(String store, String sentence) {
+    List<String> lines = new ArrayList<>(List.of(plain("Store: " + store)));
+    lines.addAll(AdviceLines.of("", sentence, this));
+    return lines;
+  }
+
+  /** Wraps the lines that are too long for the terminal, and indents their continuations. */
   List<String> wrap(List<String> lines) {
     return width.isEmpty()
         ? lines
         : lines.stream().flatMap(line -> TextWrapper.of(line, width.getAsInt()).stream()).toList();
+  }
+
+  List<String> wrap(String line) {
+    return wrap(List.of(line));
+  }
+
+  /** Wraps one line, with the given indent for its continuations. */
+  List<String> wrap(String line, int indent) {
+    return width.isEmpty() ? List.of(line) : TextWrapper.hanging(line, width.getAsInt(), indent);
   }
 
   String plain(String text) {

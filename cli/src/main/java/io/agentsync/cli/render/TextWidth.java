@@ -5,7 +5,7 @@ import org.jline.utils.WCWidth;
 /** Measures text in columns of a terminal, where an East Asian character takes two, and cuts it. */
 public final class TextWidth {
 
-  /** What replaces the middle of a text that does not fit. */
+  /** Replaces the part of a text that does not fit. */
   public static final String GAP = "..";
 
   private TextWidth() {}
@@ -61,6 +61,13 @@ public final class TextWidth {
     int room = Math.max(1, columns - GAP.length());
     String end = tail(text, room / 2);
     return head(text, room - of(end)) + GAP + end;
+  }
+
+  /** Returns a text without its end if it does not fit. */
+  static String withoutEnd(String text, int columns) {
+    return of(text) <= columns
+        ? text
+        : head(text, Math.max(1, columns - GAP.length())).stripTrailing() + GAP;
   }
 
   /** Returns whether one text is the other without its middle. */

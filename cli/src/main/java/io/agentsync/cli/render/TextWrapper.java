@@ -2,12 +2,18 @@ package io.agentsync.cli.render;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Pattern;
 
-/** Breaks colored lines between words. Each piece fits the screen and keeps its color. */
+/** Wraps colored lines between words. Each piece fits the screen and keeps its color. */
 public final class TextWrapper {
 
   private static final char ESCAPE = '\u001b';
   private static final String PLAIN = "\u001b[0m";
+
+  private static final Pattern COLOR = Pattern.compile(ESCAPE + "\\[[0-9;]*m");
+
+  /** Deeper than the indent of details, so that a continuation line is not mistaken for one. */
+  private static final int HANGING = 4;
 
   private final int columns;
   private final List<String> lines = new ArrayList<>();
@@ -20,20 +26,31 @@ public final class TextWrapper {
   }
 
   /**
-   * Returns the pieces of a line. Those after the first have the indent of the line.
+   * Wraps a line. Continuation lines keep its indent, or get a hanging indent if it has none.
    *
-   * @param columns room for each piece; without any, a piece has one character
+   * @param columns the width of each piece; a piece always has at least one character
    */
   public static List<String> of(String painted, int columns) {
+    String bare = COLOR.matcher(painted).replaceAll("");
+    int indent = (int) bare.chars().takeWhile(c -> c == ' ').count();
+    return hanging(painted, columns, indent == 0 ? HANGING : indent);
+  }
+
+  /** Wraps a line, and indents its continuation lines, by at most half of the columns. */
+  public static List<String> hanging(String painted, int columns, int indent) {
+    return column(painted, columns, Math.min(indent, Math.max(1, columns) / 2));
+  }
+
+  /** Wraps a line whose continuations start at a column, which must lie within the screen. */
+  static List<String> column(String painted, int columns, int indent) {
     TextWrapper wrapper = new TextWrapper(columns);
-    int indent = (int) painted.chars().takeWhile(c -> c == ' ').count();
     int i = 0;
     while (i < painted.length()) {
       int end = painted.charAt(i) == ESCAPE ? painted.indexOf('m', i) + 1 : wordEnd(painted, i);
       if (painted.charAt(i) == ESCAPE) {
         wrapper.colour(painted.substring(i, end));
       } else {
-        wrapper.word(painted.substring(i, end), Math.min(indent, wrapper.columns / 2));
+        wrapper.word(painted.substring(i, end), indent);
       }
       i = end;
     }
@@ -41,7 +58,7 @@ public final class TextWrapper {
     return wrapper.lines;
   }
 
-  /** Returns the end of a word, including the blanks after it. */
+  /** Returns the end of a word, including the spaces after it. */
   private static int wordEnd(String text, int start) {
     int i = start;
     while (i < text.length() && text.charAt(i) != ' ' && text.charAt(i) != ESCAPE) {

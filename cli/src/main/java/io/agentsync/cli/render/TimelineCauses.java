@@ -33,15 +33,15 @@ record TimelineCauses(List<Cause> open, SyncStatistics statistics, List<Timeline
         "%s%s%s",
         Html.section(
             "Needs attention now",
-            "Times are summed over the waiting agents. A wait with two causes counts for both.",
+            "Each time is the total for all waiting agents. A wait with two causes counts toward both.",
             cards(open.stream().filter(Cause::urgent).map(this::ofOpenWaits).toList())),
         Html.section(
-            "Why waits failed",
-            "The costliest cause first. Times are summed over the waiting agents, up to the deadline.",
+            "Past failures",
+            "Sorted by time lost: the total that all agents spent waiting, up to the deadline.",
             cards(ofFailures())),
         Html.section(
-            "Healthy waiting",
-            "Nothing failed here: agents wait for slower ones.",
+            "Normal waits",
+            "These are not failures: faster agents wait for slower ones.",
             Html.of(
                 "%s%s",
                 cards(
@@ -111,7 +111,8 @@ record TimelineCauses(List<Cause> open, SyncStatistics statistics, List<Timeline
 
   private static Html card(Card card) {
     Cause cause = card.cause();
-    String times = card.places().size() > 1 ? card.places().size() + " times, last on " : "";
+    String times =
+        card.places().size() > 1 ? card.places().size() + " times, most recently on " : "";
     return Html.of(
         """
         <article class='%s'><h3>%s</h3><p class='cost'><b>%s</b> %s</p>
@@ -120,12 +121,12 @@ record TimelineCauses(List<Cause> open, SyncStatistics statistics, List<Timeline
         card.style(),
         cause.message(),
         TimeText.exact(card.cost()),
-        cause.over() ? "waited in vain" : "waited so far",
+        cause.over() ? "lost" : "spent waiting so far",
         cause.evidence(),
         cause.waits().size() < 2
             ? Html.NONE
             : Html.folded(cause.waits(), MOST_PLACES, "wait", wait -> Html.of("<p>%s</p>", wait)),
-        cause.remedies().stream().findFirst().map(TimelineCauses::nextStep).orElse(Html.NONE),
+        whatToDo(cause.remedies()),
         cause
             .since()
             .map(time -> (cause.over() ? times : "since ") + TimeAxis.label(time))
@@ -135,9 +136,17 @@ record TimelineCauses(List<Cause> open, SyncStatistics statistics, List<Timeline
             : Html.folded(card.places(), MOST_PLACES, "generation", place -> place));
   }
 
-  private static Html nextStep(Remedy remedy) {
+  private static Html whatToDo(List<Remedy> remedies) {
+    return remedies.isEmpty()
+        ? Html.NONE
+        : Html.of(
+            "<dt>What to do</dt><dd class='next'>%s</dd>",
+            Html.each(remedies, TimelineCauses::remedy));
+  }
+
+  private static Html remedy(Remedy remedy) {
     return Html.of(
-        "<dt>Next step</dt><dd class='next'>%s%s</dd>",
+        "<p>%s</p>%s",
         remedy.advice(),
         remedy.command().isEmpty() ? Html.NONE : Html.of("<code>%s</code>", remedy.line()));
   }

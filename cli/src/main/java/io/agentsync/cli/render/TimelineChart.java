@@ -13,12 +13,12 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Function;
 
-/** The rows of the page, one for each sync point and each agent, on one clock. */
+/** The rows of the page, one for each sync point and each agent, on one time axis. */
 final class TimelineChart {
 
   private static final int ROWS_SHOWN = 12;
 
-  /** So few generations are listed at once. */
+  /** With at most this many generations, every row starts out expanded. */
   private static final int FEW = 5;
 
   private final List<TimelineEntry> entries;
@@ -57,11 +57,11 @@ final class TimelineChart {
         "%s%s",
         Html.section(
             "Sync points",
-            "Open a row or a mark for details. Pauses are shortened; a dotted line is a long one.",
+            "Click a row or a bar for details. Idle periods are compressed; a dotted line marks a long one.",
             rows(points.values(), "sync point", this::syncPoint)),
         Html.section(
             "Agents",
-            "The same clock. Where marks coincide, the worst is shown.",
+            "The time axis is the same as above. Where bars overlap, the most serious one is shown.",
             rows(agents.values(), "agent", this::agent)));
   }
 
@@ -83,11 +83,14 @@ final class TimelineChart {
             agent ->
                 marks.put(agent, new Mark(entry, entry.to(), Style.LAST, agent + " arrived last")));
     Style absence =
-        entry.style() == Style.FAILED || entry.style() == Style.STUCK
-            ? Style.MISSING
-            : Style.ABSENT;
+        switch (entry.style()) {
+          case STUCK -> Style.MISSING;
+          case FAILED -> Style.MISSED;
+          default -> Style.ABSENT;
+        };
+    String missing = entry.times().outcome().isPresent() ? " was missing" : " is missing";
     for (String agent : entry.times().missing()) {
-      marks.put(agent, new Mark(entry, entry.from(), absence, agent + " is missing"));
+      marks.put(agent, new Mark(entry, entry.from(), absence, agent + missing));
     }
     return marks;
   }
@@ -96,6 +99,7 @@ final class TimelineChart {
     Comparator<Row> trouble =
         Comparator.<Row>comparingLong(row -> row.count(Style.MISSING))
             .thenComparingLong(row -> row.count(Style.STUCK))
+            .thenComparingLong(row -> row.count(Style.MISSED))
             .thenComparingLong(row -> row.count(Style.FAILED))
             .thenComparingLong(row -> row.count(Style.OPEN));
     List<Style> used =
@@ -115,13 +119,14 @@ final class TimelineChart {
 
   private static String meaning(Style style) {
     return switch (style) {
-      case GOOD -> "waited, and went on";
+      case GOOD -> "successful wait";
       case LAST -> "arrived last";
       case OPEN -> "waiting";
-      case ABSENT -> "not there";
-      case STUCK -> "waiting, needs attention";
-      case FAILED -> "waited in vain";
-      case MISSING -> "missing";
+      case ABSENT -> "not arrived";
+      case FAILED -> "failed wait";
+      case MISSED -> "missing from a failed wait";
+      case STUCK -> "needs attention now";
+      case MISSING -> "missing now";
     };
   }
 
@@ -140,7 +145,7 @@ final class TimelineChart {
   }
 
   private Html agent(Row row) {
-    long missing = row.count(Style.MISSING);
+    long missing = row.count(Style.MISSING) + row.count(Style.MISSED);
     return Html.of(
         "<div class='row'><span><b>%s</b> <small>%s</small></span>%s</div>",
         row.name(), missing == 0 ? "" : "missing " + TimelineCauses.times(missing), track(row));

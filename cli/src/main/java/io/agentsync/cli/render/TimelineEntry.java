@@ -16,17 +16,20 @@ import java.util.Optional;
  */
 record TimelineEntry(int index, GenerationTimes times, List<Cause> causes, Instant now) {
 
-  /** Keeps the page of a large team small enough for a mail. */
+  /** Keeps the page of a large team small enough to email. */
   private static final int FIRST_AND_LAST = 6;
 
-  /** The styles of marks. Where several fall on one place, the later style is shown. */
+  /** The styles of marks. Where marks overlap, the later style wins: the present over the past. */
   enum Style {
     GOOD,
     LAST,
     OPEN,
     ABSENT,
-    STUCK,
     FAILED,
+    /** An agent that was missing from a generation that failed. */
+    MISSED,
+    STUCK,
+    /** An agent that is missing from a generation that needs attention now. */
     MISSING
   }
 
@@ -58,7 +61,7 @@ record TimelineEntry(int index, GenerationTimes times, List<Cause> causes, Insta
     return Html.of("<a href='#g%d'>%s</a>", index, name());
   }
 
-  /** Returns how it has ended, and why. */
+  /** Returns how the generation ended, and why. */
   String result() {
     return times
             .outcome()
@@ -79,7 +82,7 @@ record TimelineEntry(int index, GenerationTimes times, List<Cause> causes, Insta
 
   Html html() {
     return Html.of(
-        "<details class='generation %s'><summary><b>%s</b> %s <time>%s</time></summary><div id='g%d'>%s<p><b>Waits at %s</b></p><div class='waits'>%s</div>%s</div></details>",
+        "<details class='generation %s'><summary><b>%s</b> %s <time>%s</time></summary><div id='g%d'>%s<p><b>Wait times at %s</b></p><div class='waits'>%s</div>%s</div></details>",
         style(),
         name("", times.number(), times.run()),
         result(),

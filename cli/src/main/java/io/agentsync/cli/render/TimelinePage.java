@@ -15,8 +15,8 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * A page with the causes of waits, and with sync points and agents on one clock. It needs no other
- * file, and no script.
+ * The HTML report: the causes of waits, followed by sync points and agents on one time axis. The
+ * page is self-contained, and stays readable where scripts are disabled, as in an email.
  *
  * @param template the page, with names in braces instead of the contents
  * @param title the sync point, or the store
@@ -37,6 +37,7 @@ public record TimelinePage(
         Map.of(
             "{title}", Html.of("%s", title),
             "{verdict}", Html.of("%s", verdict()),
+            "{urgency}", new Html(open.stream().anyMatch(Cause::urgent) ? "STUCK" : ""),
             "{range}", range(entries),
             "{numbers}", numbers(),
             "{problems}", problems(),
@@ -70,15 +71,15 @@ public record TimelinePage(
     SyncStatistics all = timeline.statistics();
     long urgent = open.stream().filter(Cause::urgent).count();
     List<String> parts = new ArrayList<>();
+    if (urgent > 0) {
+      parts.add(urgent + (urgent == 1 ? " problem needs" : " problems need") + " attention now");
+    }
     if (all.in(SyncState.ERROR) > 0) {
       parts.add(
           all.in(SyncState.ERROR)
               + " of "
               + SentenceParts.count(all.total(), "generation")
               + " failed");
-    }
-    if (urgent > 0) {
-      parts.add(urgent + (urgent == 1 ? " cause needs" : " causes need") + " attention now");
     }
     if (parts.isEmpty()) {
       return all.problems().isEmpty() ? "No wait has failed" : "Some records cannot be read";
@@ -95,16 +96,17 @@ public record TimelinePage(
         JsonFields.iso(now).substring(0, 10),
         JsonFields.iso(now).substring(11, 19),
         entries.size() < timeline.statistics().total()
-            ? " The rows show "
-                + entries.size()
-                + " of the generations; numbers and causes cover all."
+            ? " The timeline shows %d of %s; the totals and causes cover all of them."
+                .formatted(
+                    entries.size(),
+                    SentenceParts.count(timeline.statistics().total(), "generation"))
             : "");
   }
 
   private Html numbers() {
     SyncStatistics all = timeline.statistics();
     Map<String, Object> numbers = new LinkedHashMap<>();
-    numbers.put("generations", all.total());
+    numbers.put(all.total() == 1 ? "generation" : "generations", all.total());
     numbers.put("completed", all.in(SyncState.COMPLETED));
     numbers.put("failed", all.in(SyncState.ERROR));
     numbers.put("waiting", all.in(SyncState.SYNCING));
@@ -117,7 +119,7 @@ public record TimelinePage(
     all.failures().stream()
         .map(FailedGeneration::cost)
         .reduce(Duration::plus)
-        .ifPresent(cost -> numbers.put("waited in vain", TimeText.exact(cost)));
+        .ifPresent(cost -> numbers.put("lost in failed waits", TimeText.exact(cost)));
     return Html.each(
         numbers.entrySet(),
         number -> Html.of("<div><b>%s</b>%s</div>", number.getValue(), number.getKey()));
@@ -125,8 +127,8 @@ public record TimelinePage(
 
   private Html problems() {
     return Html.section(
-        "Not readable",
-        "Generations may be missing from this page.",
+        "Unreadable data",
+        "Some generations may be missing from this report.",
         Html.folded(
             timeline.statistics().problems(),
             PROBLEMS_SHOWN,

@@ -17,14 +17,16 @@ public record UnreadableReport(String store, String syncId, List<Problem> proble
   public List<String> table(TextStyle style) {
     List<String> lines = style.pageOf(store);
     lines.add(style.paint(Tone.STRONG, syncId) + "  " + style.paint(Tone.BAD, "cannot be read"));
-    lines.add("All its records are damaged, and are ignored.");
+    lines.addAll(style.wrap("All of its records are damaged and have been ignored."));
     lines.add("");
     for (Problem problem : problems) {
-      lines.add(style.plain("Evidence: " + problem.path() + ": " + problem.reason()));
+      lines.addAll(
+          style.wrap(style.plain("Evidence: " + problem.path() + ": " + problem.reason())));
     }
-    lines.add(
-        "Remedy:   find the program that writes to this file; then let the agents call again, and"
-            + " repeat createSyncPoint if you used it");
+    lines.addAll(
+        style.wrap(
+            "Find and stop the program that is writing to this file. Then call createSyncPoint"
+                + " again if you had declared the sync point, and have the agents retry."));
     lines.add("");
     lines.add(style.paint(verdict().tone(), verdict().sentence()));
     return lines;

@@ -12,7 +12,7 @@ import java.util.List;
 /**
  * The numbers of errors and warnings among causes and findings.
  *
- * @param waiting whether agents wait, for better or worse
+ * @param waiting whether any agent is waiting, healthy or not
  */
 record Verdict(long errors, long warnings, boolean waiting) {
 

@@ -2,20 +2,23 @@ package io.agentsync.cli.render;
 
 import io.agentsync.model.Cause;
 import io.agentsync.model.CauseKind;
+import io.agentsync.model.Severity;
 import io.agentsync.model.SyncState;
 import io.agentsync.model.SyncStatus;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeSet;
 
-/** Says for which agents sync points wait, and why these are not there. */
+/** Describes which agents each sync point is waiting for, and why they are missing. */
 public final class WaitingFor {
 
   private static final int MOST_NAMES = 6;
@@ -25,9 +28,11 @@ public final class WaitingFor {
   private final IdentityHashMap<Cause, Integer> order = new IdentityHashMap<>();
   private final Map<List<Object>, Cause> worst = new HashMap<>();
   private final Map<List<Object>, String> reasons = new HashMap<>();
+  private final Set<List<Object>> blocked = new HashSet<>();
+  private final Set<List<Object>> culprits = new HashSet<>();
 
   /**
-   * Prepares the answers.
+   * Indexes the causes by sync point and by agent.
    *
    * @param causes the causes, the worst first
    */
@@ -35,6 +40,10 @@ public final class WaitingFor {
     for (Cause cause : causes) {
       order.put(cause, order.size());
       cause.syncIds().forEach(id -> worst.putIfAbsent(place(cause.run(), id), cause));
+      if (cause.severity() == Severity.ERROR && !cause.over()) {
+        cause.syncIds().forEach(id -> blocked.add(place(cause.run(), id)));
+        cause.agents().forEach(id -> culprits.add(place(cause.run(), id)));
+      }
       String label = cause.over() ? "" : label(cause);
       if (!label.isEmpty()) {
         cause.agents().forEach(id -> reasons.putIfAbsent(place(cause.run(), id), label));
@@ -49,13 +58,18 @@ public final class WaitingFor {
     }
   }
 
-  /** Returns whether a sync point waits for agents that wait for each other. */
+  /** Returns whether a sync point is held up by a deadlock. */
   public boolean deadlocked(SyncStatus point) {
     return point.open()
         && urgent(point).filter(cause -> cause.kind() == CauseKind.DEADLOCK).isPresent();
   }
 
-  /** Moves the sync points to the front at which agents wait in vain, the worst first. */
+  /** Returns whether an error holds up a sync point, directly or through other waiting agents. */
+  boolean blocked(SyncStatus point) {
+    return blocked.contains(place(point.run(), point.syncId()));
+  }
+
+  /** Moves the sync points that need attention to the front, the worst first. */
   public List<SyncStatus> urgentFirst(List<SyncStatus> points) {
     if (worst.isEmpty()) {
       return points;
@@ -81,23 +95,34 @@ public final class WaitingFor {
   /** Returns the missing agents with the reasons, as far as the columns allow. */
   private String fitting(SyncStatus point, int columns) {
     String full = sentence(point);
-    return TextWidth.of(full) <= columns
-        ? full
-        : SentenceParts.fitting(List.copyOf(point.missing()), columns);
+    if (TextWidth.of(full) <= columns) {
+      return full;
+    }
+    // The agent that is to blame matters more than the names of the others.
+    String others = point.missing().size() > 1 ? ", +" + (point.missing().size() - 1) : "";
+    return point.missing().stream()
+        .filter(agent -> culprits.contains(place(point.run(), agent)))
+        .filter(agent -> !reason(point, agent).isEmpty())
+        .map(agent -> agent + " (" + reason(point, agent) + ")" + others)
+        .filter(text -> TextWidth.of(text) <= columns)
+        .findFirst()
+        .orElseGet(() -> SentenceParts.fitting(List.copyOf(point.missing()), columns));
   }
 
-  /** Returns such as {@code b (not seen yet), c (at q)}. */
+  private String reason(SyncStatus point, String agent) {
+    return point.state() == SyncState.SYNCING
+        ? reasons.getOrDefault(place(point.run(), agent), "")
+        : "";
+  }
+
+  /** Returns text such as {@code b (not seen yet), c (at q)}. */
   String sentence(SyncStatus point) {
     if (point.missing().isEmpty()) {
       return "-";
     }
     Map<String, TreeSet<String>> byReason = new LinkedHashMap<>();
     for (String agent : point.missing()) {
-      String reason =
-          point.state() == SyncState.SYNCING
-              ? reasons.getOrDefault(place(point.run(), agent), "")
-              : "";
-      byReason.computeIfAbsent(reason, its -> new TreeSet<>()).add(agent);
+      byReason.computeIfAbsent(reason(point, agent), its -> new TreeSet<>()).add(agent);
     }
     List<String> parts = new ArrayList<>();
     byReason.forEach(
@@ -109,8 +134,8 @@ public final class WaitingFor {
   }
 
   /**
-   * Returns a key for a sync point or an agent of a run. It is no record, as Java takes
-   * milliseconds to link the first hash of one.
+   * Returns a key for a sync point or an agent of a run. It is not a record, because the first call
+   * to the hashCode of a record takes milliseconds.
    */
   private static List<Object> place(Optional<String> run, String id) {
     return List.of(run, id);
@@ -118,18 +143,18 @@ public final class WaitingFor {
 
   private static String label(Cause cause) {
     return switch (cause.kind()) {
-      case NEEDS_PERSON -> "needs a person";
+      case NEEDS_PERSON -> "needs input";
       case DIED -> "died";
       case FAILED -> "failed";
       case LEFT -> "left";
       case NEVER_STARTED -> cause.urgent() ? "never started" : "not seen yet";
-      case MISSPELT_AGENT, WAITS_FOR_ITSELF -> "misspelt?";
-      case DIFFERENT_SETS -> "refused";
+      case MISSPELT_AGENT, WAITS_FOR_ITSELF -> "typo?";
+      case DIFFERENT_SETS -> "team mismatch";
       case FAILS_REPEATEDLY -> "missing again";
-      case SILENT -> "silent";
+      case SILENT -> "unresponsive";
       case STOPPED -> "stopped";
-      case GONE_ON -> "gone on";
-      case OTHER_RUN -> "other run";
+      case GONE_ON -> "moved on";
+      case OTHER_RUN -> "in another run";
       default -> "";
     };
   }

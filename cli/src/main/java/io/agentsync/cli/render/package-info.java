@@ -1,9 +1,13 @@
 /**
- * The output of the tool, as text and as JSON. All classes are pure: no clock, stream, file or
- * environment.
+ * Formats the output of {@code sync-diag}: tables and sentences for people, the HTML report, and
+ * the plain, JSON, Prometheus and Nagios formats for programs.
  *
- * <p>Each answer is a {@link io.agentsync.cli.render.Report}. All text from a store passes {@link
- * io.agentsync.cli.render.TextEscaper}.
+ * <p>A subcommand reads the store and builds a {@link io.agentsync.cli.render.Report}, which can
+ * render itself in each format. The classes here use no clock, stream, file or environment
+ * variable, so a test can check any screen at any width without a terminal.
+ *
+ * <p>Any program may have written to the store, so all text from it passes through {@link
+ * io.agentsync.cli.render.TextEscaper} before it is printed.
  */
 @NullMarked
 package io.agentsync.cli.render;
