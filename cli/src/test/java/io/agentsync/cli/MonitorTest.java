@@ -166,7 +166,7 @@ class MonitorTest {
     Ran ran = runWhile(() -> Files.move(directory, elsewhere), "--count", "2");
     Files.move(elsewhere, directory);
     assertThat(ran.code()).isEqualTo(4);
-    assertThat(ran.out()).contains("the store is gone");
+    assertThat(ran.out()).contains("the store no longer exists");
   }
 
   @Test
@@ -174,7 +174,7 @@ class MonitorTest {
     try (TestStore points = new TestStore(directory)) {
       points.waiting("p");
       Ran ran = runWhile(() -> points.aborted("q", "for a reason").completed("r"), "--count", "3");
-      assertThat(ran.out()).contains("q #1  aborted after", ": for a reason", "r #1  completed");
+      assertThat(ran.out()).contains("q #1  ABORTED after", ": for a reason", "r #1  COMPLETED");
     }
   }
 
@@ -195,8 +195,8 @@ class MonitorTest {
       points.timedOut("late").timedOut("later");
       assertThat(run("--count", "3", "--notify", command).code()).isZero();
     }
-    assertThat(Files.readAllLines(told))
-        .containsExactly("NEVER_STARTED late later b was never seen: late and later timed out");
+    String cause = Tool.on(directory).run("--json").json().at("/causes/0/message").asString();
+    assertThat(Files.readAllLines(told)).containsExactly("NEVER_STARTED late later " + cause);
     Files.delete(told);
   }
 
@@ -205,7 +205,7 @@ class MonitorTest {
     try (TestStore points = new TestStore(directory)) {
       points.timedOut("late");
       assertThat(run("--count", "1", "--notify", "exit 7").err())
-          .isEqualTo("sync-diag: the command of --notify exited with 7\n");
+          .isEqualTo("sync-diag: the --notify command failed with exit code 7\n");
     }
   }
 }

@@ -41,9 +41,10 @@ class StatsTest {
         .matches("GENERATIONS +READY +SYNCING +COMPLETED +ERROR +SUCCESS");
     assertThat(ran.lines().get(3)).matches("4 +1 +0 +2 +1 +66\\.67%");
     assertThat(ran.out())
-        .containsPattern("Waiting time: median \\S+, p95 \\S+, max \\S+\n")
+        .containsPattern("Wait time: median \\S+, p95 \\S+, max \\S+\n")
         .containsPattern("LAST TO ARRIVE +TIMES +OTHERS WAITED\nb +2 +\\S+\n")
-        .contains("1 agent: 1 ACTIVE; 1 ALIVE\nCapabilities: review (1)\n")
+        .contains(
+            "1 registered agent: 1 ALIVE\nLast reported status: 1 ACTIVE\nCapabilities: review (1)\n")
         .contains("Journals: 3 current\nDurability: power\n");
     assertThat(ran.err()).isEmpty();
     assertThat(ran.code()).isZero();
@@ -117,23 +118,22 @@ class StatsTest {
     Ran ran = tool.run("stats", "--check");
     assertThat(ran.code()).isEqualTo(1);
     assertThat(ran.out())
-        .containsPattern(
-            "syncPoint +z +b has failed \\(cannot compile\\): z timed out, \\d+s ago\n")
-        .containsPattern("agent +d +status ERROR\n");
+        .containsPattern("sync point +z +b .*cannot compile.*, \\d+s ago\n")
+        .containsPattern("agent +d +reported status ERROR\n");
     assertThat(ran.lastLine()).isEqualTo("UNHEALTHY: 2 problems");
     Ran quiet = tool.run("stats", "--check", "-q");
     assertThat(quiet.code()).isEqualTo(1);
     assertThat(quiet.out()).isEmpty();
     assertThat(quiet.err())
         .matches(
-            "sync-diag: sync point z: b has failed .*\nsync-diag: agent d: status ERROR\n.*\n");
+            "sync-diag: sync point z: b .*cannot compile.*\nsync-diag: agent d: reported status ERROR\n.*\n");
     assertThat(tool.run("stats").code()).isZero();
     JsonNode answer = tool.run("stats", "--check", "--json").json();
     assertThat(answer.get("healthy").asBoolean()).isFalse();
     assertThat(answer.get("unhealthy").get(0).propertyNames())
         .containsExactly("kind", "id", "reason");
     assertThat(tool.run("stats", "--check", "-o", "plain").lines())
-        .contains("unhealthy\tagent\td\tstatus ERROR");
+        .contains("unhealthy\tagent\td\treported status ERROR");
   }
 
   @Test
@@ -141,7 +141,7 @@ class StatsTest {
     points.completed("x").damaged("dented");
     Ran ran = tool.run("stats");
     assertThat(ran.code()).isEqualTo(4);
-    assertThat(ran.out()).contains("1 item unreadable");
+    assertThat(ran.out()).contains("1 item could not be read");
     assertThat(ran.err()).startsWith("sync-diag: " + directory).contains("dented.jsonl");
     assertThat(tool.run("stats", "--json").json().get("problems")).hasSize(1);
   }
@@ -160,7 +160,7 @@ class StatsTest {
     assertThat(later.run("stats", "--check").code()).isZero();
     assertThat(later.run("stats", "--check", "--warn-after", "6m").code()).isZero();
     assertThat(later.run("stats", "--check", "--fail-after", "5m", "-q").err())
-        .startsWith("sync-diag: sync point p: b has not been seen yet: 1 agent has waited for 5m");
+        .containsPattern("^sync-diag: sync point p: b .*: 1 agent waiting for 5m");
     assertThat(later.run("stats", "--fail-after", "5m").code()).isEqualTo(1);
   }
 
@@ -172,7 +172,7 @@ class StatsTest {
     Instant began =
         Instant.parse(tool.run("stats", "--json").json().at("/wait/openSince").asString());
     assertThat(tool.at(began.plus(Duration.ofSeconds(301))).run("stats").lines())
-        .contains("Longest open wait: 5m1s");
+        .contains("Longest current wait: 5m1s");
   }
 
   @Test
@@ -180,10 +180,9 @@ class StatsTest {
     points.waiting("p");
     Tool later = tool.at(Instant.now().plus(Duration.ofMinutes(5)));
     assertThat(later.run("stats", "-o", "nagios"))
-        .isEqualTo(
-            new Ran(0, "AGENT-SYNC OK: no agent waits in vain | problems=0 waiting=1\n", ""));
+        .isEqualTo(new Ran(0, "AGENT-SYNC OK: no problems found | problems=0 waiting=1\n", ""));
     Ran warning = later.run("stats", "-o", "nagios", "--warn-after", "1m");
-    assertThat(warning.out()).startsWith("AGENT-SYNC WARNING: sync point p: b has not been seen");
+    assertThat(warning.out()).startsWith("AGENT-SYNC WARNING: sync point p: b ");
     assertThat(warning.code()).isEqualTo(1);
     Ran critical = later.run("stats", "-o", "nagios", "--fail-after", "1m");
     assertThat(critical.out()).startsWith("AGENT-SYNC CRITICAL: ");

@@ -2,15 +2,21 @@ package io.agentsync.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.agentsync.AgentSynchronizer;
 import io.agentsync.cli.Tool.Ran;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import tools.jackson.databind.JsonNode;
 
 /** The page of {@code explain -o html}. */
@@ -44,10 +50,11 @@ class TimelineTest {
         .contains(
             "<b>a</b> <small>",
             "<b>b</b> <small>",
-            "p#2: completed",
+            "p#2: COMPLETED",
             "q#1: a waited for",
-            "q#1: b is missing")
-        .contains("<b>%s</b>generations".formatted(total), "<b>%s</b> arrived last".formatted(last))
+            "q#1: b was missing")
+        .contains(
+            "<b>%s</b>generations".formatted(total), "<b>%s</b> was last to arrive".formatted(last))
         .doesNotContain("{title}", "{chart}", "http");
   }
 
@@ -55,7 +62,7 @@ class TimelineTest {
   void onePageIsAboutOneSyncPoint() {
     points.completed("p").timedOut("q");
     assertThat(tool.run("explain", "p", "-o", "html").out())
-        .contains("<h1>p</h1>", "<b>1</b>generations")
+        .contains("<h1>p</h1>", "<b>1</b>generation<")
         .doesNotContain("q#1");
     assertThat(tool.run("explain", "nowhere", "-o", "html").code()).isEqualTo(3);
   }
@@ -67,13 +74,16 @@ class TimelineTest {
 
   @Test
   void causesComeFirstWithCostEvidenceAndNextStep() throws IOException {
-    assertThat(page(new PastWaits(directory).three().tool()))
+    Tool past = new PastWaits(directory).three().tool();
+    JsonNode cause = past.run("explain", "build", "--json").json().at("/failures/0/cause");
+
+    assertThat(page(past))
         .containsSubsequence(
-            "Why waits failed",
-            "reviewer died",
+            "Past failures",
+            cause.get("message").asString(),
             "2m57s",
-            "exit code 137",
-            "Start reviewer again",
+            cause.get("evidence").asString(),
+            cause.at("/remedies/0/advice").asString(),
             "build#1",
             "<h2>Sync points");
   }
@@ -82,8 +92,8 @@ class TimelineTest {
   void healthyWaitingRaisesNoAlarm() {
     points.completed("p").waiting("q");
     assertThat(page(tool))
-        .contains("No wait has failed", "Healthy waiting", "waited so far")
-        .doesNotContain("Why waits failed", "attention");
+        .contains("No wait has failed", "Normal waits", "spent waiting so far")
+        .doesNotContain("Past failures", "attention");
   }
 
   @Test
@@ -91,7 +101,7 @@ class TimelineTest {
     PastWaits waits =
         new PastWaits(directory).arrive("p", List.of("a", "b"), 1).pause(Duration.ofDays(1));
     assertThat(page(waits.tool()))
-        .containsSubsequence("Needs attention now", "<b>1m</b> waited so far");
+        .containsSubsequence("Needs attention now", "<b>1m</b> spent waiting so far");
   }
 
   @Test
@@ -100,19 +110,64 @@ class TimelineTest {
     for (int i = 0; i < 501; i++) {
       waits.arrive("p", List.of("a"), 1);
     }
-    assertThat(page(waits.tool())).contains("old#1: b is missing", "The rows show 500 of");
+    assertThat(page(waits.tool())).contains("old#1: b was missing", "The timeline shows 500 of");
   }
 
   @Test
   void aGenerationWithOnlyWithdrawnArrivalsIsCounted() throws IOException {
     assertThat(page(new PastWaits(directory).withdrawn("p").tool()))
-        .contains("<b>1</b>generations", "<b>0</b>waiting");
+        .contains("<b>1</b>generation<", "<b>0</b>waiting");
   }
 
   @Test
   void theTextOfUsersStaysText() {
     points.waiting("p").synchronizer().abortSync("p", "<em a='1'>&{chart}%s");
     assertThat(page(tool)).contains("&lt;em a=&#39;1&#39;&gt;&amp;{chart}%s").doesNotContain("<em");
+  }
+
+  @Test
+  void anOpenWaitHasTheSameRepairCommandAsInTheTerminal() {
+    try (AgentSynchronizer gone = AgentSynchronizer.open(directory)) {
+      gone.registry().registerAgent("b", "", Set.of());
+    }
+    points.waiting("p");
+
+    assertThat(tool.run("diagnose", "p").out()).contains(directory + " excuse 'p#1' b\n");
+    assertThat(page(tool)).contains(directory + " excuse &#39;p#1&#39; b</code>");
+  }
+
+  @Test
+  void aCurrentProblemComesBeforeAnOldTimeout() {
+    try (AgentSynchronizer gone = AgentSynchronizer.open(directory)) {
+      gone.registry().registerAgent("b", "", Set.of());
+    }
+    points.timedOut("old").waiting("p");
+
+    assertThat(page(tool))
+        .contains("verdict STUCK\">1 problem needs attention now; 1 of 2 generations failed")
+        .containsSubsequence("<h2>Sync points", "<b>p</b>", "<b>old</b>")
+        .containsPattern("class='MISSING'[^>]*p#1: b is missing")
+        .contains(
+            ".STUCK, .MISSING { --tone: var(--now)", ".FAILED, .MISSED { --tone: var(--past)");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "0, 01:00:10 01:00:20 01:00:30",
+    "600, 01:00:15 01:10:45 01:11:15",
+  })
+  void theTimeAxisHasRoundLabels(int pause, String expected) throws IOException {
+    List<String> team = IntStream.range(0, 41).mapToObj(i -> "a" + i).toList();
+    PastWaits waits =
+        new PastWaits(directory).pause(Duration.ofMillis(3_217)).arrive("p", team, 41);
+    if (pause > 0) {
+      waits.pause(Duration.ofSeconds(pause)).arrive("q", team, 41);
+    }
+
+    assertThat(
+            Pattern.compile("%'>(?:Mar.3 )?([\\d:]+)</time>").matcher(page(waits.tool())).results())
+        .map(label -> label.group(1))
+        .startsWith(expected.split(" ", -1));
   }
 
   private static String page(Tool tool) {

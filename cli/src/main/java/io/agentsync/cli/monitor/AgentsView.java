@@ -75,7 +75,7 @@ record AgentsView(List<AgentInfo> agents, Instant now, ScreenSize size, TextStyl
       return "waiting at " + agent.waitingAt().get();
     }
     if (agent.liveness() == Liveness.SUSPECT) {
-      return "unresponsive, last seen " + TimeText.ago(agent.lastSeen(), now);
+      return "no heartbeat, last seen " + TimeText.ago(agent.lastSeen(), now);
     }
     return agent.lastAction().orElse(agent.status().name());
   }

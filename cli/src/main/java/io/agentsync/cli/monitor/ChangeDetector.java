@@ -166,8 +166,8 @@ final class ChangeDetector {
     }
     String words =
         point.arrived().isEmpty()
-            ? "declared, waiting for " + names(point.missing())
-            : "opened, " + arrival(point, point.arrived());
+            ? "declared; waiting for " + names(point.missing())
+            : "opened; " + arrival(point, point.arrived());
     add(Kind.OPENED, point, point.arrived(), words + unseen(unseen));
     if (SyncPointMark.overdue(point, at)) {
       overdue(point);
@@ -179,7 +179,7 @@ final class ChangeDetector {
         Kind.OVERDUE,
         point,
         point.missing(),
-        "overdue, still waiting for " + names(point.missing()));
+        "overdue; still waiting for " + names(point.missing()));
   }
 
   private void ended(SyncStatus point, long unseen) {

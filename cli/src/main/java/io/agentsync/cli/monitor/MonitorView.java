@@ -105,7 +105,8 @@ public final class MonitorView {
 
   private List<String> list(int height) {
     List<SyncStatus> points = points();
-    List<String> agents = new AgentsView(state.agents(), now, size, style).lines(height / 4);
+    int forAgents = Math.max(height / 4, height - height / 3 - points.size() - 2);
+    List<String> agents = new AgentsView(state.agents(), now, size, style).lines(forAgents);
     // The log gives way to sync points that would otherwise be hidden, down to its minimum.
     int spare = Math.min(height / 3, height - agents.size() - points.size() - 2);
     int log = height < 12 ? 0 : Math.min(Math.max(MIN_LOG, spare), log().size() + 2);

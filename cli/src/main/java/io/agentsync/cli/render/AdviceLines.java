@@ -36,7 +36,8 @@ final class AdviceLines {
     int from = 0;
     for (; command.find(); from = command.end()) {
       lines.addAll(prose(indent, shown.substring(from, command.start()), style));
-      lines.addAll(command(indent + INDENT, command.group(1), style));
+      lines.addAll(
+          command(command.start() == 0 ? indent : indent + INDENT, command.group(1), style));
     }
     lines.addAll(prose(indent, shown.substring(from), style));
     return lines;

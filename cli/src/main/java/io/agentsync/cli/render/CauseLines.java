@@ -44,13 +44,13 @@ public final class CauseLines {
 
   static String effect(Cause cause, Instant now) {
     if (cause.over()) {
-      return cause.since().map(end -> " (" + TimeText.ago(end, now) + ")").orElse("");
+      return cause.since().map(end -> ", " + TimeText.ago(end, now)).orElse("");
     }
     int waiting = cause.waiting();
     if (waiting == 0 || cause.since().isEmpty()) {
       return "";
     }
-    return " (%s waiting for %s)"
+    return ": %s waiting for %s"
         .formatted(
             SentenceParts.count(waiting, "agent"),
             TimeText.length(Duration.between(cause.since().get(), now)));

@@ -3,10 +3,7 @@ package io.agentsync.cli.render;
 import io.agentsync.model.text.ExactNumber;
 import java.math.BigDecimal;
 import java.util.Iterator;
-import java.util.List;
 import java.util.Map;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.JsonParser;
@@ -19,31 +16,14 @@ import tools.jackson.databind.ValueDeserializer;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.module.SimpleModule;
 
-/** Writes reports as JSON, one object per line. No other class uses the JSON library. */
+/** Writes answers as JSON, one object per line. No other class uses the JSON library. */
 public final class JsonText {
 
-  /** The end of some of the library's messages, which is about its own settings. */
+  /** The end of some messages, which is about the settings of the library. */
   private static final String FOR_PROGRAMMERS =
       "(?s) \\((?:for|start marker|not recognized as one) .*|[ :,(]+[^:(]*`[A-Z].*";
 
-  /** Patterns for the library's most common messages, and what to say instead. */
-  private static final List<Map.Entry<String, String>> PLAIN_REASONS =
-      List.of(
-          Map.entry("Unexpected character \\('/'.*comment.*", "comments are not allowed"),
-          Map.entry(
-              "Unexpected character \\(('.+?') \\(code.*double-quote to start.*",
-              "expected a field name in double quotes, but found $1"),
-          Map.entry("Unexpected character \\(('.+?') \\(code.*", "unexpected character $1"),
-          Map.entry("Unexpected close marker ('.').*", "unexpected character $1"),
-          Map.entry(
-              "(?:Unrecognized|Non-standard) token ('.*?'):.*",
-              "$1 is not a JSON value; put strings in double quotes"),
-          Map.entry("Duplicate Object property (.*)", "duplicate field $1"),
-          Map.entry("Trailing token.*", "unexpected text after the JSON value"),
-          Map.entry("No content to map.*", "the input is empty"),
-          Map.entry("Unexpected end-of-input.*", "unexpected end of input"));
-
-  /** Created on first use, because the library is slow to start. */
+  /** Created on first use, since the library takes long to start. */
   private static final class Exact {
     static final JsonMapper MAPPER =
         JsonMapper.builder()
@@ -75,7 +55,7 @@ public final class JsonText {
           .with(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
           .readValue(text);
     } catch (JacksonException e) {
-      String reason = reason(e.getOriginalMessage());
+      String reason = e.getOriginalMessage().replaceFirst(FOR_PROGRAMMERS, "");
       TokenStreamLocation at = e.getLocation();
       throw new IllegalArgumentException(
           at == null
@@ -83,16 +63,6 @@ public final class JsonText {
               : "%s (line %d, column %d)".formatted(reason, at.getLineNr(), at.getColumnNr()),
           e);
     }
-  }
-
-  private static String reason(String message) {
-    for (Map.Entry<String, String> plain : PLAIN_REASONS) {
-      Matcher matcher = Pattern.compile(plain.getKey(), Pattern.DOTALL).matcher(message);
-      if (matcher.matches()) {
-        return matcher.replaceFirst(plain.getValue());
-      }
-    }
-    return message.replaceFirst(FOR_PROGRAMMERS, "");
   }
 
   /**
@@ -112,7 +82,7 @@ public final class JsonText {
     }
   }
 
-  /** Completes a report and returns its text, without a newline. */
+  /** Completes an answer, and returns its text without a line end. */
   public static String of(JsonFields answer) {
     return answer.text.append('}').toString();
   }
@@ -124,7 +94,7 @@ public final class JsonText {
     return text.toString();
   }
 
-  /** Appends a value. Simple values bypass the library, which is slow to start. */
+  /** Appends a value. Most answers have only simple ones, and the library takes long to start. */
   static void append(@Nullable Object value, StringBuilder to) {
     if (value instanceof JsonFields fields) {
       to.append(fields.text).append('}');

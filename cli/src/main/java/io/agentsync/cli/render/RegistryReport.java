@@ -59,7 +59,7 @@ public record RegistryReport(
     List<String> dropped =
         columns.stream().map(Column::header).filter(name -> !table.get(0).contains(name)).toList();
     if (!dropped.isEmpty()) {
-      String note = "Not shown: %s (widen the terminal or use --json)";
+      String note = "Not shown: %s (use --json to see all)";
       lines.addAll(
           style.wrap(style.paint(Tone.MUTED, note.formatted(SentenceParts.list(dropped)))));
     }

@@ -39,6 +39,13 @@ public record TextStyle(boolean colour, boolean unicode, OptionalInt width) {
     return lines;
   }
 
+  /** Fits a message to the terminal, without color. Commands in it can still be pasted. */
+  public List<String> message(String line) {
+    String text = line.stripLeading();
+    String indent = line.substring(0, line.length() - text.length());
+    return AdviceLines.of(indent, text, new TextStyle(false, unicode, width));
+  }
+
   /** Wraps the lines that are too long for the terminal, and indents their continuations. */
   List<String> wrap(List<String> lines) {
     return width.isEmpty()

@@ -5,8 +5,10 @@ import org.jline.utils.WCWidth;
 /** Measures text in columns of a terminal, where an East Asian character takes two, and cuts it. */
 public final class TextWidth {
 
-  /** Replaces the part of a text that does not fit. */
+  /** Replaces the middle of a text that does not fit. */
   public static final String GAP = "..";
+
+  private static final String ELLIPSIS = "...";
 
   private TextWidth() {}
 
@@ -67,7 +69,7 @@ public final class TextWidth {
   static String withoutEnd(String text, int columns) {
     return of(text) <= columns
         ? text
-        : head(text, Math.max(1, columns - GAP.length())).stripTrailing() + GAP;
+        : head(text, Math.max(1, columns - ELLIPSIS.length())).stripTrailing() + ELLIPSIS;
   }
 
   /** Returns whether one text is the other without its middle. */

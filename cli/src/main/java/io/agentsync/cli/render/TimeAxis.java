@@ -122,6 +122,7 @@ final class TimeAxis {
     double room = length * LABEL_WIDTH;
     for (double free = 0; free <= length - room; ) {
       long round = Math.floorDiv(timeAt(free) + step - 1, step) * step;
+      round = Math.max(round, Math.floorDiv(endOfPause(round), step) * step);
       double at = placeOf(round);
       if (at <= length - room) {
         ticks.add(new Tick(Instant.ofEpochMilli(round), at));
@@ -129,6 +130,19 @@ final class TimeAxis {
       free = at + room;
     }
     return ticks;
+  }
+
+  /** Returns the end of the compressed pause around a time, or else that time itself. */
+  private long endOfPause(long millis) {
+    for (int i = 1; i < spans.size(); i++) {
+      Span before = spans.get(i - 1);
+      Span next = spans.get(i);
+      boolean compressed = next.from() - before.to() > next.at() - before.end() + 1;
+      if (compressed && before.to() < millis && millis < next.from()) {
+        return next.from();
+      }
+    }
+    return millis;
   }
 
   private static Instant day(Tick tick) {

@@ -33,7 +33,7 @@ record TimelineCauses(List<Cause> open, SyncStatistics statistics, List<Timeline
         "%s%s%s",
         Html.section(
             "Needs attention now",
-            "Each time is the total for all waiting agents. A wait with two causes counts toward both.",
+            "Wait times are totals for all waiting agents. A wait with two causes counts toward both.",
             cards(open.stream().filter(Cause::urgent).map(this::ofOpenWaits).toList())),
         Html.section(
             "Past failures",
@@ -112,7 +112,7 @@ record TimelineCauses(List<Cause> open, SyncStatistics statistics, List<Timeline
   private static Html card(Card card) {
     Cause cause = card.cause();
     String times =
-        card.places().size() > 1 ? card.places().size() + " times, most recently on " : "";
+        card.places().size() > 1 ? times(card.places().size()) + ", most recently on " : "";
     return Html.of(
         """
         <article class='%s'><h3>%s</h3><p class='cost'><b>%s</b> %s</p>
@@ -158,11 +158,11 @@ record TimelineCauses(List<Cause> open, SyncStatistics statistics, List<Timeline
         "agent",
         last ->
             Html.of(
-                "<p class='slow'><span><b>%s</b> arrived last %s</span> <span>others waited <b>%s</b></span></p>",
+                "<p class='slow'><span><b>%s</b> was last to arrive %s</span> <span>others waited <b>%s</b></span></p>",
                 last.agent(), times(last.timesLast()), TimeText.exact(last.cost())));
   }
 
   static String times(long number) {
-    return number == 1 ? "once" : number + " times";
+    return number == 1 ? "once" : number == 2 ? "twice" : number + " times";
   }
 }

@@ -151,8 +151,8 @@ public final class WaitingFor {
       case MISSPELT_AGENT, WAITS_FOR_ITSELF -> "typo?";
       case DIFFERENT_SETS -> "team mismatch";
       case FAILS_REPEATEDLY -> "missing again";
-      case SILENT -> "unresponsive";
-      case STOPPED -> "stopped";
+      case SILENT -> "no heartbeat";
+      case STOPPED -> "suspended";
       case GONE_ON -> "moved on";
       case OTHER_RUN -> "in another run";
       default -> "";

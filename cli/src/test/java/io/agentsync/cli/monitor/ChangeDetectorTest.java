@@ -48,7 +48,7 @@ class ChangeDetectorTest {
   @Test
   void aNewPointIsOpenedOrDeclared() {
     assertThat(last(seen(), seen(open("p", 1, "a,b", "a", 0, 30), ready("q", "a"))))
-        .containsExactly("opened p: opened, a arrived (1/2)", "opened q: declared, waiting for a");
+        .containsExactly("opened p: opened; a arrived (1/2)", "opened q: declared; waiting for a");
   }
 
   @Test
@@ -66,7 +66,7 @@ class ChangeDetectorTest {
             last(
                 seen(open("p", 1, "a,b", "a", 5, 30)),
                 seen(ended("p", 1, "a,b", "a,b", SyncOutcome.COMPLETED, 0))))
-        .containsExactly("arrived p: b arrived (2/2)", "ended p: completed after 2s");
+        .containsExactly("arrived p: b arrived (2/2)", "ended p: COMPLETED after 2s");
   }
 
   @Test
@@ -75,14 +75,14 @@ class ChangeDetectorTest {
             last(
                 seen(open("p", 1, "a,b", "a", 5, 30)),
                 seen(ended("p", 1, "a,b", "a", SyncOutcome.TIMED_OUT, 0))))
-        .containsExactly("ended p: timed out after 2s without b");
+        .containsExactly("ended p: TIMED_OUT after 2s without b");
   }
 
   @Test
   void aPassedDeadlineIsReportedOnce() {
     SyncStatus p = open("p", 1, "a,b", "a", 31, 30);
     PollResult early = seenAt(NOW.minusSeconds(2), p);
-    assertThat(last(early, seen(p))).containsExactly("overdue p: overdue, still waiting for b");
+    assertThat(last(early, seen(p))).containsExactly("overdue p: overdue; still waiting for b");
     assertThat(last(early, seen(p), seenAt(NOW.plusSeconds(1), p))).isEmpty();
   }
 
@@ -90,12 +90,14 @@ class ChangeDetectorTest {
   void generationsBetweenTwoReadsAreCounted() {
     SyncStatus first = open("p", 1, "a,b", "a", 5, 30);
     assertThat(last(seen(first), seen(open("p", 2, "a,b", "b", 0, 30))))
-        .containsExactly("opened p: opened, b arrived (1/2); 1 generation ended in between");
+        .containsExactly(
+            "opened p: opened; b arrived (1/2); 1 earlier generation ended since the last poll");
     assertThat(
             last(
                 seen(ended("p", 3, "a,b", "a,b", SyncOutcome.COMPLETED, 9)),
                 seen(ended("p", 6, "a,b", "a,b", SyncOutcome.COMPLETED, 0))))
-        .containsExactly("ended p: completed after 2s; 2 generations ended in between");
+        .containsExactly(
+            "ended p: COMPLETED after 2s; 2 earlier generations ended since the last poll");
   }
 
   @Test
@@ -129,7 +131,7 @@ class ChangeDetectorTest {
   void syncPointsOfTwoRunsAreDifferent() {
     SyncStatus p = open("p", 1, "a,b", "a", 5, 30);
     assertThat(last(seen(p), seen(p, p.inRun(Optional.of("r7")))))
-        .containsExactly("opened p (run r7): opened, a arrived (1/2)");
+        .containsExactly("opened p (run r7): opened; a arrived (1/2)");
   }
 
   @Test

@@ -17,16 +17,21 @@ import io.agentsync.cli.render.SyncPointOrder;
 import io.agentsync.cli.render.TextStyle;
 import io.agentsync.cli.render.TextWidth;
 import io.agentsync.cli.render.TextWrapper;
+import io.agentsync.model.Cause;
+import io.agentsync.model.CauseKind;
 import io.agentsync.model.Finding;
 import io.agentsync.model.Participant;
 import io.agentsync.model.Problem;
 import io.agentsync.model.Severity;
+import io.agentsync.model.StoreSurvey;
 import io.agentsync.model.SyncDiagnosis;
 import io.agentsync.model.SyncOutcome;
 import io.agentsync.model.SyncStatus;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -188,7 +193,7 @@ class MonitorViewTest {
     assertThat(shown.get(0)).isEqualTo(id(first));
     assertThat(shown.get(6)).isEqualTo(id(last));
     assertThat(screen(busy(), ViewControls.initial().sorted(order), 80, 24, UNICODE).get(1))
-        .endsWith("by " + order.toString() + " · every 1s");
+        .endsWith("sorted by " + order.toString() + " · every 1s");
   }
 
   @Test
@@ -210,16 +215,16 @@ class MonitorViewTest {
     assertThat(lines)
         .noneMatch(line -> line.contains("build"))
         .anyMatch(line -> line.contains("phase1"));
-    assertThat(lines.get(23)).startsWith("Enter keep  Esc clear");
+    assertThat(lines.get(23)).startsWith("Enter apply  Esc clear");
     assertThat(screen(busy(), ViewControls.initial().filtered("nix", false), 80, 24, UNICODE))
-        .contains("no id contains nix");
+        .contains("no sync point matches nix");
   }
 
   @Test
   void aStoreThatCannotBeReadIsNeverShownAsEmpty() {
     List<String> never =
         screen(MonitorState.of("/srv/agents").take(failed("no permission")), 80, 24);
-    assertThat(never.get(1)).startsWith("not read yet");
+    assertThat(never.get(1)).startsWith("no data yet");
     assertThat(never.get(2)).isEqualTo("! cannot read the store: no permission");
     List<String> later = screen(busy().take(failed("no permission")), 80, 24);
     assertThat(later.get(1)).startsWith("1 overdue of 7 sync points");
@@ -265,6 +270,75 @@ class MonitorViewTest {
             .anyMatch(line -> line.startsWith("▸") && line.contains(name));
       }
     }
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "p00 | 87 more sync points below",
+        "p50 | 38 more sync points above, 49 below",
+        "p99 | 87 more sync points above"
+      })
+  void hiddenRowsAreCounted(String selected, String expected) {
+    SyncStatus[] many = new SyncStatus[100];
+    Arrays.setAll(many, i -> ready("p%02d".formatted(i), "a"));
+    MonitorState state = MonitorState.of("/srv/agents").take(seen(many));
+    List<String> lines =
+        screen(state, ViewControls.initial().selecting(Optional.of(id(selected))), 80, 23, UNICODE);
+
+    assertThat(lines).filteredOn(line -> line.contains("READY  p")).hasSize(13);
+    assertThat(lines).contains("  " + expected);
+  }
+
+  @Test
+  void nothingIsCalledHiddenIfEverythingFits() {
+    assertThat(screen(busy(), 80, 24)).noneMatch(line -> line.contains(" more "));
+  }
+
+  @Test
+  void aPageSaysThatItContinues() {
+    assertThat(screen(busy(), ViewControls.initial().onto(Page.HELP), 80, 10, UNICODE).get(8))
+        .isEqualTo("  9 more lines below");
+  }
+
+  @Test
+  void hiddenCausesAreCounted() {
+    assertThat(screen(reviewerDied(5), 80, 24)).contains("  and 2 more causes");
+  }
+
+  @Test
+  void aSyncPointThatADeadAgentBlocksHasItsOwnMark() {
+    assertThat(screen(reviewerDied(1), ViewControls.initial(), 80, 24, ASCII))
+        .anyMatch(line -> line.matches("> x BLOCKED +review .*"))
+        .anyMatch(line -> line.matches("  ~ SYNCING +build .*"));
+  }
+
+  private static MonitorState reviewerDied(int causes) {
+    Cause died =
+        new Cause(
+            CauseKind.DIED,
+            Severity.ERROR,
+            Optional.empty(),
+            Set.of("reviewer"),
+            REVIEW.arrived(),
+            Set.of("review"),
+            "review",
+            REVIEW.startedAt(),
+            false,
+            "reviewer died",
+            "its process is gone",
+            List.of(),
+            List.of());
+    StoreSurvey survey =
+        new StoreSurvey(
+            Optional.empty(),
+            List.of(BUSY[0], REVIEW),
+            List.of(),
+            List.of(),
+            Collections.nCopies(causes, died));
+    return MonitorState.of("/srv/agents")
+        .take(new PollResult.Snapshot(NOW, survey, List.of(), Optional.empty()));
   }
 
   /** Tries every size: no exception, no line too wide, no row too many. */

@@ -136,6 +136,19 @@ class RenderTest {
   }
 
   @Test
+  void proseMovesBelowItsRowIfThereIsNoRoomBesideIt() {
+    Table table = new Table("ID", "REASON").row(Table.cell("p"), Table.cell("one two three four"));
+    assertThat(table.wrapped(new TextStyle(false, true, OptionalInt.of(18))))
+        .containsExactly("ID", "p", "    one two three", "    four");
+  }
+
+  @Test
+  void aColoredLineKeepsItsIndentWhenItWraps() {
+    assertThat(TextWrapper.of("\u001b[2m  one two\u001b[0m", 7))
+        .containsExactly("\u001b[2m  one\u001b[0m", "  \u001b[2mtwo\u001b[0m");
+  }
+
+  @Test
   void emptyPlainFieldsAreDashes() {
     assertThat(PlainLine.of("a\tb", Optional.empty(), "", Set.of("z", "y")))
         .isEqualTo("a\\u0009b\t-\t-\ty,z");

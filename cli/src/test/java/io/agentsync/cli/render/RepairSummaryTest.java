@@ -31,16 +31,17 @@ class RepairSummaryTest {
   void sp16_aLaterEndIsNotAttributedToTheRepair() {
     assertThat(sentence(EXTEND, COMPLETED, true))
         .startsWith("Extended generation 3 of p in run r by 5m")
-        .endsWith("has ended since: completed by ops (why)");
+        .endsWith("has since ended as COMPLETED by ops (why)");
     assertThat(sentence(EXCUSE, ABORTED, true))
         .startsWith("Excused b from generation 3 of p in run r")
-        .endsWith("has ended since: aborted by ops (why)");
+        .endsWith("has since ended as ABORTED by ops (why)");
   }
 
   @Test
   void sp16_theFasterOperatorIsNamed() {
     assertThat(sentence(FORCE, ABORTED, false))
-        .isEqualTo("generation 3 of p in run r ended before that: aborted by ops (why)");
+        .isEqualTo(
+            "generation 3 of p in run r ended as ABORTED by ops (why) before the repair could take effect");
     assertThat(sentence(EXTEND, OPEN, false))
         .startsWith("another operator has just changed the deadline of generation 3 of p in run r");
   }
@@ -49,7 +50,8 @@ class RepairSummaryTest {
   void sp14_aGenerationOfAnEarlierBootEndsBeforeTheRepair() {
     RepairReport report = report(OPEN, ABORTED, false);
     assertThat(new RepairSummary("store", FORCE, true, report, NOW).sentence())
-        .isEqualTo("generation 3 of p in run r would end before that: aborted by ops (why)");
+        .isEqualTo(
+            "generation 3 of p in run r would end as ABORTED by ops (why) before the repair could take effect");
   }
 
   @Test
@@ -57,7 +59,7 @@ class RepairSummaryTest {
     SyncStatus ready = point(SyncState.READY, Optional.empty(), 0);
     RepairReport report = report(ready, ready, false);
     assertThat(new RepairSummary("store", FORCE, false, report, NOW).sentence())
-        .startsWith("generation 3 of p in run r has not begun");
+        .startsWith("generation 3 of p in run r has not started");
   }
 
   private static String sentence(SyncRepair how, SyncStatus after, boolean effective) {
