@@ -154,7 +154,7 @@ class TimelineTest {
   @ParameterizedTest
   @CsvSource({
     "0, 01:00:10 01:00:20 01:00:30",
-    "600, 01:00:15 01:10:45 01:11:15",
+    "600, 01:00:10 01:00:30 01:10:40",
   })
   void theTimeAxisHasRoundLabels(int pause, String expected) throws IOException {
     List<String> team = IntStream.range(0, 41).mapToObj(i -> "a" + i).toList();

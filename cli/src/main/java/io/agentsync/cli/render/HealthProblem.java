@@ -33,7 +33,7 @@ public record HealthProblem(Kind kind, Severity severity, String id, String reas
   /**
    * The facts that identify a problem. Unlike its reason, they do not change as time passes.
    *
-   * @param topic what kind of problem it is, if a sync point may have several at once
+   * @param topic what kind of problem it is, if a sync point may have several at the same time
    * @param ids all sync points that it concerns
    * @param agents the agents that cause it
    * @param failedAt the time of the failure; empty if agents are still waiting

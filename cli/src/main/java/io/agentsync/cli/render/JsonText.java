@@ -16,14 +16,14 @@ import tools.jackson.databind.ValueDeserializer;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.module.SimpleModule;
 
-/** Writes answers as JSON, one object per line. No other class uses the JSON library. */
+/** Writes reports as JSON, one object per line. No other class uses the JSON library. */
 public final class JsonText {
 
   /** The end of some messages, which is about the settings of the library. */
   private static final String FOR_PROGRAMMERS =
       "(?s) \\((?:for|start marker|not recognized as one) .*|[ :,(]+[^:(]*`[A-Z].*";
 
-  /** Created on first use, since the library takes long to start. */
+  /** Created on first use, because the library is slow to start. */
   private static final class Exact {
     static final JsonMapper MAPPER =
         JsonMapper.builder()
@@ -82,7 +82,7 @@ public final class JsonText {
     }
   }
 
-  /** Completes an answer, and returns its text without a line end. */
+  /** Completes a report and returns its text, without a newline. */
   public static String of(JsonFields answer) {
     return answer.text.append('}').toString();
   }
@@ -94,7 +94,7 @@ public final class JsonText {
     return text.toString();
   }
 
-  /** Appends a value. Most answers have only simple ones, and the library takes long to start. */
+  /** Appends a value. Simple values bypass the library, which is slow to start. */
   static void append(@Nullable Object value, StringBuilder to) {
     if (value instanceof JsonFields fields) {
       to.append(fields.text).append('}');

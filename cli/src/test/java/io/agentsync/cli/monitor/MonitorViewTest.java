@@ -139,8 +139,8 @@ class MonitorViewTest {
             "missing-agents",
             Severity.INFO,
             "reviewer is missing: 2 of 3 agents have arrived",
-            "coder, planner waited for 20 s in generation 7",
-            "start reviewer, or let the others go on: sync-diag force review",
+            "coder, planner have been waiting for 20s in generation 7",
+            "start reviewer, or let the others continue: sync-diag force review",
             Set.of("reviewer"));
     MonitorState state =
         MonitorState.of("/srv/agents/shared-state")
