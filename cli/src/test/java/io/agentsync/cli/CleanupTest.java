@@ -60,7 +60,7 @@ class CleanupTest {
     assertThat(ran.err()).isEmpty();
     assertThat(ran.out())
         .startsWith("Store: " + directory + "\n")
-        .containsPattern("removed +syncPoint +c +generation 1 ended with COMPLETED");
+        .containsPattern("removed +sync point +c +generation 1 ended with COMPLETED");
     assertThat(ran.lastLine()).startsWith("Removed 1 sync point");
     assertThat(left()).containsExactly("e", "r", "s");
   }

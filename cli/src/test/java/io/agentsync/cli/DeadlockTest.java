@@ -44,7 +44,7 @@ class DeadlockTest {
 
     assertThat(ran.code()).isEqualTo(1);
     assertThat(ran.out())
-        .contains("✗ deadlock: a and b are waiting for each other: 3 agents have waited for ")
+        .contains("✗ deadlock: a and b are waiting for each other: 3 agents waiting for ")
         .contains(
             "  a is waiting at p for b\n  b is waiting at q for a\n  c is waiting at r for a\n")
         .contains(" excuse 'p#1' b\n")
@@ -53,7 +53,7 @@ class DeadlockTest {
         .contains("✗ deadlock: a and b are waiting for each other");
     assertThat(tool.run("stats", "--check", "-q").err())
         .startsWith(
-            "sync-diag: sync point p: deadlock: a and b are waiting for each other: 3 agents have waited");
+            "sync-diag: sync point p: deadlock: a and b are waiting for each other: 3 agents waiting");
   }
 
   @Test
@@ -61,7 +61,7 @@ class DeadlockTest {
     waits("p", "a", "b");
     waits("q", "b", "a");
     waits("r", "c", "a");
-    String line = "✗ deadlock: a and b are waiting for each other: 3 agents have waited for ";
+    String line = "✗ deadlock: a and b are waiting for each other: 3 agents waiting for ";
 
     assertThat(tool.run().lines().get(2)).startsWith(line);
     Ran all = tool.run("diagnose", "--all");
@@ -76,7 +76,7 @@ class DeadlockTest {
     waits("r", "c", "x");
 
     assertThat(tool.run().lines().get(2))
-        .startsWith("◐ x has not been seen yet: 3 agents have waited for ");
+        .startsWith("◐ x has not been seen yet: 3 agents waiting for ");
     assertThat(tool.onTerminal().run().err()).contains("Next: sync-diag diagnose r");
     assertThat(tool.run("diagnose", "r").out())
         .contains(

@@ -70,7 +70,7 @@ class DiagnoseTest {
     assertThat(ran.code()).isEqualTo(1);
     assertThat(ran.lines().get(0)).isEqualTo("Store: " + directory);
     assertThat(ran.out())
-        .contains("p  generation 1  ✗ TIMED OUT\n")
+        .contains("p  generation 1  ✗ TIMED_OUT\n")
         .contains(
             "✗ b was never seen: p timed out, ",
             "there was no record of b in the registry or at any other sync point")
@@ -160,7 +160,10 @@ class DiagnoseTest {
     assertThat(ran.lines().get(0)).isEqualTo("Store: " + directory);
     assertThat(ran.lines().get(2)).isEqualTo("p  cannot be read");
     assertThat(ran.out())
-        .contains("p.jsonl: the record at byte 1 ", "p.jsonl: the record at byte 11 ", "Remedy:");
+        .contains(
+            "p.jsonl: the record at byte 1 ",
+            "p.jsonl: the record at byte 11 ",
+            "Find and stop the program");
     assertThat(ran.lastLine()).isEqualTo("UNHEALTHY: 2 errors");
     Ran plain = tool.run("diagnose", "p", "-o", "plain");
     assertThat(plain.code()).isEqualTo(4);
@@ -249,12 +252,12 @@ class DiagnoseTest {
     assertThat(mistyped.out())
         .containsPattern("AGENT  ARRIVAL +REGISTRY\na      arrived \\d+s ago +not registered\n")
         .containsPattern("b      missing +never registered\n")
-        .contains("! b may be a typo for B: 1 agent has waited for ");
+        .contains("! b may be a typo for B: 1 agent waiting for ");
 
     tool.run("register", "b", "--role", "builds", "-q");
     Ran alive = tool.run("diagnose", "p");
     assertThat(alive.code()).isZero();
-    assertThat(alive.out()).containsPattern("b      missing +alive, last seen \\d+s ago\n");
+    assertThat(alive.out()).containsPattern("b      missing +ALIVE, last seen \\d+s ago\n");
     JsonNode agent = tool.run("diagnose", "p", "--json").json().get("participants").get(1);
     assertThat(agent.propertyNames())
         .containsExactly("id", "arrived", "arrivedAt", "neverRegistered", "departedAt", "agent");
@@ -265,7 +268,7 @@ class DiagnoseTest {
     assertThat(left.code()).isEqualTo(1);
     assertThat(left.out())
         .containsPattern("b      missing +deregistered \\d+s ago\n")
-        .contains("! b left without arriving: 1 agent has waited for ");
+        .contains("! b left without arriving: 1 agent waiting for ");
   }
 
   @Test
@@ -287,7 +290,7 @@ class DiagnoseTest {
         .containsSubsequence(
             "✗ b was never seen: late timed out",
             "Start b",
-            "◐ b has not been seen yet: 1 agent has waited")
+            "◐ b has not been seen yet: 1 agent waiting")
         .doesNotContain("a is waiting at p");
     assertThat(ran.code()).isEqualTo(1);
   }

@@ -38,7 +38,7 @@ class DoctorTest {
       assertThat(ran.err()).isEmpty();
       assertThat(ran.lines().get(0)).isEqualTo("Store: " + directory);
       assertThat(ran.lines().get(2)).matches("CHECK +RESULT +FOUND");
-      assertThat(ran.lastLine()).startsWith("FIT");
+      assertThat(ran.lastLine()).startsWith("PASSED");
       Ran json = Tool.on(directory).run("--doctor", "--json");
       assertThat(json.json().get("fit").asBoolean()).isTrue();
       assertThat(json.json().get("checks")).hasSize(13);
@@ -56,9 +56,9 @@ class DoctorTest {
       assertThat(ran.code()).isEqualTo(1);
       assertThat(ran.out())
           .contains("any user can write to " + directory)
-          .contains("Remedy for permissions: chmod o-w " + directory)
+          .contains("Advice (permissions): chmod o-w " + directory)
           .contains("jsonl", ", and 1 more");
-      assertThat(ran.lastLine()).startsWith("UNFIT: 2 problems");
+      assertThat(ran.lastLine()).startsWith("FAILED: 2 problems");
     }
   }
 
@@ -71,11 +71,11 @@ class DoctorTest {
     Files.writeString(session, "");
     Files.writeString(directory.resolve("sessions").resolve("dead.lock"), "");
     Ran ran = Tool.on(directory).run("doctor");
-    assertThat(ran.out()).contains("1 dead", "Remedy for sessions: sync-diag cleanup");
+    assertThat(ran.out()).contains("1 dead", "Advice (sessions): sync-diag cleanup");
     assertThat(ran.code()).isZero();
     assertThat(Tool.on(directory).run("doctor", "--strict").code()).isEqualTo(1);
     assertThat(Tool.in(Map.of()).run("doctor", "--store", directory.toString()).out())
-        .contains("Remedy for sessions: sync-diag --store " + directory + " cleanup");
+        .contains("Advice (sessions): sync-diag --store " + directory + " cleanup");
   }
 
   @Test
@@ -157,7 +157,7 @@ class DoctorTest {
     Files.writeString(
         directory.resolve("syncpoints/p.jsonl"), ARRIVAL.formatted("a").replace("\n", "\r\n"));
 
-    assertThat(Tool.on(directory).run("doctor").lastLine()).isEqualTo("FIT");
+    assertThat(Tool.on(directory).run("doctor").lastLine()).isEqualTo("PASSED");
     assertThat(Tool.on(directory).run("list").out()).contains("SYNCING");
   }
 }

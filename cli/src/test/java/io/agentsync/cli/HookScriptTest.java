@@ -138,7 +138,7 @@ class HookScriptTest {
     byte[] event = NPM_TEST.getBytes(StandardCharsets.UTF_8);
     assertThat(call(shell + " \"$HOOK\" PermissionRequest", event)).endsWith(" exit 0");
 
-    String request = "c needs input from a person (permission to run npm test): 1 agent has waited";
+    String request = "c needs input from a person (permission to run npm test): 1 agent waiting";
     assertThat(firstFinding(tool.run("diagnose", "p"))).contains(request);
     assertThat(firstFinding(tool.run("diagnose", "--all"))).contains(request);
     assertThat(tool.run("registry").out()).contains("NEEDS", "permission to");

@@ -180,7 +180,7 @@ class LauncherTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"COLUMNS=, agent has waited", "COLUMNS=50, for"})
+  @CsvSource({"COLUMNS=, agent waiting for", "COLUMNS=40, waiting for"})
   void anExportedWidthComesBeforeThatOfTheTerminal(String variable, String secondLine)
       throws Exception {
     assumeTrue(Files.isExecutable(Path.of("/usr/bin/script")), "needs script");

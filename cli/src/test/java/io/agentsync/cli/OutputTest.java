@@ -107,7 +107,7 @@ class OutputTest {
       Map<String, String> plain = Map.of("AGENT_SYNC_STORE", directory.toString());
       Map<String, String> noColor =
           Map.of("AGENT_SYNC_STORE", directory.toString(), "NO_COLOR", "1");
-      assertThat(Tool.in(plain).onTerminal().run("list").out()).contains("\u001b[31m✗ TIMED OUT");
+      assertThat(Tool.in(plain).onTerminal().run("list").out()).contains("\u001b[31m✗ TIMED_OUT");
       assertThat(Tool.in(plain).run("list").out()).doesNotContain("\u001b");
       assertThat(Tool.in(noColor).onTerminal().run("list").out()).doesNotContain("\u001b");
       assertThat(Tool.in(noColor).run("list", "--color=always").out()).contains("\u001b[31m");

@@ -216,7 +216,7 @@ class RepairTest {
         .isEqualTo("Excused a from generation 1 of p; still missing: b");
     assertThat(tool.run("excuse", "p", "b").lastLine())
         .startsWith("Excused b from generation 1 of p; ")
-        .endsWith("force ends it");
+        .endsWith("use force to end the generation");
     assertThat(tool.run("force", "p").lastLine()).startsWith("Ended generation 1 of p as FORCED; ");
   }
 
@@ -230,13 +230,13 @@ class RepairTest {
 
     assertThat(clock.run("extend", "p", "5m", "--dry-run").lastLine())
         .isEqualTo(
-            "Would extend generation 1 of p by 5m; new deadline: %s, in 5m20s; before: %s, in 20s",
+            "Would extend generation 1 of p by 5m; new deadline: %s, in 5m20s; previous deadline: %s, in 20s",
             later, before);
     assertThat(deadline("p")).isEqualTo(old);
     Ran ran = clock.run("extend", "p", "5m", "--reason", "a long build");
     assertThat(ran.lastLine())
         .isEqualTo(
-            "Extended generation 1 of p by 5m; new deadline: %s, in 5m20s; before: %s, in 20s",
+            "Extended generation 1 of p by 5m; new deadline: %s, in 5m20s; previous deadline: %s, in 20s",
             later, before);
     assertThat(deadline("p")).isEqualTo(old.plusSeconds(300));
     JsonNode answer = tool.run("extend", "p", "1h", "--json").json();
@@ -254,7 +254,8 @@ class RepairTest {
     for (String call : List.of("force p", "abort p", "excuse p b")) {
       Ran ran = tool.run(Tool.plus(call.split(" "), "--dry-run"));
       assertThat(ran.code()).isEqualTo(1);
-      assertThat(ran.err()).contains("generation 1 of p is overdue by ", "Extend it first");
+      assertThat(ran.err())
+          .contains("generation 1 of p is overdue by ", "Extend its deadline first");
     }
     Ran extended = tool.run("extend", "p", "5m");
     assertThat(extended.code()).isZero();
@@ -269,7 +270,7 @@ class RepairTest {
     points.overdue("p");
     Ran ran = tool.run("abort", "p");
     assertThat(ran.code()).isEqualTo(1);
-    assertThat(ran.err()).contains("generation 1 of p was overdue", "timed out");
+    assertThat(ran.err()).contains("generation 1 of p was past its deadline", "timed out");
     assertThat(points.synchronizer().getSyncStatus("p").outcome()).contains(SyncOutcome.TIMED_OUT);
   }
 
@@ -341,7 +342,7 @@ class RepairTest {
     Ran ran = tool.run(call.split(" "));
     assertThat(ran.code()).isEqualTo(1);
     assertThat(ran.out()).isEmpty();
-    assertThat(ran.err()).contains("generation 1 of p had already ended: timed out");
+    assertThat(ran.err()).contains("generation 1 of p has already ended as TIMED_OUT");
     Ran json = tool.run(Tool.plus(call.split(" "), "--json"));
     assertThat(json.code()).isEqualTo(1);
     assertThat(json.json().get("done").asBoolean()).isFalse();

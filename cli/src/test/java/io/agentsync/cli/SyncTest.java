@@ -196,7 +196,7 @@ class SyncTest {
     Ran b = tool().run("sync", "p", "--agent", "b", "--with", "a", "--json");
     assertThat(b.json().get("payloads").toString())
         .isEqualTo("{\"a\":{\"files\":[1,\"\\u001B\"]}}");
-    assertThat(a.get().out()).contains("\nData of a: {\"files\":[1,").doesNotContain("\u001b");
+    assertThat(a.get().out()).contains("\nPayload from a: {\"files\":[1,").doesNotContain("\u001b");
   }
 
   @Test

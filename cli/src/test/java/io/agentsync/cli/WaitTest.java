@@ -59,7 +59,7 @@ class WaitTest {
   @Test
   void aGenerationThatHasNotBegunIsNotTakenForAnEarlierOne() {
     points.completed("p");
-    assertThat(tool.run("wait", "p#2", "--timeout", "50ms").err()).contains("p#2 has not begun");
+    assertThat(tool.run("wait", "p#2", "--timeout", "50ms").err()).contains("p#2 has not started");
   }
 
   @Test

@@ -141,7 +141,7 @@ class ZooKeeperToolTest {
     for (String host : hosts.split(",", -1)) {
       assertThat(ran.out()).contains(host + " is unreachable: Connection refused");
     }
-    assertThat(ran.lastLine()).isEqualTo("UNFIT: 3 problems");
+    assertThat(ran.lastLine()).isEqualTo("FAILED: 3 problems");
     assertThat(ran.err()).contains("no ZooKeeper server is responding");
   }
 

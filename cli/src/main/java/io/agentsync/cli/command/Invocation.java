@@ -327,8 +327,8 @@ final class Invocation {
   }
 
   private void printTrouble(List<String> lines) {
-    lines.stream().limit(1).forEach(this::printError);
-    lines.stream().skip(1).forEach(line -> console.printToStderr("  " + line));
+    lines.stream().limit(1).forEach(line -> printWrapped("sync-diag: " + line));
+    lines.stream().skip(1).forEach(line -> printWrapped("  " + line));
   }
 
   /** Returns whether a prompt would reach a person. */
@@ -391,8 +391,14 @@ final class Invocation {
   /** Prints a note for people, such as why the output is empty. */
   void printNote(String line) {
     if (forPeople() && !options.quiet) {
-      console.printToStderr(line);
+      printWrapped(line);
     }
+  }
+
+  /** Prints a message to stderr, wrapped if it goes to a terminal that is too narrow for it. */
+  private void printWrapped(String line) {
+    (console.errIsTerminal() ? style().message(line) : List.of(line))
+        .forEach(console::printToStderr);
   }
 
   /** Prints progress. */
