@@ -82,7 +82,7 @@ class ArrivalsThatStayTest {
     arrive("a", 0);
     assertThatThrownBy(() -> arrive("a", 1))
         .isInstanceOf(InvalidRequestException.class)
-        .hasMessageContaining("Generation 1 of \"p\"");
+        .hasMessageContaining("after generation 1 of \"p\"");
   }
 
   @Test

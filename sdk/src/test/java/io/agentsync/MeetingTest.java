@@ -136,7 +136,7 @@ class MeetingTest {
     assertThatThrownBy(() -> sync.joinOrCreateSyncPoint("p", "a", Set.of()))
         .hasMessageContaining("empty");
     assertThatThrownBy(() -> sync.joinOrCreateSyncPoint("p", "a", AB, Duration.ZERO))
-        .hasMessageContaining("at least 1 ms");
+        .hasMessageContaining("at least 1ms");
     assertThatThrownBy(() -> SyncOptions.builder().timeout(Duration.ofMillis(-1)))
         .isInstanceOf(InvalidRequestException.class);
   }

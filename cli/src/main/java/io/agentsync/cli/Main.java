@@ -127,6 +127,9 @@ public final class Main {
           parsed.commandSpec().commandLine(),
           "--json conflicts with the format given by -o; use only one of them");
     }
+    if (options.hasEmptyOutfile()) {
+      throw new ParameterException(subcommand, "--outfile must be followed by a file name");
+    }
     Format.check(options, parsed);
     if (options.verbose()) {
       // Must be set before the SDK creates the first logger.

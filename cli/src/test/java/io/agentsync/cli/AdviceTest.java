@@ -67,6 +67,15 @@ class AdviceTest {
   }
 
   @Test
+  void anAgentWithATypoInItsOwnNameIsToldToCorrectIt() {
+    run("arrive p --agent backend --with frontend");
+
+    assertThat(refusal("sync p --agent fronted --with backend"))
+        .contains("If fronted is a typo for frontend, correct it and retry.");
+    run("sync p --agent frontend --with backend");
+  }
+
+  @Test
   void anAgentOutsideTheTeamIsToldHowToJoinIt() throws Exception {
     run("arrive p --agent a --with b,c");
 
@@ -122,7 +131,7 @@ class AdviceTest {
           .containsSubsequence(
               "Let a continue without b at step (a has passed it 2 times, b once):",
               "excuse 'step#3' b",
-              "Or let b continue without a at end (a and b have passed it 0 times):",
+              "Or let b continue without a at end (a and b have not passed it):",
               "excuse 'end#1' a");
     }
   }

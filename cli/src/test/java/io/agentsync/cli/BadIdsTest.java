@@ -82,7 +82,7 @@ class BadIdsTest {
   @Test
   void aListWithSpacesGetsTheCommandWithCommas() {
     assertThat(Tool.on(directory).run("arrive", "p", "--agent", "a", "--with", "b c,d").err())
-        .endsWith("separate their IDs with commas: sync-diag arrive p --agent a --with b,c,d\n");
+        .endsWith("separate them with commas: sync-diag arrive p --agent a --with b,c,d\n");
   }
 
   @ParameterizedTest

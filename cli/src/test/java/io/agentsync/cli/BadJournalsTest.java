@@ -123,7 +123,7 @@ class BadJournalsTest {
     assertThat(tool.run("diagnose", "bad").code()).isEqualTo(3);
     Ran doctor = tool.run("doctor");
     assertThat(doctor.code()).isZero();
-    assertThat(doctor.out()).contains("bad.jsonl is empty", "power cut");
+    assertThat(doctor.out()).contains("bad.jsonl is empty", "power failure");
   }
 
   @Test

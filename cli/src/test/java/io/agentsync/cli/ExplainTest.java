@@ -36,7 +36,7 @@ class ExplainTest {
     assertThat(ran.lines().get(0)).isEqualTo("Store: " + directory);
     assertThat(ran.lines().get(2)).startsWith("GEN  TIME").endsWith("BY  MEANING");
     assertThat(ran.out()).contains("+0s", "1 of 2", "COMPLETED: a, b");
-    assertThat(ran.lastLine()).isEqualTo("p: the latest generation ended as COMPLETED");
+    assertThat(ran.lastLine()).isEqualTo("p: the latest generation ended with COMPLETED");
     assertThat(tool.run("--explain", "p")).isEqualTo(ran);
     assertThat(tool.run("--explain=p")).isEqualTo(ran);
   }

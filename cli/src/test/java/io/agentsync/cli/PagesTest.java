@@ -123,6 +123,7 @@ class PagesTest {
         .contains(version)
         .contains("jackson-databind-" + between(pom, "<jackson.version>", "<") + ".jar")
         .contains("agent-sync-sdk:" + between(pom, "<version>", "</version>"))
+        .contains("slf4j-simple:" + between(pom, "<slf4j.version>", "<"))
         .contains("jspecify-" + between(pom, "<jspecify.version>", "<") + ".jar")
         .contains("slf4j-api-" + between(pom, "<slf4j.version>", "<") + ".jar");
   }

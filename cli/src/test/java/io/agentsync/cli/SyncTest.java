@@ -124,13 +124,21 @@ class SyncTest {
   }
 
   @Test
+  void anArrivalAtAnUnknownSyncPointIsToldHowToCreateIt() {
+    for (String subcommand : List.of("sync", "arrive")) {
+      assertThat(tool().run(subcommand, "p", "--agent", "a").err())
+          .contains("To create it, name the other agents with --with.");
+    }
+  }
+
+  @Test
   void anotherSetOfAgentsIsAMismatch() {
     try (TestStore points = new TestStore(directory.resolve("store"))) {
       points.waiting("p");
       Ran ran = tool().run("sync", "p", "--agent", "b", "--with", "c", "--json");
       assertThat(ran.code()).isEqualTo(1);
       assertThat(ran.json().get("outcome").asString()).isEqualTo("MISMATCH");
-      assertThat(ran.err()).startsWith("sync-diag: p ended as MISMATCH");
+      assertThat(ran.err()).startsWith("sync-diag: the arrival at p was refused with MISMATCH");
     }
   }
 

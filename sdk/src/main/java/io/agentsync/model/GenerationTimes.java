@@ -48,8 +48,8 @@ public record GenerationTimes(
   }
 
   /**
-   * Returns the agent that arrived last, or empty unless the generation ended as {@code COMPLETED}
-   * with at least two arrivals.
+   * Returns the agent that arrived last, or empty unless the generation ended with {@code
+   * COMPLETED} with at least two arrivals.
    */
   public Optional<String> last() {
     return outcome.filter(SyncOutcome.COMPLETED::equals).isEmpty() || arrivals.size() < 2

@@ -80,7 +80,14 @@ public final class NearNames {
    * if there are no names.
    */
   public static String question(List<String> names) {
-    return names.isEmpty() ? "" : "; did you mean \"" + String.join("\" or \"", names) + "\"?";
+    return names.isEmpty() ? "" : "; did you mean " + alternatives(names) + "?";
+  }
+
+  /** Returns one or more names as in {@code "a", "b" or "c"}. */
+  static String alternatives(List<String> names) {
+    int last = names.size() - 1;
+    String others = last == 0 ? "" : String.join("\", \"", names.subList(0, last)) + "\" or \"";
+    return "\"" + others + names.get(last) + "\"";
   }
 
   private static String bare(String name) {

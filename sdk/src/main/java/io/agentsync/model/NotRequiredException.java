@@ -26,6 +26,6 @@ public final class NotRequiredException extends InvalidRequestException {
   }
 
   private static String suggestion(List<String> names) {
-    return names.isEmpty() ? "" : " Did you mean \"" + String.join("\" or \"", names) + "\"?";
+    return names.isEmpty() ? "" : " Did you mean " + NearNames.alternatives(names) + "?";
   }
 }

@@ -6,7 +6,7 @@ public enum SyncState {
   READY,
   /** Some agents have arrived and are waiting for the rest. */
   SYNCING,
-  /** The generation ended as {@link SyncOutcome#COMPLETED} or {@link SyncOutcome#FORCED}. */
+  /** The generation ended with {@link SyncOutcome#COMPLETED} or {@link SyncOutcome#FORCED}. */
   COMPLETED,
   /** The generation ended with any other outcome. */
   ERROR

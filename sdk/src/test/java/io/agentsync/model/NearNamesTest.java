@@ -33,5 +33,6 @@ class NearNamesTest {
     assertThat(NearNames.of("build", Set.of("deploy"))).isEmpty();
     assertThat(NearNames.question(List.of())).isEmpty();
     assertThat(NearNames.question(List.of("a", "b"))).isEqualTo("; did you mean \"a\" or \"b\"?");
+    assertThat(NearNames.question(List.of("a", "b", "c"))).endsWith(" \"a\", \"b\" or \"c\"?");
   }
 }

@@ -96,7 +96,7 @@ public final class HistoryChecker {
         || !generation.arrived().equals(result.arrived())
         || !generation.missing().equals(result.missing())) {
       violations.add(
-          "%s, but it ended as %s with %s arrived and %s missing"
+          "%s, but it ended with %s with %s arrived and %s missing"
               .formatted(
                   words(call), end.get().outcome(), generation.arrived(), generation.missing()));
     }

@@ -23,7 +23,7 @@ final class ArrivalOptions {
   @Option(
       names = "--agent",
       paramLabel = "AGENT",
-      description = "ID of the arriving agent (default: $$AGENT_SYNC_AGENT).")
+      description = "Name of the arriving agent (default: $$AGENT_SYNC_AGENT).")
   Optional<String> agent = Optional.empty();
 
   @Option(
@@ -66,7 +66,7 @@ final class ArrivalOptions {
       paramLabel = "STATUS",
       description =
           "Result of this agent's own work (default: OK). FAILED aborts the generation,"
-              + " unless there is a quorum. ABSTAIN lets the others continue but does not count"
+              + " unless a quorum is set. ABSTAIN lets the others continue but does not count"
               + " toward a quorum.")
   Optional<ArrivalStatus> status = Optional.empty();
 
@@ -137,7 +137,7 @@ final class ArrivalOptions {
       List<String> words =
           SuggestedCommand.withValue(spec, "--with", value -> value.replace(name, list));
       throw CommandException.usage(
-          "%s To name several agents, separate their IDs with commas: %s"
+          "%s To name several agents, separate them with commas: %s"
               .formatted(e.getMessage(), SuggestedCommand.of(words)));
     }
   }

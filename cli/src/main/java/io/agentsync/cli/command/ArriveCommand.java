@@ -60,7 +60,7 @@ final class ArriveCommand extends Subcommand<ExitCode> {
     after.ifPresent(options::after);
     try (AgentSynchronizer synchronizer = call.openOrCreate()) {
       SyncStatus status =
-          call.ask(
+          call.arrive(
               synchronizer,
               id,
               () -> synchronizer.arrive(id, agent, arrival.others, options.build()));

@@ -46,7 +46,7 @@ final class ExecCommand extends Subcommand<Integer> {
 
   @Spec CommandSpec spec = CommandSpec.create();
 
-  @Parameters(index = "0", paramLabel = "AGENT", description = "ID of the agent.")
+  @Parameters(index = "0", paramLabel = "AGENT", description = "Name of the agent.")
   String agent = "";
 
   @Parameters(

@@ -11,7 +11,7 @@ public enum ExitCode {
   UNKNOWN(3, "The sync point or agent was not found."),
   STORE(
       4,
-      "Some or all of the store could not be read, the output could not be written, or sync-diag ran out of memory."),
+      "Some or all of the store could not be read or written, the output could not be written, or sync-diag ran out of memory."),
   BUSY(5, "Another process holds a lock that sync-diag needs."),
   OPEN(6, "The generation was still open when the timeout expired."),
   INTERRUPTED(130, "Interrupted by Ctrl-C (SIGINT)."),

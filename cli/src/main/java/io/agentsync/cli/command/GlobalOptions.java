@@ -90,4 +90,9 @@ public final class GlobalOptions {
   public boolean contradictory() {
     return json && output.filter(format -> format != Format.JSON).isPresent();
   }
+
+  /** Returns whether {@code --outfile} was given an empty value, as from an unset variable. */
+  public boolean hasEmptyOutfile() {
+    return outfile.filter(file -> file.toString().isEmpty()).isPresent();
+  }
 }

@@ -233,6 +233,16 @@ final class Invocation {
     }
   }
 
+  /** Like {@link #ask}, for an arrival, which can create the sync point if it names the team. */
+  <T> T arrive(AgentSynchronizer synchronizer, String syncId, Supplier<T> arrival) {
+    try {
+      return arrival.get();
+    } catch (UnknownSyncPointException e) {
+      throw new CommandException(
+          ExitCode.UNKNOWN, new UnknownSyncPoint(this, synchronizer, syncId).lineForArrival());
+    }
+  }
+
   /** Expands an ID that a table has abbreviated. Returns any other text unchanged. */
   String fullId(AgentSynchronizer synchronizer, String typed) {
     if (!typed.contains(TextWidth.GAP)) {

@@ -23,7 +23,7 @@ abstract class RegistrationCommand extends Subcommand<ExitCode> {
 
   private final String subcommand;
 
-  @Parameters(index = "0", paramLabel = "AGENT", description = "ID of the agent.")
+  @Parameters(index = "0", paramLabel = "AGENT", description = "Name of the agent.")
   String agent = "";
 
   RegistrationCommand(Invocation call, String subcommand) {

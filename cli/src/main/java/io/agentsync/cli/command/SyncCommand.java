@@ -68,7 +68,7 @@ final class SyncCommand extends Subcommand<ExitCode> {
         ExitDelay unused = new ExitDelay()) {
       Supplier<SyncResult> meet = () -> meet(synchronizer, agent, options);
       SyncResult result =
-          call.ask(synchronizer, id, () -> call.tellingCauses(synchronizer, id, meet));
+          call.arrive(synchronizer, id, () -> call.tellingCauses(synchronizer, id, meet));
       ExitCode code =
           call.printOutcome(
               SyncReport.of(

@@ -33,6 +33,13 @@ record UnknownSyncPoint(Invocation call, AgentSynchronizer synchronizer, String 
     return "no sync point named \"%s\" %s%s".formatted(syncId, here(), hint);
   }
 
+  String lineForArrival() {
+    String line = line();
+    return line
+        + (line.endsWith("?") ? "" : ".")
+        + " To create it, name the other agents with --with.";
+  }
+
   private String here() {
     return synchronizer
         .run()

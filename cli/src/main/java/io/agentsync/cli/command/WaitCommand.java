@@ -36,7 +36,7 @@ final class WaitCommand extends Subcommand<ExitCode> {
       paramLabel = "ID",
       converter = GenerationId.Converter.class,
       description =
-          "Sync point, meaning its latest generation. Use ID#N for a specific generation,"
+          "Sync point whose latest generation to wait for. Use ID#N for a specific generation,"
               + " even one that has already ended.")
   GenerationId id = new GenerationId("", 0);
 

@@ -122,8 +122,12 @@ public record RegistryReport(
     if (any(AgentInfo::needs)) {
       columns.add(new Column<>("NEEDS", agent -> text(agent.needs())));
     }
-    columns.add(new Column<>("ROLE", agent -> text(Optional.of(agent.role()))));
-    columns.add(new Column<>("CAPABILITIES", agent -> Table.names(agent.syncCapabilities())));
+    if (agents.stream().anyMatch(agent -> !agent.role().isEmpty())) {
+      columns.add(new Column<>("ROLE", agent -> text(Optional.of(agent.role()))));
+    }
+    if (agents.stream().anyMatch(agent -> !agent.syncCapabilities().isEmpty())) {
+      columns.add(new Column<>("CAPABILITIES", agent -> Table.names(agent.syncCapabilities())));
+    }
     if (any(AgentInfo::lastAction)) {
       columns.add(new Column<>("LAST ACTION", agent -> text(agent.lastAction())));
     }

@@ -113,7 +113,7 @@ public record StoryReport(String store, Optional<String> run, SyncStory story) i
     return "%s: the latest generation %s%s%s"
         .formatted(
             story.syncId(),
-            story.outcome().map(outcome -> "ended as " + outcome).orElse("is still open"),
+            story.outcome().map(outcome -> "ended with " + outcome).orElse("is still open"),
             ignored == 0 ? "" : "; %s ignored".formatted(SentenceParts.count(ignored, "record")),
             story.damaged().isEmpty()
                 ? ""

@@ -242,6 +242,10 @@ public record SyncReport(
     if (outcome.isEmpty()) {
       return reason.orElse("");
     }
+    if (outcome.get() == SyncOutcome.MISMATCH && cause.filter(Cause::urgent).isPresent()) {
+      // The cause, which follows, states both teams.
+      return "the arrival at %s was refused with MISMATCH".formatted(syncId);
+    }
     return switch (outcome.get()) {
       case WITHDRAWN ->
           "interrupted; %s has withdrawn from %s. Other agents are not affected."
@@ -253,7 +257,7 @@ public record SyncReport(
                   participated() ? " after " + TimeText.length(waited) : "",
                   SentenceParts.list(missing));
       default ->
-          "%s ended as %s%s%s%s"
+          "%s ended with %s%s%s%s"
               .formatted(
                   syncId,
                   outcome.get(),
@@ -276,10 +280,10 @@ public record SyncReport(
     if (late) {
       return "  (ended before this arrival)";
     }
-    return participated() != open() ? "  after " + TimeText.length(waited) : "";
+    return participated() != open() ? "  after waiting " + TimeText.length(waited) : "";
   }
 
-  /** Returns whether the waiting time says how long the generation took. */
+  /** Returns whether the caller arrived in this generation, and so has a waiting time. */
   private boolean participated() {
     return agent.isPresent() && !late;
   }

@@ -6,6 +6,7 @@ import static io.agentsync.internal.diagnosis.Phrases.time;
 import io.agentsync.internal.syncpoint.CauseFacts;
 import io.agentsync.internal.syncpoint.CauseFacts.Fact;
 import io.agentsync.model.CauseKind;
+import io.agentsync.model.NearNames;
 import io.agentsync.model.Severity;
 import io.agentsync.model.SyncOutcome;
 import java.time.Duration;
@@ -185,7 +186,7 @@ record CauseText(
                       ? " with this store%s (or use a longer timeout if %s already running)"
                           .formatted(
                               run.map(name -> " in run " + name).orElse(""),
-                              agree("it is", "they are"))
+                              agree(agents + " is", "they are"))
                       : "");
           case MISSPELT_AGENT ->
               one()
@@ -255,6 +256,13 @@ record CauseText(
     return names(Fact.TEAM).contains(first()) || fact(Fact.TEAM).endsWith("...");
   }
 
+  /** Returns the member of the team whose name is close to the name of the refused agent. */
+  Optional<String> similarTeamMember() {
+    return NearNames.of(first(), names(Fact.TEAM)).stream()
+        .filter(member -> !names(Fact.NAMES).contains(member))
+        .findFirst();
+  }
+
   private List<String> names(Fact fact) {
     return List.of(fact(fact).split(", ", -1));
   }
@@ -285,7 +293,7 @@ record CauseText(
       return " ended with exit code " + fact(Fact.EXIT) + commaAndWhen() + uptime;
     }
     return " is no longer running"
-        + (has(Fact.SINCE) ? "; last seen" + say(" at %s", Fact.POINT) + when(Fact.SINCE) : "");
+        + (has(Fact.SINCE) ? "; last seen" + say(" at %s", Fact.POINT) + lastSeen() : "");
   }
 
   private String lastSign() {
@@ -295,10 +303,12 @@ record CauseText(
     }
     if (has(Fact.SINCE)) {
       String agent = first() + say(" (%s)", Fact.PROCESS);
-      return has(Fact.BEGAN)
-          ? "%s started%s and was last seen%s"
-              .formatted(agent, when(Fact.BEGAN), when(Fact.SINCE, "the end"))
-          : agent + " was last seen" + when(Fact.SINCE);
+      if (when(Fact.BEGAN).isEmpty()) {
+        return agent + " was last seen" + lastSeen();
+      }
+      String seen = when(Fact.SINCE, "the end");
+      return "%s started%s and was last seen%s"
+          .formatted(agent, when(Fact.BEGAN), seen.isEmpty() ? " at the end" : seen);
     }
     return cause.kind() == CauseKind.DEADLINE_PASSED
         ? "nothing else is known about " + agents()
@@ -385,6 +395,12 @@ record CauseText(
         .filter(then -> !over || then.isBefore(now))
         .map(then -> " " + Phrases.since(then, now) + (over ? " before " + end : " ago"))
         .orElse("");
+  }
+
+  /** An agent that is running may have been seen just as the wait ended. */
+  private String lastSeen() {
+    String seen = when(Fact.SINCE);
+    return seen.isEmpty() && over ? " when this wait ended" : seen;
   }
 
   private String commaAndWhen() {

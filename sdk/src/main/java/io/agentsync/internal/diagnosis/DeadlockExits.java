@@ -76,11 +76,13 @@ final class DeadlockExits {
     List<String> parts = new ArrayList<>();
     byCount.forEach(
         (count, agents) -> {
-          String verb = agents.size() == 1 ? " has passed it" : " have passed it";
-          parts.add(
-              some(agents)
-                  + (parts.isEmpty() ? verb : "")
-                  + (count == 1 ? " once" : " %d times".formatted(count)));
+          String subject = some(agents) + (agents.size() == 1 ? " has" : " have");
+          String times = count == 1 ? " once" : " %d times".formatted(count);
+          if (count == 0) {
+            parts.add(subject + (parts.isEmpty() ? " not passed it" : " not"));
+          } else {
+            parts.add((parts.isEmpty() ? subject + " passed it" : some(agents)) + times);
+          }
         });
     return (usage.since() > 1 ? "since generation %d, ".formatted(usage.since()) : "")
         + String.join(", ", parts.subList(0, Math.min(MOST_COUNTS, parts.size())))

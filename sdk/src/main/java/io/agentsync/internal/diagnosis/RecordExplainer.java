@@ -270,7 +270,7 @@ record RecordExplainer(SyncPoint point) {
           String by = time(record.by());
           String change =
               record.overdue()
-                  ? "replaced the expired deadline with one %s from this time".formatted(by)
+                  ? "extended the expired deadline to %s after this event".formatted(by)
                   : "extended the deadline by " + by;
           return open.extensions().size() > before
               ? effect(change + why(record.reason()))

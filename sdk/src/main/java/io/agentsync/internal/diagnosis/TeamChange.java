@@ -19,11 +19,22 @@ record TeamChange(String syncId, long generation, Optional<String> run, boolean 
   /** Returns the advice for agents that the open generation has refused. */
   Remedy afterRefusal(CauseText cause) {
     String setting = cause.disputedSetting();
+    if (cause.refusedAgentIsRequired()) {
+      return abort(
+          "%s If generation %d of %s has the right %s, restart only %s. Otherwise,"
+              .formatted(cause.sameSetting(), generation, syncId, setting, cause.agents()),
+          setting);
+    }
+    String typo =
+        cause
+            .similarTeamMember()
+            .map(
+                member ->
+                    " If %s is a typo for %s, correct it and retry."
+                        .formatted(cause.agents(), member))
+            .orElse("");
     return abort(
-        cause.refusedAgentIsRequired()
-            ? "%s If generation %d of %s has the right %s, restart only %s. Otherwise,"
-                .formatted(cause.sameSetting(), generation, syncId, setting, cause.agents())
-            : "%s To add %s to the team,".formatted(cause.sameSetting(), cause.agents()),
+        "%s%s To add %s to the team,".formatted(cause.sameSetting(), typo, cause.agents()),
         setting);
   }
 
@@ -34,7 +45,9 @@ record TeamChange(String syncId, long generation, Optional<String> run, boolean 
             .formatted(
                 cause.advice(),
                 cause.agents(),
-                cause.cause().agents().size() == 1 ? "is the typo" : "are the typos"),
+                cause.cause().agents().size() == 1
+                    ? "is right, restart the other agent under that name. If it is the typo"
+                    : "are the typos"),
         "name");
   }
 

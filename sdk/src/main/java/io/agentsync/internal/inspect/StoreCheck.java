@@ -96,7 +96,7 @@ public record StoreCheck(JournalStore store, String kind, TimeSource time) {
     if (problems.isEmpty() && !empty.isEmpty()) {
       return Check.warning(
           "journals",
-          "%s is empty: its first record was never written, or was lost in a power cut"
+          "%s is empty: its first record was never written, or was lost in a power failure"
               .formatted(empty.get(0)),
           "nothing to do; the next agent to arrive will write the record");
     }

@@ -27,7 +27,7 @@ class CauseTextTest {
         "SILENT           | a is hanging. If so, restart it | a and b are hanging. If so, restart them",
         "FAILS_REPEATEDLY | Restart it or remove it | Restart them or remove them",
         "LEFT             | that it arrives | that they arrive",
-        "NEVER_STARTED    | if it is already running | if they are already running",
+        "NEVER_STARTED    | if a is already running | if they are already running",
       })
   void theAdviceAgreesWithTheNumberOfAgents(CauseKind kind, String singular, String plural) {
     assertThat(ended(cause(kind, "a")).advice()).contains(singular);
@@ -108,6 +108,21 @@ class CauseTextTest {
   @CsvSource({"1, 1 record", "2, 2 records"})
   void aNounAgreesWithItsCount(int count, String text) {
     assertThat(Phrases.count(count, "record")).isEqualTo(text);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "-5, -2, a started 5s before this wait ended and was last seen 2s before the end",
+    "-5, 0, a started 5s before this wait ended and was last seen at the end",
+    "0, 1, a was last seen when this wait ended"
+  })
+  void theEvidenceSaysWhenALateAgentWasLastSeen(int started, int seen, String evidence) {
+    CauseFacts late =
+        cause(CauseKind.DEADLINE_PASSED, "a")
+            .with(Fact.BEGAN, Instant.ofEpochSecond(started))
+            .with(Fact.SINCE, Instant.ofEpochSecond(seen));
+
+    assertThat(ended(late).evidence()).isEqualTo(evidence);
   }
 
   private static CauseFacts earlierWait(SyncOutcome outcome) {
