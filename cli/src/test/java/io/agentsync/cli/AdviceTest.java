@@ -53,7 +53,7 @@ class AdviceTest {
           catchThrowable(
               sync.joinOrCreateSyncPoint("p", "b", Set.of("a", "b", "c")).join()::orThrow);
 
-      assertThat(refusal).hasMessageContaining("\"sync-diag diagnose p --run r\"");
+      assertThat(refusal).hasMessageEndingWith(": sync-diag diagnose p --run r");
     }
   }
 

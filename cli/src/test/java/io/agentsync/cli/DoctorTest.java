@@ -37,7 +37,7 @@ class DoctorTest {
       assertThat(ran.code()).isZero();
       assertThat(ran.err()).isEmpty();
       assertThat(ran.lines().get(0)).isEqualTo("Store: " + directory);
-      assertThat(ran.lines().get(2)).matches("CHECK +RESULT +FOUND");
+      assertThat(ran.lines().get(2)).matches("CHECK +RESULT +DETAILS");
       assertThat(ran.lastLine()).startsWith("PASSED");
       Ran json = Tool.on(directory).run("--doctor", "--json");
       assertThat(json.json().get("fit").asBoolean()).isTrue();

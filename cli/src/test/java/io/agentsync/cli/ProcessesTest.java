@@ -130,7 +130,7 @@ class ProcessesTest {
       assertThat(ran.err()).isEmpty();
       assertThat(ran.json().get("outcome").asString()).isEqualTo("FORCED");
       assertThat(ran.json().get("missing").toString()).isEqualTo("[\"c\"]");
-      assertThat(ran.json().get("reason").asString()).contains("2 of 3 agents", "at least 2");
+      assertThat(ran.json().get("reason").asString()).contains("2 of 3 agents", "minimum was 2");
       assertThat(ran.json().get("actor").asString()).isEqualTo("agent-sync");
     }
     JsonNode listed = Tool.on(store()).run("list", "--json").json().get("syncPoints").get(0);

@@ -167,7 +167,7 @@ class StatsTest {
   @Test
   void openWaitsAreShownWithTheirTime() {
     points.completed("done");
-    assertThat(tool.run("stats").out()).doesNotContain("open wait");
+    assertThat(tool.run("stats").out()).doesNotContain("current wait");
     points.waiting("p");
     Instant began =
         Instant.parse(tool.run("stats", "--json").json().at("/wait/openSince").asString());

@@ -58,7 +58,7 @@ class WaitToolTest {
   void theModelLearnsWhichAgentIsMissing() {
     try (AgentSynchronizer synchronizer = AgentSynchronizer.open("memory://alone")) {
       assertThat(answer(synchronizer, "writer", "critic", Duration.ofMillis(10)))
-          .contains("TIMED_OUT without critic");
+          .contains("TIMED_OUT before critic arrived");
     }
   }
 
