@@ -5,6 +5,7 @@ import io.agentsync.internal.syncpoint.Generation;
 import io.agentsync.internal.syncpoint.SyncRecord.Excuse;
 import io.agentsync.internal.syncpoint.SyncRecord.Extend;
 import io.agentsync.internal.syncpoint.SyncRecord.Mismatch;
+import io.agentsync.model.AgentActivity;
 import io.agentsync.model.AgentInfo;
 import io.agentsync.model.Liveness;
 import io.agentsync.model.Participant;
@@ -77,6 +78,11 @@ public record Facts(
     }
 
     boolean isStopped(AgentInfo agent);
+
+    /** Returns the progress of a registered agent, and the evidence of what it is doing. */
+    default Optional<AgentActivity> activity(String id) {
+      return Optional.empty();
+    }
 
     /** Returns the agents that arrived in a generation from processes that have died since. */
     default Set<String> died(Generation generation) {
