@@ -1,7 +1,8 @@
 /**
  * Barriers across processes: agents wait for each other at named sync points.
  *
- * <p>The package {@link io.agentsync} explains the concepts, and {@link io.agentsync.AgentSynchronizer} is the entry point.
+ * <p>The package {@link io.agentsync} explains the concepts, and {@link
+ * io.agentsync.AgentSynchronizer} is the entry point.
  */
 @SuppressWarnings("module") // sync-diag is a single jar with no module descriptor.
 module io.agentsync {
