@@ -100,6 +100,6 @@ class AgentProcessesTest {
   @Test
   void anAgentThatMeetsNoOtherInTimeFails_andNamesIt() throws Exception {
     Program alone = programs.start(QuickStartAgent.class, store(), "a", "p", "a,b", "1");
-    assertThat(alone.ended(1)).contains("TIMED_OUT without b");
+    assertThat(alone.ended(1)).contains("TIMED_OUT before b arrived");
   }
 }
