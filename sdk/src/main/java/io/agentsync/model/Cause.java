@@ -1,7 +1,8 @@
 package io.agentsync.model;
 
+import io.agentsync.model.text.CauseTraits;
+import io.agentsync.model.text.CauseTraits.Trait;
 import java.time.Instant;
-import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -46,16 +47,6 @@ public record Cause(
     List<String> waits,
     List<Remedy> remedies) {
 
-  /** The kinds for which a person has to choose the remedy, so {@link #fix} offers none. */
-  private static final Set<CauseKind> CAREFUL =
-      EnumSet.of(
-          CauseKind.NEEDS_PERSON,
-          CauseKind.SILENT,
-          CauseKind.DIFFERENT_SETS,
-          CauseKind.DAMAGED,
-          CauseKind.OTHER_RUN,
-          CauseKind.STOPPED);
-
   public Cause {
     agents = Names.sorted(agents);
     blocked = Names.sorted(blocked);
@@ -96,7 +87,7 @@ public record Cause(
 
   /** Returns whether the responsible agents are waiting for each other. */
   public boolean circular() {
-    return kind == CauseKind.DEADLOCK || kind == CauseKind.MISSPELT_SYNC_POINT;
+    return CauseTraits.of(kind).is(Trait.CIRCULAR);
   }
 
   /** Returns the number of blocked agents, including any that are waiting for each other. */
@@ -111,7 +102,7 @@ public record Cause(
    * helps if someone also reconfigures the agents.
    */
   public Optional<Remedy> fix() {
-    return over || !urgent() || CAREFUL.contains(kind)
+    return over || !urgent() || CauseTraits.of(kind).fix() == CauseTraits.Fix.MANUAL
         ? Optional.empty()
         : remedies.stream()
             .filter(remedy -> !remedy.command().isEmpty() && !preparesNewTeam(remedy))

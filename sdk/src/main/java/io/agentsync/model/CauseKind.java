@@ -8,6 +8,7 @@ package io.agentsync.model;
  */
 public enum CauseKind {
   // AbsentAgents detects the kinds that concern one agent, and RootCauses detects the rest.
+  // CauseTraits has a row for each kind.
 
   /** An agent is waiting for a person to grant a permission or answer a question. */
   NEEDS_PERSON,

@@ -9,6 +9,8 @@ import io.agentsync.model.Liveness;
 import io.agentsync.model.Severity;
 import io.agentsync.model.StoreDiagnosis;
 import io.agentsync.model.SyncDiagnosis;
+import io.agentsync.model.text.CauseTraits;
+import io.agentsync.model.text.CauseTraits.Trait;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -26,9 +28,6 @@ import java.util.stream.Collectors;
  * @param origin the facts behind the reason
  */
 public record HealthProblem(Kind kind, Severity severity, String id, String reason, Origin origin) {
-
-  private static final Set<CauseKind> ABOUT_THE_AGENT =
-      Set.of(CauseKind.DIED, CauseKind.FAILED, CauseKind.SILENT);
 
   /**
    * The facts that identify a problem. Unlike its reason, they do not change as time passes.
@@ -123,7 +122,7 @@ public record HealthProblem(Kind kind, Severity severity, String id, String reas
                 limits.describe(cause),
                 origin(cause)));
         // An agent may have ended since a wait for it failed.
-        if (!cause.over() || ABOUT_THE_AGENT.contains(cause.kind())) {
+        if (!cause.over() || CauseTraits.of(cause.kind()).is(Trait.ABOUT_THE_AGENT)) {
           named.addAll(cause.agents());
         }
       }

@@ -5,6 +5,7 @@ import io.agentsync.model.CauseKind;
 import io.agentsync.model.Severity;
 import io.agentsync.model.SyncState;
 import io.agentsync.model.SyncStatus;
+import io.agentsync.model.text.CauseTraits;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -44,7 +45,7 @@ public final class WaitingFor {
         cause.syncIds().forEach(id -> blocked.add(place(cause.run(), id)));
         cause.agents().forEach(id -> culprits.add(place(cause.run(), id)));
       }
-      String label = cause.over() ? "" : label(cause);
+      String label = cause.over() ? "" : CauseTraits.of(cause.kind()).label(cause.urgent());
       if (!label.isEmpty()) {
         cause.agents().forEach(id -> reasons.putIfAbsent(place(cause.run(), id), label));
       }
@@ -139,23 +140,5 @@ public final class WaitingFor {
    */
   private static List<Object> place(Optional<String> run, String id) {
     return List.of(run, id);
-  }
-
-  private static String label(Cause cause) {
-    return switch (cause.kind()) {
-      case NEEDS_PERSON -> "needs input";
-      case DIED -> "died";
-      case FAILED -> "failed";
-      case LEFT -> "left";
-      case NEVER_STARTED -> cause.urgent() ? "never started" : "not seen yet";
-      case MISSPELT_AGENT, WAITS_FOR_ITSELF -> "typo?";
-      case DIFFERENT_SETS -> "team mismatch";
-      case FAILS_REPEATEDLY -> "missing again";
-      case SILENT -> "no heartbeat";
-      case STOPPED -> "suspended";
-      case GONE_ON -> "moved on";
-      case OTHER_RUN -> "in another run";
-      default -> "";
-    };
   }
 }

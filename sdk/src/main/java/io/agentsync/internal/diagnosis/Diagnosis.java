@@ -15,6 +15,8 @@ import io.agentsync.model.Severity;
 import io.agentsync.model.SyncDiagnosis;
 import io.agentsync.model.SyncState;
 import io.agentsync.model.SyncStatus;
+import io.agentsync.model.text.CauseTraits;
+import io.agentsync.model.text.CauseTraits.Trait;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -103,28 +105,21 @@ public final class Diagnosis {
     }
     boolean missingHere = facts.status().missing().stream().anyMatch(cause.agents()::contains);
     boolean arrivedHere = facts.status().arrived().stream().anyMatch(cause.agents()::contains);
-    return switch (cause.kind()) {
-      case NEEDS_PERSON -> "waits-for-you";
-      case DIED_WAITING -> "died-waiting";
-      case DEADLOCK, MISSPELT_SYNC_POINT -> arrivedHere ? "deadlock" : "can-never-complete";
-      case DIED, FAILED, LEFT -> missingHere ? codeOfMissing(cause, facts) : "can-never-complete";
-      default -> missingHere ? codeOfMissing(cause, facts) : "root-blocker";
-    };
-  }
-
-  private static String codeOfMissing(Cause cause, Facts facts) {
-    String general =
-        facts.overdue() ? "overdue" : facts.nearDeadline() ? "deadline-near" : "missing-agents";
-    return switch (cause.kind()) {
-      case DIED -> "dead-agents";
-      case LEFT -> "departed-agents";
-      case SILENT, STOPPED -> "silent-agents";
-      case DIFFERENT_SETS -> "mismatched-sets";
-      case DUPLICATE_AGENT -> "duplicate-agents";
-      case NEVER_STARTED, MISSPELT_AGENT, WAITS_FOR_ITSELF ->
-          facts.registryIsComplete() ? "never-registered" : general;
-      default -> general;
-    };
+    CauseTraits traits = CauseTraits.of(cause.kind());
+    if (traits.is(Trait.CIRCULAR)) {
+      return arrivedHere ? traits.code().orElseThrow() : "can-never-complete";
+    }
+    if (!missingHere && !traits.is(Trait.SAME_CODE_DOWNSTREAM)) {
+      boolean ended = traits.is(Trait.NOT_RUNNING) && !traits.is(Trait.NEVER_SEEN);
+      return ended ? "can-never-complete" : "root-blocker";
+    }
+    return traits
+        .code()
+        .filter(code -> !code.equals("never-registered") || facts.registryIsComplete())
+        .orElse(
+            facts.overdue()
+                ? "overdue"
+                : facts.nearDeadline() ? "deadline-near" : "missing-agents");
   }
 
   /** Describes the progress of an open generation, with the remedy for its first cause. */

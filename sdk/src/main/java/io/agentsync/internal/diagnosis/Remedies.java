@@ -8,6 +8,8 @@ import io.agentsync.internal.syncpoint.CauseFacts.Fact;
 import io.agentsync.model.CauseKind;
 import io.agentsync.model.Remedy;
 import io.agentsync.model.SyncStatus;
+import io.agentsync.model.text.CauseTraits;
+import io.agentsync.model.text.CauseTraits.Trait;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -16,6 +18,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
@@ -32,10 +35,6 @@ final class Remedies {
 
   /** Gives a person enough time to investigate before the new deadline. */
   private static final Duration LEAST_EXTENSION = Duration.ofMinutes(30);
-
-  /** The causes in which the team of the open generation may be the mistake. */
-  private static final Set<CauseKind> WRONG_TEAM =
-      Set.of(CauseKind.DIFFERENT_SETS, CauseKind.MISSPELT_AGENT, CauseKind.WAITS_FOR_ITSELF);
 
   private final Function<String, Facts> points;
 
@@ -95,42 +94,48 @@ final class Remedies {
   }
 
   private List<Remedy> commands(CauseText cause, WaitRoot where) {
-    CauseKind kind = cause.cause().kind();
-    if (kind == CauseKind.DAMAGED) {
-      return List.of(
-          new Remedy(
-              "Find out which other program is writing to the store:",
-              List.of("sync-diag", "doctor")));
-    }
-    if (kind == CauseKind.BUSY || kind == CauseKind.DIED_WAITING) {
-      return List.of();
-    }
-    if (where.syncIds().stream().anyMatch(this::overdue)) {
-      // Any other repair would find it timed out. More time would also keep a wrong team in place.
-      return WRONG_TEAM.contains(kind) ? List.of() : moreTime(where);
-    }
-    return switch (kind) {
-      case DEADLOCK -> DeadlockExits.of(where.agents(), facts(where), MOST_COMMANDS);
-      case MISSPELT_SYNC_POINT -> {
-        SyncStatus smallest = smallerSpelling(cause.cause(), where);
-        yield List.of(
-            command(
-                "To release %s from %s, abort that generation:"
-                    .formatted(some(smallest.arrived()), smallest.syncId()),
-                "abort",
-                smallest));
-      }
-      case DEADLINE_NEAR, TIMEOUT_TOO_SHORT -> {
-        List<Facts> pressed = facts(where).stream().filter(Facts::nearDeadline).toList();
-        List<Remedy> remedies = new ArrayList<>();
-        for (Facts point : pressed.isEmpty() ? List.of(points.apply(where.syncId())) : pressed) {
-          remedies.add(
-              extend(remedies.isEmpty() ? "Extend the deadline:" : andAt(point.status()), point));
-        }
-        yield Stream.concat(firstOf(remedies).stream(), without(where).stream()).toList();
-      }
-      default -> without(where);
+    CauseTraits traits = CauseTraits.of(cause.cause().kind());
+    return switch (traits.commands()) {
+      case NONE -> List.of();
+      case DOCTOR ->
+          List.of(
+              new Remedy(
+                  "Find out which other program is writing to the store:",
+                  List.of("sync-diag", "doctor")));
+      case CONTINUE_WITHOUT -> unlessOverdue(cause, where, () -> without(where));
+      case MORE_TIME -> unlessOverdue(cause, where, () -> extendOrContinue(where));
+      case BREAK_DEADLOCK ->
+          unlessOverdue(
+              cause, where, () -> DeadlockExits.of(where.agents(), facts(where), MOST_COMMANDS));
+      case ABORT_ONE_SPELLING -> unlessOverdue(cause, where, () -> abortOneSpelling(cause, where));
     };
+  }
+
+  /** After the deadline, any repair but an extension would find the generation timed out. */
+  private List<Remedy> unlessOverdue(
+      CauseText cause, WaitRoot where, Supplier<List<Remedy>> repairs) {
+    if (where.syncIds().stream().noneMatch(this::overdue)) {
+      return repairs.get();
+    }
+    // More time would keep a wrong team in place.
+    return CauseTraits.of(cause.cause().kind()).is(Trait.WRONG_TEAM) ? List.of() : moreTime(where);
+  }
+
+  private List<Remedy> abortOneSpelling(CauseText cause, WaitRoot where) {
+    SyncStatus smallest = smallerSpelling(cause.cause(), where);
+    String words = "To release %s from %s, abort that generation:";
+    return List.of(
+        command(words.formatted(some(smallest.arrived()), smallest.syncId()), "abort", smallest));
+  }
+
+  private List<Remedy> extendOrContinue(WaitRoot where) {
+    List<Facts> pressed = facts(where).stream().filter(Facts::nearDeadline).toList();
+    List<Remedy> remedies = new ArrayList<>();
+    for (Facts point : pressed.isEmpty() ? List.of(points.apply(where.syncId())) : pressed) {
+      remedies.add(
+          extend(remedies.isEmpty() ? "Extend the deadline:" : andAt(point.status()), point));
+    }
+    return Stream.concat(firstOf(remedies).stream(), without(where).stream()).toList();
   }
 
   private List<Facts> facts(WaitRoot where) {

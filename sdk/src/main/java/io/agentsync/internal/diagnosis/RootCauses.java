@@ -3,7 +3,6 @@ package io.agentsync.internal.diagnosis;
 import io.agentsync.internal.deadlock.WaitAnalysis;
 import io.agentsync.internal.deadlock.WaitAnalysis.WaitRoot;
 import io.agentsync.internal.deadlock.WaitingAgents;
-import io.agentsync.internal.diagnosis.AbsentAgents.Absence;
 import io.agentsync.internal.syncpoint.CauseFacts;
 import io.agentsync.internal.syncpoint.CauseFacts.Fact;
 import io.agentsync.internal.syncpoint.CauseFacts.Wait;
@@ -13,6 +12,8 @@ import io.agentsync.model.CauseKind;
 import io.agentsync.model.Liveness;
 import io.agentsync.model.Severity;
 import io.agentsync.model.SyncStatus;
+import io.agentsync.model.text.CauseTraits;
+import io.agentsync.model.text.CauseTraits.Trait;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -113,9 +114,7 @@ public final class RootCauses {
   }
 
   private static boolean isVague(Root root) {
-    return root.severity() == Severity.INFO
-        && !Set.of(CauseKind.NEVER_STARTED, CauseKind.LEFT, CauseKind.GONE_ON)
-            .contains(root.cause().kind());
+    return root.severity() == Severity.INFO && CauseTraits.of(root.cause().kind()).is(Trait.VAGUE);
   }
 
   /** Sorts causes, the worst first. */
@@ -255,7 +254,7 @@ public final class RootCauses {
       Set<String> team = status(one).required();
       Optional<String> two = spellings.other(one, other -> status(other).required().equals(team));
       if (two.isPresent()) {
-        CauseFacts cause = AbsentAgents.misspelt(blocker.agents(), status(one), two.get());
+        CauseFacts cause = UnknownAgentRules.misspelt(blocker.agents(), status(one), two.get());
         return new Root(blocker, cause.about(blocker.agents(), waits(blocker)), Severity.ERROR);
       }
     }
@@ -396,40 +395,11 @@ public final class RootCauses {
 
   /** Returns whether a cause can be why an agent is lost. */
   public static boolean explainsLoss(CauseKind kind) {
-    return switch (kind) {
-      case DEADLINE_PASSED,
-          NEVER_STARTED,
-          NEEDS_PERSON,
-          SILENT,
-          STOPPED,
-          TIMEOUT_TOO_SHORT,
-          FAILS_REPEATEDLY ->
-          false;
-      case DEADLOCK,
-          DIED,
-          FAILED,
-          DIED_WAITING,
-          LEFT,
-          MISSPELT_AGENT,
-          MISSPELT_SYNC_POINT,
-          DIFFERENT_SETS,
-          DEADLINE_NEAR,
-          BUSY,
-          ABORTED,
-          DAMAGED,
-          OTHER_RUN,
-          RUN_USED_AGAIN,
-          GONE_ON,
-          DUPLICATE_AGENT,
-          WAITS_FOR_ITSELF ->
-          true;
-    };
+    return CauseTraits.of(kind).is(Trait.EXPLAINS_LOSS);
   }
 
   /** Returns whether a cause can be why agents are waiting in a cycle. */
   public static boolean explainsCircle(CauseKind kind) {
-    return kind == CauseKind.DEADLOCK
-        || kind == CauseKind.MISSPELT_SYNC_POINT
-        || kind == CauseKind.GONE_ON;
+    return CauseTraits.of(kind).is(Trait.EXPLAINS_CYCLE);
   }
 }

@@ -2,6 +2,7 @@ package io.agentsync.internal.diagnosis;
 
 import io.agentsync.internal.syncpoint.End;
 import io.agentsync.internal.syncpoint.Generation;
+import io.agentsync.internal.syncpoint.SyncStatuses;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -119,6 +120,12 @@ public final class Sightings {
     /** Returns the end of its generation, if that came before a time. */
     Optional<End> endBy(Instant horizon) {
       return generation.flatMap(Generation::end).filter(end -> end.due().isBefore(horizon));
+    }
+
+    /** Returns when its generation ended, or will end at the latest. */
+    Instant waitedUntil() {
+      Generation there = generation.orElseThrow();
+      return there.end().map(End::due).or(() -> SyncStatuses.deadline(there)).orElse(Instant.MAX);
     }
 
     boolean isWithdrawalOf(String agent) {

@@ -52,7 +52,7 @@ public final class AgentReader {
     return registration(agent).flatMap(held -> info(agent, held, new SignsOfLifeReader(store)));
   }
 
-  Optional<Registration> registration(String agent) {
+  public Optional<Registration> registration(String agent) {
     Optional<JournalReader.Reading<AgentState>> reading = reader.read(AgentJournals.of(agent));
     if (reading.isPresent() && reading.get().state().newest().isEmpty()) {
       for (Problem problem : reading.get().problems()) {
@@ -90,7 +90,7 @@ public final class AgentReader {
    * process ends, perhaps after its journal was read. So it is dead or suspect only if its journal
    * is still the same afterwards.
    */
-  Optional<AgentInfo> info(String agent, Registration standing, SignsOfLifeReader statuses) {
+  public Optional<AgentInfo> info(String agent, Registration standing, SignsOfLifeReader statuses) {
     Optional<AgentInfo> found = judge(agent, standing, statuses);
     Liveness liveness = found.map(AgentInfo::liveness).orElse(Liveness.UNKNOWN);
     if (liveness != Liveness.DEAD && liveness != Liveness.SUSPECT) {

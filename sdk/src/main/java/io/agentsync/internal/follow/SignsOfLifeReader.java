@@ -75,7 +75,7 @@ public final class SignsOfLifeReader {
   }
 
   /** Returns the processes of the sessions that are alive. */
-  List<String> living(Collection<String> sessions) {
+  public List<String> living(Collection<String> sessions) {
     return sessions.stream()
         .filter(session -> store.probe(session) == Life.ALIVE)
         .map(session -> process(session).orElse("session " + session))
@@ -83,13 +83,13 @@ public final class SignsOfLifeReader {
   }
 
   /** Returns whether the sessions that were asked about are still as they were. */
-  boolean areUnchanged() {
+  public boolean areUnchanged() {
     return lives.entrySet().stream()
         .allMatch(it -> it.getValue() == words(store.probe(it.getKey())));
   }
 
   /** Returns whether a session is proven dead. */
-  boolean dead(String session) {
+  public boolean dead(String session) {
     return lives.computeIfAbsent(session, id -> words(store.probe(id))) == SessionLife.DEAD;
   }
 

@@ -38,7 +38,7 @@ public final class SyncPointReader extends JournalReader<SyncRecord, SyncPoint> 
   }
 
   /** Lists as {@link #list(Space)} does, but reads no tombstones if there are more than a limit. */
-  List<JournalName> list(Space space, int mostTombstones) {
+  public List<JournalName> list(Space space, int mostTombstones) {
     return withRotated(space, store.list(space), mostTombstones);
   }
 

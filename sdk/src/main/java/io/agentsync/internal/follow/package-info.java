@@ -9,9 +9,6 @@
  *       these two classes write to journals.
  *   <li>{@code JournalReader} reads the current and archived journals of a name. {@code
  *       SyncPointReader} and {@code AgentReader} specialize it for sync points and agents.
- *   <li>{@code Diagnoser} collects the facts for the {@code diagnosis} package from {@code Subject}
- *       (one sync point), {@code Surroundings} (other sync points) and {@code AgentFacts} (the
- *       registry). {@code WaitEvidence} confirms an alarm before it is reported.
  * </ul>
  */
 @NullMarked

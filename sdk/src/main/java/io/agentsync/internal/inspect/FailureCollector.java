@@ -2,11 +2,11 @@ package io.agentsync.internal.inspect;
 
 import io.agentsync.internal.diagnosis.FailedWaits.Failure;
 import io.agentsync.internal.diagnosis.TrackRecord;
-import io.agentsync.internal.follow.AgentFacts;
-import io.agentsync.internal.follow.Diagnoser;
+import io.agentsync.internal.evidence.AgentFacts;
+import io.agentsync.internal.evidence.Diagnoser;
+import io.agentsync.internal.evidence.Subject;
+import io.agentsync.internal.evidence.Surroundings;
 import io.agentsync.internal.follow.JournalReader.Reading;
-import io.agentsync.internal.follow.Subject;
-import io.agentsync.internal.follow.Surroundings;
 import io.agentsync.internal.syncpoint.Generation;
 import io.agentsync.internal.syncpoint.SyncPoint;
 import io.agentsync.journal.JournalName;

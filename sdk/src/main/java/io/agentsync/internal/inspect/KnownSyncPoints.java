@@ -1,6 +1,6 @@
 package io.agentsync.internal.inspect;
 
-import io.agentsync.internal.follow.Subject;
+import io.agentsync.internal.evidence.Subject;
 import io.agentsync.internal.follow.SyncPointReader;
 import io.agentsync.journal.JournalName;
 import io.agentsync.journal.JournalStore;

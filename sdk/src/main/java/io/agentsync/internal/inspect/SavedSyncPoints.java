@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.agentsync.internal.diagnosis.Sightings.Sighting;
 import io.agentsync.internal.diagnosis.TrackRecord;
-import io.agentsync.internal.follow.Subject;
+import io.agentsync.internal.evidence.Subject;
 import io.agentsync.internal.inspect.KnownSyncPoints.Known;
 import io.agentsync.journal.Space;
 import io.agentsync.model.Names;

@@ -1,13 +1,13 @@
 package io.agentsync.internal.inspect;
 
 import io.agentsync.internal.diagnosis.RootCauses;
-import io.agentsync.internal.follow.AgentFacts;
-import io.agentsync.internal.follow.Diagnoser;
+import io.agentsync.internal.evidence.AgentFacts;
+import io.agentsync.internal.evidence.Diagnoser;
+import io.agentsync.internal.evidence.Subject;
+import io.agentsync.internal.evidence.Surroundings;
+import io.agentsync.internal.evidence.WaitEvidence;
 import io.agentsync.internal.follow.JournalReader.Reading;
-import io.agentsync.internal.follow.Subject;
-import io.agentsync.internal.follow.Surroundings;
 import io.agentsync.internal.follow.SyncPointReader;
-import io.agentsync.internal.follow.WaitEvidence;
 import io.agentsync.internal.syncpoint.SyncPoint;
 import io.agentsync.internal.syncpoint.SyncStatuses;
 import io.agentsync.journal.JournalName;

@@ -3,11 +3,11 @@ package io.agentsync.internal.session;
 import io.agentsync.internal.diagnosis.Facts;
 import io.agentsync.internal.diagnosis.FailedWaits.Failure;
 import io.agentsync.internal.diagnosis.RootCauses;
-import io.agentsync.internal.follow.AgentFacts;
-import io.agentsync.internal.follow.Diagnoser;
-import io.agentsync.internal.follow.Subject;
-import io.agentsync.internal.follow.Surroundings;
-import io.agentsync.internal.follow.WaitEvidence;
+import io.agentsync.internal.evidence.AgentFacts;
+import io.agentsync.internal.evidence.Diagnoser;
+import io.agentsync.internal.evidence.Subject;
+import io.agentsync.internal.evidence.Surroundings;
+import io.agentsync.internal.evidence.WaitEvidence;
 import io.agentsync.internal.syncpoint.CauseFacts;
 import io.agentsync.internal.syncpoint.Generation;
 import io.agentsync.internal.thread.Threads;
@@ -19,6 +19,8 @@ import io.agentsync.model.Cause;
 import io.agentsync.model.CauseKind;
 import io.agentsync.model.Moment;
 import io.agentsync.model.TimeSource;
+import io.agentsync.model.text.CauseTraits;
+import io.agentsync.model.text.CauseTraits.Trait;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -42,13 +44,13 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Finds the causes of this process's waits. It runs on its own thread, so that no worker is delayed
- * by reading other journals. {@link WaitCauses} decides when to ask.
+ * by reading other journals. {@code WaitCauses} decides when to ask.
  *
  * <p>To save CPU time, its view of the other sync points may be stale or incomplete. Such a view
  * may make a cause late or vague, but never false (SP-22). Cost is measured in file checks, each of
  * which takes about 10 µs.
  */
-final class WaitExplainer {
+public final class WaitExplainer {
 
   private static final Logger LOG = LoggerFactory.getLogger(WaitExplainer.class);
 
@@ -75,21 +77,6 @@ final class WaitExplainer {
   /** The minimum head start, so that the cause is ready at the deadline even in a small store. */
   private static final Duration LEAD = Duration.ofMillis(250);
 
-  /** The causes that claim that an agent has not been seen at any sync point. */
-  private static final Set<CauseKind> NEVER_SEEN =
-      Set.of(CauseKind.NEVER_STARTED, CauseKind.MISSPELT_AGENT);
-
-  /** The causes that no later arrival at another sync point can disprove. */
-  private static final Set<CauseKind> PROVEN =
-      Set.of(
-          CauseKind.DEADLOCK,
-          CauseKind.DIED,
-          CauseKind.FAILED,
-          CauseKind.STOPPED,
-          CauseKind.SILENT,
-          CauseKind.NEEDS_PERSON,
-          CauseKind.DIFFERENT_SETS);
-
   private final JournalStore store;
   private final TimeSource time;
   private final ScheduledThreadPoolExecutor thread = Threads.scheduler("agent-sync-causes");
@@ -109,8 +96,9 @@ final class WaitExplainer {
   private final Map<Wait, Answer> answers = new HashMap<>();
 
   /** What distinguishes one state of a wait from another. */
-  record Wait(JournalName point, String nonce, Set<String> missing, int arrivals, int refusals) {
-    static Wait of(JournalName point, Generation generation) {
+  public record Wait(
+      JournalName point, String nonce, Set<String> missing, int arrivals, int refusals) {
+    public static Wait of(JournalName point, Generation generation) {
       return new Wait(
           point,
           generation.nonce(),
@@ -131,7 +119,7 @@ final class WaitExplainer {
    * @param news what to report to its agents
    * @param ofFailure what to store if it fails; empty if that is not certain
    */
-  record Answer(
+  public record Answer(
       Wait about, Moment at, Instant validUntil, List<Cause> news, Optional<CauseFacts> ofFailure) {
 
     Answer with(List<Cause> otherNews, Optional<CauseFacts> otherFailure) {
@@ -168,12 +156,12 @@ final class WaitExplainer {
 
     boolean claimsNeverSeen() {
       return question.end().isPresent()
-          ? answer.ofFailure().filter(it -> NEVER_SEEN.contains(it.kind())).isPresent()
-          : answer.news().stream().anyMatch(it -> NEVER_SEEN.contains(it.kind()));
+          ? answer.ofFailure().filter(it -> isNeverSeen(it.kind())).isPresent()
+          : answer.news().stream().anyMatch(it -> isNeverSeen(it.kind()));
     }
   }
 
-  WaitExplainer(JournalStore store, TimeSource time) {
+  public WaitExplainer(JournalStore store, TimeSource time) {
     this.store = store;
     this.time = time;
     this.surroundings = new Surroundings(store, time);
@@ -184,13 +172,13 @@ final class WaitExplainer {
    *
    * @param told the causes that they know already
    */
-  CompletableFuture<Answer> askForNews(Wait wait, List<Cause> told) {
+  public CompletableFuture<Answer> askForNews(Wait wait, List<Cause> told) {
     return ask(
         new Question(wait, Optional.empty(), told, new CompletableFuture<>()), Duration.ZERO);
   }
 
   /** Asks after a delay why a wait ends. Cancelling the answer withdraws the question. */
-  CompletableFuture<Answer> askAboutEnd(Wait wait, Instant end, Duration delay) {
+  public CompletableFuture<Answer> askAboutEnd(Wait wait, Instant end, Duration delay) {
     return ask(new Question(wait, Optional.of(end), List.of(), new CompletableFuture<>()), delay);
   }
 
@@ -216,7 +204,7 @@ final class WaitExplainer {
    * Asks about a wait that has ended, and waits briefly for the answer, unless such a wait has just
    * timed out.
    */
-  Optional<Answer> askNow(Wait wait, Instant end) {
+  public Optional<Answer> askNow(Wait wait, Instant end) {
     if (System.nanoTime() - mayBlockFrom < 0) {
       return Optional.empty();
     }
@@ -230,7 +218,7 @@ final class WaitExplainer {
   }
 
   /** Returns whether the next answer will be slow, since it has to load the code for it. */
-  boolean isCold() {
+  public boolean isCold() {
     return cost < 0;
   }
 
@@ -238,12 +226,12 @@ final class WaitExplainer {
    * Returns how long before a deadline to ask, so that the answer is ready in time. It allows 25 µs
    * for each file, which is 2.5 times the usual cost of checking one.
    */
-  Duration lead() {
+  public Duration lead() {
     return LEAD.plusNanos(Math.max(0, cost) * SHORT_REST_NANOS / 4);
   }
 
   /** Does not interrupt the thread: that would close the lock files that it probes. */
-  void close() {
+  public void close() {
     thread.shutdown();
   }
 
@@ -360,6 +348,10 @@ final class WaitExplainer {
     return current ? drafts(space, due, agents) : drafts;
   }
 
+  private static boolean isNeverSeen(CauseKind kind) {
+    return CauseTraits.of(kind).is(Trait.NEVER_SEEN);
+  }
+
   private static Draft withoutNeverSeen(Draft draft) {
     Answer answer = draft.answer();
     return new Draft(
@@ -367,8 +359,8 @@ final class WaitExplainer {
         draft.generation(),
         draft.waits(),
         answer.with(
-            answer.news().stream().filter(it -> !NEVER_SEEN.contains(it.kind())).toList(),
-            answer.ofFailure().filter(it -> !NEVER_SEEN.contains(it.kind()))));
+            answer.news().stream().filter(it -> !isNeverSeen(it.kind())).toList(),
+            answer.ofFailure().filter(it -> !isNeverSeen(it.kind()))));
   }
 
   private List<Draft> drafts(Space space, List<Question> due, AgentFacts agents) {
@@ -441,7 +433,8 @@ final class WaitExplainer {
 
   /** A cause that names another sync point rests on where its agent was seen last. */
   private static boolean isProven(CauseFacts cause) {
-    return PROVEN.contains(cause.kind()) && cause.get(CauseFacts.Fact.POINT).isEmpty();
+    return CauseTraits.of(cause.kind()).is(Trait.PROVEN)
+        && cause.get(CauseFacts.Fact.POINT).isEmpty();
   }
 
   private static boolean isPast(Optional<Instant> end, Moment now) {

@@ -49,7 +49,15 @@ public record CauseFacts(
     COUNT,
     USUAL,
     TIMEOUT,
-    MORE
+    MORE,
+    PROGRESS,
+    ACTIVITY,
+    OBSERVED,
+    STEP,
+    EXPECTED,
+    LONGEST,
+    ALARM,
+    REJECTED
   }
 
   /** The agents that wait at a sync point, and those that they wait for. */

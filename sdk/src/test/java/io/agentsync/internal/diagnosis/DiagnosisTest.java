@@ -1,5 +1,6 @@
 package io.agentsync.internal.diagnosis;
 
+import io.agentsync.model.text.CauseTraits;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.agentsync.internal.deadlock.WaitingAgents;
@@ -59,6 +60,7 @@ class DiagnosisTest {
   @Test
   void everyCauseAndEveryCodeIsOnThePage() throws Exception {
     List<String> names = new ArrayList<>(Stream.of(CauseKind.values()).map(Enum::name).toList());
+    Stream.of(CauseTraits.values()).forEach(traits -> traits.code().ifPresent(names::add));
     for (String source : List.of("Diagnosis.java", "Remarks.java")) {
       Pattern.compile("\"([a-z]+(?:-[a-z]+)+|deadlock|overdue|proposal)\"")
           .matcher(

@@ -3,6 +3,7 @@ package io.agentsync.internal.follow;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.agentsync.internal.evidence.Surroundings;
 import io.agentsync.internal.session.ManualClock;
 import io.agentsync.internal.session.ScriptedStore;
 import io.agentsync.internal.session.StoreContent;

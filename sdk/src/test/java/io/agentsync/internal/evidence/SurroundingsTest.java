@@ -1,4 +1,4 @@
-package io.agentsync.internal.follow;
+package io.agentsync.internal.evidence;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,4 +1,4 @@
-package io.agentsync.internal.follow;
+package io.agentsync.internal.evidence;
 
 import io.agentsync.internal.diagnosis.Sightings.Sighting;
 import io.agentsync.internal.diagnosis.TrackRecord;

@@ -1,6 +1,7 @@
-package io.agentsync.internal.follow;
+package io.agentsync.internal.evidence;
 
 import io.agentsync.internal.follow.JournalReader.Reading;
+import io.agentsync.internal.follow.SyncPointReader;
 import io.agentsync.internal.syncpoint.SyncPoint;
 import io.agentsync.journal.JournalName;
 import io.agentsync.journal.JournalStore;

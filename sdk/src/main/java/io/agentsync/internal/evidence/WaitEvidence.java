@@ -1,5 +1,7 @@
-package io.agentsync.internal.follow;
+package io.agentsync.internal.evidence;
 
+import io.agentsync.internal.follow.JournalReader;
+import io.agentsync.internal.follow.SyncPointJournals;
 import io.agentsync.internal.syncpoint.Generation;
 import io.agentsync.internal.syncpoint.SyncPoint;
 import io.agentsync.internal.syncpoint.SyncRecord;

@@ -1,7 +1,11 @@
-package io.agentsync.internal.follow;
+package io.agentsync.internal.evidence;
 
 import io.agentsync.internal.diagnosis.Facts;
 import io.agentsync.internal.diagnosis.Facts.AgentEnd;
+import io.agentsync.internal.follow.AgentJournals;
+import io.agentsync.internal.follow.AgentReader;
+import io.agentsync.internal.follow.JournalReader;
+import io.agentsync.internal.follow.SignsOfLifeReader;
 import io.agentsync.internal.machine.ProcessTable;
 import io.agentsync.internal.registry.AgentLiveness;
 import io.agentsync.internal.registry.AgentProcess;

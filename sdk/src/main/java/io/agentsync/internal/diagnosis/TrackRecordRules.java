@@ -1,0 +1,45 @@
+package io.agentsync.internal.diagnosis;
+
+import io.agentsync.internal.syncpoint.CauseFacts.Fact;
+import io.agentsync.internal.syncpoint.Generation;
+import io.agentsync.model.CauseKind;
+import java.util.Optional;
+
+/** Rules that use the earlier generations of a sync point when nothing else seems to be wrong. */
+final class TrackRecordRules {
+
+  private TrackRecordRules() {}
+
+  /** Applies if the agent was missing from the last failed generations too. */
+  static Optional<Absence> failsRepeatedly(MissingAgent agent, Absence own, boolean ending) {
+    TrackRecord past = agent.at().past();
+    int more = ending ? 1 : 0;
+    boolean newAttempt =
+        past.previous()
+            .flatMap(Generation::end)
+            .filter(end -> agent.startedAfter(end.due()))
+            .isPresent();
+    if (!past.repeatedly(agent.id(), more) || (newAttempt && !ending)) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        Absence.error(
+            own.cause().as(CauseKind.FAILS_REPEATEDLY).with(Fact.COUNT, past.failures() + more)));
+  }
+
+  /** Applies if the sync point usually takes longer than this wait is allowed to. */
+  static Optional<Absence> timeoutTooShort(MissingAgent agent, Absence own) {
+    Facts at = agent.at();
+    return at.past()
+        .usual()
+        .filter(usual -> usual.compareTo(at.whole()) > 0)
+        .map(
+            usual ->
+                Absence.warning(
+                    own.cause()
+                        .as(CauseKind.TIMEOUT_TOO_SHORT)
+                        .with(Fact.POINT, at.status().syncId())
+                        .with(Fact.USUAL, usual.toMillis())
+                        .with(Fact.TIMEOUT, at.whole().toMillis())));
+  }
+}

@@ -1,0 +1,15 @@
+/**
+ * Collects the evidence for a diagnosis from the store. The pure {@code diagnosis} package draws
+ * the conclusions.
+ *
+ * <ul>
+ *   <li>{@code Diagnoser} assembles the facts from {@code Subject} (one sync point), {@code
+ *       Surroundings} (other sync points) and {@code AgentFacts} (the registry).
+ *   <li>{@code WaitEvidence} confirms an alarm before it is reported.
+ *   <li>{@code WaitExplainer} does all of this in the background for a process that is waiting.
+ * </ul>
+ */
+@NullMarked
+package io.agentsync.internal.evidence;
+
+import org.jspecify.annotations.NullMarked;
