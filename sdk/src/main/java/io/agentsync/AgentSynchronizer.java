@@ -127,7 +127,8 @@ public final class AgentSynchronizer implements AutoCloseable {
     this.timeout = settings.timeout;
     this.specs = new ExpectedSpecs(run);
     this.listener = ListenerThread.of(settings.listeners);
-    this.handle = new StoreHandle(store, time, settings.shutdownGrace, listener);
+    this.handle =
+        new StoreHandle(store, time, settings.shutdownGrace, listener, settings.sampling());
     this.remedies = remedies;
     this.operator = settings.operator();
     if (listener.isPresent()) {

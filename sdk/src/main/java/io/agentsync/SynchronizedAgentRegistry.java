@@ -1,6 +1,7 @@
 package io.agentsync;
 
 import io.agentsync.admin.StoreAdmin;
+import io.agentsync.internal.follow.ActivityReader;
 import io.agentsync.internal.follow.AgentReader;
 import io.agentsync.internal.inspect.AgentCleanup;
 import io.agentsync.internal.machine.ProcessTable;
@@ -12,6 +13,7 @@ import io.agentsync.internal.session.StoreHandle;
 import io.agentsync.journal.Engines;
 import io.agentsync.journal.JournalStore;
 import io.agentsync.journal.Location;
+import io.agentsync.model.AgentActivity;
 import io.agentsync.model.AgentConflictException;
 import io.agentsync.model.AgentInfo;
 import io.agentsync.model.AgentStatus;
@@ -26,6 +28,7 @@ import io.agentsync.model.RegistryStats;
 import io.agentsync.model.RegistrySurvey;
 import io.agentsync.model.StoreException;
 import io.agentsync.model.TimeSource;
+import io.agentsync.model.Timeouts;
 import io.agentsync.model.text.FreeText;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -97,8 +100,9 @@ public final class SynchronizedAgentRegistry implements AutoCloseable {
     String location = StoreLocation.find(given, System.getenv(), Path.of("")).location();
     JournalStore store = Engines.open(location, Durability.POWER);
     TimeSource time = SystemTime.INSTANCE;
-    return new SynchronizedAgentRegistry(
-        store, time, new StoreHandle(store, time, Duration.ZERO, Optional.empty()), true);
+    boolean sampling = SynchronizerBuilder.samplingIn(System.getenv());
+    StoreHandle handle = new StoreHandle(store, time, Duration.ZERO, Optional.empty(), sampling);
+    return new SynchronizedAgentRegistry(store, time, handle, true);
   }
 
   /** Returns the location of the store. */
@@ -238,7 +242,7 @@ public final class SynchronizedAgentRegistry implements AutoCloseable {
    * @return false if the agent is not registered
    */
   public boolean updateAgentStatus(String agentId, AgentStatus status) {
-    return update(agentId, status, Optional.empty());
+    return update(agentId, status, Optional.empty(), Optional.empty());
   }
 
   /**
@@ -249,7 +253,22 @@ public final class SynchronizedAgentRegistry implements AutoCloseable {
    * @return false if the agent is not registered
    */
   public boolean updateAgentStatus(String agentId, AgentStatus status, @Nullable String action) {
-    return update(agentId, status, Optional.of(FreeText.action(action)));
+    return update(agentId, status, Optional.of(FreeText.action(action)), Optional.empty());
+  }
+
+  /**
+   * Sets an agent's status and its last action, and says how long the action should take. If the
+   * agent has neither reported anything else nor arrived at a sync point by then, the agents that
+   * wait for it report that it is overdue. No outcome depends on the duration.
+   *
+   * @return false if the agent is not registered
+   * @throws InvalidRequestException if the duration is shorter than 1 millisecond or longer than 10
+   *     years
+   */
+  public boolean updateAgentStatus(
+      String agentId, AgentStatus status, @Nullable String action, Duration expected) {
+    Duration valid = Timeouts.require("An expected duration", expected);
+    return update(agentId, status, Optional.of(FreeText.action(action)), Optional.of(valid));
   }
 
   /**
@@ -296,6 +315,14 @@ public final class SynchronizedAgentRegistry implements AutoCloseable {
   /** Returns an agent's entry, or empty if the agent is not registered. */
   public Optional<AgentInfo> getAgent(String agentId) {
     return reader.info(Names.require("agent ID", agentId));
+  }
+
+  /**
+   * Returns when an agent last made progress and what it is doing, or empty if the agent is not
+   * registered.
+   */
+  public Optional<AgentActivity> activity(String agentId) {
+    return new ActivityReader(store, time).read(Names.require("agent ID", agentId));
   }
 
   /**
@@ -386,9 +413,10 @@ public final class SynchronizedAgentRegistry implements AutoCloseable {
     }
   }
 
-  private boolean update(String agentId, AgentStatus status, Optional<String> action) {
+  private boolean update(
+      String agentId, AgentStatus status, Optional<String> action, Optional<Duration> expected) {
     Arguments.require("status", status);
-    return isRegistered(agentId) && agentsOfSession().update(agentId, status, action);
+    return isRegistered(agentId) && agentsOfSession().update(agentId, status, action, expected);
   }
 
   /** Checks first, so that a call for an unknown agent creates neither a store nor a session. */

@@ -15,8 +15,10 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * Configures and opens an {@link AgentSynchronizer}. Obtain a builder from {@link
@@ -29,6 +31,7 @@ public final class SynchronizerBuilder {
   Duration shutdownGrace = Duration.ZERO;
   private Durability durability = Durability.POWER;
   private Optional<String> operator = Optional.empty();
+  private Optional<Boolean> sampling = Optional.empty();
   final List<SyncListener> listeners = new ArrayList<>();
   TimeSource time = SystemTime.INSTANCE;
   private Map<String, String> environment = System.getenv();
@@ -114,6 +117,17 @@ public final class SynchronizerBuilder {
     return this;
   }
 
+  /**
+   * Sets whether this process records what its agents are doing when they stop making progress, so
+   * that the agents that wait for them can report it. A sample contains the names of threads,
+   * methods, programs and lock files, but no arguments or data. The default is true, unless the
+   * environment variable {@code AGENT_SYNC_SAMPLING} is {@code off}.
+   */
+  public SynchronizerBuilder sampling(boolean enabled) {
+    this.sampling = Optional.of(enabled);
+    return this;
+  }
+
   /** Adds a listener for results and causes. */
   public SynchronizerBuilder listener(SyncListener value) {
     listeners.add(Arguments.require("listener", value));
@@ -129,8 +143,8 @@ public final class SynchronizerBuilder {
   }
 
   /**
-   * Sets the environment variables that are used to find the store and the run. The default is the
-   * environment of this process.
+   * Sets the environment variables that are used to find the store and the run, and to turn off
+   * {@linkplain #sampling(boolean) sampling}. The default is the environment of this process.
    */
   public SynchronizerBuilder environment(Map<String, String> variables) {
     Arguments.requireAll("variables", Arguments.require("variables", variables).keySet());
@@ -167,6 +181,16 @@ public final class SynchronizerBuilder {
               location.absolute(), remedy -> location.inCommands(remedy, unnamed));
         },
         this);
+  }
+
+  boolean sampling() {
+    return sampling.orElseGet(() -> samplingIn(environment));
+  }
+
+  /** Accepts the other usual words for "off" too, since ignoring one would store unwanted data. */
+  static boolean samplingIn(Map<String, String> environment) {
+    String value = environment.getOrDefault("AGENT_SYNC_SAMPLING", "");
+    return !Set.of("off", "false", "no", "0").contains(value.strip().toLowerCase(Locale.ROOT));
   }
 
   String operator() {

@@ -1,5 +1,6 @@
 package io.agentsync.admin;
 
+import io.agentsync.internal.follow.ActivityReader;
 import io.agentsync.internal.follow.AgentReader;
 import io.agentsync.internal.follow.SyncPointReader;
 import io.agentsync.internal.inspect.OperatorRepairs;
@@ -11,6 +12,7 @@ import io.agentsync.journal.JournalName;
 import io.agentsync.journal.JournalStore;
 import io.agentsync.journal.Space;
 import io.agentsync.journal.StoreCheckup;
+import io.agentsync.model.AgentActivity;
 import io.agentsync.model.Arguments;
 import io.agentsync.model.Cause;
 import io.agentsync.model.Check;
@@ -33,7 +35,9 @@ import io.agentsync.model.TimeSource;
 import io.agentsync.model.UnknownSyncPointException;
 import io.agentsync.model.UnreadableSyncPointException;
 import java.time.Duration;
+import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
@@ -116,6 +120,15 @@ public final class StoreAdmin {
   /** Returns all registered agents, sorted by ID, along with any read errors. */
   public RegistrySurvey agents() {
     return agents.survey();
+  }
+
+  /**
+   * Returns the progress of the given agents and what they are doing, sorted by ID. Agents that are
+   * not registered or cannot be read are omitted.
+   */
+  public Map<String, AgentActivity> activities(Collection<String> agentIds) {
+    Arguments.requireAll("agentIds", agentIds).forEach(id -> Names.require("agent ID", id));
+    return new ActivityReader(store, time).readAll(agentIds);
   }
 
   /**

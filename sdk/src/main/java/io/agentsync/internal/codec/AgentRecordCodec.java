@@ -11,12 +11,14 @@ import io.agentsync.internal.registry.AgentRecord.StatusChange;
 import io.agentsync.internal.registry.Profile;
 import io.agentsync.internal.registry.Registration;
 import io.agentsync.internal.registry.Registration.Need;
+import io.agentsync.internal.registry.ReportedProgress;
 import io.agentsync.internal.registry.SignsOfLife.CellHeartbeat;
 import io.agentsync.model.AgentStatus;
 import io.agentsync.model.Domain;
 import io.agentsync.model.InvalidRequestException;
 import io.agentsync.model.Moment;
 import io.agentsync.model.Proposal;
+import java.time.Duration;
 import java.util.Optional;
 
 /**
@@ -144,7 +146,8 @@ public final class AgentRecordCodec {
               in.optionalText("action"),
               in.optionalText("needs"),
               proposal(in),
-              in.moment());
+              in.moment(),
+              expected(in));
       case "beat" -> new Heartbeat(in.id("op"), in.id("registration"), in.moment());
       case "deregister" -> new Deregister(in.id("op"), in.id("registration"), in.moment());
       case "removed" ->
@@ -165,7 +168,7 @@ public final class AgentRecordCodec {
       out.put("kind", "status").put("op", it.op()).put("registration", it.registration());
       out.put("status", it.status().name()).put("action", it.action()).put("needs", it.needs());
       proposal(out, it.proposal());
-      out.at(it.at());
+      out.at(it.at()).put("expectedMillis", it.expected().map(Duration::toMillis));
     } else if (record instanceof Heartbeat it) {
       out.put("kind", "beat").put("op", it.op()).put("registration", it.registration()).at(it.at());
     } else if (record instanceof Deregister it) {
@@ -211,7 +214,8 @@ public final class AgentRecordCodec {
         in.optionalText("action"),
         need(in),
         proposal(in),
-        in.moment());
+        in.moment(),
+        progress(in));
   }
 
   private static void registration(FieldWriter out, Registration it) {
@@ -226,6 +230,44 @@ public final class AgentRecordCodec {
     }
     proposal(out, it.proposal());
     out.at(it.lastSeen());
+    it.progress().ifPresent(progress -> progress(out, progress));
+  }
+
+  /**
+   * Earlier versions ignore this field. An invalid value must therefore not invalidate the record,
+   * or the versions would disagree on the agent's status.
+   */
+  private static Optional<Duration> expected(FieldReader in) throws DamagedRecordException {
+    return in.find("expectedMillis") instanceof Long millis
+            && millis > 0
+            && millis <= FieldReader.MOST_MILLIS
+        ? Optional.of(Duration.ofMillis(millis))
+        : Optional.empty();
+  }
+
+  /** An invalid value is ignored, for the same reason as in {@link #expected}. */
+  private static Optional<ReportedProgress> progress(FieldReader in) {
+    try {
+      FieldReader progress = in.findObject("progress");
+      return progress == null
+          ? Optional.empty()
+          : Optional.of(
+              new ReportedProgress(
+                  progress.time("at"),
+                  progress.time("actionSince"),
+                  expected(progress),
+                  progress.countOrZero("steps"),
+                  progress.optionalMillis("longestStepMillis").orElse(Duration.ZERO)));
+    } catch (DamagedRecordException e) {
+      return Optional.empty();
+    }
+  }
+
+  private static void progress(FieldWriter out, ReportedProgress it) {
+    out.begin("progress").put("at", Timestamps.write(it.at()));
+    out.put("actionSince", Timestamps.write(it.actionSince()));
+    out.put("expectedMillis", it.expected().map(Duration::toMillis)).put("steps", it.steps());
+    out.put("longestStepMillis", it.longestStep().toMillis()).end();
   }
 
   private static Optional<AgentProcess> process(FieldReader in) throws DamagedRecordException {

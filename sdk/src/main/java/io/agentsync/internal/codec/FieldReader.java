@@ -10,6 +10,7 @@ import io.agentsync.model.Names;
 import io.agentsync.model.Timeouts;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -24,6 +25,9 @@ import org.jspecify.annotations.Nullable;
  * unknown fields. Callers ask for each field once, in the order in which fields are written.
  */
 abstract class FieldReader {
+
+  /** A century. Any duration up to this can be added to a time, or converted to nanoseconds. */
+  static final long MOST_MILLIS = Duration.ofDays(36_500).toMillis();
 
   private static final int LONGEST_ID = 128;
 
@@ -197,6 +201,43 @@ abstract class FieldReader {
       texts.add(toText(name, value));
     }
     return texts;
+  }
+
+  List<String> textsInOrder(String name) throws DamagedRecordException {
+    List<String> texts = new ArrayList<>();
+    for (Object value : list(name)) {
+      texts.add(toText(name, value));
+    }
+    return texts;
+  }
+
+  List<FieldReader> objects(String name) throws DamagedRecordException {
+    List<FieldReader> objects = new ArrayList<>();
+    for (Object value : list(name)) {
+      if (!(value instanceof Map<?, ?> fields)) {
+        throw new DamagedRecordException(
+            "has a value in \"%s\" that is not an object".formatted(name));
+      }
+      objects.add(of(fields));
+    }
+    return objects;
+  }
+
+  private List<?> list(String name) throws DamagedRecordException {
+    List<?> values = find(name, List.class);
+    return values == null ? List.of() : values;
+  }
+
+  Instant time(String name) throws DamagedRecordException {
+    return present(name, findTime(name));
+  }
+
+  /** Returns a measured duration, which unlike a timeout may be zero. */
+  Optional<Duration> optionalMillis(String name) throws DamagedRecordException {
+    Long millis = find(name, Long.class);
+    return millis == null
+        ? Optional.empty()
+        : Optional.of(Duration.ofMillis(inRange(name, millis, 0, MOST_MILLIS)));
   }
 
   Map<String, String> textsByName(String name) throws DamagedRecordException {

@@ -7,7 +7,9 @@ import io.agentsync.internal.syncpoint.Spec;
 import io.agentsync.model.Domain;
 import io.agentsync.model.Moment;
 import java.util.Collection;
+import java.util.List;
 import java.util.Optional;
+import java.util.function.BiConsumer;
 
 /** Writes one JSON object, field by field. */
 final class FieldWriter extends ValueWriter {
@@ -63,6 +65,19 @@ final class FieldWriter extends ValueWriter {
 
   FieldWriter putIfAny(String name, Collection<String> values) {
     return values.isEmpty() ? this : put(name, values);
+  }
+
+  /** Adds an array with one object for each item. */
+  <T> FieldWriter putObjects(String name, List<T> items, BiConsumer<FieldWriter, T> fields) {
+    name(name).begin(new byte[] {'['});
+    for (T item : items) {
+      separate();
+      begin(OBJECT);
+      fields.accept(this, item);
+      end();
+    }
+    end(']');
+    return this;
   }
 
   /** Begins an object as the value of a field. The next fields are its own until it ends. */

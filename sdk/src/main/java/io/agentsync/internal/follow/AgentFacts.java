@@ -12,6 +12,7 @@ import io.agentsync.internal.syncpoint.Generation;
 import io.agentsync.internal.syncpoint.SyncRecord.Arrive;
 import io.agentsync.journal.JournalName;
 import io.agentsync.journal.JournalStore;
+import io.agentsync.model.AgentActivity;
 import io.agentsync.model.AgentInfo;
 import io.agentsync.model.AgentStatus;
 import io.agentsync.model.Liveness;
@@ -46,6 +47,7 @@ public final class AgentFacts implements Facts.Registry {
   private final TimeSource time;
   private final AgentReader reader;
   private final SignsOfLifeReader statuses;
+  private final ActivityReader activities;
   private final Map<String, Optional<AgentInfo>> agents = new TreeMap<>();
   private final Map<String, AgentHistory> histories = new HashMap<>();
   private final Set<Problem> problems = new LinkedHashSet<>();
@@ -62,6 +64,7 @@ public final class AgentFacts implements Facts.Registry {
     this.time = time;
     this.reader = new AgentReader(store, time);
     this.statuses = new SignsOfLifeReader(store);
+    this.activities = new ActivityReader(store, time);
   }
 
   /** Reads all agents in one pass, with their proposals. */
@@ -103,6 +106,11 @@ public final class AgentFacts implements Facts.Registry {
     // The history is read later than the agent, and may end with a registration that came since.
     AgentHistory history = history(id);
     return history.end(registered ? Instant.MAX : history.lastDeparture(), registered);
+  }
+
+  @Override
+  public Optional<AgentActivity> activity(String id) {
+    return agent(id).flatMap(activities::of);
   }
 
   @Override
@@ -152,7 +160,8 @@ public final class AgentFacts implements Facts.Registry {
       }
     }
     return (!written || names == null || names.equals(new AgentFacts(store, time).names()))
-        && statuses.areUnchanged();
+        && statuses.areUnchanged()
+        && activities.areUnchanged();
   }
 
   private Optional<AgentInfo> info(String id, SignsOfLifeReader sessions) {
@@ -199,6 +208,12 @@ public final class AgentFacts implements Facts.Registry {
       @Override
       public AgentEnd end(String id) {
         return history(id).end(then, agent(id).isPresent());
+      }
+
+      @Override
+      public Optional<AgentActivity> activity(String id) {
+        Optional<Registration> held = history(id).registration(then);
+        return agent(id).flatMap(agent -> held.map(it -> activities.asOf(then, agent, it)));
       }
 
       @Override
@@ -342,6 +357,11 @@ public final class AgentFacts implements Facts.Registry {
       return new AgentEnd(departed, failed, Optional.empty());
     }
 
+    Optional<Registration> registration(Instant then) {
+      return Optional.ofNullable(changes.floorEntry(then))
+          .flatMap(entry -> entry.getValue().registration());
+    }
+
     /**
      * Returns the agent as it was. A death has no time, so it shows only as a silence that had
      * begun.
@@ -349,8 +369,7 @@ public final class AgentFacts implements Facts.Registry {
      * @param present the agent as it is now
      */
     Optional<AgentInfo> agent(String id, Instant then, Optional<AgentInfo> present) {
-      return Optional.ofNullable(changes.floorEntry(then))
-          .flatMap(entry -> entry.getValue().registration())
+      return registration(then)
           .map(
               held -> {
                 Optional<AgentInfo> same =

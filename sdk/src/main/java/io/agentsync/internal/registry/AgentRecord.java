@@ -4,6 +4,7 @@ import io.agentsync.internal.state.JournalState.JournalHead;
 import io.agentsync.model.AgentStatus;
 import io.agentsync.model.Moment;
 import io.agentsync.model.Proposal;
+import java.time.Duration;
 import java.util.Optional;
 
 /**
@@ -87,7 +88,8 @@ public sealed interface AgentRecord {
           updated.flatMap(Registration::action),
           updated.flatMap(Registration::need),
           updated.flatMap(Registration::proposal),
-          at);
+          at,
+          updated.flatMap(Registration::progress));
     }
   }
 
@@ -97,6 +99,7 @@ public sealed interface AgentRecord {
    * @param action what the agent does; empty to keep the last one
    * @param needs what the agent needs from a person; empty if nothing
    * @param proposal its proposal to people; empty if it has none
+   * @param expected how long the action should take, if the agent has said so
    */
   record StatusChange(
       String op,
@@ -105,8 +108,22 @@ public sealed interface AgentRecord {
       Optional<String> action,
       Optional<String> needs,
       Optional<Proposal> proposal,
-      Moment at)
+      Moment at,
+      Optional<Duration> expected)
       implements Dated {
+
+    /** Creates a record without an expected duration. */
+    public StatusChange(
+        String op,
+        String registration,
+        AgentStatus status,
+        Optional<String> action,
+        Optional<String> needs,
+        Optional<Proposal> proposal,
+        Moment at) {
+      this(op, registration, status, action, needs, proposal, at, Optional.empty());
+    }
+
     @Override
     public void applyTo(AgentState agent) {
       agent.change(op, registration, current -> current.after(this));

@@ -168,7 +168,11 @@ public final class AgentState implements JournalState<AgentRecord> {
     if (blank()) {
       head = first;
       number = first.after();
-      newest = first.registration().orElse(null);
+      newest =
+          first
+              .registration()
+              .map(it -> it.handedOn(first.at().orElse(it.lastSeen())))
+              .orElse(null);
       last = first.registration().map(Registration::op).orElse(null);
     }
   }

@@ -22,6 +22,7 @@ import java.util.Optional;
  * @param since when the agent was registered; an update by the same session keeps it
  * @param need what the agent needs from a person
  * @param lastSeen the last heartbeat that is a record
+ * @param progress what its actions and changes of status add up to; empty if there were none
  */
 public record Registration(
     String op,
@@ -35,7 +36,13 @@ public record Registration(
     Optional<String> action,
     Optional<Need> need,
     Optional<Proposal> proposal,
-    Moment lastSeen) {
+    Moment lastSeen,
+    Optional<ReportedProgress> progress) {
+
+  /** Returns the progress that the agent has reported. The registration itself counts too. */
+  public ReportedProgress reported() {
+    return progress.orElseGet(() -> ReportedProgress.since(since.wall()));
+  }
 
   /** Returns the agent as users see it. */
   public AgentInfo info(String id, SignsOfLife session, Moment now) {
@@ -89,7 +96,36 @@ public record Registration(
         change.action().or(() -> action),
         change.needs().map(what -> new Need(what, change.at())),
         change.proposal(),
-        lastSeen);
+        lastSeen,
+        isProgress(change) ? Optional.of(reported().after(change)) : progress);
+  }
+
+  /** A record that only states a need or a proposal is not progress. */
+  private boolean isProgress(StatusChange change) {
+    return change.status() != status || (change.action().isPresent() && change.needs().isEmpty());
+  }
+
+  /**
+   * Returns this registration as a rotation has handed it on. Earlier versions hand on the action
+   * without its time, so the time of the rotation has to stand in for it.
+   */
+  Registration handedOn(Moment at) {
+    return progress.isPresent() || action.isEmpty()
+        ? this
+        : new Registration(
+            op,
+            number,
+            session,
+            slot,
+            process,
+            profile,
+            since,
+            status,
+            action,
+            need,
+            proposal,
+            lastSeen,
+            Optional.of(ReportedProgress.since(at.wall())));
   }
 
   /** Returns this registration after a person has given the agent what it needs. */
@@ -100,7 +136,8 @@ public record Registration(
 
   Registration seenAt(Moment at) {
     return new Registration(
-        op, number, session, slot, process, profile, since, status, action, need, proposal, at);
+        op, number, session, slot, process, profile, since, status, action, need, proposal, at,
+        progress);
   }
 
   /** Something that an agent needs from a person, such as a permission, and since when. */

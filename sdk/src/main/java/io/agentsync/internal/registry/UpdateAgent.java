@@ -7,6 +7,7 @@ import io.agentsync.internal.registry.AgentRecord.StatusChange;
 import io.agentsync.model.AgentStatus;
 import io.agentsync.model.Moment;
 import io.agentsync.model.Proposal;
+import java.time.Duration;
 import java.util.Optional;
 
 /**
@@ -43,7 +44,23 @@ public record UpdateAgent(
 
   /** An agent that reports its status needs nothing from a person. Its proposal stays. */
   public static UpdateAgent status(AgentStatus status, Optional<String> action) {
-    return of((op, current, at) -> change(op, current, status, action, current.proposal(), at));
+    return status(status, action, Optional.empty());
+  }
+
+  /** Like the other form, with the time that the action is expected to take. */
+  public static UpdateAgent status(
+      AgentStatus status, Optional<String> action, Optional<Duration> expected) {
+    return of(
+        (op, current, at) ->
+            new StatusChange(
+                op,
+                current.op(),
+                status,
+                action,
+                Optional.empty(),
+                current.proposal(),
+                at,
+                expected));
   }
 
   public static UpdateAgent propose(Proposal proposal) {

@@ -4,6 +4,8 @@ import io.agentsync.internal.registry.Profile;
 import io.agentsync.internal.session.OngoingWork.Withdrawable;
 import io.agentsync.model.AgentStatus;
 import io.agentsync.model.AgentSyncException;
+import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.UnaryOperator;
 import org.slf4j.Logger;
@@ -52,7 +54,12 @@ public final class AgentLease implements Withdrawable, AutoCloseable {
 
   /** Updates the status of the agent, unless another process has taken it over. */
   public void update(AgentStatus status, String action) {
-    agents.updateIfHeld(agent, status, action);
+    update(status, action, Optional.empty());
+  }
+
+  /** Like the other form, with the time that the action is expected to take. */
+  public void update(AgentStatus status, String action, Optional<Duration> expected) {
+    agents.updateIfHeld(agent, status, action, expected);
   }
 
   /** Ends the registration, if this process still holds it. */

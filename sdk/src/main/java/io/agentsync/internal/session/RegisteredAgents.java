@@ -227,7 +227,13 @@ public final class RegisteredAgents {
 
   /** Updates the status and the action of an agent; returns whether it is registered. */
   public boolean update(String agent, AgentStatus status, Optional<String> action) {
-    return update(agent, UpdateAgent.status(status, action));
+    return update(agent, status, action, Optional.empty());
+  }
+
+  /** Like the other form, with the time that the action is expected to take. */
+  public boolean update(
+      String agent, AgentStatus status, Optional<String> action, Optional<Duration> expected) {
+    return update(agent, UpdateAgent.status(status, action, expected));
   }
 
   /** Records the proposal of an agent; returns whether it is registered. */
@@ -245,9 +251,9 @@ public final class RegisteredAgents {
   }
 
   /** Updates an agent, if this session holds it. */
-  void updateIfHeld(String agent, AgentStatus status, String action) {
+  void updateIfHeld(String agent, AgentStatus status, String action, Optional<Duration> expected) {
     moveToPresentSession();
-    run(agent, UpdateAgent.status(status, Optional.of(action)).ifHeldBy(session.id()));
+    run(agent, UpdateAgent.status(status, Optional.of(action), expected).ifHeldBy(session.id()));
   }
 
   /**

@@ -53,28 +53,46 @@ public final class StoreHandle {
   private final TimeSource time;
   private final Moment began;
   private final Duration shutdownGrace;
+  private final boolean sampling;
   private final Optional<? extends BiConsumer<String, SyncResult>> results;
   private final ReentrantLock lifecycle = new ReentrantLock();
   private final List<ToldCauses> causeListeners = new CopyOnWriteArrayList<>();
   private volatile @Nullable StoreSession session;
   private volatile boolean closed;
 
-  /**
-   * Creates a handle that has no session yet.
-   *
-   * @param shutdownGrace how long its waits may continue after the JVM has begun to exit
-   * @param results receives each result that an agent gets through this handle
-   */
+  /** Creates a handle that has no session yet, and whose agents are sampled. */
   public StoreHandle(
       JournalStore store,
       TimeSource time,
       Duration shutdownGrace,
       Optional<? extends BiConsumer<String, SyncResult>> results) {
+    this(store, time, shutdownGrace, results, true);
+  }
+
+  /**
+   * Creates a handle that has no session yet.
+   *
+   * @param shutdownGrace how long its waits may continue after the JVM has begun to exit
+   * @param results receives each result that an agent gets through this handle
+   * @param sampling whether to record what the agents of this handle are doing
+   */
+  public StoreHandle(
+      JournalStore store,
+      TimeSource time,
+      Duration shutdownGrace,
+      Optional<? extends BiConsumer<String, SyncResult>> results,
+      boolean sampling) {
+    this.sampling = sampling;
     this.store = store;
     this.time = time;
     this.began = time.now();
     this.shutdownGrace = shutdownGrace;
     this.results = results;
+  }
+
+  /** Returns whether to record what the agents of this handle are doing. */
+  public boolean sampling() {
+    return sampling;
   }
 
   /** Passes the result of an agent on to the listeners, if there are any. */

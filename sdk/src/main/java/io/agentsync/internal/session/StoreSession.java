@@ -1,6 +1,7 @@
 package io.agentsync.internal.session;
 
 import io.agentsync.internal.codec.SyncRecordCodec;
+import io.agentsync.internal.follow.ActivityLog;
 import io.agentsync.internal.registry.Profile;
 import io.agentsync.internal.session.WaitCauses.ToldCauses;
 import io.agentsync.internal.syncpoint.AfterGeneration;
@@ -60,6 +61,7 @@ public final class StoreSession {
   final OngoingWork work = new OngoingWork();
   final ExecutorService callbacks = Threads.executor("agent-sync-callbacks");
   final RegisteredAgents agents;
+  final ActivityLog activityLog;
   final Notifications notifications;
   final AgentLives lives;
   final DeadlockScanner deadlocks;
@@ -95,6 +97,7 @@ public final class StoreSession {
     this.lives = new AgentLives(shortTimeoutStore, time);
     this.deadlocks = new DeadlockScanner(store, time);
     this.notifications = new Notifications(store, signOfLife, workers.all());
+    this.activityLog = new ActivityLog(shortTimeoutStore, time);
     this.agents = new RegisteredAgents(store, signOfLife, time, ids, notifications);
   }
 
@@ -111,6 +114,11 @@ public final class StoreSession {
   /** Returns the registry, to change agents on behalf of this process. */
   public RegisteredAgents agents() {
     return agents;
+  }
+
+  /** Returns the log to which this process writes what its agents are doing. */
+  public ActivityLog activityLog() {
+    return activityLog;
   }
 
   /**

@@ -15,11 +15,13 @@ import io.agentsync.internal.registry.AgentRecord.StatusChange;
 import io.agentsync.internal.registry.Profile;
 import io.agentsync.internal.registry.Registration;
 import io.agentsync.internal.registry.Registration.Need;
+import io.agentsync.internal.registry.ReportedProgress;
 import io.agentsync.model.AgentStatus;
 import io.agentsync.model.Domain;
 import io.agentsync.model.InvalidRequestException;
 import io.agentsync.model.Moment;
 import io.agentsync.model.Proposal;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
@@ -59,7 +61,10 @@ class AgentRecordCodecTest {
             Optional.of("waits"),
             Optional.of(new Need("permission", AT)),
             Optional.of(PROPOSAL),
-            AT);
+            AT,
+            Optional.of(
+                new ReportedProgress(
+                    AT.wall(), AT.wall(), Optional.of(Duration.ofMinutes(2)), 7, Duration.ZERO)));
     return Stream.of(
         Head.FIRST,
         new Head(2, 3, Optional.of(standing), Optional.of(AT)),
@@ -150,7 +155,8 @@ class AgentRecordCodecTest {
             Optional.of(longest),
             Optional.empty(),
             Optional.empty(),
-            AT);
+            AT,
+            Optional.empty());
 
     assertThat(AgentRecordCodec.encode(new Head(2, 1, Optional.of(standing), Optional.of(AT))))
         .hasSizeLessThan(256 * 1024);

@@ -1,0 +1,95 @@
+package io.agentsync.internal.follow;
+
+import io.agentsync.internal.codec.ActivityRecordCodec;
+import io.agentsync.internal.codec.DamagedRecordException;
+import io.agentsync.internal.registry.ActivityRecord;
+import io.agentsync.journal.Entry;
+import io.agentsync.journal.Journal;
+import io.agentsync.journal.JournalName;
+import io.agentsync.journal.JournalStore;
+import io.agentsync.journal.Space;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The activity journals of agents, which are in a space that earlier versions do not read.
+ *
+ * <p>Nothing is decided by these journals, so they need no head and no closing record. Only the
+ * latest record of each kind matters, and a rotation hands those on in the tombstone.
+ */
+public final class ActivityJournals {
+
+  public static final Space SPACE = Space.of("activity");
+
+  private static final Logger LOG = LoggerFactory.getLogger(ActivityJournals.class);
+
+  private ActivityJournals() {}
+
+  /** Returns the sorted IDs of the agents that have a journal, or only a tombstone. */
+  public static Set<String> agents(JournalStore store) {
+    Set<String> agents = new TreeSet<>();
+    // In this order, because a rotation leaves the tombstone before it removes the journal.
+    store.list(SPACE).forEach(name -> agents.add(name.id()));
+    store.tombstones(SPACE).forEach(name -> agents.add(name.id()));
+    return agents;
+  }
+
+  /** Returns an agent's valid records, oldest first. */
+  public static List<ActivityRecord> read(JournalStore store, String agent) {
+    JournalName name = SPACE.journal(agent);
+    List<byte[]> lines = List.of();
+    Optional<Journal> found = store.open(name);
+    if (found.isPresent()) {
+      try (Journal journal = found.get()) {
+        lines = readOn(journal);
+      }
+    }
+    return afterTombstone(store, name, lines);
+  }
+
+  /** Returns the records that a name's tombstone hands on, followed by the given ones. */
+  static List<ActivityRecord> afterTombstone(
+      JournalStore store, JournalName name, List<byte[]> lines) {
+    List<ActivityRecord> records = new ArrayList<>();
+    store.tombstone(name).ifPresent(summary -> records.addAll(decode(name, summary)));
+    lines.forEach(line -> records.addAll(decode(name, line)));
+    return records;
+  }
+
+  /** Returns the lines that have not been read from this object yet. */
+  static List<byte[]> readOn(Journal journal) {
+    List<byte[]> lines = new ArrayList<>();
+    List<Entry> entries;
+    do {
+      entries = journal.read();
+      entries.forEach(entry -> lines.add(entry.bytes()));
+    } while (!entries.isEmpty() && !journal.reachedEnd());
+    return lines;
+  }
+
+  /** Returns the latest record of each kind, in their order. */
+  static List<ActivityRecord> latest(List<ActivityRecord> records) {
+    Map<Class<?>, ActivityRecord> byKind = new LinkedHashMap<>();
+    for (ActivityRecord record : records) {
+      byKind.remove(record.getClass());
+      byKind.put(record.getClass(), record);
+    }
+    return List.copyOf(byKind.values());
+  }
+
+  private static List<ActivityRecord> decode(JournalName name, byte[] line) {
+    try {
+      return ActivityRecordCodec.decode(line);
+    } catch (DamagedRecordException e) {
+      LOG.debug("A record of {} is ignored, because it {}.", name, e.reason());
+      return List.of();
+    }
+  }
+}

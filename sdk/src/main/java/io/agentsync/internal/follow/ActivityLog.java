@@ -1,0 +1,113 @@
+package io.agentsync.internal.follow;
+
+import io.agentsync.internal.codec.ActivityRecordCodec;
+import io.agentsync.internal.registry.ActivityRecord;
+import io.agentsync.internal.registry.ActivityRecord.Sampled;
+import io.agentsync.internal.registry.ActivitySample;
+import io.agentsync.journal.Journal;
+import io.agentsync.journal.JournalName;
+import io.agentsync.journal.JournalStore;
+import io.agentsync.journal.JournalStore.StoreLock;
+import io.agentsync.model.StoreBusyException;
+import io.agentsync.model.TimeSource;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Writes to the {@link ActivityJournals} on behalf of one session, and keeps them short.
+ *
+ * <p>No method throws, because evidence must never make an agent fail. This class is thread-safe.
+ */
+public final class ActivityLog {
+
+  private static final Logger LOG = LoggerFactory.getLogger(ActivityLog.class);
+
+  /** Every reader reads a whole journal. This leaves room for a few dozen samples. */
+  private static final long LONGEST_JOURNAL = 32 * 1024;
+
+  /** An append is repeated if the journal was rotated under it, which rarely happens twice. */
+  private static final int MOST_APPENDS = 3;
+
+  private final JournalStore store;
+  private final TimeSource time;
+  private final Map<String, Sampled> written = new ConcurrentHashMap<>();
+
+  public ActivityLog(JournalStore store, TimeSource time) {
+    this.store = store;
+    this.time = time;
+  }
+
+  /**
+   * Records a sample, unless it equals the last one that was written. A sample that could not be
+   * written does not count, so passing it again retries.
+   *
+   * @param registeredAt when the agent was registered; readers ignore the sample once it has been
+   *     registered anew
+   */
+  public void write(String agent, Instant registeredAt, ActivitySample sample) {
+    Sampled last = written.get(agent);
+    if (last != null && last.registeredAt().equals(registeredAt) && last.sample().equals(sample)) {
+      return;
+    }
+    Sampled next = new Sampled(registeredAt, time.now().wall(), sample);
+    if (append(agent, next)) {
+      written.put(agent, next);
+    } else {
+      written.remove(agent);
+    }
+  }
+
+  /** Forgets the last sample of an agent that this process no longer samples. */
+  public void forget(String agent) {
+    written.remove(agent);
+  }
+
+  /** Appends a record, and returns whether that succeeded. */
+  public boolean append(String agent, ActivityRecord record) {
+    try {
+      return append(
+          ActivityJournals.SPACE.journal(agent), List.of(ActivityRecordCodec.encode(record)));
+    } catch (RuntimeException e) {
+      LOG.debug("The activity of agent {} could not be recorded.", agent, e);
+      return false;
+    }
+  }
+
+  private boolean append(JournalName name, List<byte[]> lines) {
+    for (int i = 0; i < MOST_APPENDS; i++) {
+      try (Journal journal = store.create(name)) {
+        if (journal.append(lines)) {
+          rotateIfLong(journal);
+          return true;
+        }
+      }
+    }
+    return false;
+  }
+
+  private void rotateIfLong(Journal journal) {
+    List<byte[]> lines = ActivityJournals.readOn(journal);
+    if (lines.stream().mapToLong(line -> line.length).sum() < LONGEST_JOURNAL) {
+      return;
+    }
+    try (StoreLock lock = store.lock(JournalFollower.REMOVAL, Duration.ZERO)) {
+      if (!journal.isCurrent()) {
+        return;
+      }
+      List<ActivityRecord> records = ActivityJournals.afterTombstone(store, journal.name(), lines);
+      store.remove(journal, ActivityRecordCodec.encodeSummary(ActivityJournals.latest(records)));
+    } catch (StoreBusyException e) {
+      LOG.debug("The store is locked, so {} will be rotated later.", journal.name(), e);
+      return;
+    }
+    List<byte[]> late = ActivityJournals.readOn(journal);
+    if (!late.isEmpty()) {
+      append(journal.name(), late);
+    }
+  }
+}

@@ -1,0 +1,159 @@
+package io.agentsync.internal.follow;
+
+import io.agentsync.internal.machine.ProcessTable;
+import io.agentsync.internal.registry.ActivityRecord;
+import io.agentsync.internal.registry.RecordedActivity;
+import io.agentsync.internal.registry.Registration;
+import io.agentsync.journal.JournalStore;
+import io.agentsync.model.AgentActivity;
+import io.agentsync.model.AgentInfo;
+import io.agentsync.model.StoreException;
+import io.agentsync.model.TimeSource;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Reads the activity of agents, each agent once. An activity journal that cannot be read only
+ * leaves an agent without evidence, so that it never makes a command fail. This class is not
+ * thread-safe.
+ */
+public final class ActivityReader {
+
+  private static final Logger LOG = LoggerFactory.getLogger(ActivityReader.class);
+
+  /** Most agents have no journal. Beyond this many, one listing costs less than trying each. */
+  private static final int FEW = 8;
+
+  private final JournalStore store;
+  private final TimeSource time;
+  private final AgentReader agents;
+  private final Map<String, List<ActivityRecord>> records = new HashMap<>();
+  private final Map<String, Optional<Registration>> registrations = new HashMap<>();
+  private final Map<String, Boolean> suspended = new HashMap<>();
+  private List<OptionalLong> versions = List.of();
+  private @Nullable Set<String> listed;
+
+  public ActivityReader(JournalStore store, TimeSource time) {
+    this.store = store;
+    this.time = time;
+    this.agents = new AgentReader(store, time);
+  }
+
+  /**
+   * Returns the activity of an agent, or empty if it is not registered.
+   *
+   * @throws StoreException if the agent's own journal cannot be read
+   */
+  public Optional<AgentActivity> read(String agent) {
+    return read(agent, new SignsOfLifeReader(store));
+  }
+
+  /** Returns activities by agent ID, without the agents that are not registered or unreadable. */
+  public Map<String, AgentActivity> readAll(Collection<String> ids) {
+    ids.forEach(this::registration);
+    SignsOfLifeReader signs = new SignsOfLifeReader(store);
+    Map<String, AgentActivity> found = new TreeMap<>();
+    for (String id : ids) {
+      if (registration(id).isPresent()) {
+        read(id, signs).ifPresent(activity -> found.put(id, activity));
+      }
+    }
+    return Collections.unmodifiableMap(found);
+  }
+
+  private Optional<AgentActivity> read(String id, SignsOfLifeReader signs) {
+    return registrations
+        .computeIfAbsent(id, agents::registration)
+        .flatMap(held -> agents.info(id, held, signs))
+        .flatMap(this::of);
+  }
+
+  /** Returns the activity of an agent whose liveness has been judged already. */
+  public Optional<AgentActivity> of(AgentInfo agent) {
+    return registration(agent.agentId())
+        .map(held -> RecordedActivity.of(held, records(agent.agentId())))
+        .map(it -> it.activity(agent, it.progressing() && isSuspended(agent), time.now().wall()));
+  }
+
+  /** Returns the activity at an earlier time, given the agent and its registration at that time. */
+  public AgentActivity asOf(Instant then, AgentInfo agent, Registration held) {
+    List<ActivityRecord> known =
+        records(agent.agentId()).stream().filter(record -> !record.at().isAfter(then)).toList();
+    return RecordedActivity.of(held, known).activity(agent, false, then);
+  }
+
+  /**
+   * Returns whether the agents that were asked about have recorded nothing but heartbeats since.
+   */
+  public boolean areUnchanged() {
+    if (registrations.isEmpty()) {
+      return true;
+    }
+    List<OptionalLong> before = versions;
+    versions =
+        List.of(
+            store.version(ActivityJournals.SPACE.kind()),
+            store.version(AgentJournals.SPACE.kind()));
+    if (versions.equals(before) && !versions.contains(OptionalLong.empty())) {
+      return true;
+    }
+    ActivityReader now = new ActivityReader(store, time);
+    Function<ActivityReader, List<Optional<RecordedActivity>>> state =
+        reader -> List.copyOf(registrations.keySet()).stream().map(reader::recorded).toList();
+    boolean unchanged = state.apply(this).equals(state.apply(now));
+    versions = unchanged ? versions : List.of();
+    return unchanged;
+  }
+
+  private Optional<RecordedActivity> recorded(String agent) {
+    return registration(agent).map(held -> RecordedActivity.of(held, records(agent)));
+  }
+
+  private boolean isSuspended(AgentInfo agent) {
+    return agent
+        .process()
+        .filter(it -> suspended.computeIfAbsent(it, ProcessTable::isStopped))
+        .isPresent();
+  }
+
+  /** Whoever reads the registry reports an unreadable entry, so it is only skipped here. */
+  private Optional<Registration> registration(String agent) {
+    try {
+      return registrations.computeIfAbsent(agent, agents::registration);
+    } catch (StoreException e) {
+      LOG.debug("Agent {} cannot be read, so its activity is unknown.", agent, e);
+      registrations.put(agent, Optional.empty());
+      return Optional.empty();
+    }
+  }
+
+  private List<ActivityRecord> records(String agent) {
+    return records.computeIfAbsent(agent, this::readRecords);
+  }
+
+  private List<ActivityRecord> readRecords(String agent) {
+    try {
+      if (listed == null && records.size() >= FEW) {
+        listed = ActivityJournals.agents(store);
+      }
+      return listed == null || listed.contains(agent)
+          ? ActivityJournals.read(store, agent)
+          : List.of();
+    } catch (StoreException e) {
+      LOG.debug("The activity journal of agent {} cannot be read.", agent, e);
+      return List.of();
+    }
+  }
+}

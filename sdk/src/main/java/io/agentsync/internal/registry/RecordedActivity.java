@@ -1,0 +1,128 @@
+package io.agentsync.internal.registry;
+
+import io.agentsync.internal.registry.ActivityRecord.Arrived;
+import io.agentsync.internal.registry.ActivityRecord.Rejected;
+import io.agentsync.internal.registry.ActivityRecord.Sampled;
+import io.agentsync.model.AgentActivity;
+import io.agentsync.model.AgentActivity.RejectedArrival;
+import io.agentsync.model.AgentActivity.Step;
+import io.agentsync.model.AgentInfo;
+import io.agentsync.model.Liveness;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * What an agent's two journals say about its activity in one registration.
+ *
+ * @param reported the progress that the agent's own journal shows
+ * @param sampled the latest sample
+ * @param arrived when the agent last arrived, or finished waiting
+ * @param rejected the latest rejected arrival, unless an arrival has followed it
+ */
+public record RecordedActivity(
+    ReportedProgress reported,
+    Optional<Sampled> sampled,
+    Optional<Instant> arrived,
+    Optional<Rejected> rejected) {
+
+  /** Fewer steps than this say too little about how long the agent usually takes. */
+  private static final int ENOUGH_STEPS = 5;
+
+  /** Once a heartbeat is this overdue, the sampler in the same process may have stopped too. */
+  private static final Duration SAMPLER_TRUSTED = AgentLiveness.HEARTBEAT.plusSeconds(5);
+
+  /** Selects the records that belong to a registration, and keeps the latest of each kind. */
+  public static RecordedActivity of(Registration registration, List<ActivityRecord> records) {
+    Optional<Sampled> sampled = Optional.empty();
+    Optional<Instant> arrived = Optional.empty();
+    Optional<Rejected> rejected = Optional.empty();
+    for (ActivityRecord record : records) {
+      if (record.registeredAt().toEpochMilli() != registration.since().wall().toEpochMilli()) {
+        continue;
+      }
+      if (record instanceof Sampled sample) {
+        sampled = Optional.of(sample);
+      } else if (record instanceof Rejected rejection) {
+        rejected = Optional.of(rejection);
+      } else if (record instanceof Arrived) {
+        arrived = Optional.of(record.at());
+        rejected = Optional.empty();
+      }
+    }
+    return new RecordedActivity(registration.reported(), sampled, arrived, rejected);
+  }
+
+  /** Returns whether the latest sample says that the agent keeps making progress. */
+  public boolean progressing() {
+    return sampled.filter(it -> it.sample().progressing()).isPresent();
+  }
+
+  /**
+   * Returns the activity as users see it.
+   *
+   * @param suspended whether the agent's process is known to be suspended
+   */
+  public AgentActivity activity(AgentInfo agent, boolean suspended, Instant now) {
+    boolean running = !suspended && agent.liveness() != Liveness.DEAD;
+    Instant lastReport = latest(reported.at(), arrived.orElse(Instant.MIN));
+    Instant lastProgress =
+        sampled
+            .map(it -> latest(lastReport, sampledProgress(it, agent, running, now)))
+            .orElse(lastReport);
+    // A sample of continuing progress is not repeated, so it stays true after a report.
+    Optional<ActivitySample> current =
+        sampled.filter(it -> !it.at().isBefore(lastReport)).map(Sampled::sample);
+    Optional<ActivitySample> continuing =
+        sampled.map(Sampled::sample).filter(it -> it.progressing() && running);
+    return new AgentActivity(
+        agent.agentId(),
+        lastProgress.isAfter(now) ? now : lastProgress,
+        agent.lastAction().filter(action -> !action.isEmpty()).map(this::step),
+        longestEarlierStep(),
+        current.flatMap(ActivitySample::thread),
+        current.or(() -> continuing).flatMap(ActivitySample::processes),
+        rejected
+            .filter(it -> !it.at().isBefore(reported.actionSince()))
+            .map(it -> new RejectedArrival(it.syncId(), it.at(), it.reason())));
+  }
+
+  /** Continuing progress counts for as long as the process that reported it is known to run. */
+  private static Instant sampledProgress(
+      Sampled sampled, AgentInfo agent, boolean running, Instant now) {
+    if (!sampled.sample().progressing()) {
+      return sampled.sample().lastProgress();
+    }
+    if (!running) {
+      return sampled.at();
+    }
+    Instant heard = latest(sampled.at(), agent.lastSeen());
+    return heard.plus(SAMPLER_TRUSTED).isBefore(now) ? heard : now;
+  }
+
+  /** An arrival ends the step, so the agent cannot be late with it anymore. */
+  private Step step(String action) {
+    boolean ended = arrived.filter(at -> !at.isBefore(reported.actionSince())).isPresent();
+    return new Step(action, reported.actionSince(), reported.expected().filter(any -> !ended));
+  }
+
+  /** Both sources may have counted the same steps, so their counts are not added up. */
+  private Optional<Duration> longestEarlierStep() {
+    Optional<ActivitySample> sample = sampled.map(Sampled::sample);
+    if (Math.max(reported.steps(), sample.map(ActivitySample::earlierSteps).orElse(0))
+        < ENOUGH_STEPS) {
+      return Optional.empty();
+    }
+    return Stream.concat(
+            Stream.of(reported.longestStep()),
+            sample.map(ActivitySample::longestEarlierStep).stream())
+        .max(Comparator.naturalOrder());
+  }
+
+  private static Instant latest(Instant one, Instant other) {
+    return one.isAfter(other) ? one : other;
+  }
+}
