@@ -2,6 +2,7 @@ package io.agentsync.internal.evidence;
 
 import io.agentsync.internal.diagnosis.Facts;
 import io.agentsync.internal.diagnosis.Facts.AgentEnd;
+import io.agentsync.internal.follow.ActivityReader;
 import io.agentsync.internal.follow.AgentJournals;
 import io.agentsync.internal.follow.AgentReader;
 import io.agentsync.internal.follow.JournalReader;

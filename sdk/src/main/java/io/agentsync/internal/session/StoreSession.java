@@ -1,6 +1,7 @@
 package io.agentsync.internal.session;
 
 import io.agentsync.internal.codec.SyncRecordCodec;
+import io.agentsync.internal.evidence.WaitExplainer;
 import io.agentsync.internal.follow.ActivityLog;
 import io.agentsync.internal.registry.Profile;
 import io.agentsync.internal.session.WaitCauses.ToldCauses;

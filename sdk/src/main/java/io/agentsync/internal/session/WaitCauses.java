@@ -2,8 +2,9 @@ package io.agentsync.internal.session;
 
 import io.agentsync.internal.diagnosis.FailedWaits;
 import io.agentsync.internal.diagnosis.FailedWaits.Failure;
-import io.agentsync.internal.session.WaitExplainer.Answer;
-import io.agentsync.internal.session.WaitExplainer.Wait;
+import io.agentsync.internal.evidence.WaitExplainer;
+import io.agentsync.internal.evidence.WaitExplainer.Answer;
+import io.agentsync.internal.evidence.WaitExplainer.Wait;
 import io.agentsync.internal.syncpoint.CauseFacts;
 import io.agentsync.internal.syncpoint.CauseFacts.Fact;
 import io.agentsync.internal.syncpoint.End;

@@ -1,6 +1,5 @@
 package io.agentsync.internal.diagnosis;
 
-import io.agentsync.model.text.CauseTraits;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.agentsync.internal.deadlock.WaitingAgents;
@@ -22,6 +21,7 @@ import io.agentsync.model.SyncDiagnosis;
 import io.agentsync.model.SyncOutcome;
 import io.agentsync.model.SyncState;
 import io.agentsync.model.SyncStatus;
+import io.agentsync.model.text.CauseTraits;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;

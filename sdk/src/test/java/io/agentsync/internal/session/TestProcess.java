@@ -1,5 +1,6 @@
 package io.agentsync.internal.session;
 
+import io.agentsync.internal.evidence.WaitExplainer;
 import io.agentsync.internal.syncpoint.CompletionRule;
 import io.agentsync.internal.syncpoint.DeclareOperation;
 import io.agentsync.internal.syncpoint.JoinOperation.FindGeneration;

@@ -2,6 +2,7 @@ package io.agentsync.internal.session;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.agentsync.internal.evidence.WaitExplainer;
 import java.time.Duration;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;

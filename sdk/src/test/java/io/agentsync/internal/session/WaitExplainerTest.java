@@ -3,10 +3,11 @@ package io.agentsync.internal.session;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.agentsync.AgentSynchronizer;
+import io.agentsync.internal.evidence.WaitExplainer;
+import io.agentsync.internal.evidence.WaitExplainer.Answer;
+import io.agentsync.internal.evidence.WaitExplainer.Wait;
 import io.agentsync.internal.follow.SyncPointReader;
 import io.agentsync.internal.machine.SystemTime;
-import io.agentsync.internal.session.WaitExplainer.Answer;
-import io.agentsync.internal.session.WaitExplainer.Wait;
 import io.agentsync.internal.syncpoint.CauseFacts;
 import io.agentsync.journal.JournalName;
 import io.agentsync.journal.JournalStore;

@@ -1,13 +1,8 @@
-package io.agentsync.internal.session;
+package io.agentsync.internal.evidence;
 
 import io.agentsync.internal.diagnosis.Facts;
 import io.agentsync.internal.diagnosis.FailedWaits.Failure;
 import io.agentsync.internal.diagnosis.RootCauses;
-import io.agentsync.internal.evidence.AgentFacts;
-import io.agentsync.internal.evidence.Diagnoser;
-import io.agentsync.internal.evidence.Subject;
-import io.agentsync.internal.evidence.Surroundings;
-import io.agentsync.internal.evidence.WaitEvidence;
 import io.agentsync.internal.syncpoint.CauseFacts;
 import io.agentsync.internal.syncpoint.Generation;
 import io.agentsync.internal.thread.Threads;
