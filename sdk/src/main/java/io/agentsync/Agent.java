@@ -10,12 +10,14 @@ import io.agentsync.model.Names;
 import io.agentsync.model.SyncFailedException;
 import io.agentsync.model.SyncOptions;
 import io.agentsync.model.SyncResult;
+import io.agentsync.model.Timeouts;
 import io.agentsync.model.text.FreeText;
 import io.agentsync.model.text.Payloads;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
@@ -66,6 +68,10 @@ import org.jspecify.annotations.Nullable;
  * writer.meet("drafted");
  * }</pre>
  *
+ * <p><b>Progress.</b> If an agent makes no progress for a few seconds, its process records where
+ * the thread that last called it is blocked, and the agents that are waiting for it report that.
+ * See {@link io.agentsync.model.AgentActivity} and {@link SynchronizerBuilder#sampling(boolean)}.
+ *
  * <p><b>Registration.</b> From {@link Builder#join} until {@link #close}, the agent is listed in
  * the {@linkplain SynchronizedAgentRegistry registry}, which shows whether it is running and where
  * it is waiting. Only one agent at a time can use a given name in a store. This applies within a
@@ -115,13 +121,28 @@ public final class Agent implements AutoCloseable {
   }
 
   /**
-   * Reports what the agent is doing. The text appears in the registry and in diagnoses.
+   * Reports what the agent is doing. The text appears in the registry and in diagnoses, and each
+   * call counts as progress.
    *
    * @param action a short description, truncated after 4,000 characters; null is treated as empty
    */
   public void doing(@Nullable String action) {
     requireOpen();
     lease.update(AgentStatus.ACTIVE, FreeText.action(action));
+  }
+
+  /**
+   * Like {@link #doing(String)}, and says how long the step should take. If the agent has neither
+   * reported another action nor arrived at a sync point by then, the agents that are waiting for it
+   * report that the step is overdue. No outcome depends on the duration.
+   *
+   * @throws InvalidRequestException if the duration is shorter than 1 millisecond or longer than 10
+   *     years
+   */
+  public void doing(@Nullable String action, Duration expected) {
+    Duration valid = Timeouts.require("An expected duration", expected);
+    requireOpen();
+    lease.update(AgentStatus.ACTIVE, FreeText.action(action), Optional.of(valid));
   }
 
   /**

@@ -35,7 +35,8 @@ final class AgentExecution {
   private final RememberedResults results;
   private final Consumer<AgentConflictException> refusals;
   private String stage = "validateConfig()";
-  private @Nullable AgentLease lease;
+  private volatile @Nullable AgentLease lease;
+  private volatile boolean failed;
 
   /**
    * Prepares an execution.
@@ -65,6 +66,14 @@ final class AgentExecution {
       if (lease != null) {
         lease.close();
       }
+    }
+  }
+
+  /** Reports an action. After a failure, the registry keeps showing the error instead. */
+  void report(@Nullable String action, Optional<Duration> expected) {
+    AgentLease held = lease;
+    if (held != null && !failed) {
+      held.update(AgentStatus.ACTIVE, FreeText.action(action), expected);
     }
   }
 
@@ -131,6 +140,7 @@ final class AgentExecution {
   }
 
   private void endWith(Throwable failure) {
+    failed = true;
     inSpiteOf(failure, results::withdrawAll);
     inSpiteOf(failure, () -> updateRegistry(failure));
   }

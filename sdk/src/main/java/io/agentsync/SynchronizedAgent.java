@@ -9,6 +9,7 @@ import io.agentsync.model.InvalidRequestException;
 import io.agentsync.model.Names;
 import io.agentsync.model.SyncOptions;
 import io.agentsync.model.SyncResult;
+import io.agentsync.model.Timeouts;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
@@ -16,6 +17,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A base class for agents with a managed life cycle. A subclass implements {@link #validateConfig}
@@ -67,6 +69,8 @@ public abstract class SynchronizedAgent {
 
   /** If a subclass overrides it, {@link #meet} must call the override and wait for its future. */
   private final boolean overridesSyncWithAgents = overridesSyncWithAgents(getClass());
+
+  private volatile @Nullable AgentExecution execution;
 
   private volatile Consumer<AgentConflictException> refusals =
       refusal -> {
@@ -132,6 +136,30 @@ public abstract class SynchronizedAgent {
   /** Returns the agent's name, which is its ID in the registry and at sync points. */
   public String getName() {
     return name;
+  }
+
+  // Not named "doing": that would break existing subclasses with a helper method of that name.
+  /**
+   * Reports what the agent is doing, as {@link Agent#doing(String)} does. This has no effect unless
+   * the agent is executing and has not failed.
+   */
+  public void reportDoing(@Nullable String action) {
+    report(action, Optional.empty());
+  }
+
+  /**
+   * Like {@link #reportDoing(String)}, and says how long the step should take; see {@link
+   * Agent#doing(String, Duration)}.
+   */
+  public void reportDoing(@Nullable String action, Duration expected) {
+    report(action, Optional.of(Timeouts.require("An expected duration", expected)));
+  }
+
+  private void report(@Nullable String action, Optional<Duration> expected) {
+    AgentExecution current = execution;
+    if (current != null) {
+      current.report(action, expected);
+    }
   }
 
   /** Like {@link #syncWithAgents(String, Set, SyncOptions)}, with the default options. */
@@ -225,8 +253,11 @@ public abstract class SynchronizedAgent {
               .formatted(name, synchronizer.location()));
     }
     try {
-      return new AgentExecution(this, synchronizer, results, refusals).run();
+      AgentExecution current = new AgentExecution(this, synchronizer, results, refusals);
+      execution = current;
+      return current.run();
     } finally {
+      execution = null;
       executing.set(false);
     }
   }

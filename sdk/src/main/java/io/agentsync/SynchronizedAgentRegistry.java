@@ -147,6 +147,9 @@ public final class SynchronizedAgentRegistry implements AutoCloseable {
     RegisteredAgents agents = agentsOfSession();
     agents.register(agentId, profile);
     agents.sendHeartbeats(agentId);
+    if (sessionHandle.sampling()) {
+      agents.sample(agentId);
+    }
     return registered(agentId);
   }
 

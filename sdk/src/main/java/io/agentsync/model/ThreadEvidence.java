@@ -1,5 +1,6 @@
 package io.agentsync.model;
 
+import io.agentsync.model.text.FreeText;
 import java.util.List;
 import java.util.Optional;
 
@@ -14,7 +15,8 @@ import java.util.Optional;
  *     Reviewer.askModel(Reviewer.java:88)}
  * @param frames the innermost frames of the stack, innermost first
  * @param lockOwners the thread that holds the lock that this thread wants, then the thread that
- *     holds the lock that that thread wants, and so on
+ *     holds the lock that that thread wants, and so on; in a deadlock, the last name closes the
+ *     cycle
  * @param pool the name of the thread pool that the thread belongs to, if any
  * @param gcPercent the share of recent time that the JVM spent collecting garbage, or 0 if that
  *     share is small or unknown
@@ -28,6 +30,11 @@ public record ThreadEvidence(
     List<String> lockOwners,
     Optional<String> pool,
     int gcPercent) {
+
+  // These limits keep a description to about 300 characters.
+  private static final int LONGEST_NAME = 40;
+  private static final int LONGEST_CALL = 50;
+  private static final int LONGEST_FRAME = 100;
 
   /** What a thread is doing. */
   public enum State {
@@ -57,9 +64,63 @@ public record ThreadEvidence(
    * network in HttpClient.send, called from Reviewer.askModel(Reviewer.java:88)}.
    */
   public String describe() {
-    return "its thread "
-        + name
-        + call.map(" is in "::concat).orElse(" is " + state)
-        + caller.map(", called from "::concat).orElse("");
+    String gc =
+        gcPercent == 0
+            ? ""
+            : "; its JVM is spending " + gcPercent + "% of its time on garbage collection";
+    return "its thread " + shown(name) + " " + activity() + gc;
+  }
+
+  private String activity() {
+    return switch (state) {
+      case COMPUTING -> "is computing" + place();
+      case NETWORK -> "is waiting for the network" + place();
+      case LOCK -> "is waiting for a lock" + holder() + place();
+      case DEADLOCKED -> deadlock();
+      case WAITING ->
+          isIdle()
+              ? "has finished its task without closing the agent, and is idle"
+              : "is waiting" + place();
+      case AT_SYNC_POINT -> "is waiting at a sync point" + place();
+      case ENDED -> "has ended without closing the agent";
+    };
+  }
+
+  private String place() {
+    Optional<String> from = caller.map(frame -> FreeText.truncate(frame, LONGEST_FRAME));
+    return call.isPresent()
+        ? " in "
+            + FreeText.truncate(call.get(), LONGEST_CALL)
+            + from.map(", called from "::concat).orElse("")
+        : from.map(" in "::concat).orElse("");
+  }
+
+  private String holder() {
+    return lockOwners.isEmpty() ? "" : " held by thread " + shown(lockOwners.get(0));
+  }
+
+  private String deadlock() {
+    int others = lockOwners.size() - 1;
+    if (others < 1) {
+      return "is deadlocked" + place();
+    } else if (!lockOwners.get(others).equals(name)) {
+      // The cycle does not lead back to this thread.
+      return "is waiting for a lock held by the deadlocked thread "
+          + shown(lockOwners.get(0))
+          + place();
+    }
+    String more =
+        others == 1 ? "" : others == 2 ? " and 1 other" : " and " + (others - 1) + " others";
+    return "is deadlocked with thread " + shown(lockOwners.get(0)) + more + place();
+  }
+
+  /** Returns whether the thread is back in its pool, waiting for another task. */
+  private boolean isIdle() {
+    return caller.isEmpty()
+        && call.filter(it -> it.endsWith(".getTask") || it.endsWith(".awaitWork")).isPresent();
+  }
+
+  private static String shown(String thread) {
+    return FreeText.truncate(thread, LONGEST_NAME);
   }
 }

@@ -1,10 +1,13 @@
 package io.agentsync.internal.session;
 
+import io.agentsync.internal.follow.ActivityLog;
 import io.agentsync.internal.follow.AgentJournals;
 import io.agentsync.internal.follow.ClientProcesses;
 import io.agentsync.internal.follow.JournalReader;
 import io.agentsync.internal.follow.SignsOfLifeReader;
 import io.agentsync.internal.machine.ProcessTable;
+import io.agentsync.internal.machine.SystemTime;
+import io.agentsync.internal.registry.ActivitySample;
 import io.agentsync.internal.registry.AgentOperation;
 import io.agentsync.internal.registry.AgentProcess;
 import io.agentsync.internal.registry.AgentRecord;
@@ -14,6 +17,7 @@ import io.agentsync.internal.registry.RegisterAgent;
 import io.agentsync.internal.registry.RegisterAgent.Holder;
 import io.agentsync.internal.registry.Registration;
 import io.agentsync.internal.registry.UpdateAgent;
+import io.agentsync.internal.sampling.SampledAgents;
 import io.agentsync.internal.thread.Threads;
 import io.agentsync.journal.JournalName;
 import io.agentsync.journal.JournalStore;
@@ -65,6 +69,8 @@ public final class RegisteredAgents {
   private final Notifications notifications;
   private final SlotPool slots = new SlotPool();
   private final Heartbeats heartbeats;
+  private final ActivityLog activityLog;
+  private final SampledAgents sampled;
   private final Set<String> executed = ConcurrentHashMap.newKeySet();
   private final ReentrantLock moving = new ReentrantLock();
   private volatile String heldBy;
@@ -89,7 +95,8 @@ public final class RegisteredAgents {
       Session session,
       TimeSource time,
       OperationIds ids,
-      Notifications notifications) {
+      Notifications notifications,
+      ActivityLog activityLog) {
     this.store = store;
     this.session = session;
     this.heldBy = session.id();
@@ -100,6 +107,8 @@ public final class RegisteredAgents {
     this.heartbeats =
         new Heartbeats(
             session, time, Threads.scheduler("agent-sync-heartbeats"), this::moveToPresentSession);
+    this.activityLog = activityLog;
+    this.sampled = new SampledAgents(time, this::write);
   }
 
   /**
@@ -213,8 +222,26 @@ public final class RegisteredAgents {
     }
   }
 
+  /** Samples an agent that the calling thread has just registered as held by this session. */
+  public void sample(String agent) {
+    // Threads run in real time, so samples would make a test with its own clock unpredictable.
+    if (time == SystemTime.INSTANCE) {
+      sampled.add(agent);
+    }
+  }
+
+  private void write(String agent, ActivitySample sample) {
+    heartbeats.held(agent).ifPresent(held -> activityLog.write(agent, held.since().wall(), sample));
+  }
+
+  private void stopSampling(String agent) {
+    sampled.remove(agent);
+    activityLog.forget(agent);
+  }
+
   /** Allows another execution of an agent. */
   void endLease(String agent) {
+    stopSampling(agent);
     executed.remove(agent);
     heartbeats.setAutomatic(agent, false);
   }
@@ -233,27 +260,34 @@ public final class RegisteredAgents {
   /** Like the other form, with the time that the action is expected to take. */
   public boolean update(
       String agent, AgentStatus status, Optional<String> action, Optional<Duration> expected) {
-    return update(agent, UpdateAgent.status(status, action, expected));
+    Optional<Registration> before = update(agent, UpdateAgent.status(status, action, expected));
+    // Repeating the status without an action is only a heartbeat.
+    if (before.filter(it -> action.isPresent() || it.status() != status).isPresent()) {
+      sampled.reported(agent);
+    }
+    return before.isPresent();
   }
 
   /** Records the proposal of an agent; returns whether it is registered. */
   public boolean propose(String agent, Proposal proposal) {
-    return update(agent, UpdateAgent.propose(proposal));
+    return update(agent, UpdateAgent.propose(proposal)).isPresent();
   }
 
-  private boolean update(String agent, UpdateAgent update) {
+  /** Returns the registration before the update, or empty if there is none. */
+  private Optional<Registration> update(String agent, UpdateAgent update) {
     moveToPresentSession();
     Optional<Registration> updated = run(agent, update);
     if (updated.filter(this::isMine).isPresent()) {
       heartbeats.record(agent, () -> true);
     }
-    return updated.isPresent();
+    return updated;
   }
 
   /** Updates an agent, if this session holds it. */
   void updateIfHeld(String agent, AgentStatus status, String action, Optional<Duration> expected) {
     moveToPresentSession();
     run(agent, UpdateAgent.status(status, Optional.of(action), expected).ifHeldBy(session.id()));
+    sampled.reported(agent);
   }
 
   /**
@@ -312,10 +346,17 @@ public final class RegisteredAgents {
   /** Notes that an agent waits at a sync point, so that its heartbeats can report it. */
   void waitAt(Object call, String agent, String point) {
     heartbeats.waitAt(call, agent, point);
+    sampled.beginWait(call, agent);
   }
 
   void stopWaiting(Object call, String agent) {
     heartbeats.stopWaiting(call, agent);
+    sampled.endWait(call, agent);
+  }
+
+  /** Notes that an agent has arrived at a sync point without waiting there. */
+  void arrived(String agent) {
+    sampled.arrived(agent);
   }
 
   /** Notes that another process has changed a journal. */
@@ -331,6 +372,7 @@ public final class RegisteredAgents {
    * @return whether this session still holds an agent
    */
   boolean stop() {
+    sampled.close();
     heartbeats.stop();
     return !heartbeats.heldAgents().isEmpty();
   }
@@ -367,6 +409,7 @@ public final class RegisteredAgents {
           agent,
           run(agent, RegisterAgent.of(agent, store.location(), holder, any -> held.profile())));
       run(agent, UpdateAgent.repeat(held));
+      sampled.registeredAgain(agent);
     } catch (AgentConflictException e) {
       LOG.warn(
           "Another process took over agent {} after this process's session expired.", agent, e);
@@ -387,6 +430,7 @@ public final class RegisteredAgents {
   }
 
   private void release(String agent) {
+    stopSampling(agent);
     heartbeats.release(agent).flatMap(Registration::slot).ifPresent(slots::free);
   }
 

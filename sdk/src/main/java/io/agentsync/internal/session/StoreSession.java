@@ -98,7 +98,7 @@ public final class StoreSession {
     this.deadlocks = new DeadlockScanner(store, time);
     this.notifications = new Notifications(store, signOfLife, workers.all());
     this.activityLog = new ActivityLog(shortTimeoutStore, time);
-    this.agents = new RegisteredAgents(store, signOfLife, time, ids, notifications);
+    this.agents = new RegisteredAgents(store, signOfLife, time, ids, notifications, activityLog);
   }
 
   /** Returns the ID by which other processes currently know this one. */
@@ -129,8 +129,11 @@ public final class StoreSession {
    * @throws io.agentsync.model.AgentConflictException if the agent is executed in this process
    *     already, or another process holds it
    */
-  public AgentLease lease(Object owner, String agent, UnaryOperator<Profile> profile) {
+  public AgentLease lease(StoreHandle owner, String agent, UnaryOperator<Profile> profile) {
     AgentLease lease = AgentLease.take(agents, work, agent, profile);
+    if (owner.sampling()) {
+      agents.sample(agent);
+    }
     work.begin(lease, owner);
     work.withdrawIfOver(lease, owner);
     return lease;
@@ -201,9 +204,13 @@ public final class StoreSession {
         options.round().isPresent()
             ? new NamedRound(options.round().get(), 0)
             : new AfterGeneration(options.after());
-    return run(
-        point,
-        ArriveOperation.of(request(point, agent, Optional.empty(), lookback, expected, options)));
+    SyncStatus status =
+        run(
+            point,
+            ArriveOperation.of(
+                request(point, agent, Optional.empty(), lookback, expected, options)));
+    agents.arrived(agent);
+    return status;
   }
 
   JoinRequest request(

@@ -1,5 +1,6 @@
 package io.agentsync.internal.session;
 
+import io.agentsync.internal.follow.ActivityLog;
 import io.agentsync.internal.registry.Profile;
 import io.agentsync.internal.registry.Registration;
 import io.agentsync.journal.JournalStore;
@@ -24,7 +25,13 @@ final class TestRegistry implements AutoCloseable {
     JournalStore notifying = TestProcess.proxy(JournalStore.class, (any, asked, own) -> notifier);
     Notifications notifications = new Notifications(notifying, session, Map.of());
     this.agents =
-        new RegisteredAgents(store, session, time, new OperationIds(session.id()), notifications);
+        new RegisteredAgents(
+            store,
+            session,
+            time,
+            new OperationIds(session.id()),
+            notifications,
+            new ActivityLog(store, time));
   }
 
   Registration register(String agent) {

@@ -1,0 +1,98 @@
+package io.agentsync.internal.sampling;
+
+import io.agentsync.model.Moment;
+import io.agentsync.model.TimeSource;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.Set;
+
+/**
+ * Tracks the calls of one Java agent in memory. The agent's threads update it, so every method is
+ * cheap and none touches the store.
+ *
+ * <p>A <em>step</em> is the time from one call to the next, without the time spent waiting at a
+ * sync point.
+ */
+final class AgentProgress {
+
+  /**
+   * The state at one moment.
+   *
+   * @param changes how often the state has changed
+   * @param thread the thread that last called the agent
+   * @param at when the current step or wait began
+   * @param reportedAt when the agent last made progress that readers see in the registry
+   * @param waiting whether the agent's last call was an arrival, and it is still waiting
+   */
+  record Snapshot(
+      long changes,
+      Thread thread,
+      Moment at,
+      Moment reportedAt,
+      boolean waiting,
+      int steps,
+      Duration longestStep) {}
+
+  private final TimeSource time;
+  private final Set<Object> waits = new HashSet<>();
+  private long changes;
+  private Thread thread = Thread.currentThread();
+  private Moment at;
+  private Moment reportedAt;
+  private boolean waiting;
+  private int steps;
+  private long longestStepNanos;
+
+  /** Begins the first step, on the calling thread. */
+  AgentProgress(TimeSource time) {
+    this.time = time;
+    this.at = time.now();
+    this.reportedAt = at;
+  }
+
+  /** Notes that the agent has written an action or a status to the registry. */
+  synchronized void reported() {
+    called();
+    reportedAt = at;
+  }
+
+  /** Notes a call that leaves no trace in the registry, such as an arrival that does not wait. */
+  synchronized void called() {
+    Moment now = time.now();
+    if (!waiting) {
+      steps += steps < Integer.MAX_VALUE ? 1 : 0;
+      longestStepNanos = Math.max(longestStepNanos, now.nanos() - at.nanos());
+    }
+    waiting = false;
+    thread = Thread.currentThread();
+    at = now;
+    changes++;
+  }
+
+  /** Begins the current step or wait again, because readers now take it to have just begun. */
+  synchronized void restart() {
+    at = time.now();
+    reportedAt = at;
+    changes++;
+  }
+
+  synchronized void beginWait(Object call) {
+    called();
+    waits.add(call);
+    waiting = true;
+  }
+
+  /** Begins the next step. Any thread may end a wait, so the agent keeps its thread. */
+  synchronized void endWait(Object call) {
+    if (waits.remove(call) && waiting) {
+      waiting = !waits.isEmpty();
+      changes++;
+      at = time.now();
+    }
+  }
+
+  synchronized Snapshot snapshot() {
+    return new Snapshot(
+        changes, thread, at, reportedAt, waiting, steps, Duration.ofNanos(longestStepNanos));
+  }
+}

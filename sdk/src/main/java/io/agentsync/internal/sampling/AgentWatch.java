@@ -1,0 +1,212 @@
+package io.agentsync.internal.sampling;
+
+import io.agentsync.internal.registry.ActivitySample;
+import io.agentsync.internal.sampling.AgentProgress.Snapshot;
+import io.agentsync.model.Moment;
+import io.agentsync.model.ThreadEvidence;
+import io.agentsync.model.ThreadEvidence.State;
+import io.agentsync.model.TimeSource;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Decides what to write about one Java agent, which is either progressing, waiting at a sync point,
+ * or stalled. A sample is written only if readers would otherwise get the wrong idea.
+ *
+ * <p>In each round, the {@link ThreadSampler} calls {@link #check} and then {@link #update}.
+ */
+final class AgentWatch {
+
+  /** Short enough for a wait of 10 seconds, and long enough that busy agents are never dumped. */
+  static final long STALL_NANOS = Duration.ofSeconds(3).toNanos();
+
+  /** Progress that follows a report this closely is not worth a write of its own. */
+  private static final long LAG_NANOS = Duration.ofSeconds(2).toNanos();
+
+  final AgentProgress progress;
+  private final TimeSource time;
+  private final Consumer<ActivitySample> log;
+  private volatile boolean stopped;
+
+  // The rest belongs to the sampler's thread.
+  private final CpuMeter cpu = new CpuMeter();
+  private RepeatFilter repeats = new RepeatFilter();
+  private Snapshot calls;
+  private Moment now;
+  private Moment lastProgress;
+
+  /** When the thread's CPU time last counted as progress. */
+  private @Nullable Moment lastBusy;
+
+  /** Whether the last dump showed a thread computing whose CPU time cannot be measured. */
+  private boolean seenComputing;
+
+  /** Whether the thread has been dumped during the current wait. */
+  private boolean waitExamined;
+
+  private @Nullable Thread outsideOfPools;
+
+  /** The sample that readers rely on; null if there is none, or a report has superseded it. */
+  private @Nullable ActivitySample stored;
+
+  /** The evidence that readers see. A report supersedes it, even in a sample of progress. */
+  private Optional<ThreadEvidence> shown = Optional.empty();
+
+  AgentWatch(TimeSource time, Consumer<ActivitySample> log) {
+    this.progress = new AgentProgress(time);
+    this.time = time;
+    this.log = log;
+    this.calls = progress.snapshot();
+    this.now = calls.at();
+    this.lastProgress = calls.at();
+  }
+
+  void stop() {
+    stopped = true;
+  }
+
+  /** Finds out whether the agent has made progress, without pausing its thread. */
+  void check(ThreadProbe probe) {
+    Snapshot latest = progress.snapshot();
+    now = time.now();
+    if (latest.changes() != calls.changes()) {
+      if (!latest.reportedAt().equals(calls.reportedAt())) {
+        stored = stored != null && stored.progressing() ? stored : null;
+        shown = Optional.empty();
+      }
+      calls = latest;
+      cpu.reset();
+      waitExamined = false;
+      progressedAt(latest.at());
+    }
+    if (isQuiet() && cpu.isBusy(calls.thread(), probe, now.nanos())) {
+      lastBusy = now;
+      progressedAt(now);
+    }
+  }
+
+  private void progressedAt(Moment at) {
+    lastProgress = at;
+    seenComputing = false;
+    repeats = new RepeatFilter();
+  }
+
+  /** Returns whether the agent should be working, but has made no call for a whole round. */
+  boolean isQuiet() {
+    return !calls.waiting() && since(calls.at()) >= ThreadSampler.ROUND_NANOS;
+  }
+
+  private boolean isProgressing() {
+    return !seenComputing && since(lastProgress) < STALL_NANOS;
+  }
+
+  /** Returns the agent's thread if its stack is needed. */
+  Optional<Thread> threadToDump() {
+    Thread thread = calls.thread();
+    boolean needed =
+        !isProgressing()
+            && thread.isAlive()
+            && (!calls.waiting()
+                || (!waitExamined && thread != outsideOfPools && !JvmProbe.isVirtual(thread)));
+    return needed ? Optional.of(thread) : Optional.empty();
+  }
+
+  /**
+   * Brings the stored sample up to date.
+   *
+   * @param dump the thread that {@link #threadToDump} returned, if it was dumped in this round
+   */
+  void update(Optional<ThreadDump> dump, int gcPercent) {
+    if (isProgressing()) {
+      whileProgressing(gcPercent);
+    } else if (progress.snapshot().changes() != calls.changes()) {
+      // The agent has moved on since the check, so the dump may belong to its next step.
+      return;
+    } else if (calls.waiting()) {
+      whileWaiting(dump);
+    } else {
+      whileStalled(dump, gcPercent);
+    }
+    if (stored != null && !stopped) {
+      // The log skips a sample that it has written, so this also retries a failed write.
+      log.accept(stored);
+    }
+  }
+
+  private void whileProgressing(int gcPercent) {
+    Optional<ThreadEvidence> evidence =
+        lastBusy != null && since(lastBusy) < STALL_NANOS
+            ? Optional.of(StackReader.withoutStack(calls.thread(), State.COMPUTING, gcPercent))
+            : Optional.empty();
+    if (stored == null ? isReportOld() : !stored.progressing() || !shown.equals(evidence)) {
+      store(true, evidence);
+    }
+  }
+
+  private void whileWaiting(Optional<ThreadDump> dump) {
+    Optional<ThreadEvidence> inPool =
+        dump.map(it -> StackReader.read(it, false, 0)).filter(it -> it.pool().isPresent());
+    if (dump.isPresent()) {
+      waitExamined = true;
+      outsideOfPools = inPool.isEmpty() ? calls.thread() : null;
+    }
+    Optional<ThreadEvidence> blocked = inPool.filter(it -> it.state() == State.AT_SYNC_POINT);
+    if (blocked.isPresent() || isOutdated()) {
+      store(false, blocked);
+    }
+  }
+
+  private void whileStalled(Optional<ThreadDump> dump, int gcPercent) {
+    Optional<ThreadEvidence> evidence =
+        calls.thread().isAlive()
+            ? dump.map(it -> StackReader.read(it, cpu.mayBeComputing(), gcPercent))
+            : Optional.of(StackReader.withoutStack(calls.thread(), State.ENDED, 0));
+    if (evidence.isEmpty()) {
+      // Do not let readers assume progress until the next dump.
+      if (!seenComputing && isOutdated()) {
+        store(false, evidence);
+      }
+    } else if (evidence.get().state() == State.COMPUTING) {
+      boolean known = seenComputing;
+      progressedAt(now);
+      seenComputing = true;
+      if (!known) {
+        store(true, evidence);
+      }
+    } else {
+      seenComputing = false;
+      if (repeats.isNews(evidence.get())) {
+        store(false, evidence);
+      }
+    }
+  }
+
+  /** Returns whether readers are wrong about the last progress, now that progress has stopped. */
+  private boolean isOutdated() {
+    return stored == null
+        ? isReportOld()
+        : stored.progressing() || !stored.lastProgress().equals(lastProgress.wall());
+  }
+
+  private boolean isReportOld() {
+    return lastProgress.nanos() - calls.reportedAt().nanos() >= LAG_NANOS;
+  }
+
+  private void store(boolean progressing, Optional<ThreadEvidence> thread) {
+    shown = thread;
+    stored =
+        new ActivitySample(
+            lastProgress.wall(),
+            progressing,
+            calls.steps(),
+            calls.longestStep(),
+            thread,
+            Optional.empty());
+  }
+
+  private long since(Moment earlier) {
+    return now.nanos() - earlier.nanos();
+  }
+}

@@ -1,0 +1,96 @@
+package io.agentsync.internal.sampling;
+
+import java.util.List;
+
+/** Recognizes kinds of code by how the qualified name of a frame's method begins. */
+enum KnownCode {
+
+  /** The JDK and common libraries. Everything else counts as the application's own code. */
+  LIBRARY(
+      """
+      java. javax. jdk. sun. com.sun. jakarta. kotlin. kotlinx. scala. groovy. org.codehaus.groovy.
+      clojure. akka. reactor. io.reactivex. io.smallrye. io.vertx. io.netty. io.grpc. io.ktor.
+      okhttp3. okio. retrofit2. feign. org.apache. org.asynchttpclient. org.eclipse.jetty.
+      org.glassfish. org.jboss. org.springframework. io.micronaut. io.quarkus. io.micrometer.
+      io.opentelemetry. io.github.resilience4j. dev.failsafe. dev.langchain4j. org.bsc.langgraph4j.
+      ai.koog. ai.djl. ai.onnxruntime. io.modelcontextprotocol. com.openai. com.anthropic.
+      com.azure. com.microsoft.semantickernel. com.google.adk. com.google.api. com.google.cloud.
+      com.google.common. com.google.genai. com.google.gson. software.amazon. com.amazonaws.
+      com.fasterxml. tools.jackson. org.postgresql. com.mysql. org.mariadb. oracle. org.sqlite.
+      org.h2. com.microsoft.sqlserver. com.zaxxer.hikari. org.hibernate. org.jooq. com.mongodb.
+      redis.clients. io.lettuce. org.redisson. com.rabbitmq. org.slf4j. ch.qos.logback. org.junit.
+      org.awaitility. io.agentsync.internal. io.agentsync.spring. io.agentsync.admin.
+      io.agentsync.postgresql. io.agentsync.zookeeper. io.agentsync.Agent. io.agentsync.Agent$
+      io.agentsync.AgentExecution. io.agentsync.AgentSynchronizer. io.agentsync.SynchronizedAgent.
+      io.agentsync.SynchronizedAgentRegistry.
+      """),
+
+  /** Code that only passes a call on, and whose name would tell the reader nothing. */
+  PLUMBING(
+      """
+      java.lang.reflect. java.lang.invoke. jdk.internal.reflect. jdk.proxy com.sun.proxy.
+      java.lang.Thread.run java.lang.VirtualThread.run org.springframework.aop.
+      org.springframework.cglib.
+      """),
+
+  /** Sockets, and the clients that park while another thread of theirs uses the socket. */
+  NETWORK(
+      """
+      java.net.Socket java.net.ServerSocket java.net.Datagram java.net.Inet sun.nio.ch.Net.
+      sun.nio.ch.NioSocketImpl. sun.nio.ch.SocketChannelImpl. sun.nio.ch.ServerSocketChannelImpl.
+      sun.nio.ch.DatagramChannelImpl. sun.nio.ch.SelectorImpl. sun.net.www.http.
+      jdk.internal.net.http. okhttp3. io.grpc.stub. org.apache.hc. org.apache.http.
+      org.eclipse.jetty.client. org.springframework.http.client. dev.langchain4j.http.client.
+      """),
+
+  /** The locks that a thread waits for without being {@code BLOCKED}. */
+  LOCK(
+      """
+      java.util.concurrent.locks.ReentrantLock java.util.concurrent.locks.ReentrantReadWriteLock
+      java.util.concurrent.locks.StampedLock sun.nio.ch.FileChannelImpl.lock
+      """),
+
+  SLEEP("java.lang.Thread.sleep"),
+
+  /** The native methods of the JDK that block, although their thread is {@code RUNNABLE}. */
+  BLOCKING_NATIVE("java.io. java.net. sun.nio. java.lang.Process jdk.internal.misc.Unsafe.park"),
+
+  SYNC_POINT(
+      "io.agentsync.internal.session.SyncFuture. io.agentsync.internal.session.AwaitedFuture."),
+
+  /** The main loop of a thread in a pool. */
+  POOL(
+      """
+      java.util.concurrent.ThreadPoolExecutor.runWorker java.util.concurrent.ForkJoinPool.runWorker
+      org.apache.tomcat.util.threads.ThreadPoolExecutor.runWorker
+      kotlinx.coroutines.scheduling.CoroutineScheduler$Worker.runWorker
+      """),
+
+  /** Where a thread in a pool waits for its next task. */
+  IDLE(
+      """
+      java.util.concurrent.ThreadPoolExecutor.getTask java.util.concurrent.ForkJoinPool.awaitWork
+      org.apache.tomcat.util.threads.ThreadPoolExecutor.getTask
+      """);
+
+  @SuppressWarnings("ImmutableEnumChecker") // List.of returns an immutable list.
+  private final List<String> prefixes;
+
+  KnownCode(String prefixes) {
+    this.prefixes = List.of(prefixes.strip().split("\\s+"));
+  }
+
+  boolean includes(StackTraceElement frame) {
+    String method = frame.getClassName() + "." + frame.getMethodName();
+    for (String prefix : prefixes) {
+      if (method.startsWith(prefix)) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  boolean isIn(List<StackTraceElement> frames) {
+    return frames.stream().anyMatch(this::includes);
+  }
+}

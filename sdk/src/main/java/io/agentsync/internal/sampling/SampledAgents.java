@@ -1,0 +1,107 @@
+package io.agentsync.internal.sampling;
+
+import io.agentsync.internal.registry.ActivitySample;
+import io.agentsync.model.TimeSource;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BiConsumer;
+
+/**
+ * Tracks the progress of the Java agents that one session holds, and has the JVM's {@link
+ * ThreadSampler} watch them. Calls for any other agent are ignored.
+ */
+public final class SampledAgents {
+
+  private final TimeSource time;
+  private final BiConsumer<String, ActivitySample> log;
+  private final ThreadSampler sampler;
+  private final Map<String, AgentWatch> agents = new ConcurrentHashMap<>();
+  private volatile boolean closed;
+
+  /**
+   * Creates an instance without agents.
+   *
+   * @param log stores an agent's sample, unless it has already stored that sample
+   */
+  public SampledAgents(TimeSource time, BiConsumer<String, ActivitySample> log) {
+    this(time, log, ThreadSampler.OF_THIS_JVM);
+  }
+
+  SampledAgents(TimeSource time, BiConsumer<String, ActivitySample> log, ThreadSampler sampler) {
+    this.time = time;
+    this.log = log;
+    this.sampler = sampler;
+  }
+
+  /** Begins to watch an agent that the calling thread has just registered. */
+  public void add(String agent) {
+    AgentWatch watch = new AgentWatch(time, sample -> log.accept(agent, sample));
+    AgentWatch known = agents.putIfAbsent(agent, watch);
+    if (known != null) {
+      known.progress.reported();
+      return;
+    }
+    sampler.add(watch);
+    if (closed || agents.get(agent) != watch) {
+      // Another thread has ended the registration meanwhile, and may have missed the watch.
+      sampler.remove(watch);
+    }
+  }
+
+  /** Stops watching an agent. */
+  public void remove(String agent) {
+    AgentWatch watch = agents.remove(agent);
+    if (watch != null) {
+      sampler.remove(watch);
+    }
+  }
+
+  /** Notes that the calling thread has written an agent's action or status to the registry. */
+  public void reported(String agent) {
+    AgentWatch watch = agents.get(agent);
+    if (watch != null) {
+      watch.progress.reported();
+    }
+  }
+
+  /** Notes that the library has repeated an agent's registration, which supersedes its sample. */
+  public void registeredAgain(String agent) {
+    AgentWatch watch = agents.get(agent);
+    if (watch != null) {
+      watch.progress.restart();
+    }
+  }
+
+  /** Notes that the calling thread has made an agent arrive without waiting. */
+  public void arrived(String agent) {
+    AgentWatch watch = agents.get(agent);
+    if (watch != null) {
+      watch.progress.called();
+    }
+  }
+
+  /** Notes that the calling thread has made an agent arrive, and that the agent is waiting. */
+  public void beginWait(Object call, String agent) {
+    AgentWatch watch = agents.get(agent);
+    if (watch != null) {
+      watch.progress.beginWait(call);
+    }
+  }
+
+  /** Notes that a wait has ended. */
+  public void endWait(Object call, String agent) {
+    AgentWatch watch = agents.get(agent);
+    if (watch != null) {
+      watch.progress.endWait(call);
+    }
+  }
+
+  /** Stops watching all agents. */
+  public void close() {
+    closed = true;
+    for (String agent : agents.keySet()) {
+      remove(agent);
+    }
+    sampler.endIfIdle();
+  }
+}

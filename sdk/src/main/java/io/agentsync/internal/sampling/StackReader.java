@@ -1,0 +1,154 @@
+package io.agentsync.internal.sampling;
+
+import io.agentsync.model.ThreadEvidence;
+import io.agentsync.model.ThreadEvidence.State;
+import io.agentsync.model.text.FreeText;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/** Turns the dump of a thread into evidence: what it is waiting for, and where. */
+final class StackReader {
+
+  /** Enough to show how a library call blocks, and few enough to keep a sample small. */
+  private static final int MOST_FRAMES = 16;
+
+  /** Longer chains of locks are too long to read in a message. */
+  private static final int MOST_OWNERS = 8;
+
+  /** Applications choose the names of threads, and some put whole requests into them. */
+  private static final int LONGEST_NAME = 100;
+
+  /** The number at the end of the name of a pool's thread, as in {@code pool-1-thread-3}. */
+  private static final Pattern WORKER_NUMBER =
+      Pattern.compile("([-_ ](thread|worker))?[-_ #]*\\d+$");
+
+  /** The public types behind the JDK's implementation classes. */
+  private static final Map<String, String> PUBLIC_NAMES =
+      Map.of(
+          "jdk.internal.net.http.HttpClientFacade", "HttpClient",
+          "jdk.internal.net.http.HttpClientImpl", "HttpClient",
+          "sun.net.www.protocol.https.HttpsURLConnectionImpl", "HttpsURLConnection",
+          "sun.nio.ch.FileChannelImpl", "FileChannel",
+          "sun.nio.ch.SocketChannelImpl", "SocketChannel",
+          "sun.nio.ch.SelectorImpl", "Selector",
+          "java.lang.ProcessImpl", "Process",
+          "java.util.concurrent.FutureTask", "Future",
+          "io.agentsync.internal.session.AwaitedFuture", "CompletableFuture");
+
+  private StackReader() {}
+
+  /** Returns the evidence about a thread that does not need to be dumped. */
+  static ThreadEvidence withoutStack(Thread thread, State state, int gcPercent) {
+    return new ThreadEvidence(
+        shorten(ThreadDump.nameOf(thread)),
+        state,
+        Optional.empty(),
+        Optional.empty(),
+        List.of(),
+        List.of(),
+        Optional.empty(),
+        gcPercent);
+  }
+
+  /**
+   * Interprets a dump.
+   *
+   * @param mayBeComputing false if the thread is known to use next to no CPU time
+   */
+  static ThreadEvidence read(ThreadDump dump, boolean mayBeComputing, int gcPercent) {
+    List<StackTraceElement> stack = dump.stack().stream().filter(it -> !isGenerated(it)).toList();
+    List<StackTraceElement> inLibrary =
+        stack.stream().takeWhile(KnownCode.LIBRARY::includes).toList();
+    Optional<StackTraceElement> own = stack.stream().skip(inLibrary.size()).findFirst();
+    return new ThreadEvidence(
+        shorten(dump.name()),
+        state(dump, inLibrary, mayBeComputing),
+        dump.stream().or(() -> call(inLibrary, own.isPresent()).map(StackReader::method)),
+        own.map(frame -> method(frame) + position(frame)),
+        stack.stream().limit(MOST_FRAMES).map(StackReader::qualified).toList(),
+        dump.lockOwners().stream().limit(MOST_OWNERS).map(StackReader::shorten).toList(),
+        KnownCode.POOL.isIn(stack) ? Optional.of(poolOf(shorten(dump.name()))) : Optional.empty(),
+        gcPercent);
+  }
+
+  private static State state(
+      ThreadDump dump, List<StackTraceElement> inLibrary, boolean mayBeComputing) {
+    if (dump.deadlocked()) {
+      return State.DEADLOCKED;
+    } else if (KnownCode.SYNC_POINT.isIn(inLibrary)) {
+      return State.AT_SYNC_POINT;
+    } else if (mayBeComputing && isRunning(dump)) {
+      return State.COMPUTING;
+    } else if (dump.state() == Thread.State.BLOCKED
+        || !dump.lockOwners().isEmpty()
+        || KnownCode.LOCK.isIn(inLibrary)) {
+      return State.LOCK;
+    }
+    // A client that sleeps between two attempts is not waiting for the other side.
+    return KnownCode.NETWORK.isIn(inLibrary) && !KnownCode.SLEEP.isIn(inLibrary)
+        ? State.NETWORK
+        : State.WAITING;
+  }
+
+  private static boolean isRunning(ThreadDump dump) {
+    if (dump.state() != Thread.State.RUNNABLE || dump.stack().isEmpty()) {
+      return false;
+    }
+    // The JVM does not know what native code does, so only the JDK's own can count as computing.
+    StackTraceElement top = dump.stack().get(0);
+    return !top.isNativeMethod()
+        || (top.getClassName().startsWith("java.") && !KnownCode.BLOCKING_NATIVE.includes(top));
+  }
+
+  /** Returns the method that the application called or, if it has no frame, the innermost one. */
+  private static Optional<StackTraceElement> call(
+      List<StackTraceElement> inLibrary, boolean hasCaller) {
+    if (hasCaller) {
+      return inLibrary.stream()
+          .filter(frame -> !KnownCode.PLUMBING.includes(frame))
+          .reduce((inner, outer) -> outer);
+    }
+    return inLibrary.stream()
+        .filter(KnownCode.IDLE::includes)
+        .findFirst()
+        .or(() -> inLibrary.stream().findFirst());
+  }
+
+  /** Recognizes the classes that the JVM and frameworks generate for lambdas and proxies. */
+  private static boolean isGenerated(StackTraceElement frame) {
+    String type = frame.getClassName();
+    return type.contains("$$Lambda")
+        || type.contains("CGLIB$$")
+        || type.contains("$Proxy")
+        || type.contains("/");
+  }
+
+  private static String poolOf(String thread) {
+    String pool = WORKER_NUMBER.matcher(thread).replaceFirst("");
+    return pool.isEmpty() ? thread : pool;
+  }
+
+  /** Returns a name such as {@code HttpClient.send}. */
+  private static String method(StackTraceElement frame) {
+    String type = frame.getClassName();
+    String simple = type.substring(type.lastIndexOf('.') + 1);
+    return PUBLIC_NAMES.getOrDefault(type, simple) + "." + frame.getMethodName();
+  }
+
+  private static String qualified(StackTraceElement frame) {
+    return frame.getClassName() + "." + frame.getMethodName() + position(frame);
+  }
+
+  private static String position(StackTraceElement frame) {
+    if (frame.getFileName() == null || frame.getLineNumber() < 0) {
+      return frame.isNativeMethod() ? "(Native Method)" : "(Unknown Source)";
+    }
+    return "(" + frame.getFileName() + ":" + frame.getLineNumber() + ")";
+  }
+
+  private static String shorten(String name) {
+    return FreeText.truncate(name, LONGEST_NAME);
+  }
+}

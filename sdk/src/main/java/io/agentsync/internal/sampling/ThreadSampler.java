@@ -1,0 +1,147 @@
+package io.agentsync.internal.sampling;
+
+import io.agentsync.internal.machine.SystemTime;
+import io.agentsync.internal.thread.BestEffort;
+import io.agentsync.model.TimeSource;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.locks.LockSupport;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Checks all Java agents in this JVM once a second, and dumps the threads of those that have
+ * stalled. Its one thread exists only while there are agents.
+ *
+ * <p>An agent's evidence is written about 8 seconds after it hangs at the latest: up to one round
+ * to notice, {@link AgentWatch#STALL_NANOS}, and the rest of the pause between two dumps. That is
+ * in time for a wait of 10 seconds.
+ */
+class ThreadSampler implements Runnable {
+
+  private static final Logger LOG = LoggerFactory.getLogger(ThreadSampler.class);
+
+  /** No thread of this library polls more than once a second. */
+  static final long ROUND_NANOS = Duration.ofSeconds(1).toNanos();
+
+  /** A dump pauses the whole JVM, so all agents share one, and dumps are this far apart. */
+  private static final long DUMP_NANOS = Duration.ofSeconds(5).toNanos();
+
+  static final ThreadSampler OF_THIS_JVM = new ThreadSampler(SystemTime.INSTANCE, new JvmProbe());
+
+  private final TimeSource time;
+  private final ThreadProbe probe;
+  private final Set<AgentWatch> watches = ConcurrentHashMap.newKeySet();
+  private @Nullable Thread thread;
+
+  // The rest belongs to the thread.
+  private final GcMeter gc = new GcMeter();
+  private long nextDump;
+
+  ThreadSampler(TimeSource time, ThreadProbe probe) {
+    this.time = time;
+    this.probe = probe;
+    this.nextDump = time.now().nanos();
+  }
+
+  final void add(AgentWatch watch) {
+    watches.add(watch);
+    start();
+  }
+
+  /** Removes an agent. The thread stays until its next round, in case another agent follows. */
+  final void remove(AgentWatch watch) {
+    watch.stop();
+    watches.remove(watch);
+  }
+
+  /** Ends the thread immediately if there are no agents. */
+  final synchronized void endIfIdle() {
+    if (watches.isEmpty()) {
+      LockSupport.unpark(thread);
+    }
+  }
+
+  /** Starts the thread unless it is running. Tests override this, and run the rounds themselves. */
+  synchronized void start() {
+    if (thread != null) {
+      return;
+    }
+    try {
+      // The thread outlives the agent that starts it, so it must not inherit that agent's objects.
+      Thread created = new Thread(null, this, "agent-sync-sampler", 0, false);
+      created.setContextClassLoader(ThreadSampler.class.getClassLoader());
+      created.setDaemon(true);
+      BestEffort.load();
+      created.start();
+      thread = created;
+    } catch (OutOfMemoryError noThread) {
+      // The agent runs without samples, and the next registration tries again.
+    }
+  }
+
+  @Override
+  public final void run() {
+    while (awaitRound()) {
+      try {
+        round();
+      } catch (RuntimeException | Error e) {
+        survive(e);
+      }
+    }
+  }
+
+  /** Waits for the next round, and returns false if the thread should end instead. */
+  private boolean awaitRound() {
+    // A pending interrupt would turn the pause into a busy loop.
+    Thread.interrupted();
+    LockSupport.parkNanos(this, ROUND_NANOS);
+    synchronized (this) {
+      if (watches.isEmpty()) {
+        thread = null;
+      }
+      return thread != null;
+    }
+  }
+
+  final void round() {
+    List<AgentWatch> checked = new ArrayList<>(watches);
+    Set<Thread> wanted = new HashSet<>();
+    boolean anyQuiet = false;
+    for (AgentWatch watch : checked) {
+      watch.check(probe);
+      watch.threadToDump().ifPresent(wanted::add);
+      anyQuiet |= watch.isQuiet();
+    }
+    long now = time.now().nanos();
+    int gcPercent = anyQuiet ? gc.percent(probe.gcMillis(), now) : gc.reset();
+    Map<Thread, ThreadDump> dumps = Map.of();
+    if (!wanted.isEmpty() && now - nextDump >= 0) {
+      nextDump = now + DUMP_NANOS;
+      dumps = probe.dump(wanted);
+    }
+    for (AgentWatch watch : checked) {
+      try {
+        watch.update(watch.threadToDump().map(dumps::get), gcPercent);
+      } catch (RuntimeException e) {
+        // One store's failure must not cost the agents of other stores their samples.
+        survive(e);
+      }
+    }
+  }
+
+  private static void survive(Throwable error) {
+    try {
+      BestEffort.report(error);
+      LOG.debug("The threads of this process's agents could not be sampled.", error);
+    } catch (RuntimeException | Error again) {
+      // There is no memory left to log it. The next round tries again.
+    }
+  }
+}
