@@ -61,6 +61,8 @@ public final class RegisteredAgents {
   /** Keeps a cleanup from hanging while another process holds the lock for removals. */
   private static final Duration REMOVAL_TIMEOUT = Duration.ofSeconds(5);
 
+  final WantedArrivals arrivals = new WantedArrivals();
+
   private final JournalStore store;
   private final Session session;
   private final TimeSource time;
@@ -141,6 +143,7 @@ public final class RegisteredAgents {
 
   /** Registers an agent that no process holds: each process may speak for it. */
   public Registration registerUnattended(String agent, Profile profile) {
+    arrivals.addUnheld(agent);
     return run(agent, RegisterAgent.of(agent, store.location(), Optional.empty(), any -> profile));
   }
 
@@ -153,6 +156,11 @@ public final class RegisteredAgents {
    */
   public Registration register(
       String agent, Optional<AgentProcess> process, UnaryOperator<Profile> profile) {
+    if (process
+        .filter(it -> !it.starter() && it.pid() == ProcessHandle.current().pid())
+        .isPresent()) {
+      arrivals.addUnheld(agent);
+    }
     return run(
         agent, RegisterAgent.of(agent, store.location(), Optional.empty(), process, profile));
   }
@@ -264,6 +272,7 @@ public final class RegisteredAgents {
     // Repeating the status without an action is only a heartbeat.
     if (before.filter(it -> action.isPresent() || it.status() != status).isPresent()) {
       sampled.reported(agent);
+      arrivals.beginStep(agent, expected.isPresent());
     }
     return before.isPresent();
   }
@@ -288,6 +297,7 @@ public final class RegisteredAgents {
     moveToPresentSession();
     run(agent, UpdateAgent.status(status, Optional.of(action), expected).ifHeldBy(session.id()));
     sampled.reported(agent);
+    arrivals.beginStep(agent, expected.isPresent());
   }
 
   /**
@@ -316,6 +326,7 @@ public final class RegisteredAgents {
   /** Ends the registration of an agent, also of another session; returns whether there was one. */
   public boolean deregister(String agent) {
     moveToPresentSession();
+    arrivals.forget(agent);
     Optional<Registration> ended = run(agent, UpdateAgent.deregister());
     if (ended.filter(this::isMine).isPresent()) {
       release(agent);
@@ -430,6 +441,7 @@ public final class RegisteredAgents {
   }
 
   private void release(String agent) {
+    arrivals.forget(agent);
     stopSampling(agent);
     heartbeats.release(agent).flatMap(Registration::slot).ifPresent(slots::free);
   }
