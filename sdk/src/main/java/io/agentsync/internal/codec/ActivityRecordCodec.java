@@ -163,11 +163,16 @@ public final class ActivityRecordCodec {
         new ProcessEvidence(
             in.flag("working"),
             in.optionalMillis("periodMillis").orElse(Duration.ZERO),
-            in.optionalCount("cpuPercent").orElse(0),
-            in.countOrZero("bytesRead"),
-            in.countOrZero("bytesWritten"),
+            (int) Math.min(figure(in, "cpuPercent"), Integer.MAX_VALUE),
+            figure(in, "bytesRead"),
+            figure(in, "bytesWritten"),
             blocked,
             in.flag("detached")));
+  }
+
+  /** Returns a figure, or -1 if the platform did not provide it. */
+  private static long figure(FieldReader in, String name) throws DamagedRecordException {
+    return in.find(name) instanceof Long value && value >= 0 ? value : -1;
   }
 
   private static String cut(String text) {
