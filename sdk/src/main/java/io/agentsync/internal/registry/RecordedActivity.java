@@ -32,8 +32,8 @@ public record RecordedActivity(
   /** Fewer steps than this say too little about how long the agent usually takes. */
   private static final int ENOUGH_STEPS = 5;
 
-  /** Once a heartbeat is this overdue, the sampler in the same process may have stopped too. */
-  private static final Duration SAMPLER_TRUSTED = AgentLiveness.HEARTBEAT.plusSeconds(5);
+  /** Once a heartbeat is this old, the sampler in the same process may have stopped too. */
+  private static final Duration SAMPLER_TRUSTED = AgentLiveness.LATE;
 
   /** Selects the records that belong to a registration, and keeps the latest of each kind. */
   public static RecordedActivity of(Registration registration, List<ActivityRecord> records) {

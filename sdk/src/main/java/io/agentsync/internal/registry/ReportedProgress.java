@@ -21,6 +21,9 @@ public record ReportedProgress(
     long steps,
     Duration longestStep) {
 
+  /** Keeps a wrong clock from producing a duration that overflows in later arithmetic. */
+  private static final Duration LONGEST_STEP = Duration.ofDays(3650);
+
   /** Returns the progress of an agent that has reported nothing since the given time. */
   static ReportedProgress since(Instant time) {
     return new ReportedProgress(time, time, Optional.empty(), 0, Duration.ZERO);
@@ -29,7 +32,7 @@ public record ReportedProgress(
   /** Returns the progress after another report. A new status ends the expectation of a step. */
   ReportedProgress after(StatusChange change) {
     Instant now = change.at().wall();
-    Duration step = Duration.ofMillis(Duration.between(at, now).toMillis());
+    Duration step = Duration.ofMillis(Math.min(now.toEpochMilli() - at.toEpochMilli(), LONGEST_STEP.toMillis()));
     return new ReportedProgress(
         now,
         change.action().isPresent() ? now : actionSince,
