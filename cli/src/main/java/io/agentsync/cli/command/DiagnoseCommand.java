@@ -1,6 +1,8 @@
 package io.agentsync.cli.command;
 
 import io.agentsync.AgentSynchronizer;
+import io.agentsync.cli.live.ProgressReader;
+import io.agentsync.cli.render.AgentProgress;
 import io.agentsync.cli.render.DiagnosesReport;
 import io.agentsync.cli.render.DiagnosisReport;
 import io.agentsync.cli.render.SyncPointOrder;
@@ -10,6 +12,8 @@ import io.agentsync.model.Problem;
 import io.agentsync.model.Remedy;
 import io.agentsync.model.StoreDiagnosis;
 import io.agentsync.model.SyncDiagnosis;
+import io.agentsync.model.SyncStatus;
+import io.agentsync.model.UnknownSyncPointException;
 import io.agentsync.model.UnreadableSyncPointException;
 import java.time.Instant;
 import java.util.LinkedHashSet;
@@ -27,7 +31,9 @@ import picocli.CommandLine.Parameters;
     description = "Explain why agents are waiting, and what to do about it.",
     footer =
         """
-        Exits with 1 if a sync point is unhealthy.
+        With -v, shows every sampled frame of a blocked Java agent's stack.
+
+        Exits with 1 if a sync point, or the generation that you named, is unhealthy.
         """)
 final class DiagnoseCommand extends Subcommand<ExitCode> {
 
@@ -36,7 +42,7 @@ final class DiagnoseCommand extends Subcommand<ExitCode> {
       paramLabel = "ID",
       converter = GenerationId.Converter.class,
       description =
-          "Sync point to diagnose. With ID#N, fail unless N is its latest generation."
+          "Sync point to diagnose, or ID#N for any one of its generations."
               + " Without an ID, show the most serious cause in the store.")
   Optional<GenerationId> id = Optional.empty();
 
@@ -72,13 +78,33 @@ final class DiagnoseCommand extends Subcommand<ExitCode> {
     try {
       SyncDiagnosis diagnosis =
           call.ask(synchronizer, syncId, () -> synchronizer.diagnoseSyncIssues(syncId));
-      wanted.requireNewest(diagnosis.status());
-      call.print(new DiagnosisReport(synchronizer.location(), call.now(), diagnosis));
+      if (wanted.named() && wanted.generation() != diagnosis.status().generation()) {
+        diagnosis = generation(synchronizer, diagnosis.status(), wanted.generation());
+      }
+      AgentProgress progress =
+          new ProgressReader(synchronizer.admin(), call.now()).ofDiagnoses(List.of(diagnosis));
+      call.print(
+          new DiagnosisReport(
+              synchronizer.location(), call.now(), diagnosis, progress, call.verbose()));
       call.printProblems(diagnosis.problems());
       return fixed(diagnosis.causes(), diagnosis.healthy() ? ExitCode.DONE : ExitCode.FINDINGS);
     } catch (UnreadableSyncPointException e) {
       call.print(new UnreadableReport(synchronizer.location(), syncId, e.problems()));
       return ExitCode.STORE;
+    }
+  }
+
+  private static SyncDiagnosis generation(
+      AgentSynchronizer synchronizer, SyncStatus latest, long number) {
+    try {
+      return synchronizer.diagnoseSyncIssues(latest.syncId(), number);
+    } catch (UnknownSyncPointException e) {
+      String why = number > latest.generation() ? "does not exist" : "is no longer recorded";
+      throw new CommandException(
+          ExitCode.UNKNOWN,
+          "generation %s#%d %s in %s; the latest generation is %d"
+              .formatted(
+                  latest.syncId(), number, why, synchronizer.location(), latest.generation()));
     }
   }
 
@@ -94,7 +120,9 @@ final class DiagnoseCommand extends Subcommand<ExitCode> {
             found.causes(),
             all ? Integer.MAX_VALUE : 1,
             inOrder,
-            found.problems());
+            found.problems(),
+            new ProgressReader(synchronizer.admin(), call.now()).ofDiagnoses(inOrder),
+            call.verbose());
     call.print(report);
     if (inOrder.isEmpty()) {
       call.printNote("No sync points in " + synchronizer.location());

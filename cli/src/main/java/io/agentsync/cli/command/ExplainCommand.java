@@ -1,17 +1,23 @@
 package io.agentsync.cli.command;
 
 import io.agentsync.AgentSynchronizer;
+import io.agentsync.cli.live.ProgressReader;
+import io.agentsync.cli.render.AgentProgress;
 import io.agentsync.cli.render.StoryReport;
 import io.agentsync.cli.render.TimelinePage;
+import io.agentsync.model.AgentInfo;
 import io.agentsync.model.Cause;
+import io.agentsync.model.StoreSurvey;
 import io.agentsync.model.StoreTimeline;
 import io.agentsync.model.SyncStory;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
@@ -71,16 +77,42 @@ final class ExplainCommand extends Subcommand<ExitCode> {
       Optional<String> syncId = id.map(GenerationId::syncId);
       syncId.ifPresent(one -> call.ask(synchronizer, one, () -> synchronizer.admin().story(one)));
       StoreTimeline timeline = synchronizer.admin().timeline(syncId);
+      StoreSurvey survey = synchronizer.admin().survey();
       List<Cause> open =
-          synchronizer.admin().survey().causes().stream()
+          survey.causes().stream()
               .filter(cause -> !cause.over() && syncId.map(cause.syncIds()::contains).orElse(true))
               .toList();
+      List<AgentInfo> agents = agents(synchronizer, syncId, open, survey);
+      AgentProgress progress =
+          new ProgressReader(synchronizer.admin(), call.now()).ofAgents(agents);
       call.write(
           new TimelinePage(
-                  template(), syncId.orElse(synchronizer.location()), call.now(), timeline, open)
+                  template(),
+                  syncId.orElse(synchronizer.location()),
+                  call.now(),
+                  timeline,
+                  open,
+                  agents,
+                  progress)
               .text());
       return call.printProblems(timeline.statistics().problems());
     }
+  }
+
+  /** Returns all registered agents, or those that participate in one sync point or hold it up. */
+  private static List<AgentInfo> agents(
+      AgentSynchronizer synchronizer,
+      Optional<String> syncId,
+      List<Cause> open,
+      StoreSurvey survey) {
+    Set<String> involved = new HashSet<>();
+    open.forEach(cause -> involved.addAll(cause.agents()));
+    survey.syncPoints().stream()
+        .filter(point -> syncId.equals(Optional.of(point.syncId())))
+        .forEach(point -> involved.addAll(point.required()));
+    return synchronizer.admin().agents().agents().stream()
+        .filter(agent -> syncId.isEmpty() || involved.contains(agent.agentId()))
+        .toList();
   }
 
   private static String template() {

@@ -1,6 +1,5 @@
 package io.agentsync.cli.command;
 
-import io.agentsync.model.SyncStatus;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import picocli.CommandLine.ITypeConverter;
@@ -22,16 +21,6 @@ record GenerationId(String syncId, long generation) {
   @Override
   public String toString() {
     return named() ? syncId + "#" + generation : syncId;
-  }
-
-  /** Rejects any generation but the latest, for subcommands that can examine only the latest. */
-  void requireNewest(SyncStatus newest) {
-    if (named() && newest.generation() != generation) {
-      throw new CommandException(
-          ExitCode.FINDINGS,
-          "%s is not the latest generation; %s#%d is. Use `explain` to see earlier generations."
-              .formatted(this, syncId, newest.generation()));
-    }
   }
 
   /** Parses {@code ID} or {@code ID#N}. */

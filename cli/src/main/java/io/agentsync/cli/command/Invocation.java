@@ -118,6 +118,10 @@ final class Invocation {
     return options.format();
   }
 
+  boolean verbose() {
+    return options.verbose;
+  }
+
   boolean quiet() {
     return options.quiet;
   }

@@ -1,6 +1,8 @@
 package io.agentsync.cli.command;
 
 import io.agentsync.AgentSynchronizer;
+import io.agentsync.cli.live.ProgressReader;
+import io.agentsync.cli.render.AgentProgress;
 import io.agentsync.cli.render.ListReport;
 import io.agentsync.cli.render.OverviewReport;
 import io.agentsync.cli.render.StatsReport;
@@ -44,10 +46,12 @@ final class OverviewCommand extends Subcommand<ExitCode> {
           SyncPointOrder.PROBLEMS.sort(survey.syncPoints(), survey.causes(), now);
       ListReport list =
           new ListReport(synchronizer.location(), now, survey.causes(), points, survey.problems());
+      AgentProgress progress =
+          new ProgressReader(synchronizer.admin(), call.now()).ofCauses(survey.causes());
       StatsReport stats =
           StatsCommand.report(
               synchronizer, synchronizer.admin().agents(), survey.causes(), Optional.empty(), call);
-      call.print(new OverviewReport(stats, list));
+      call.print(new OverviewReport(stats, list, progress));
       return new ListFooter(call, list).print(call.noSyncPoints(synchronizer), stats.problems());
     }
   }

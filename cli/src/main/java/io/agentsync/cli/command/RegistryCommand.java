@@ -1,6 +1,8 @@
 package io.agentsync.cli.command;
 
 import io.agentsync.AgentSynchronizer;
+import io.agentsync.cli.live.ProgressReader;
+import io.agentsync.cli.render.AgentProgress;
 import io.agentsync.cli.render.HealthProblem;
 import io.agentsync.cli.render.RegistryReport;
 import io.agentsync.model.AgentInfo;
@@ -49,9 +51,10 @@ final class RegistryCommand extends Subcommand<ExitCode> {
     try (AgentSynchronizer synchronizer = call.open()) {
       RegistrySurvey survey = synchronizer.admin().agents();
       List<AgentInfo> shown = survey.agents().stream().filter(this::wanted).toList();
+      AgentProgress progress = new ProgressReader(synchronizer.admin(), call.now()).ofAgents(shown);
       call.print(
           new RegistryReport(
-              synchronizer.location(), call.now(), shown, staleAfter, survey.problems()));
+              synchronizer.location(), call.now(), shown, progress, staleAfter, survey.problems()));
       if (shown.isEmpty()) {
         call.printNote(
             "No %sagents in %s"

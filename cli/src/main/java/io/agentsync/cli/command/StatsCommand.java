@@ -1,6 +1,8 @@
 package io.agentsync.cli.command;
 
 import io.agentsync.AgentSynchronizer;
+import io.agentsync.cli.live.ProgressReader;
+import io.agentsync.cli.render.AgentProgress;
 import io.agentsync.cli.render.HealthProblem;
 import io.agentsync.cli.render.HealthProblem.WaitLimits;
 import io.agentsync.cli.render.NagiosLine;
@@ -150,7 +152,10 @@ final class StatsCommand extends Subcommand<Object> {
         synchronizer.location(),
         call.now(),
         generations,
-        agents.stats(),
+        agents,
+        call.format() == Format.PROMETHEUS
+            ? new ProgressReader(synchronizer.admin(), call.now()).ofAgents(agents.agents())
+            : AgentProgress.NONE,
         causes,
         List.copyOf(problems),
         unhealthy);

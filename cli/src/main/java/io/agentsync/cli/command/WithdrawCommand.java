@@ -65,7 +65,8 @@ final class WithdrawCommand extends Subcommand<ExitCode> {
                 "withdraw",
                 agent,
                 sentence,
-                synchronizer.registry().getAgent(agent)),
+                synchronizer.registry().getAgent(agent),
+                synchronizer.registry().activity(agent)),
             false);
       }
       if (!withdrawn) {

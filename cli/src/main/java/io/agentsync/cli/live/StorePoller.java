@@ -3,12 +3,15 @@ package io.agentsync.cli.live;
 import io.agentsync.AgentSynchronizer;
 import io.agentsync.cli.monitor.PollResult;
 import io.agentsync.cli.monitor.SyncPointId;
+import io.agentsync.cli.render.AgentProgress;
+import io.agentsync.model.AgentInfo;
 import io.agentsync.model.AgentSyncException;
 import io.agentsync.model.Problem;
 import io.agentsync.model.StoreException;
 import io.agentsync.model.StoreSurvey;
 import io.agentsync.model.SyncDiagnosis;
 import io.agentsync.model.TimeSource;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -55,8 +58,10 @@ public final class StorePoller {
       }
       existed = exists;
       Optional<SyncDiagnosis> diagnosis = focus.flatMap(this::diagnose);
-      return new PollResult.Snapshot(
-          time.now().wall(), survey, synchronizer.admin().agents().agents(), diagnosis);
+      List<AgentInfo> agents = synchronizer.admin().agents().agents();
+      AgentProgress progress =
+          new ProgressReader(synchronizer.admin(), time.now().wall()).ofAgents(agents);
+      return new PollResult.Snapshot(time.now().wall(), survey, agents, progress, diagnosis);
     } catch (StoreException e) {
       return new PollResult.Failure(time.now().wall(), new Problem(e.place(), e.reason()));
     } catch (AgentSyncException e) {

@@ -1,5 +1,6 @@
 package io.agentsync.cli.monitor;
 
+import io.agentsync.cli.render.AgentProgress;
 import io.agentsync.cli.render.LivenessMark;
 import io.agentsync.cli.render.TextStyle;
 import io.agentsync.cli.render.TimeText;
@@ -11,27 +12,36 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 
 /** The registered agents and what they are doing. Those that need attention come first. */
-record AgentsView(List<AgentInfo> agents, Instant now, ScreenSize size, TextStyle style) {
+record AgentsView(
+    List<AgentInfo> agents, AgentProgress progress, Instant now, ScreenSize size, TextStyle style) {
 
   private static final int COLUMN = 38;
+
+  /** A longer name is not aligned with the others, so that it does not take their room. */
+  private static final int ALIGNED_NAME = 12;
 
   /** Returns an empty line, a title and the agents; nothing if there is no room for one. */
   List<String> lines(int height) {
     if (agents.isEmpty() || height < 3) {
       return List.of();
     }
-    int columns = Math.max(1, size.columns() / COLUMN);
+    // Fewer columns leave more room for what the agents are doing.
+    int needed = (agents.size() - 1) / (height - 2) + 1;
+    int columns = Math.max(1, Math.min(needed, size.columns() / COLUMN));
     int room = columns * (height - 2);
     List<AgentInfo> shown = agents.stream().sorted(urgentFirst()).limit(room).toList();
+    int names = shown.stream().mapToInt(agent -> agent.agentId().length()).max().orElseThrow();
+    int nameWidth = columns == 1 ? Math.min(names, ALIGNED_NAME) : 1;
     List<String> lines = new ArrayList<>();
     lines.add("");
     lines.add(LogView.rule(title(shown.size()), size, style));
     for (int first = 0; first < shown.size(); first += columns) {
       ScreenRow row = new ScreenRow(size, style);
       for (AgentInfo agent : shown.subList(first, Math.min(first + columns, shown.size()))) {
-        row.cell(tone(agent), text(agent), size.columns() / columns - 2).gap(2);
+        row.cell(tone(agent), text(agent, nameWidth), size.columns() / columns - 2).gap(2);
       }
       lines.add(row.text());
     }
@@ -42,8 +52,10 @@ record AgentsView(List<AgentInfo> agents, Instant now, ScreenSize size, TextStyl
     return shown == agents.size() ? "agents" : "%d of %d agents".formatted(shown, agents.size());
   }
 
-  private static Comparator<AgentInfo> urgentFirst() {
-    return Comparator.comparing(AgentsView::calm).thenComparing(AgentInfo::agentId);
+  private Comparator<AgentInfo> urgentFirst() {
+    return Comparator.comparing(AgentsView::calm)
+        .thenComparing(agent -> !progress.stalled(agent))
+        .thenComparing(AgentInfo::agentId);
   }
 
   private static boolean calm(AgentInfo agent) {
@@ -53,15 +65,16 @@ record AgentsView(List<AgentInfo> agents, Instant now, ScreenSize size, TextStyl
         && agent.needs().isEmpty();
   }
 
-  private static Tone tone(AgentInfo agent) {
+  private Tone tone(AgentInfo agent) {
     return calm(agent)
-        ? Tone.PLAIN
+        ? progress.tone(agent)
         : agent.liveness() == Liveness.SUSPECT ? Tone.WAITING : Tone.BAD;
   }
 
-  private String text(AgentInfo agent) {
+  private String text(AgentInfo agent, int nameWidth) {
+    String name = agent.agentId() + " ".repeat(Math.max(0, nameWidth - agent.agentId().length()));
     return "%s %s  %s"
-        .formatted(LivenessMark.of(agent.liveness()).symbol(style), agent.agentId(), does(agent));
+        .formatted(LivenessMark.of(agent.liveness()).symbol(style), name, does(agent));
   }
 
   private String does(AgentInfo agent) {
@@ -71,12 +84,20 @@ record AgentsView(List<AgentInfo> agents, Instant now, ScreenSize size, TextStyl
     if (agent.needs().isPresent()) {
       return "needs input: " + agent.needs().get();
     }
-    if (agent.waitingAt().isPresent()) {
-      return "waiting at " + agent.waitingAt().get();
+    Optional<String> syncId = progress.waitingAt(agent);
+    if (syncId.isPresent()) {
+      return "waiting at " + syncId.get();
     }
     if (agent.liveness() == Liveness.SUSPECT) {
       return "no heartbeat, last seen " + TimeText.ago(agent.lastSeen(), now);
     }
-    return agent.lastAction().orElse(agent.status().name());
+    Optional<String> evidence = progress.evidence(agent);
+    String action =
+        agent
+            .lastAction()
+            .map(last -> last + evidence.map("; "::concat).orElse(""))
+            .or(() -> evidence)
+            .orElse(agent.status().name());
+    return progress.phrase(agent).map(phrase -> phrase + ": ").orElse("") + action;
   }
 }

@@ -7,8 +7,10 @@ import io.agentsync.cli.render.SyncPointMark;
 import io.agentsync.cli.render.SyncPointOrder;
 import io.agentsync.cli.render.TextStyle;
 import io.agentsync.cli.render.TextWidth;
+import io.agentsync.cli.render.TextWrapper;
 import io.agentsync.cli.render.TimeText;
 import io.agentsync.cli.render.Tone;
+import io.agentsync.model.Cause;
 import io.agentsync.model.Problem;
 import io.agentsync.model.SyncStatus;
 import java.time.Instant;
@@ -38,6 +40,10 @@ record HeaderView(
   private static final String NAME = "sync-diag";
   private static final int PROBLEMS_SHOWN = 2;
   private static final int MIN_COLUMNS_FOR_MODES = 50;
+  private static final int MIN_ROWS_FOR_EVIDENCE = 20;
+
+  /** Gives the evidence three lines of a 24-row screen, and leaves the rest to the sync points. */
+  private static final int ROWS_PER_EVIDENCE_LINE = 8;
 
   List<String> lines() {
     List<String> lines = new ArrayList<>();
@@ -115,17 +121,33 @@ record HeaderView(
             .text();
   }
 
+  /** Returns the worst causes. The lines that there are for evidence go to the worst first. */
   private List<String> causes() {
-    return state.causes().stream()
-        .limit(causesShown())
-        .map(
-            cause -> {
-              String line = CauseLines.headline(cause, now, plain());
-              return new ScreenRow(size, style)
-                  .cell(Tone.of(cause.severity()), line, size.columns())
-                  .text();
-            })
-        .toList();
+    List<String> lines = new ArrayList<>();
+    int spare = size.rows() < MIN_ROWS_FOR_EVIDENCE ? 0 : size.rows() / ROWS_PER_EVIDENCE_LINE;
+    for (Cause cause : state.causes().stream().limit(causesShown()).toList()) {
+      lines.add(line(Tone.of(cause.severity()), CauseLines.headline(cause, now, plain())));
+      if (!cause.over() && spare > 0) {
+        List<String> evidence = evidence(cause, spare);
+        lines.addAll(evidence);
+        spare -= evidence.size();
+      }
+    }
+    return lines;
+  }
+
+  private List<String> evidence(Cause cause, int most) {
+    List<String> wrapped = TextWrapper.of("  " + style.shown(cause.evidence()), size.columns());
+    List<String> lines = new ArrayList<>(wrapped.subList(0, Math.min(most, wrapped.size())));
+    if (wrapped.size() > most) {
+      // Too long for its row, so that it is visibly cut.
+      lines.set(most - 1, lines.get(most - 1) + " " + wrapped.get(most).strip());
+    }
+    return lines.stream().map(text -> line(Tone.MUTED, text)).toList();
+  }
+
+  private String line(Tone tone, String text) {
+    return new ScreenRow(size, style).cell(tone, text, size.columns()).text();
   }
 
   private TextStyle plain() {

@@ -1,5 +1,6 @@
 package io.agentsync.cli.monitor;
 
+import io.agentsync.cli.render.AgentProgress;
 import io.agentsync.model.AgentInfo;
 import io.agentsync.model.Cause;
 import io.agentsync.model.Problem;
@@ -62,7 +63,11 @@ public record MonitorState(
             seen.map(
                 snapshot ->
                     new PollResult.Snapshot(
-                        snapshot.at(), snapshot.survey(), snapshot.agents(), later.diagnosis())),
+                        snapshot.at(),
+                        snapshot.survey(),
+                        snapshot.agents(),
+                        snapshot.progress(),
+                        later.diagnosis())),
             failed,
             changes,
             log)
@@ -82,6 +87,10 @@ public record MonitorState(
   /** Returns the registered agents. */
   List<AgentInfo> agents() {
     return seen.map(PollResult.Snapshot::agents).orElse(List.of());
+  }
+
+  AgentProgress progress() {
+    return seen.map(PollResult.Snapshot::progress).orElse(AgentProgress.NONE);
   }
 
   /** Returns whether the newest result is incomplete. */

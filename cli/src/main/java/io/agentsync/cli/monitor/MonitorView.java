@@ -106,7 +106,8 @@ public final class MonitorView {
   private List<String> list(int height) {
     List<SyncStatus> points = points();
     int forAgents = Math.max(height / 4, height - height / 3 - points.size() - 2);
-    List<String> agents = new AgentsView(state.agents(), now, size, style).lines(forAgents);
+    List<String> agents =
+        new AgentsView(state.agents(), state.progress(), now, size, style).lines(forAgents);
     // The log gives way to sync points that would otherwise be hidden, down to its minimum.
     int spare = Math.min(height / 3, height - agents.size() - points.size() - 2);
     int log = height < 12 ? 0 : Math.min(Math.max(MIN_LOG, spare), log().size() + 2);
@@ -211,7 +212,9 @@ public final class MonitorView {
   private List<String> details() {
     Optional<SyncDiagnosis> diagnosis = controls.selected().flatMap(state::diagnosisOf);
     if (diagnosis.isPresent()) {
-      return DiagnosisText.lines(diagnosis.get(), now, style.within(size.columns())).stream()
+      return DiagnosisText.lines(
+              diagnosis.get(), state.progress(), false, now, style.within(size.columns()))
+          .stream()
           .flatMap(line -> TextWrapper.of(line, size.columns()).stream())
           .toList();
     }

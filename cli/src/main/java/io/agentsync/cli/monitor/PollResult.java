@@ -1,5 +1,6 @@
 package io.agentsync.cli.monitor;
 
+import io.agentsync.cli.render.AgentProgress;
 import io.agentsync.model.AgentInfo;
 import io.agentsync.model.Problem;
 import io.agentsync.model.StoreSurvey;
@@ -17,11 +18,23 @@ public sealed interface PollResult {
    * The content of the store at one time.
    *
    * @param agents the registered agents
+   * @param progress what those agents are doing
    * @param diagnosis of the selected sync point, while its details are shown
    */
   record Snapshot(
-      Instant at, StoreSurvey survey, List<AgentInfo> agents, Optional<SyncDiagnosis> diagnosis)
-      implements PollResult {}
+      Instant at,
+      StoreSurvey survey,
+      List<AgentInfo> agents,
+      AgentProgress progress,
+      Optional<SyncDiagnosis> diagnosis)
+      implements PollResult {
+
+    /** Creates a snapshot without the progress of agents. */
+    public Snapshot(
+        Instant at, StoreSurvey survey, List<AgentInfo> agents, Optional<SyncDiagnosis> diagnosis) {
+      this(at, survey, agents, AgentProgress.NONE, diagnosis);
+    }
+  }
 
   /** The store could not be read at all. */
   record Failure(Instant at, Problem problem) implements PollResult {}

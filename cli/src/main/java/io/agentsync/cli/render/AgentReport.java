@@ -1,5 +1,6 @@
 package io.agentsync.cli.render;
 
+import io.agentsync.model.AgentActivity;
 import io.agentsync.model.AgentInfo;
 import java.util.List;
 import java.util.Optional;
@@ -10,10 +11,21 @@ import java.util.Optional;
  * @param action the name of the subcommand
  * @param sentence what has changed
  * @param agent the agent as it is now; empty if it is no longer registered
+ * @param activity its progress, if it is registered
  */
 public record AgentReport(
-    String store, String action, String agentId, String sentence, Optional<AgentInfo> agent)
+    String store,
+    String action,
+    String agentId,
+    String sentence,
+    Optional<AgentInfo> agent,
+    Optional<AgentActivity> activity)
     implements Report {
+
+  public AgentReport(
+      String store, String action, String agentId, String sentence, Optional<AgentInfo> agent) {
+    this(store, action, agentId, sentence, agent, Optional.empty());
+  }
 
   @Override
   public List<String> table(TextStyle style) {
@@ -33,6 +45,10 @@ public record AgentReport(
     return JsonFields.ofStore(store)
         .put("action", action)
         .put("agentId", agentId)
-        .put("agent", agent.map(ModelFields::json));
+        .put(
+            "agent",
+            agent.map(
+                known ->
+                    ModelFields.json(known).put("activity", activity.map(ActivityFields::json))));
   }
 }

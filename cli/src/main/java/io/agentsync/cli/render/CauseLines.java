@@ -18,17 +18,39 @@ public final class CauseLines {
 
   private CauseLines() {}
 
+  /**
+   * Returns the worst causes, with the evidence for those that are current, and counts the rest.
+   */
+  static List<String> withEvidence(List<Cause> causes, int most, Instant now, TextStyle style) {
+    List<String> lines = new ArrayList<>();
+    for (Cause cause : causes.subList(0, Math.min(most, causes.size()))) {
+      lines.addAll(style.wrap(headline(cause, now, style), INDENT.length()));
+      if (!cause.over()) {
+        lines.addAll(evidence(cause, style));
+      }
+    }
+    lines.addAll(others(causes.size() - most, style));
+    return lines;
+  }
+
   /** Returns one line for each of the worst causes, and the number of the others. */
   static List<String> headlines(List<Cause> causes, int most, Instant now, TextStyle style) {
     List<String> lines = new ArrayList<>();
     for (Cause cause : causes.subList(0, Math.min(most, causes.size()))) {
       lines.addAll(style.wrap(headline(cause, now, style), INDENT.length()));
     }
-    if (causes.size() > most) {
-      lines.add(
-          style.plain(INDENT + "and " + SentenceParts.count(causes.size() - most, "more cause")));
-    }
+    lines.addAll(others(causes.size() - most, style));
     return lines;
+  }
+
+  private static List<String> others(int number, TextStyle style) {
+    return number > 0
+        ? List.of(style.plain(INDENT + "and " + SentenceParts.count(number, "more cause")))
+        : List.of();
+  }
+
+  private static List<String> evidence(Cause cause, TextStyle style) {
+    return style.wrap(style.paint(Tone.MUTED, INDENT + cause.evidence()));
   }
 
   /** Returns the cause, with the number of agents that it holds up and for how long. */
@@ -57,9 +79,10 @@ public final class CauseLines {
   }
 
   /** Returns the cause with its evidence, the waits that it leads to, and what to do. */
-  static List<String> full(Cause cause, Instant now, TextStyle style) {
+  static List<String> full(Cause cause, StackLines stacks, Instant now, TextStyle style) {
     List<String> lines = new ArrayList<>(style.wrap(headline(cause, now, style)));
-    lines.addAll(style.wrap(style.paint(Tone.MUTED, INDENT + cause.evidence())));
+    lines.addAll(evidence(cause, style));
+    lines.addAll(stacks.of(cause, style));
     if (!cause.waits().isEmpty()) {
       lines.add("");
       for (String wait : cause.waits()) {
@@ -129,8 +152,18 @@ public final class CauseLines {
         .toList();
   }
 
-  static List<JsonFields> json(List<Cause> causes) {
-    return causes.stream().map(CauseLines::json).toList();
+  /** Returns the causes, each with the current activities of its agents. */
+  static List<JsonFields> json(List<Cause> causes, AgentProgress progress) {
+    return causes.stream()
+        .map(cause -> json(cause).put("activities", activities(cause, progress)))
+        .toList();
+  }
+
+  private static List<JsonFields> activities(Cause cause, AgentProgress progress) {
+    return cause.agents().stream()
+        .flatMap(agent -> progress.of(agent).stream())
+        .map(ActivityFields::json)
+        .toList();
   }
 
   static JsonFields json(Cause each) {

@@ -14,6 +14,7 @@ import java.util.stream.Stream;
  * @param causes why agents are waiting, or why their waits failed, the worst first
  * @param most how many causes the text shows in full
  * @param problems what kept further sync points from being diagnosed
+ * @param verbose whether to show whole stacks
  */
 public record DiagnosesReport(
     String store,
@@ -21,10 +22,23 @@ public record DiagnosesReport(
     List<Cause> causes,
     int most,
     List<SyncDiagnosis> diagnoses,
-    List<Problem> problems)
+    List<Problem> problems,
+    AgentProgress progress,
+    boolean verbose)
     implements Report {
 
   private static final int MOST_HEADLINES = 10;
+
+  /** Creates a report without the progress of the agents. */
+  public DiagnosesReport(
+      String store,
+      Instant now,
+      List<Cause> causes,
+      int most,
+      List<SyncDiagnosis> diagnoses,
+      List<Problem> problems) {
+    this(store, now, causes, most, diagnoses, problems, AgentProgress.NONE, false);
+  }
 
   @Override
   public List<String> table(TextStyle style) {
@@ -34,7 +48,7 @@ public record DiagnosesReport(
     List<String> lines = style.pageOf(store);
     int full = Math.min(most, causes.size());
     for (Cause cause : causes.subList(0, full)) {
-      lines.addAll(CauseLines.full(cause, now, style));
+      lines.addAll(CauseLines.full(cause, new StackLines(progress, verbose), now, style));
       lines.add("");
     }
     if (full < causes.size()) {
@@ -69,7 +83,7 @@ public record DiagnosesReport(
     return JsonFields.ofStore(store)
         .put("diagnoses", each().stream().map(DiagnosisReport::content).toList())
         .put("blockers", CauseLines.blockersJson(causes))
-        .put("causes", CauseLines.json(causes))
+        .put("causes", CauseLines.json(causes, progress))
         .put("problems", ModelFields.json(problems));
   }
 
@@ -83,6 +97,8 @@ public record DiagnosesReport(
   }
 
   private List<DiagnosisReport> each() {
-    return diagnoses.stream().map(diagnosis -> new DiagnosisReport(store, now, diagnosis)).toList();
+    return diagnoses.stream()
+        .map(diagnosis -> new DiagnosisReport(store, now, diagnosis, progress, verbose))
+        .toList();
   }
 }

@@ -7,14 +7,24 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The diagnosis of one sync point. The last line is the verdict. */
-public record DiagnosisReport(String store, Instant now, SyncDiagnosis diagnosis)
+/**
+ * The diagnosis of one sync point. The last line is the verdict.
+ *
+ * @param verbose whether to show whole stacks
+ */
+public record DiagnosisReport(
+    String store, Instant now, SyncDiagnosis diagnosis, AgentProgress progress, boolean verbose)
     implements Report {
+
+  /** Creates a report without the progress of the agents. */
+  public DiagnosisReport(String store, Instant now, SyncDiagnosis diagnosis) {
+    this(store, now, diagnosis, AgentProgress.NONE, false);
+  }
 
   @Override
   public List<String> table(TextStyle style) {
     List<String> lines = style.pageOf(store);
-    lines.addAll(DiagnosisText.lines(diagnosis, now, style));
+    lines.addAll(DiagnosisText.lines(diagnosis, progress, verbose, now, style));
     lines.add("");
     Verdict verdict = Verdict.of(diagnosis.causes(), List.of(diagnosis));
     lines.add(style.paint(verdict.tone(), verdict.sentence()));
@@ -54,21 +64,19 @@ public record DiagnosisReport(String store, Instant now, SyncDiagnosis diagnosis
         .put("findings", diagnosis.findings().stream().map(DiagnosisReport::finding).toList())
         .put("issues", diagnosis.issues())
         .put("recommendations", diagnosis.recommendations())
-        .put(
-            "participants",
-            diagnosis.participants().stream().map(DiagnosisReport::participant).toList())
+        .put("participants", diagnosis.participants().stream().map(this::participant).toList())
         .put("problems", ModelFields.json(diagnosis.problems()))
-        .put("causes", CauseLines.json(diagnosis.causes()));
+        .put("causes", CauseLines.json(diagnosis.causes(), progress));
   }
 
-  private static JsonFields participant(Participant each) {
+  private JsonFields participant(Participant each) {
     return new JsonFields()
         .put("id", each.agent())
         .put("arrived", each.arrived())
         .time("arrivedAt", each.arrivedAt())
         .put("neverRegistered", each.neverRegistered())
         .time("departedAt", each.departedAt())
-        .put("agent", each.registered().map(ModelFields::json));
+        .put("agent", each.registered().map(agent -> ModelFields.json(agent, progress)));
   }
 
   private static JsonFields finding(Finding finding) {

@@ -3,12 +3,14 @@ package io.agentsync.cli.render;
 import io.agentsync.model.AgentInfo;
 import io.agentsync.model.Cause;
 import io.agentsync.model.Finding;
+import io.agentsync.model.Liveness;
 import io.agentsync.model.Participant;
 import io.agentsync.model.SyncDiagnosis;
 import io.agentsync.model.SyncStatus;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
 /** One diagnosis for people: state, participants and findings. */
@@ -36,19 +38,33 @@ public final class DiagnosisText {
 
   private final SyncDiagnosis diagnosis;
   private final SyncStatus point;
+  private final AgentProgress progress;
+  private final StackLines stacks;
   private final Instant now;
   private final TextStyle style;
 
-  private DiagnosisText(SyncDiagnosis diagnosis, Instant now, TextStyle style) {
+  private DiagnosisText(
+      SyncDiagnosis diagnosis,
+      AgentProgress progress,
+      boolean verbose,
+      Instant now,
+      TextStyle style) {
     this.diagnosis = diagnosis;
     this.point = diagnosis.status();
+    this.progress = progress;
+    this.stacks = new StackLines(progress, verbose);
     this.now = now;
     this.style = style;
   }
 
   /** Returns the lines of one diagnosis, wrapped if the style has a width. */
-  public static List<String> lines(SyncDiagnosis diagnosis, Instant now, TextStyle style) {
-    return new DiagnosisText(diagnosis, now, style).lines();
+  public static List<String> lines(
+      SyncDiagnosis diagnosis,
+      AgentProgress progress,
+      boolean verbose,
+      Instant now,
+      TextStyle style) {
+    return new DiagnosisText(diagnosis, progress, verbose, now, style).lines();
   }
 
   private List<String> heading() {
@@ -73,7 +89,7 @@ public final class DiagnosisText {
     List<String> lines = new ArrayList<>(heading());
     for (Cause cause : diagnosis.causes()) {
       lines.add("");
-      lines.addAll(CauseLines.full(cause, now, style));
+      lines.addAll(CauseLines.full(cause, stacks, now, style));
     }
     lines.add("");
     lines.addAll(participants());
@@ -148,16 +164,21 @@ public final class DiagnosisText {
   }
 
   private Table.Cell liveness(AgentInfo agent) {
-    String elsewhere =
-        agent
-            .waitingAt()
-            .filter(where -> !where.equals(point.syncId()))
-            .map(where -> ", waiting at " + where)
-            .orElse("");
-    String text =
-        "%s, last seen %s%s"
-            .formatted(agent.liveness(), TimeText.ago(agent.lastSeen(), now), elsewhere);
-    return Table.cell(LivenessMark.of(agent.liveness()).tone(), text);
+    Optional<String> doing =
+        progress
+            .waitingAt(agent)
+            .map(where -> where.equals(point.syncId()) ? "waiting" : "waiting at " + where)
+            .or(() -> progress.phrase(agent));
+    List<String> parts = new ArrayList<>(List.of(agent.liveness().name()));
+    // The last heartbeat of an agent that is alive is always recent, so it says nothing new.
+    if (agent.liveness() != Liveness.ALIVE || doing.isEmpty()) {
+      parts.add("last seen " + TimeText.ago(agent.lastSeen(), now));
+    }
+    doing.ifPresent(parts::add);
+    Tone tone = LivenessMark.of(agent.liveness()).tone();
+    return Table.cell(
+        tone != Tone.BAD && progress.stalled(agent) ? Tone.WAITING : tone,
+        String.join(", ", parts));
   }
 
   /** Returns the findings that no cause explains. */

@@ -35,7 +35,7 @@ public record ListReport(
     }
     List<String> lines = style.pageOf(store);
     if (!causes.isEmpty()) {
-      lines.addAll(CauseLines.headlines(causes, MOST_CAUSES, now, style));
+      lines.addAll(CauseLines.withEvidence(causes, MOST_CAUSES, now, style));
       lines.add("");
     }
     lines.addAll(rows(style));

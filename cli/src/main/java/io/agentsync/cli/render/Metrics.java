@@ -1,5 +1,6 @@
 package io.agentsync.cli.render;
 
+import io.agentsync.model.AgentInfo;
 import io.agentsync.model.AgentStatus;
 import io.agentsync.model.Cause;
 import io.agentsync.model.CauseKind;
@@ -94,6 +95,19 @@ public final class Metrics {
         number -> gauge("unhealthy", "Number of unhealthy sync points and agents.").sample(number));
     gauge("last_read_timestamp_seconds", "Unix time at which the store was read.")
         .sample(now.getEpochSecond());
+    return this;
+  }
+
+  /** Adds the time of last progress. Agents that have a reason to pause must not trigger alerts. */
+  Metrics withProgress(List<AgentInfo> agents, AgentProgress progress) {
+    Family times =
+        gauge(
+            "last_progress_timestamp_seconds",
+            "Unix time of the agent's last progress. Omits agents that are waiting or have stopped.");
+    agents.stream()
+        .filter(progress::expectsProgress)
+        .flatMap(agent -> progress.of(agent.agentId()).stream())
+        .forEach(it -> times.sample(it.lastProgress().getEpochSecond(), "agent", it.agentId()));
     return this;
   }
 

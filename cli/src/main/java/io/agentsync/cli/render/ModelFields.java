@@ -55,6 +55,15 @@ public final class ModelFields {
     return point.arrived().size() + "/" + point.required().size();
   }
 
+  /** Returns all fields of an agent, with its activity. */
+  static JsonFields json(AgentInfo agent, AgentProgress progress) {
+    return json(progress.withWait(agent)).all(activity(agent, progress));
+  }
+
+  static JsonFields activity(AgentInfo agent, AgentProgress progress) {
+    return new JsonFields().put("activity", progress.of(agent.agentId()).map(ActivityFields::json));
+  }
+
   static JsonFields json(AgentInfo agent) {
     JsonFields metadata = new JsonFields();
     agent.metadata().forEach(metadata::put);

@@ -5,7 +5,8 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /** The whole store: why agents are waiting, all sync points, and the statistics. */
-public record OverviewReport(StatsReport stats, ListReport list) implements Report {
+public record OverviewReport(StatsReport stats, ListReport list, AgentProgress progress)
+    implements Report {
 
   @Override
   public List<String> table(TextStyle style) {
@@ -34,6 +35,6 @@ public record OverviewReport(StatsReport stats, ListReport list) implements Repo
         .put("stats", stats.content())
         .put("list", list.addTo(new JsonFields()))
         .put("blockers", CauseLines.blockersJson(list.causes()))
-        .put("causes", CauseLines.json(list.causes()));
+        .put("causes", CauseLines.json(list.causes(), progress));
   }
 }

@@ -19,6 +19,7 @@ import java.util.stream.Stream;
  * Registered agents, one per line.
  *
  * @param agents the agents to show, in any order
+ * @param progress what those agents are doing
  * @param staleAfter time without a heartbeat after which an agent is marked as stale
  * @param problems what could not be read
  */
@@ -26,6 +27,7 @@ public record RegistryReport(
     String store,
     Instant now,
     List<AgentInfo> agents,
+    AgentProgress progress,
     Optional<Duration> staleAfter,
     List<Problem> problems)
     implements Report {
@@ -41,9 +43,22 @@ public record RegistryReport(
   /** Enough of an action to recognize it. */
   private static final int START_OF_TEXT = 16;
 
+  /** Keeps the evidence below the table from pushing the table off the screen. */
+  private static final int MOST_EXPLAINED = 3;
+
   /** Sorts the agents: those with problems come first. */
   public RegistryReport {
-    agents = agents.stream().sorted(PROBLEMS_FIRST).toList();
+    agents = agents.stream().map(progress::withWait).sorted(PROBLEMS_FIRST).toList();
+  }
+
+  /** Creates a report without the progress of the agents. */
+  public RegistryReport(
+      String store,
+      Instant now,
+      List<AgentInfo> agents,
+      Optional<Duration> staleAfter,
+      List<Problem> problems) {
+    this(store, now, agents, AgentProgress.NONE, staleAfter, problems);
   }
 
   @Override
@@ -56,6 +71,7 @@ public record RegistryReport(
     List<String> table = Table.of(columns, agents).lines(style, dispensable());
     lines.addAll(table);
     lines.add("");
+    lines.addAll(evidence(style));
     List<String> dropped =
         columns.stream().map(Column::header).filter(name -> !table.get(0).contains(name)).toList();
     if (!dropped.isEmpty()) {
@@ -67,12 +83,34 @@ public record RegistryReport(
     return lines;
   }
 
+  /** Returns what the stalled agents are doing, followed by an empty line. */
+  private List<String> evidence(TextStyle style) {
+    List<String> all =
+        agents.stream()
+            .filter(agent -> progress.stalled(agent))
+            .flatMap(
+                agent -> progress.evidence(agent).map(it -> agent.agentId() + ": " + it).stream())
+            .toList();
+    List<String> lines = new ArrayList<>();
+    all.stream().limit(MOST_EXPLAINED).forEach(line -> lines.addAll(style.wrap(style.plain(line))));
+    if (all.size() > MOST_EXPLAINED) {
+      String more = SentenceParts.count(all.size() - MOST_EXPLAINED, "more stalled agent");
+      lines.addAll(style.wrap("and %s (use --json to see all)".formatted(more)));
+    }
+    if (!lines.isEmpty()) {
+      lines.add("");
+    }
+    return lines;
+  }
+
   /** Returns the columns that a narrow terminal drops, the least useful first. */
   private String[] dispensable() {
     // LAST SEEN holds the "stale" mark, which matters if the user has asked for it.
     return staleAfter.isPresent()
-        ? new String[] {"PROCESS", "CAPABILITIES", "ROLE", "LAST ACTION", "STATUS"}
-        : new String[] {"PROCESS", "CAPABILITIES", "ROLE", "LAST SEEN", "LAST ACTION", "STATUS"};
+        ? new String[] {"PROCESS", "CAPABILITIES", "ROLE", "LAST ACTION", "STATUS", "PROGRESS"}
+        : new String[] {
+          "PROCESS", "CAPABILITIES", "ROLE", "LAST SEEN", "STATUS", "LAST ACTION", "PROGRESS"
+        };
   }
 
   @Override
@@ -102,7 +140,9 @@ public record RegistryReport(
   }
 
   private JsonFields json(AgentInfo agent) {
-    return ModelFields.json(agent).put("stale", stale(agent));
+    return ModelFields.json(agent)
+        .put("stale", stale(agent))
+        .all(ModelFields.activity(agent, progress));
   }
 
   private Optional<Boolean> stale(AgentInfo agent) {
@@ -115,6 +155,7 @@ public record RegistryReport(
     columns.add(new Column<>("AGENT", agent -> name(Tone.STRONG, agent.agentId())));
     columns.add(new Column<>("STATUS", RegistryReport::status));
     columns.add(new Column<>("LAST SEEN", this::lastSeen));
+    columns.add(new Column<>("PROGRESS", agent -> progress.cell(agent)));
     if (any(AgentInfo::waitingAt)) {
       columns.add(
           new Column<>("WAITING AT", agent -> name(Tone.PLAIN, agent.waitingAt().orElse("-"))));

@@ -2,7 +2,7 @@ package io.agentsync.cli.render;
 
 import io.agentsync.model.Cause;
 import io.agentsync.model.Problem;
-import io.agentsync.model.RegistryStats;
+import io.agentsync.model.RegistrySurvey;
 import io.agentsync.model.SyncStatistics;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -12,6 +12,7 @@ import java.util.Optional;
 /**
  * Statistics of the whole store.
  *
+ * @param progress the progress of the agents, which only the metrics show
  * @param causes why agents are waiting, or why their waits failed
  * @param problems what could not be read
  * @param unhealthy unhealthy sync points and agents; empty if health was not checked
@@ -20,7 +21,8 @@ public record StatsReport(
     String store,
     Instant now,
     SyncStatistics generations,
-    RegistryStats agents,
+    RegistrySurvey agents,
+    AgentProgress progress,
     List<Cause> causes,
     List<Problem> problems,
     Optional<List<HealthProblem>> unhealthy)
@@ -37,7 +39,7 @@ public record StatsReport(
   List<String> body(TextStyle style) {
     List<String> lines = new ArrayList<>(new GenerationNumbers(generations).lines(style, now));
     lines.add("");
-    lines.addAll(new AgentNumbers(agents).lines(style));
+    lines.addAll(new AgentNumbers(agents.stats()).lines(style));
     lines.add("");
     lines.addAll(style.wrap(storeNumbers().lines(style)));
     unhealthy.ifPresent(found -> lines.addAll(verdict(found, style)));
@@ -47,7 +49,7 @@ public record StatsReport(
   @Override
   public List<String> plain() {
     List<String> lines = new ArrayList<>(new GenerationNumbers(generations).plain());
-    lines.addAll(new AgentNumbers(agents).plain());
+    lines.addAll(new AgentNumbers(agents.stats()).plain());
     lines.addAll(storeNumbers().plain());
     unhealthy.ifPresent(
         found ->
@@ -66,13 +68,14 @@ public record StatsReport(
   @Override
   public Metrics metrics(Optional<String> run) {
     return new Metrics(store, run)
-        .ofStore(generations, agents, causes, problems, unhealthy.map(List::size), now);
+        .ofStore(generations, agents.stats(), causes, problems, unhealthy.map(List::size), now)
+        .withProgress(agents.agents(), progress);
   }
 
   JsonFields content() {
     return new GenerationNumbers(generations)
         .json()
-        .put("agents", new AgentNumbers(agents).json())
+        .put("agents", new AgentNumbers(agents.stats()).json())
         .put("storeHealth", storeNumbers().json())
         .put("healthy", unhealthy.map(List::isEmpty))
         .put("unhealthy", unhealthy.map(found -> found.stream().map(StatsReport::json).toList()))

@@ -1,5 +1,6 @@
 package io.agentsync.cli.render;
 
+import io.agentsync.model.AgentInfo;
 import io.agentsync.model.Cause;
 import io.agentsync.model.FailedGeneration;
 import io.agentsync.model.GenerationTimes;
@@ -21,9 +22,16 @@ import java.util.stream.Stream;
  * @param template the page, with names in braces instead of the contents
  * @param title the sync point, or the store
  * @param open the causes of open waits, the worst first
+ * @param agents the registered agents that the page concerns
  */
 public record TimelinePage(
-    String template, String title, Instant now, StoreTimeline timeline, List<Cause> open) {
+    String template,
+    String title,
+    Instant now,
+    StoreTimeline timeline,
+    List<Cause> open,
+    List<AgentInfo> agents,
+    AgentProgress progress) {
 
   private static final int PROBLEMS_SHOWN = 3;
 
@@ -42,6 +50,7 @@ public record TimelinePage(
             "{numbers}", numbers(),
             "{problems}", problems(),
             "{causes}", new TimelineCauses(open, timeline.statistics(), entries).html(),
+            "{agents}", new TimelineAgents(agents, progress, now).html(),
             "{chart}", entries.isEmpty() ? Html.NONE : new TimelineChart(entries).html());
     StringBuilder page = new StringBuilder();
     // A name in braces may also be part of what is filled in, such as a path.

@@ -29,7 +29,7 @@ record Verdict(long errors, long warnings, boolean waiting) {
     return new Verdict(
         Collections.frequency(severities, Severity.ERROR),
         Collections.frequency(severities, Severity.WARNING),
-        !causes.isEmpty());
+        causes.stream().anyMatch(cause -> !cause.over()));
   }
 
   boolean healthy() {
@@ -42,13 +42,15 @@ record Verdict(long errors, long warnings, boolean waiting) {
 
   /** Returns the verdict, such as {@code UNHEALTHY: 2 errors, 1 warning}. */
   String sentence() {
-    return healthy()
-        ? word() + (waiting ? " so far" : "")
-        : word() + ": " + SentenceParts.counts(errors, "error", warnings, "warning");
+    if (!healthy()) {
+      return word() + ": " + SentenceParts.counts(errors, "error", warnings, "warning");
+    }
+    // A hung agent can look just like a slow one, so an open wait is never called healthy.
+    return waiting ? "Still waiting, with no errors or warnings" : word();
   }
 
   Tone tone() {
-    return healthy() ? Tone.GOOD : Tone.BAD;
+    return !healthy() ? Tone.BAD : waiting ? Tone.WAITING : Tone.GOOD;
   }
 
   private static long count(Collection<Finding> findings, Severity severity) {

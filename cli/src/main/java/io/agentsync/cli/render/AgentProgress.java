@@ -1,0 +1,122 @@
+package io.agentsync.cli.render;
+
+import io.agentsync.model.AgentActivity;
+import io.agentsync.model.AgentInfo;
+import io.agentsync.model.AgentStatus;
+import io.agentsync.model.Liveness;
+import io.agentsync.model.ProcessEvidence;
+import io.agentsync.model.ThreadEvidence;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * The progress of agents, worded the same way on every screen. It only presents facts: whether a
+ * stalled agent is a problem is decided by the diagnosis.
+ *
+ * @param readAt when the store was read. Ages are as of that time, so that a working agent does not
+ *     look stalled on a screen that has not been refreshed.
+ * @param activities the activity of each registered agent, by ID
+ * @param waits the sync point at which each agent is blocked, by ID
+ */
+public record AgentProgress(
+    Instant readAt, Map<String, AgentActivity> activities, Map<String, String> waits) {
+
+  public static final AgentProgress NONE = new AgentProgress(Instant.EPOCH, Map.of(), Map.of());
+
+  /** Longer than the time between heartbeats, by which a working agent's progress can lag. */
+  private static final Duration STALLED_AFTER = Duration.ofSeconds(15);
+
+  Optional<AgentActivity> of(String agentId) {
+    return Optional.ofNullable(activities.get(agentId));
+  }
+
+  /**
+   * Returns the agent with the sync point at which it is waiting. The registry does not know that
+   * if another process waits for the agent, as {@code sync-diag sync} does under {@code exec}.
+   */
+  public AgentInfo withWait(AgentInfo agent) {
+    Optional<String> syncId = waitingAt(agent);
+    return syncId.equals(agent.waitingAt())
+        ? agent
+        : new AgentInfo(
+            agent.agentId(),
+            agent.role(),
+            agent.status(),
+            agent.liveness(),
+            agent.evidence(),
+            agent.registeredAt(),
+            agent.lastSeen(),
+            agent.lastAction(),
+            syncId,
+            agent.process(),
+            agent.syncCapabilities(),
+            agent.metadata(),
+            agent.needs(),
+            agent.needsSince(),
+            agent.proposal());
+  }
+
+  /** Returns the sync point at which a running agent is waiting. */
+  public Optional<String> waitingAt(AgentInfo agent) {
+    return agent.waitingAt().isPresent() || agent.liveness() == Liveness.DEAD
+        ? agent.waitingAt()
+        : Optional.ofNullable(waits.get(agent.agentId()));
+  }
+
+  /** Returns whether an agent should be making progress, because nothing else explains a pause. */
+  boolean expectsProgress(AgentInfo agent) {
+    return agent.liveness() != Liveness.DEAD
+        && agent.status() != AgentStatus.INACTIVE
+        && agent.status() != AgentStatus.ERROR
+        && agent.needs().isEmpty()
+        && waitingAt(agent).isEmpty();
+  }
+
+  /** Returns whether an agent should be making progress, but has made none for a while. */
+  public boolean stalled(AgentInfo agent) {
+    return expectsProgress(agent)
+        && of(agent.agentId())
+            .filter(activity -> !activity.lastProgress().plus(STALLED_AFTER).isAfter(readAt))
+            .isPresent();
+  }
+
+  /** Returns the color of an agent's progress, which is never the color of an error. */
+  public Tone tone(AgentInfo agent) {
+    return stalled(agent) ? Tone.WAITING : Tone.PLAIN;
+  }
+
+  /** Returns {@code no progress for 4m10s} or {@code progress 2s ago}; empty if it is unknown. */
+  public Optional<String> phrase(AgentInfo agent) {
+    return age(agent)
+        .map(age -> stalled(agent) ? "no progress for " + age : "progress " + age + " ago");
+  }
+
+  /** Returns the cell for a column whose header is PROGRESS. */
+  Table.Cell cell(AgentInfo agent) {
+    if (waitingAt(agent).isPresent()) {
+      return Table.cell("waiting");
+    }
+    return Table.cell(
+        tone(agent),
+        age(agent).map(age -> stalled(agent) ? "none for " + age : age + " ago").orElse("-"));
+  }
+
+  /** Returns what the samples show an agent doing, as a lowercase clause. */
+  public Optional<String> evidence(AgentInfo agent) {
+    return of(agent.agentId())
+        .filter(activity -> expectsProgress(agent))
+        .flatMap(
+            activity ->
+                Stream.concat(
+                        activity.thread().map(ThreadEvidence::describe).stream(),
+                        activity.processes().map(ProcessEvidence::describe).stream())
+                    .reduce((thread, processes) -> thread + "; " + processes));
+  }
+
+  private Optional<String> age(AgentInfo agent) {
+    return of(agent.agentId()).map(activity -> TimeText.since(activity.lastProgress(), readAt));
+  }
+}

@@ -1,0 +1,87 @@
+package io.agentsync.cli.render;
+
+import io.agentsync.model.AgentActivity;
+import io.agentsync.model.Cause;
+import io.agentsync.model.ThreadEvidence;
+import io.agentsync.model.ThreadEvidence.State;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.IntStream;
+
+/**
+ * Shows where the Java agents behind a cause are blocked.
+ *
+ * @param verbose whether to show every sampled frame of every agent
+ */
+record StackLines(AgentProgress progress, boolean verbose) {
+
+  /** Enough for both sides of a deadlock, without pushing the advice off the screen. */
+  private static final int MOST_AGENTS = 2;
+
+  /** The blocking call and the three frames of the application that led to it. */
+  private static final int MOST_FRAMES = 4;
+
+  private static final String INDENT = "    ";
+
+  /** Returns the stacks, each after an empty line. */
+  List<String> of(Cause cause, TextStyle style) {
+    List<String> lines = new ArrayList<>();
+    cause.agents().stream()
+        .flatMap(agent -> progress.of(agent).stream())
+        .filter(activity -> explains(activity, cause))
+        .limit(verbose ? Long.MAX_VALUE : MOST_AGENTS)
+        .forEach(
+            activity ->
+                lines.addAll(stack(activity.agentId(), activity.thread().orElseThrow(), style)));
+    return lines;
+  }
+
+  /** Returns whether a thread is blocked. */
+  static boolean isBlocked(ThreadEvidence thread) {
+    return !thread.frames().isEmpty()
+        && thread.state() != State.COMPUTING
+        && thread.state() != State.AT_SYNC_POINT
+        && thread.state() != State.ENDED;
+  }
+
+  /** A stack is current, so it explains a past wait only if the agent has not moved since. */
+  private static boolean explains(AgentActivity activity, Cause cause) {
+    return activity.thread().filter(StackLines::isBlocked).isPresent()
+        && (!cause.over() || cause.since().filter(activity.lastProgress()::isBefore).isPresent());
+  }
+
+  private List<String> stack(String agent, ThreadEvidence thread, TextStyle style) {
+    List<String> frames = thread.frames();
+    int from = verbose ? 0 : blockingCall(thread);
+    int to = verbose ? frames.size() : Math.min(frames.size(), from + MOST_FRAMES);
+    String part =
+        to - from == frames.size()
+            ? ""
+            : " (%d of %d frames; diagnose -v shows all)".formatted(to - from, frames.size());
+    List<String> lines = new ArrayList<>(List.of(""));
+    lines.addAll(style.wrap(style.plain("  Stack of " + agent + part + ":")));
+    for (String frame : frames.subList(from, to)) {
+      lines.add(style.paint(Tone.MUTED, INDENT + "at " + fitted(frame, style)));
+    }
+    return style.wrap(lines);
+  }
+
+  /** Returns the index of the library frame that the application called, or 0. */
+  private static int blockingCall(ThreadEvidence thread) {
+    List<String> frames = thread.frames();
+    int caller =
+        IntStream.range(0, frames.size())
+            .filter(i -> thread.caller().filter(frames.get(i)::endsWith).isPresent())
+            .findFirst()
+            .orElse(0);
+    return Math.max(0, caller - 1);
+  }
+
+  /** Leaves out the package of a frame that would not fit on its line. */
+  private String fitted(String frame, TextStyle style) {
+    int width = INDENT.length() + "at ".length() + TextWidth.of(style.shown(frame));
+    return verbose || width <= style.width().orElse(width)
+        ? frame
+        : frame.replaceFirst("^(?:[a-z0-9_]++\\.)+(?=[A-Z])", "");
+  }
+}
