@@ -535,6 +535,17 @@ public final class AgentSynchronizer implements AutoCloseable {
     return admin().diagnose(syncId);
   }
 
+  /**
+   * Like {@link #diagnoseSyncIssues(String)}, but for any generation that is still in the journal
+   * or the history. The registry entries of the participants are current, not historical.
+   *
+   * @param generation the number of the generation, or 0 for the newest
+   * @throws io.agentsync.model.UnknownSyncPointException if there is no such generation
+   */
+  public SyncDiagnosis diagnoseSyncIssues(String syncId, long generation) {
+    return admin().diagnose(syncId, generation);
+  }
+
   /** Diagnoses every sync point that {@link #survey} returns, reading the registry only once. */
   public StoreDiagnosis diagnoseAll() {
     return admin().diagnoseAll();

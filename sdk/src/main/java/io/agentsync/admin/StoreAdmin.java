@@ -132,6 +132,15 @@ public final class StoreAdmin {
   }
 
   /**
+   * Returns the sync point at which each blocked agent is waiting, by agent ID. This covers every
+   * run. Unlike {@link io.agentsync.model.AgentInfo#waitingAt}, it includes an agent for which
+   * another process is waiting, such as a script that has called {@code sync-diag sync}.
+   */
+  public Map<String, String> waitingAgents() {
+    return inspector.waitingAgents(store.spaces(space.kind()));
+  }
+
+  /**
    * Returns the status of every sync point with the given ID, whether it is in any run or in none.
    *
    * @throws StoreException if any of them cannot be read
@@ -254,6 +263,16 @@ public final class StoreAdmin {
   /** Diagnoses a sync point. One that has been cleaned up is diagnosed from its history. */
   public SyncDiagnosis diagnose(String syncId) {
     return remedies.complete(inspector.diagnose(point(syncId)));
+  }
+
+  /**
+   * Diagnoses any generation that is still in the journal or the history.
+   *
+   * @param generation the number of the generation, or 0 for the newest
+   * @throws UnknownSyncPointException if there is no such generation
+   */
+  public SyncDiagnosis diagnose(String syncId, long generation) {
+    return remedies.complete(inspector.diagnose(point(syncId), generation));
   }
 
   /** Like {@link #survey}, but throws the first read error as a {@link StoreException}. */

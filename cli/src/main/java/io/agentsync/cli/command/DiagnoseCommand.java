@@ -78,14 +78,19 @@ final class DiagnoseCommand extends Subcommand<ExitCode> {
     try {
       SyncDiagnosis diagnosis =
           call.ask(synchronizer, syncId, () -> synchronizer.diagnoseSyncIssues(syncId));
-      if (wanted.named() && wanted.generation() != diagnosis.status().generation()) {
-        diagnosis = generation(synchronizer, diagnosis.status(), wanted.generation());
+      SyncStatus latest = diagnosis.status();
+      boolean earlier = wanted.named() && wanted.generation() != latest.generation();
+      if (earlier) {
+        diagnosis = generation(synchronizer, latest, wanted.generation());
       }
       AgentProgress progress =
           new ProgressReader(synchronizer.admin(), call.now()).ofDiagnoses(List.of(diagnosis));
       call.print(
           new DiagnosisReport(
               synchronizer.location(), call.now(), diagnosis, progress, call.verbose()));
+      if (earlier) {
+        call.printNote("The latest generation of %s is %d.".formatted(syncId, latest.generation()));
+      }
       call.printProblems(diagnosis.problems());
       return fixed(diagnosis.causes(), diagnosis.healthy() ? ExitCode.DONE : ExitCode.FINDINGS);
     } catch (UnreadableSyncPointException e) {

@@ -26,8 +26,8 @@ public record AgentProgress(
 
   public static final AgentProgress NONE = new AgentProgress(Instant.EPOCH, Map.of(), Map.of());
 
-  /** Longer than the time between heartbeats, by which a working agent's progress can lag. */
-  private static final Duration STALLED_AFTER = Duration.ofSeconds(15);
+  /** A shorter pause is ordinary, and may end before the agent has even been sampled. */
+  private static final Duration STALLED_AFTER = Duration.ofSeconds(10);
 
   Optional<AgentActivity> of(String agentId) {
     return Optional.ofNullable(activities.get(agentId));

@@ -83,6 +83,27 @@ final class JournalHistory {
           : Optional.of(new Reading<>(point, problems, 0));
     }
 
+    /** Returns the state by the journal that has a generation, and those it continues. */
+    Optional<Reading<SyncPoint>> with(long generation) {
+      for (int i = journals.size() - 1; i >= 0; i--) {
+        JournalTranscript journal = journals.get(i);
+        if (journal.counts() && fold(journal.lines()).generation(generation).isPresent()) {
+          int end = i + 1;
+          // A rotation must not hide what happened next, such as the arrival of a latecomer.
+          while (end < journals.size() && continues(end)) {
+            end++;
+          }
+          return new Found(journals.subList(0, end), unreadable).newest();
+        }
+      }
+      return Optional.empty();
+    }
+
+    private boolean continues(int index) {
+      return journals.get(index).counts()
+          && fold(journals.get(index).lines()).continues(fold(journals.get(index - 1).lines()));
+    }
+
     /** Explains all that happened; empty if nothing is known. */
     Optional<SyncStory> story(JournalName name, Moment now, FailureCollector failures) {
       journals.stream()

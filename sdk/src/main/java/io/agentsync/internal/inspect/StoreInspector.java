@@ -133,6 +133,25 @@ public final class StoreInspector {
     return read.diagnoser().diagnose(subject, causes, cleanedUp.get());
   }
 
+  /** Diagnoses one generation of a sync point; the newest if {@code generation} is 0. */
+  public SyncDiagnosis diagnose(JournalName point, long generation) {
+    SyncDiagnosis newest = diagnose(point);
+    if (generation == 0 || generation == newest.status().generation()) {
+      return newest;
+    }
+    String place = point.space().in(store.location());
+    return new EarlierGeneration(store, time, point, generation)
+        .diagnose(readAll(point.space(), false, new ArrayList<>()))
+        .orElseThrow(() -> new UnknownSyncPointException(point.id(), generation, place));
+  }
+
+  /** Returns the sync point at which each blocked agent is waiting, skipping unreadable ones. */
+  public Map<String, String> waitingAgents(List<Space> spaces) {
+    List<Subject> points = new ArrayList<>();
+    spaces.forEach(space -> points.addAll(readAll(space, false, new ArrayList<>())));
+    return BlockedAgents.at(points, new AgentFacts(store, time));
+  }
+
   private Subject currentOrArchived(JournalName point, Optional<Reading<SyncPoint>> current) {
     return current
         .or(() -> history.read(point).newest())

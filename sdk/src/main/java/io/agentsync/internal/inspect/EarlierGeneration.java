@@ -1,0 +1,70 @@
+package io.agentsync.internal.inspect;
+
+import io.agentsync.internal.diagnosis.TrackRecord;
+import io.agentsync.internal.evidence.AgentFacts;
+import io.agentsync.internal.evidence.Diagnoser;
+import io.agentsync.internal.evidence.Subject;
+import io.agentsync.internal.evidence.Surroundings;
+import io.agentsync.internal.follow.JournalReader.Reading;
+import io.agentsync.internal.syncpoint.Generation;
+import io.agentsync.internal.syncpoint.SyncPoint;
+import io.agentsync.internal.syncpoint.SyncStatuses;
+import io.agentsync.journal.JournalName;
+import io.agentsync.journal.JournalStore;
+import io.agentsync.model.Cause;
+import io.agentsync.model.Moment;
+import io.agentsync.model.Remedy;
+import io.agentsync.model.SyncDiagnosis;
+import io.agentsync.model.TimeSource;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** Diagnoses a generation that is no longer the newest, from the journals of its sync point. */
+record EarlierGeneration(JournalStore store, TimeSource time, JournalName point, long number) {
+
+  /**
+   * Returns the diagnosis, or empty if no journal has the generation.
+   *
+   * @param current the sync points of the same run, which explain a timeout without a stored cause
+   */
+  Optional<SyncDiagnosis> diagnose(List<Subject> current) {
+    return new JournalHistory(store).read(point).with(number).map(it -> diagnose(it, current));
+  }
+
+  private SyncDiagnosis diagnose(Reading<SyncPoint> journal, List<Subject> current) {
+    Moment now = time.now();
+    Subject whole = Subject.of(point, journal, now).orElseThrow();
+    List<Subject> all = new ArrayList<>(current);
+    all.removeIf(other -> other.name().equals(point));
+    all.add(whole);
+
+    List<Generation> generations = journal.state().generations();
+    Generation wanted = journal.state().generation(number).orElseThrow();
+    Subject earlier =
+        new Subject(
+            point,
+            SyncStatuses.status(point.id(), wanted, now).inRun(point.space().run()),
+            Optional.of(wanted),
+            TrackRecord.of(generations.subList(0, generations.indexOf(wanted))),
+            whole.seen(),
+            whole.problems());
+    Surroundings runs = new Surroundings(store, time);
+    SyncDiagnosis found =
+        new Diagnoser(
+                all, AgentFacts.ofAll(store, time), id -> runs.inOtherRuns(point.space(), id), now)
+            .diagnose(earlier, List.of(), false);
+    return new SyncDiagnosis(
+        found.status(),
+        found.participants(),
+        found.causes().stream().map(EarlierGeneration::withoutCommands).toList(),
+        found.findings(),
+        found.problems());
+  }
+
+  /** No command can change a past generation, and a cleanup would act on the newest one instead. */
+  private static Cause withoutCommands(Cause cause) {
+    List<Remedy> advice = cause.remedies().stream().filter(it -> it.command().isEmpty()).toList();
+    return cause.with(advice);
+  }
+}
