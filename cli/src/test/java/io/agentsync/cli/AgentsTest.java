@@ -53,7 +53,7 @@ class AgentsTest {
     Ran ran = tool.run("registry");
     assertThat(ran.lines().get(0)).isEqualTo("Store: " + directory);
     assertThat(ran.lines().get(2))
-        .matches("LIVENESS +AGENT +STATUS +LAST SEEN +ROLE +CAPABILITIES");
+        .matches("LIVENESS +AGENT +STATUS +LAST SEEN +PROGRESS +ROLE +CAPABILITIES");
     assertThat(ran.lines().get(3))
         .matches("✓ ALIVE +builder +ACTIVE +\\d+s ago +builds things +build, test");
     assertThat(ran.lines().get(4)).matches("✓ ALIVE +reviewer +ACTIVE +\\d+s ago +- +review");

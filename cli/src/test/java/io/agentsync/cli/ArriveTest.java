@@ -96,7 +96,7 @@ class ArriveTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"force", "abort", "diagnose"})
+  @ValueSource(strings = {"force", "abort"})
   void aGenerationThatIsNotTheNewestIsRefused(String mode) {
     arrive("a");
     arrive("b");

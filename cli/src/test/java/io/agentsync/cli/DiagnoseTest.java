@@ -257,7 +257,7 @@ class DiagnoseTest {
     tool.run("register", "b", "--role", "builds", "-q");
     Ran alive = tool.run("diagnose", "p");
     assertThat(alive.code()).isZero();
-    assertThat(alive.out()).containsPattern("b      missing +ALIVE, last seen \\d+s ago\n");
+    assertThat(alive.out()).containsPattern("b      missing +ALIVE, (working|(no )?progress .*)\n");
     JsonNode agent = tool.run("diagnose", "p", "--json").json().get("participants").get(1);
     assertThat(agent.propertyNames())
         .containsExactly("id", "arrived", "arrivedAt", "neverRegistered", "departedAt", "agent");

@@ -194,6 +194,9 @@ final class RotatedStore implements AutoCloseable {
     run("stats --json", ran -> ((ObjectNode) ran.json()).without("storeHealth"));
     run("doctor", ran -> "");
     run("diagnose fails --json");
+    run("diagnose fails#1 --json");
+    run("diagnose fails#3 --json");
+    run("diagnose done#1 --json");
     run("explain fails --json", RotatedStore::withoutJournals);
     for (String id : IDS) {
       call("getSyncStatus " + id, () -> sync.getSyncStatus(id));

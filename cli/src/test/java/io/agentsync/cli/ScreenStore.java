@@ -1,7 +1,13 @@
 package io.agentsync.cli;
 
 import io.agentsync.AgentSynchronizer;
+import io.agentsync.internal.codec.AgentRecordCodec;
 import io.agentsync.internal.codec.SyncRecordCodec;
+import io.agentsync.internal.follow.ActivityLog;
+import io.agentsync.internal.follow.AgentJournals;
+import io.agentsync.internal.registry.ActivitySample;
+import io.agentsync.internal.registry.AgentRecord;
+import io.agentsync.internal.registry.Profile;
 import io.agentsync.internal.syncpoint.CompletionRule;
 import io.agentsync.internal.syncpoint.ExpectedSpec;
 import io.agentsync.internal.syncpoint.Spec;
@@ -12,15 +18,20 @@ import io.agentsync.journal.Engines;
 import io.agentsync.journal.Journal;
 import io.agentsync.journal.JournalStore;
 import io.agentsync.journal.Space;
+import io.agentsync.model.AgentStatus;
 import io.agentsync.model.ArrivalStatus;
 import io.agentsync.model.Domain;
 import io.agentsync.model.Durability;
 import io.agentsync.model.Moment;
+import io.agentsync.model.ProcessEvidence;
+import io.agentsync.model.ThreadEvidence;
+import io.agentsync.model.TimeSource;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -30,6 +41,21 @@ final class ScreenStore {
 
   /** The time at which the store is looked at. */
   static final Instant NOW = Instant.parse("2025-03-01T12:00:00Z");
+
+  static final TimeSource TIME = () -> at(0);
+
+  /** The stack of the stalled agent. */
+  static final List<String> FRAMES =
+      List.of(
+          "jdk.internal.misc.Unsafe.park(Native Method)",
+          "java.util.concurrent.CompletableFuture.get(CompletableFuture.java:2072)",
+          "jdk.internal.net.http.HttpClientFacade.send(HttpClientFacade.java:123)",
+          "com.example.nightly.Fixture.askModel(Fixture.java:88)",
+          "com.example.nightly.Fixture.generateRows(Fixture.java:51)",
+          "com.example.nightly.Fixture.<init>(Fixture.java:30)",
+          "com.example.nightly.Fixture.main(Fixture.java:17)");
+
+  private static final Moment REGISTERED = at(720);
 
   private static final Duration HOUR = Duration.ofHours(1);
 
@@ -45,7 +71,7 @@ final class ScreenStore {
     try (JournalStore store = Engines.open(directory.toString(), Durability.PROCESS)) {
       new ScreenStore(store).fill(number);
     }
-    return AgentSynchronizer.builder().store(directory.toString()).time(() -> at(0)).build();
+    return AgentSynchronizer.builder().store(directory.toString()).time(TIME).build();
   }
 
   private static Moment at(long ago) {
@@ -60,6 +86,9 @@ final class ScreenStore {
     point("test-db", "tester", "db-fixture", 660);
     point("lint-report", "linter", "tester", 660);
     point("package", "compiler fetcher packager publisher", "linter tester", 660);
+    agent("tester", "running the unit tests", 700);
+    stalledAgent("db-fixture");
+    workingAgent("indexer");
     if (number > 5) {
       point("left", "x", "y", 640);
       point("right", "y", "x", 640);
@@ -76,6 +105,67 @@ final class ScreenStore {
     for (int i = 1; written < number; i++) {
       boolean waits = i % 40 == 0;
       point("job-" + i, waits ? "job-" + i : "a b", waits ? "planner" : "", 300 + i);
+    }
+  }
+
+  private void stalledAgent(String id) {
+    agent(id, "asking the model", 250);
+    ThreadEvidence thread =
+        new ThreadEvidence(
+            "main",
+            ThreadEvidence.State.NETWORK,
+            Optional.of("HttpClient.send"),
+            Optional.of("Fixture.askModel(Fixture.java:88)"),
+            FRAMES,
+            List.of(),
+            Optional.empty(),
+            0);
+    sample(
+        id,
+        new ActivitySample(
+            at(250).wall(), false, 0, Duration.ZERO, Optional.of(thread), Optional.empty()));
+  }
+
+  private void workingAgent(String id) {
+    agent(id, "indexing the sources", 600);
+    ProcessEvidence processes =
+        new ProcessEvidence(true, Duration.ofMinutes(1), 93, 0, 48_000_000, List.of(), false);
+    sample(
+        id,
+        new ActivitySample(
+            at(240).wall(), true, 0, Duration.ZERO, Optional.empty(), Optional.of(processes)));
+  }
+
+  private void sample(String id, ActivitySample sample) {
+    new ActivityLog(store, () -> at(240)).write(id, REGISTERED.wall(), sample);
+  }
+
+  /** Registers an agent that reported an action some seconds ago, and still sends heartbeats. */
+  private void agent(String id, String action, long ago) {
+    Profile profile = new Profile("nightly build agent", Set.of(), Map.of());
+    List<AgentRecord> records =
+        List.of(
+            AgentRecord.Head.FIRST,
+            new AgentRecord.Register(
+                id,
+                1,
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                profile,
+                REGISTERED),
+            new AgentRecord.StatusChange(
+                id + "-status",
+                id,
+                AgentStatus.ACTIVE,
+                Optional.of(action),
+                Optional.empty(),
+                Optional.empty(),
+                at(ago)),
+            new AgentRecord.Heartbeat(id + "-heartbeat", id, at(3)));
+    try (Journal journal = store.create(AgentJournals.of(id))) {
+      journal.append(records.stream().map(AgentRecordCodec::encode).toList());
     }
   }
 
@@ -100,7 +190,7 @@ final class ScreenStore {
               Optional.empty(),
               ArrivalStatus.OK,
               Optional.empty(),
-              false,
+              agent.equals("tester"), // blocked in another process, as under exec
               at(ago - records.size())));
     }
     try (Journal journal = store.create(Space.of("syncpoints").journal(id))) {

@@ -3,16 +3,20 @@ package io.agentsync.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.agentsync.AgentSynchronizer;
+import io.agentsync.cli.live.ProgressReader;
 import io.agentsync.cli.monitor.MonitorState;
 import io.agentsync.cli.monitor.MonitorView;
 import io.agentsync.cli.monitor.PollResult;
 import io.agentsync.cli.monitor.ScreenSize;
 import io.agentsync.cli.monitor.ViewControls;
+import io.agentsync.cli.render.AgentProgress;
 import io.agentsync.cli.render.DiagnosesReport;
 import io.agentsync.cli.render.ListReport;
+import io.agentsync.cli.render.RegistryReport;
 import io.agentsync.cli.render.Report;
 import io.agentsync.cli.render.SyncPointOrder;
 import io.agentsync.cli.render.TextStyle;
+import io.agentsync.model.AgentInfo;
 import io.agentsync.model.StoreDiagnosis;
 import io.agentsync.model.StoreSurvey;
 import java.io.IOException;
@@ -41,11 +45,15 @@ class ScreensTest {
     try (AgentSynchronizer store = ScreenStore.of(directory.resolve("store"), points)) {
       StoreSurvey survey = store.admin().survey();
       StoreDiagnosis diagnosis = store.admin().diagnoseAll();
+      List<AgentInfo> agents = store.admin().agents().agents();
+      AgentProgress progress = new ProgressReader(store.admin(), ScreenStore.NOW).ofAgents(agents);
+      PollResult.Snapshot seen =
+          new PollResult.Snapshot(ScreenStore.NOW, survey, agents, progress, Optional.empty());
       for (ScreenSize size : List.of(size(40, 10), size(80, 24), size(120, 40), size(200, 60))) {
         OptionalInt width = OptionalInt.of(size.columns());
-        check(points, size, "", new TextStyle(false, true, width), survey, diagnosis);
-        check(points, size, "-ascii", new TextStyle(false, false, width), survey, diagnosis);
-        check(points, size, "-color", new TextStyle(true, true, width), survey, diagnosis);
+        check(points, size, "", new TextStyle(false, true, width), seen, diagnosis);
+        check(points, size, "-ascii", new TextStyle(false, false, width), seen, diagnosis);
+        check(points, size, "-color", new TextStyle(true, true, width), seen, diagnosis);
       }
     }
   }
@@ -59,9 +67,10 @@ class ScreensTest {
       ScreenSize size,
       String kind,
       TextStyle style,
-      StoreSurvey survey,
+      PollResult.Snapshot seen,
       StoreDiagnosis diagnosis)
       throws IOException {
+    StoreSurvey survey = seen.survey();
     Report list =
         new ListReport(
             STORE,
@@ -71,13 +80,22 @@ class ScreensTest {
             List.of());
     Report worst =
         new DiagnosesReport(
-            STORE, ScreenStore.NOW, diagnosis.causes(), 1, diagnosis.syncPoints(), List.of());
-    MonitorState state =
-        MonitorState.of(STORE)
-            .take(new PollResult.Snapshot(ScreenStore.NOW, survey, List.of(), Optional.empty()));
+            STORE,
+            ScreenStore.NOW,
+            diagnosis.causes(),
+            1,
+            diagnosis.syncPoints(),
+            List.of(),
+            seen.progress(),
+            false);
+    Report registry =
+        new RegistryReport(
+            STORE, ScreenStore.NOW, seen.agents(), seen.progress(), Optional.empty(), List.of());
+    MonitorState state = MonitorState.of(STORE).take(seen);
     List<String> lines = new ArrayList<>();
     lines.addAll(screen("sync-diag list", list.table(style), size));
     lines.addAll(screen("sync-diag diagnose", worst.table(style), size));
+    lines.addAll(screen("sync-diag registry", registry.table(style), size));
     lines.addAll(
         screen(
             "sync-diag monitor",

@@ -121,16 +121,20 @@ record HeaderView(
             .text();
   }
 
-  /** Returns the worst causes. The lines that there are for evidence go to the worst first. */
+  /** Returns the worst causes. On a screen crowded with sync points, only one gets its evidence. */
   private List<String> causes() {
     List<String> lines = new ArrayList<>();
-    int spare = size.rows() < MIN_ROWS_FOR_EVIDENCE ? 0 : size.rows() / ROWS_PER_EVIDENCE_LINE;
+    // The details page shows the evidence itself.
+    boolean shown =
+        controls.page() == ViewControls.Page.LIST && size.rows() >= MIN_ROWS_FOR_EVIDENCE;
+    int spare = shown ? size.rows() / ROWS_PER_EVIDENCE_LINE : 0;
+    boolean crowded = state.points().size() > size.rows() / 3;
     for (Cause cause : state.causes().stream().limit(causesShown()).toList()) {
       lines.add(line(Tone.of(cause.severity()), CauseLines.headline(cause, now, plain())));
       if (!cause.over() && spare > 0) {
         List<String> evidence = evidence(cause, spare);
         lines.addAll(evidence);
-        spare -= evidence.size();
+        spare = crowded ? 0 : spare - evidence.size();
       }
     }
     return lines;

@@ -90,8 +90,7 @@ public record AgentProgress(
 
   /** Returns {@code no progress for 4m10s} or {@code progress 2s ago}; empty if it is unknown. */
   public Optional<String> phrase(AgentInfo agent) {
-    return age(agent)
-        .map(age -> stalled(agent) ? "no progress for " + age : "progress " + age + " ago");
+    return worded(agent, "no progress for %s", "progress %s ago", "working");
   }
 
   /** Returns the cell for a column whose header is PROGRESS. */
@@ -99,9 +98,7 @@ public record AgentProgress(
     if (waitingAt(agent).isPresent()) {
       return Table.cell("waiting");
     }
-    return Table.cell(
-        tone(agent),
-        age(agent).map(age -> stalled(agent) ? "none for " + age : age + " ago").orElse("-"));
+    return Table.cell(tone(agent), worded(agent, "none for %s", "%s ago", "now").orElse("-"));
   }
 
   /** Returns what the samples show an agent doing, as a lowercase clause. */
@@ -116,7 +113,13 @@ public record AgentProgress(
                     .reduce((thread, processes) -> thread + "; " + processes));
   }
 
-  private Optional<String> age(AgentInfo agent) {
-    return of(agent.agentId()).map(activity -> TimeText.since(activity.lastProgress(), readAt));
+  private Optional<String> worded(AgentInfo agent, String stalled, String recent, String current) {
+    return of(agent.agentId())
+        .map(AgentActivity::lastProgress)
+        .map(
+            last ->
+                last.plusSeconds(1).isAfter(readAt) && expectsProgress(agent)
+                    ? current
+                    : (stalled(agent) ? stalled : recent).formatted(TimeText.since(last, readAt)));
   }
 }

@@ -24,7 +24,7 @@ public final class CauseLines {
   static List<String> withEvidence(List<Cause> causes, int most, Instant now, TextStyle style) {
     List<String> lines = new ArrayList<>();
     for (Cause cause : causes.subList(0, Math.min(most, causes.size()))) {
-      lines.addAll(style.wrap(headline(cause, now, style), INDENT.length()));
+      lines.addAll(style.wrap(headline(cause, now, style)));
       if (!cause.over()) {
         lines.addAll(evidence(cause, style));
       }

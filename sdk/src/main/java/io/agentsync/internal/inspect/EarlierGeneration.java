@@ -12,6 +12,7 @@ import io.agentsync.internal.syncpoint.SyncStatuses;
 import io.agentsync.journal.JournalName;
 import io.agentsync.journal.JournalStore;
 import io.agentsync.model.Cause;
+import io.agentsync.model.Finding;
 import io.agentsync.model.Moment;
 import io.agentsync.model.Remedy;
 import io.agentsync.model.SyncDiagnosis;
@@ -54,11 +55,12 @@ record EarlierGeneration(JournalStore store, TimeSource time, JournalName point,
         new Diagnoser(
                 all, AgentFacts.ofAll(store, time), id -> runs.inOtherRuns(point.space(), id), now)
             .diagnose(earlier, List.of(), false);
+    List<Cause> causes = found.causes().stream().map(EarlierGeneration::withoutCommands).toList();
     return new SyncDiagnosis(
         found.status(),
         found.participants(),
-        found.causes().stream().map(EarlierGeneration::withoutCommands).toList(),
-        found.findings(),
+        causes,
+        found.findings().stream().map(finding -> withAdviceOf(causes, finding)).toList(),
         found.problems());
   }
 
@@ -66,5 +68,20 @@ record EarlierGeneration(JournalStore store, TimeSource time, JournalName point,
   private static Cause withoutCommands(Cause cause) {
     List<Remedy> advice = cause.remedies().stream().filter(it -> it.command().isEmpty()).toList();
     return cause.with(advice);
+  }
+
+  private static Finding withAdviceOf(List<Cause> causes, Finding finding) {
+    if (causes.isEmpty() || !finding.code().equals("ended-badly")) {
+      return finding;
+    }
+    String advice =
+        String.join(" ", causes.get(0).remedies().stream().map(Remedy::advice).toList());
+    return new Finding(
+        finding.code(),
+        finding.severity(),
+        finding.message(),
+        finding.evidence(),
+        advice,
+        finding.agents());
   }
 }
