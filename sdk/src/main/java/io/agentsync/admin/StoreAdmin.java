@@ -202,6 +202,11 @@ public final class StoreAdmin {
     return remedies.complete(check().place());
   }
 
+  /** Returns whether this process samples its agents when they stop making progress. */
+  public boolean sampling() {
+    return handle.sampling();
+  }
+
   /** Returns the script that creates the store, if its engine has one. */
   public Optional<String> setupScript() {
     return store instanceof StoreCheckup place ? place.setupScript() : Optional.empty();

@@ -45,12 +45,17 @@ final class ActivityFields {
     return new JsonFields()
         .put("working", processes.working())
         .seconds("periodSeconds", processes.period())
-        .put("cpuPercent", processes.cpuPercent())
-        .put("bytesRead", processes.bytesRead())
-        .put("bytesWritten", processes.bytesWritten())
+        .put("cpuPercent", known(processes.cpuPercent()))
+        .put("bytesRead", known(processes.bytesRead()))
+        .put("bytesWritten", known(processes.bytesWritten()))
         .put("blocked", processes.blocked().stream().map(ActivityFields::blocked).toList())
         .put("detached", processes.detached())
         .put("description", processes.describe());
+  }
+
+  /** A figure that the platform does not provide is negative. */
+  private static Optional<Long> known(long figure) {
+    return figure < 0 ? Optional.empty() : Optional.of(figure);
   }
 
   private static JsonFields blocked(ProcessEvidence.Blocked process) {
