@@ -92,6 +92,30 @@ public record StoreLocation(String location, boolean given) {
     }
   }
 
+  /**
+   * Returns the location with its passwords masked, and where it came from. A location that the
+   * caller specified, but that would have been used anyway, is described as if it had not been.
+   *
+   * @param found the store that is used if the caller specifies none
+   */
+  String describe(StoreLocation found, Path directory) {
+    String here = absolute();
+    String origin;
+    if (!here.equals(found.absolute())) {
+      origin = "set by an option";
+    } else if (found.given()) {
+      origin = "set by " + VARIABLE;
+    } else if (ofRepository(directory)
+        .map(Location::of)
+        .filter(found.location()::equals)
+        .isPresent()) {
+      origin = "the store of this Git repository";
+    } else {
+      origin = "the default for this user";
+    }
+    return "%s (%s)".formatted(Passwords.mask(here), origin);
+  }
+
   private static String unnamed(Map<String, String> environment, Path directory) {
     Optional<Path> repository = GitRepository.commonDirectory(directory);
     Optional<Path> own =

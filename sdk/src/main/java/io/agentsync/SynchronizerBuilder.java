@@ -178,7 +178,9 @@ public final class SynchronizerBuilder {
         () -> {
           StoreLocation unnamed = StoreLocation.find(Optional.empty(), variables, from);
           return new RemedyCommands(
-              location.absolute(), remedy -> location.inCommands(remedy, unnamed));
+              location.absolute(),
+              location.describe(unnamed, from),
+              remedy -> location.inCommands(remedy, unnamed));
         },
         this);
   }

@@ -1,5 +1,6 @@
 package io.agentsync.admin;
 
+import io.agentsync.internal.diagnosis.StoreNote;
 import io.agentsync.model.Cause;
 import io.agentsync.model.Check;
 import io.agentsync.model.Finding;
@@ -11,19 +12,21 @@ import java.util.List;
 import java.util.function.UnaryOperator;
 
 /**
- * Adds {@code --store} to suggested commands, so that they work when pasted into any shell.
+ * Adds {@code --store} to suggested commands, so that they work when pasted into any shell. Also
+ * names the store in the advice for an agent that has not been seen there.
  *
  * @param store the absolute location of the store
+ * @param description the location as people should read it, and where it came from
  * @param completion adds the store to the commands in a text, unless they would use it anyway
  */
-public record RemedyCommands(String store, UnaryOperator<String> completion) {
+public record RemedyCommands(String store, String description, UnaryOperator<String> completion) {
 
   SyncDiagnosis complete(SyncDiagnosis found) {
     return new SyncDiagnosis(
         found.status(),
         found.participants(),
         found.causes().stream().map(this::complete).toList(),
-        found.findings().stream().map(this::complete).toList(),
+        found.findings().stream().map(it -> complete(it, found.causes())).toList(),
         found.problems());
   }
 
@@ -54,20 +57,21 @@ public record RemedyCommands(String store, UnaryOperator<String> completion) {
   }
 
   private Cause complete(Cause cause) {
-    return cause.with(cause.remedies().stream().map(this::complete).toList());
+    return StoreNote.addTo(
+        cause.with(cause.remedies().stream().map(this::complete).toList()), description);
   }
 
   private Remedy complete(Remedy remedy) {
     return remedy.command().isEmpty() ? remedy : remedy.in(store);
   }
 
-  private Finding complete(Finding finding) {
+  private Finding complete(Finding finding, List<Cause> causes) {
     return new Finding(
         finding.code(),
         finding.severity(),
         finding.message(),
         finding.evidence(),
-        complete(finding.remedy()),
+        complete(StoreNote.addTo(finding.remedy(), causes, description)),
         finding.agents());
   }
 

@@ -6,6 +6,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * Determines why one agent is missing from one sync point. {@link RootCauses} calls it for the
@@ -13,7 +14,8 @@ import java.util.Optional;
  * agents, such as a deadlock.
  *
  * <p>The first of the {@link #RULES} that applies gives the agent's own cause. {@link #reason} then
- * checks whether the past offers a better explanation.
+ * checks whether the past offers a better explanation, and lets the first of the {@link
+ * #REFINEMENTS} that applies have the last word.
  *
  * <p>To add a reason for an absence, write a rule in the class for its topic, give the rule a place
  * in the list, and word the cause in the matching text class (see {@link CauseText}).
@@ -51,6 +53,20 @@ final class AbsentAgents {
           UnknownAgentRules::typo,
           UnknownAgentRules::startedUnderAnotherName);
 
+  /** Improves on the cause that was found. Each rule's Javadoc says when it applies. */
+  private interface Refinement {
+    Optional<Absence> apply(MissingAgent agent, Absence found, boolean ending);
+  }
+
+  private static final List<Refinement> REFINEMENTS =
+      List.of(
+          (agent, found, ending) -> LatecomerRules.missedItsWait(agent, found),
+          WaitInOtherRun::heldUp,
+          (agent, found, ending) -> CrashLoopRules.keepsCrashing(agent, found),
+          (agent, found, ending) -> CrashLoopRules.keepsExiting(agent, found),
+          LatecomerRules::missedItsQuorum,
+          (agent, found, ending) -> ThreadPoolRules.mayBeQueued(agent, found));
+
   private final Map<String, Facts> points;
   private final Sightings sightings;
   private final Instant horizon;
@@ -75,6 +91,21 @@ final class AbsentAgents {
    */
   Absence reason(String id, Facts at, boolean ending) {
     MissingAgent agent = new MissingAgent(id, at, points, sightings, horizon);
+    Absence found = reasonInThisRun(agent, ending);
+    if (!found.cause().agents().equals(Set.of(id)) || !found.cause().waits().isEmpty()) {
+      // The cause lies with other agents, and was refined when their wait failed.
+      return found;
+    }
+    for (Refinement refinement : REFINEMENTS) {
+      Optional<Absence> better = refinement.apply(agent, found, ending);
+      if (better.isPresent()) {
+        return better.get();
+      }
+    }
+    return found;
+  }
+
+  private Absence reasonInThisRun(MissingAgent agent, boolean ending) {
     Absence own = ownCause(agent);
     if (!ending && harmless.includes(agent, own)) {
       return Absence.info(own.cause());

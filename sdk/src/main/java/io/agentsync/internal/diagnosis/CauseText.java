@@ -5,12 +5,14 @@ import static io.agentsync.internal.diagnosis.Phrases.time;
 
 import io.agentsync.internal.syncpoint.CauseFacts;
 import io.agentsync.internal.syncpoint.CauseFacts.Fact;
+import io.agentsync.internal.syncpoint.CauseFacts.Wait;
 import io.agentsync.model.CauseKind;
 import io.agentsync.model.NearNames;
 import io.agentsync.model.Severity;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -36,13 +38,18 @@ record CauseText(
   record Wording(String message, String evidence, String advice) {}
 
   private Wording wording() {
+    Wording usual = wordingOfKind();
+    return has(Fact.POOL) && !has(Fact.LATE) ? ThreadPoolText.queued(this, usual) : usual;
+  }
+
+  private Wording wordingOfKind() {
     return switch (cause.kind()) {
       case DIED -> EndedAgentText.died(this);
       case FAILED -> EndedAgentText.failed(this);
       case DIED_WAITING -> EndedAgentText.diedWaiting(this);
       case LEFT -> EndedAgentText.left(this);
       case DIFFERENT_SETS -> EarlierWaitText.differentSets(this);
-      case GONE_ON -> EarlierWaitText.goneOn(this);
+      case GONE_ON -> has(Fact.LATE) ? LatecomerText.of(this) : EarlierWaitText.goneOn(this);
       case RUN_USED_AGAIN -> EarlierWaitText.runUsedAgain(this);
       case NEVER_STARTED -> UnknownAgentText.neverStarted(this);
       case MISSPELT_AGENT -> UnknownAgentText.misspeltAgent(this);
@@ -51,7 +58,8 @@ record CauseText(
       case DUPLICATE_AGENT -> UnknownAgentText.duplicateAgent(this);
       case WAITS_FOR_ITSELF -> UnknownAgentText.waitsForItself(this);
       case NEEDS_PERSON -> RunningAgentText.needsPerson(this);
-      case STOPPED -> RunningAgentText.stopped(this);
+      case STOPPED ->
+          has(Fact.PAUSED) ? PausedProcess.wording(this) : RunningAgentText.stopped(this);
       case SILENT -> RunningAgentText.silent(this);
       case BUSY -> RunningAgentText.busy(this);
       case DEADLINE_NEAR -> RunningAgentText.deadlineNear(this);
@@ -114,16 +122,18 @@ record CauseText(
 
   /** Returns one sentence for each wait that the cause leads to. */
   List<String> waits() {
-    return cause.waits().stream()
-        .map(
-            wait ->
-                "%s %s at %s for %s"
-                    .formatted(
-                        some(wait.arrived()),
-                        over ? "waited" : wait.arrived().size() == 1 ? "is waiting" : "are waiting",
-                        wait.syncId(),
-                        some(wait.missing())))
-        .toList();
+    List<String> sentences = new ArrayList<>();
+    for (Wait wait : cause.waits()) {
+      sentences.add(
+          "%s %s at %s%s for %s"
+              .formatted(
+                  some(wait.arrived()),
+                  over ? "waited" : wait.arrived().size() == 1 ? "is waiting" : "are waiting",
+                  wait.syncId(),
+                  WaitInOtherRun.place(this, sentences.size()),
+                  some(wait.missing())));
+    }
+    return sentences;
   }
 
   boolean sameTeam() {

@@ -4,10 +4,12 @@ import io.agentsync.internal.diagnosis.Facts.AgentEnd;
 import io.agentsync.internal.diagnosis.Sightings.Sighting;
 import io.agentsync.internal.syncpoint.CauseFacts;
 import io.agentsync.internal.syncpoint.CauseFacts.Fact;
+import io.agentsync.model.AgentActivity;
 import io.agentsync.model.AgentInfo;
 import io.agentsync.model.AgentStatus;
 import io.agentsync.model.CauseKind;
 import io.agentsync.model.Liveness;
+import io.agentsync.model.ProcessEvidence;
 import java.util.Optional;
 
 /** Rules for an agent that has died, failed or left. */
@@ -38,8 +40,20 @@ final class EndedAgentRules {
         .with(Fact.BEGAN, info.registeredAt())
         .with(Fact.SINCE, end.failed().orElse(info.lastSeen()))
         .with(Fact.EXIT, code)
+        .with(Fact.OBSERVED, leftRunning(agent))
         .with(Fact.TEXT, info.lastAction().filter(text -> code.isEmpty()))
         .with(Fact.ACTION, end.action().filter(text -> !info.lastAction().orElse("").equals(text)));
+  }
+
+  /** Describes the processes that the agent's command left running when it failed. */
+  private static Optional<String> leftRunning(MissingAgent agent) {
+    return agent
+        .at()
+        .registry()
+        .activity(agent.id())
+        .flatMap(AgentActivity::processes)
+        .filter(ProcessEvidence::detached)
+        .map(ProcessEvidence::describe);
   }
 
   /** Applies if the agent is registered, and its process is proven dead. */

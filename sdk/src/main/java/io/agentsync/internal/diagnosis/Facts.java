@@ -84,6 +84,11 @@ public record Facts(
       return Optional.empty();
     }
 
+    /** Returns the recorded crashes and exits of an agent, oldest first. */
+    default List<AgentExit> exits(String id) {
+      return List.of();
+    }
+
     /** Returns the agents that arrived in a generation from processes that have died since. */
     default Set<String> died(Generation generation) {
       return Set.of();

@@ -51,7 +51,9 @@ public final class FailedWaits {
       boolean allMissing =
           facts.agents().size() + text.number(Fact.MORE) == point.missing().size()
               && point.missing().containsAll(facts.agents());
-      Set<String> agents = allMissing ? point.missing() : facts.agents();
+      Set<String> agents =
+          LatecomerRules.responsible(text, point)
+              .orElse(allMissing ? point.missing() : facts.agents());
       Set<String> blocked = new TreeSet<>(point.arrived());
       blocked.removeAll(agents);
       return FailedWaits.cause(text, agents, blocked, point.syncId(), point.endedAt());

@@ -94,6 +94,10 @@ final class Remedies {
   }
 
   private List<Remedy> commands(CauseText cause, WaitRoot where) {
+    if (cause.has(Fact.RESTARTED)) {
+      // The agent is running again, so diagnose --fix must not drop it.
+      return List.of();
+    }
     CauseTraits traits = CauseTraits.of(cause.cause().kind());
     return switch (traits.commands()) {
       case NONE -> List.of();

@@ -224,6 +224,7 @@ public final class RootCauses {
     return List.of(
         cause.kind(),
         cause.get(Fact.NAME),
+        Stream.of(Fact.LATE, Fact.POOL, Fact.CRASHES, Fact.EXITS).map(cause::get).toList(),
         // Each stopped process needs a command of its own.
         cause.get(Fact.PROCESS).filter(process -> cause.kind() == CauseKind.STOPPED),
         cause.get(Fact.TEXT).filter(text -> !ended),

@@ -25,17 +25,28 @@ public final class Sightings {
   private final Map<String, List<Sighting>> byAgent = new HashMap<>();
   private final Map<String, NavigableMap<Instant, Sighting>> byTime = new HashMap<>();
   private final Function<String, List<Map<String, Sighting>>> otherRuns;
+  private final Function<String, Optional<WaitInOtherRun>> waitsInOtherRuns;
   private @Nullable Spellings spellings;
+
+  /** Collects sightings that follow no wait into another run. */
+  public Sightings(
+      List<Map<String, Sighting>> syncPoints,
+      Function<String, List<Map<String, Sighting>>> otherRuns) {
+    this(syncPoints, otherRuns, agent -> Optional.empty());
+  }
 
   /**
    * Collects the sightings.
    *
    * @param syncPoints the sightings at each sync point, by agent
    * @param otherRuns reads the same for the sync points of one ID in other runs
+   * @param waitsInOtherRuns reads an agent's latest wait in another run
    */
   public Sightings(
       List<Map<String, Sighting>> syncPoints,
-      Function<String, List<Map<String, Sighting>>> otherRuns) {
+      Function<String, List<Map<String, Sighting>>> otherRuns,
+      Function<String, Optional<WaitInOtherRun>> waitsInOtherRuns) {
+    this.waitsInOtherRuns = waitsInOtherRuns;
     this.otherRuns = otherRuns;
     for (Map<String, Sighting> point : syncPoints) {
       point.forEach(
@@ -97,6 +108,10 @@ public final class Sightings {
                         seen ->
                             seen.run().isEmpty()
                                 || waiting.stream().noneMatch(point::containsKey)));
+  }
+
+  Optional<WaitInOtherRun> waitInOtherRun(String agent) {
+    return waitsInOtherRuns.apply(agent);
   }
 
   /** Returns a name that has been used, and differs from that of an agent only in its spelling. */

@@ -11,22 +11,22 @@ final class UnknownAgentText {
   private UnknownAgentText() {}
 
   static Wording neverStarted(CauseText text) {
-    // An agent may work for a long time before it first uses a sync point.
+    // An agent may work for a long time before it first uses a sync point, or use another store.
     String message =
         text.over()
-            ? text.agentsWere() + " never seen"
-            : text.severity() == Severity.INFO
-                ? text.agentsHave() + " not been seen yet"
-                : text.agentsWere() + " never started";
+            ? text.agentsWere() + " never seen in this store"
+            : text.agentsHave()
+                + (text.severity() == Severity.INFO
+                    ? " not been seen yet"
+                    : " not been seen in this store");
     String evidence = RunningAgentText.lastSign(text);
     String advice =
-        "Start "
-            + text.agents()
+        "Start %s with this store%s"
+                .formatted(text.agents(), text.run().map(name -> " in run " + name).orElse(""))
             + (text.over()
-                ? " with this store%s (or use a longer timeout if %s already running)"
+                ? " (if %s already running, register %s at startup so that %s progress can be seen)"
                     .formatted(
-                        text.run().map(name -> " in run " + name).orElse(""),
-                        text.agree(text.agents() + " is", "they are"))
+                        text.agree("it is", "they are"), text.them(), text.agree("its", "their"))
                 : "");
     return new Wording(message, evidence, advice);
   }

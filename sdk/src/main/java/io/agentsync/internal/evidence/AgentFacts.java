@@ -1,5 +1,6 @@
 package io.agentsync.internal.evidence;
 
+import io.agentsync.internal.diagnosis.AgentExit;
 import io.agentsync.internal.diagnosis.Facts;
 import io.agentsync.internal.diagnosis.Facts.AgentEnd;
 import io.agentsync.internal.follow.ActivityReader;
@@ -53,6 +54,7 @@ public final class AgentFacts implements Facts.Registry {
   private final AgentReader reader;
   private final SignsOfLifeReader statuses;
   private final ActivityReader activities;
+  private final AgentExits exits;
   private final Map<String, Optional<AgentInfo>> agents = new TreeMap<>();
   private final Map<String, AgentHistory> histories = new HashMap<>();
   private final Set<Problem> problems = new LinkedHashSet<>();
@@ -70,6 +72,7 @@ public final class AgentFacts implements Facts.Registry {
     this.reader = new AgentReader(store, time);
     this.statuses = new SignsOfLifeReader(store);
     this.activities = new ActivityReader(store, time);
+    this.exits = new AgentExits(store);
   }
 
   /** Reads all agents in one pass, with their proposals. */
@@ -222,6 +225,11 @@ public final class AgentFacts implements Facts.Registry {
       }
 
       @Override
+      public List<AgentExit> exits(String id) {
+        return AgentFacts.this.exits(id).stream().filter(it -> !it.ended().isAfter(then)).toList();
+      }
+
+      @Override
       public boolean isStopped(AgentInfo agent) {
         return false;
       }
@@ -277,6 +285,11 @@ public final class AgentFacts implements Facts.Registry {
     }
     dead.values().removeIf(gone -> !gone);
     return dead.keySet();
+  }
+
+  @Override
+  public List<AgentExit> exits(String id) {
+    return read(() -> exits.in(history(id).changes.values()), List.of());
   }
 
   private AgentHistory history(String id) {

@@ -48,13 +48,14 @@ public final class Diagnoser {
 
   private final List<Subject> subjects;
   private final AgentFacts agents;
-  private final Function<String, List<Subject>> otherRuns;
+  private final OtherRuns otherRuns;
   private final Moment now;
   private final Map<String, Subject> byId = new HashMap<>();
   private @Nullable Sightings sightings;
 
   /**
-   * Takes sync points that were read.
+   * Takes sync points that were read, and follows no wait into another run. That is enough for
+   * waits that have ended.
    *
    * @param otherRuns reads the sync points of one ID in other runs
    */
@@ -63,6 +64,11 @@ public final class Diagnoser {
       AgentFacts agents,
       Function<String, List<Subject>> otherRuns,
       Moment now) {
+    this(subjects, agents, new OtherRuns(otherRuns, List::of), now);
+  }
+
+  /** Takes sync points that were read. */
+  public Diagnoser(List<Subject> subjects, AgentFacts agents, OtherRuns otherRuns, Moment now) {
     this.subjects = subjects;
     this.agents = agents;
     this.otherRuns = otherRuns;
@@ -251,7 +257,11 @@ public final class Diagnoser {
   private Sightings sightings() {
     if (sightings == null) {
       subjects.forEach(subject -> byId.put(subject.name().id(), subject));
-      sightings = new Sightings(seen(subjects), otherRuns.andThen(Diagnoser::seen));
+      sightings =
+          new Sightings(
+              seen(subjects),
+              id -> seen(otherRuns.withId(id)),
+              agent -> otherRuns.waitOf(agent, agents, now));
     }
     return sightings;
   }

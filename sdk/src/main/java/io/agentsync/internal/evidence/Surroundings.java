@@ -8,6 +8,7 @@ import io.agentsync.journal.JournalStore;
 import io.agentsync.journal.Space;
 import io.agentsync.model.StoreException;
 import io.agentsync.model.TimeSource;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
@@ -31,6 +32,8 @@ public final class Surroundings {
   // These limits bound what a waiting process reads each time it checks for a cause.
   private static final int MOST_SYNC_POINTS = 250;
   private static final int MOST_RUNS = 100;
+  private static final int MOST_FOLLOWED_RUNS = 16;
+  private static final int MOST_IN_FOLLOWED_RUN = 16;
   private static final long MOST_BYTES = 8L * 1024 * 1024;
 
   /** So many sync points can be searched between the last question and the deadline. */
@@ -144,21 +147,45 @@ public final class Surroundings {
     return names;
   }
 
+  /** Returns a view of the runs other than one. */
+  public OtherRuns otherRuns(Space own) {
+    return new OtherRuns(id -> inOtherRuns(own, id), () -> inNearestRuns(own));
+  }
+
   /** Returns the sync points of an ID outside of runs, and in the runs with the nearest names. */
   public List<Subject> inOtherRuns(Space own, String syncId) {
-    List<Space> all = spaces == null ? store.spaces(own.kind()).stream().sorted().toList() : spaces;
-    cost += spaces == null ? all.size() : 0;
-    spaces = all;
-    int middle = own.run().isEmpty() ? all.size() : Math.abs(Collections.binarySearch(all, own));
-    int to = Math.min(all.size(), Math.max(MOST_RUNS, middle + MOST_RUNS / 2));
-    Set<Space> others = new TreeSet<>(all.subList(Math.max(0, to - MOST_RUNS), to));
-    others.add(Space.of(own.kind()));
-    others.remove(own);
-    return others.stream()
+    return nearest(own, MOST_RUNS).stream()
         .map(space -> space.journal(syncId))
         .filter(name -> list(name.space()).contains(name))
         .flatMap(name -> get(name, any -> true).stream())
         .toList();
+  }
+
+  /** Returns the sync points that have changed last outside of runs, and in a few runs. */
+  private List<Subject> inNearestRuns(Space own) {
+    List<Subject> found = new ArrayList<>();
+    for (Space space : nearest(own, MOST_FOLLOWED_RUNS)) {
+      List<JournalName> all = List.copyOf(list(space));
+      List<JournalName> names =
+          all.size() > MOST_IN_FOLLOWED_RUN
+              ? store.newestFirst(space, all).stream().limit(MOST_IN_FOLLOWED_RUN).toList()
+              : all;
+      read(space, names, MOST_BYTES);
+      names.forEach(name -> subject(name).ifPresent(found::add));
+    }
+    return found;
+  }
+
+  private Set<Space> nearest(Space own, int most) {
+    List<Space> all = spaces == null ? store.spaces(own.kind()).stream().sorted().toList() : spaces;
+    cost += spaces == null ? all.size() : 0;
+    spaces = all;
+    int middle = own.run().isEmpty() ? all.size() : Math.abs(Collections.binarySearch(all, own));
+    int to = Math.min(all.size(), Math.max(most, middle + most / 2));
+    Set<Space> others = new TreeSet<>(all.subList(Math.max(0, to - most), to));
+    others.add(Space.of(own.kind()));
+    others.remove(own);
+    return others;
   }
 
   private Set<JournalName> list(Space space) {

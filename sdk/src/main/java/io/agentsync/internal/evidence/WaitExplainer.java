@@ -377,8 +377,7 @@ public final class WaitExplainer {
     Moment now = time.now();
     List<Subject> subjects = surroundings.in(space);
     WaitEvidence waits = WaitEvidence.of(subjects);
-    Diagnoser diagnoser =
-        new Diagnoser(subjects, agents, id -> surroundings.inOtherRuns(space, id), now);
+    Diagnoser diagnoser = new Diagnoser(subjects, agents, surroundings.otherRuns(space), now);
     List<Draft> drafts = new ArrayList<>();
     for (int i = 0; i < due.size(); i++) {
       Question question = due.get(i);

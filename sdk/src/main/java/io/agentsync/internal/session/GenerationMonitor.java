@@ -74,7 +74,7 @@ final class GenerationMonitor {
       causes.observe(open, left, operations.anyWaiting(), now);
     } else if (left != null && !operations.sparesOverdue()) {
       Deadline passed = deadlines.judge(open, now).orElseThrow();
-      Optional<CauseFacts> cause = causes.ofEnd(open, now.wallAfter(left), any -> true);
+      Optional<CauseFacts> cause = causes.ofDeadline(open, now.wallAfter(left), now);
       return Optional.of(open.endAtDeadline(passed, cause, ids.next(), now));
     }
     if (earlierBoots.left(open, now)) {

@@ -41,6 +41,8 @@ final class Notifications implements Runnable {
   /** How often {@link #stop} checks whether the leader has left, so that closing is quick. */
   private static final long CLOSING_NANOS = Duration.ofMillis(1).toNanos();
 
+  final ProcessPauses pauses = new ProcessPauses();
+
   private final JournalStore store;
   private final Session session;
   private final Map<JournalName, SyncPointWorker> workers;
@@ -312,7 +314,9 @@ final class Notifications implements Runnable {
     long wait = Math.min(maxWait.toNanos(), Math.max(0, wakesAt - now));
     boolean done = false;
     try {
-      for (JournalName changed : notifier().await(Duration.ofNanos(wait))) {
+      Set<JournalName> notified = notifier().await(Duration.ofNanos(wait));
+      pauses.slept(now, System.nanoTime());
+      for (JournalName changed : notified) {
         wakeWorker(changed);
       }
       done = true;

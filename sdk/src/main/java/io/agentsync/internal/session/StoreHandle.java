@@ -59,6 +59,7 @@ public final class StoreHandle {
   private final List<ToldCauses> causeListeners = new CopyOnWriteArrayList<>();
   private volatile @Nullable StoreSession session;
   private volatile boolean closed;
+  private volatile @Nullable Supplier<String> description;
 
   /** Creates a handle that has no session yet, and whose agents are sampled. */
   public StoreHandle(
@@ -93,6 +94,13 @@ public final class StoreHandle {
   /** Returns whether to record what the agents of this handle are doing. */
   public boolean sampling() {
     return sampling;
+  }
+
+  /**
+   * Sets how causes describe the store. A shared session uses the last description it was given.
+   */
+  public void describeStoreAs(Supplier<String> text) {
+    description = text;
   }
 
   /** Passes the result of an agent on to the listeners, if there are any. */
@@ -141,6 +149,9 @@ public final class StoreHandle {
         mine = acquire(store, time, began);
         if (!shutdownGrace.isZero()) {
           mine.allowGrace(this, shutdownGrace);
+        }
+        if (description != null) {
+          mine.storeDescription = description;
         }
         session = mine;
         mine.causeListeners.addAllAbsent(causeListeners);

@@ -36,7 +36,9 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Represents this process in one store. All synchronizers in the process that use the store share
@@ -68,6 +70,7 @@ public final class StoreSession {
   final DeadlockScanner deadlocks;
   final WaitExplainer explainer;
   final CopyOnWriteArrayList<ToldCauses> causeListeners = new CopyOnWriteArrayList<>();
+  volatile @Nullable Supplier<String> storeDescription;
 
   private final Session signOfLife;
   private final ReentrantLock closing = new ReentrantLock();

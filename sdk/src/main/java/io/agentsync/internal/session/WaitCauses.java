@@ -2,6 +2,8 @@ package io.agentsync.internal.session;
 
 import io.agentsync.internal.diagnosis.FailedWaits;
 import io.agentsync.internal.diagnosis.FailedWaits.Failure;
+import io.agentsync.internal.diagnosis.PausedProcess;
+import io.agentsync.internal.diagnosis.StoreNote;
 import io.agentsync.internal.evidence.WaitExplainer;
 import io.agentsync.internal.evidence.WaitExplainer.Answer;
 import io.agentsync.internal.evidence.WaitExplainer.Wait;
@@ -34,9 +36,12 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -87,6 +92,7 @@ final class WaitCauses {
    */
   private static final Duration TIME_TO_COLLECT = Duration.ofMinutes(10);
 
+  private final StoreSession session;
   private final JournalName point;
   private final JournalStore store;
   private final WaitExplainer explainer;
@@ -101,6 +107,7 @@ final class WaitCauses {
   private volatile @Nullable Answer newest;
 
   WaitCauses(StoreSession session, JournalName point) {
+    this.session = session;
     this.point = point;
     this.store = session.shortTimeoutStore;
     this.explainer = session.explainer;
@@ -162,10 +169,43 @@ final class WaitCauses {
   }
 
   private Cause namingTheStore(Cause cause) {
-    return cause.with(
-        cause.remedies().stream()
-            .map(it -> it.command().isEmpty() ? it : it.in(store.location()))
-            .toList());
+    Cause named =
+        cause.with(
+            cause.remedies().stream()
+                .map(it -> it.command().isEmpty() ? it : it.in(store.location()))
+                .toList());
+    Supplier<String> description = session.storeDescription;
+    // Describing the store searches for a Git repository, which other causes need not wait for.
+    return description != null && cause.kind() == CauseKind.NEVER_STARTED
+        ? StoreNote.addTo(named, description.get())
+        : named;
+  }
+
+  /** Returns the cause with which a generation ends at its deadline. */
+  Optional<CauseFacts> ofDeadline(Generation open, Instant deadline, Moment now) {
+    Optional<PausedProcess> pause = pauseAt(deadline);
+    Optional<CauseFacts> found = ofEnd(open, deadline, any -> true);
+    if (pause.isEmpty()) {
+      return found;
+    }
+    Set<String> own =
+        open.claims().stream()
+            .filter(claim -> claim.session().equals(Optional.of(session.id())))
+            .map(Arrive::agent)
+            .collect(Collectors.toSet());
+    Duration waited = open.first().map(Arrive::at).orElse(open.openedAt()).elapsedUntil(now);
+    return pause.get().ofTimeout(found, own, open.missing(), waited);
+  }
+
+  /** Returns the pause of this process that included a deadline. */
+  private Optional<PausedProcess> pauseAt(Instant deadline) {
+    long nanos = System.nanoTime();
+    long ago = Duration.between(deadline, session.time.now().wall()).toMillis();
+    return session
+        .notifications
+        .pauses
+        .at(nanos - TimeUnit.MILLISECONDS.toNanos(ago))
+        .map(PausedProcess::new);
   }
 
   /**
@@ -258,8 +298,13 @@ final class WaitCauses {
           ofEnd(ended, end.due(), any -> true)
               .or(() -> Optional.of(CauseFacts.of(CauseKind.DEADLINE_PASSED, ended.missing())));
     }
+    Optional<PausedProcess> pause =
+        call != null && end.outcome() == SyncOutcome.TIMED_OUT
+            ? pauseAt(end.due())
+            : Optional.empty();
     return cause
-        .map(facts -> Failure.of(point.id(), run, ended, facts).cause())
+        .map(facts -> namingTheStore(Failure.of(point.id(), run, ended, facts).cause()))
+        .map(found -> pause.map(it -> it.forItsAgents(found)).orElse(found))
         .or(() -> call == null || result.late() ? Optional.empty() : copies(ended).map(ofCall));
   }
 

@@ -57,7 +57,14 @@ public record CauseFacts(
     EXPECTED,
     LONGEST,
     ALARM,
-    REJECTED
+    REJECTED,
+    LATE,
+    POOL,
+    CRASHES,
+    EXITS,
+    RESTARTED,
+    FOREIGN,
+    PAUSED
   }
 
   /** The agents that wait at a sync point, and those that they wait for. */

@@ -1,0 +1,45 @@
+package io.agentsync.internal.diagnosis;
+
+import io.agentsync.model.Cause;
+import io.agentsync.model.CauseKind;
+import io.agentsync.model.Remedy;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Says which store an agent has not been seen in, since the agent may be using another one. Each
+ * reader adds this for itself, because readers reach one store by different paths and settings.
+ */
+public final class StoreNote {
+
+  private StoreNote() {}
+
+  /**
+   * Adds the store to the advice for an agent that has not been seen.
+   *
+   * @param store the location and where it came from
+   */
+  public static Cause addTo(Cause cause, String store) {
+    if (cause.kind() != CauseKind.NEVER_STARTED || cause.remedies().isEmpty()) {
+      return cause;
+    }
+    List<Remedy> remedies = new ArrayList<>(cause.remedies());
+    Remedy first = remedies.get(0);
+    remedies.set(0, new Remedy(first.advice() + " This store is " + store + ".", first.command()));
+    return cause.with(remedies);
+  }
+
+  /** Adds the store to the remedy of a finding, which begins with the advice for its cause. */
+  public static String addTo(String remedy, List<Cause> causes, String store) {
+    for (Cause cause : causes) {
+      if (cause.kind() == CauseKind.NEVER_STARTED && remedy.startsWith(advice(cause))) {
+        return advice(addTo(cause, store)) + remedy.substring(advice(cause).length());
+      }
+    }
+    return remedy;
+  }
+
+  private static String advice(Cause cause) {
+    return cause.remedies().stream().findFirst().map(Remedy::advice).orElse("");
+  }
+}

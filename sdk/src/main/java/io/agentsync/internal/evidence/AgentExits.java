@@ -1,0 +1,123 @@
+package io.agentsync.internal.evidence;
+
+import io.agentsync.internal.diagnosis.AgentExit;
+import io.agentsync.internal.machine.ProcessTable;
+import io.agentsync.internal.registry.AgentProcess;
+import io.agentsync.internal.registry.AgentState.Change;
+import io.agentsync.internal.registry.Registration;
+import io.agentsync.internal.registry.SignsOfLife.ProcessLife;
+import io.agentsync.journal.JournalStore;
+import io.agentsync.journal.JournalStore.SessionInfo;
+import io.agentsync.model.AgentStatus;
+import io.agentsync.model.Moment;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Finds the crashes and exits of an agent's processes in its history. A killed process records
+ * nothing, so its crash shows only when another process replaces its registration. This class is
+ * not thread-safe.
+ */
+final class AgentExits {
+
+  private static final String EXIT_CODE = "exit code ";
+
+  /** SIGINT and SIGTERM are requests to stop, as in a rolling restart. */
+  private static final Set<String> ASKED_TO_STOP = Set.of("130", "143");
+
+  private final JournalStore store;
+  private @Nullable Map<String, Moment> sessionStarts;
+
+  AgentExits(JournalStore store) {
+    this.store = store;
+  }
+
+  /** Returns the exits, oldest first, without successful commands and requested stops. */
+  List<AgentExit> in(Collection<Change> history) {
+    List<AgentExit> exits = new ArrayList<>();
+    Registration running = null;
+    Instant departed = null;
+    for (Change change : history) {
+      Registration next = change.registration().orElse(null);
+      Instant at = change.at().wall();
+      if (next == null) {
+        departed = departed == null ? at : departed;
+        continue;
+      }
+      if (running != null && departed != null) {
+        if (!running.session().equals(next.session())) {
+          left(running, departed).ifPresent(exits::add);
+        }
+      } else if (running != null && code(running).isEmpty() && hadDied(running, next)) {
+        exits.add(new AgentExit(running.since().wall(), at, true, Optional.empty()));
+      }
+      boolean recorded =
+          running != null && running.since().equals(next.since()) && code(running).isPresent();
+      if (!recorded && code(next).filter(code -> !ASKED_TO_STOP.contains(code)).isPresent()) {
+        exits.add(new AgentExit(next.since().wall(), at, true, code(next)));
+      }
+      running = next;
+      departed = null;
+    }
+    if (running != null && departed != null) {
+      left(running, departed).ifPresent(exits::add);
+    }
+    return exits;
+  }
+
+  /** Only a session deregisters its agents whether or not its process has succeeded. */
+  private static Optional<AgentExit> left(Registration held, Instant at) {
+    return held.session()
+        .filter(any -> code(held).isEmpty())
+        .map(any -> new AgentExit(held.since().wall(), at, false, Optional.empty()));
+  }
+
+  private static Optional<String> code(Registration held) {
+    return held.action()
+        .filter(text -> held.status() == AgentStatus.ERROR && text.matches(EXIT_CODE + "\\d+"))
+        .map(text -> text.substring(EXIT_CODE.length()));
+  }
+
+  /** Returns whether a registration was replaced because its holder had died. */
+  private boolean hadDied(Registration held, Registration next) {
+    if (held.session().isPresent()) {
+      return !held.session().equals(next.session()) && !isRenewal(held, next);
+    }
+    AgentProcess process = held.process().orElse(null);
+    AgentProcess successor = next.process().orElse(null);
+    if (process == null || successor == null || process.equals(successor)) {
+      // A session may be the process itself, or its child.
+      return false;
+    }
+    // A running process may hand the agent to its child, as exec does.
+    return !process.starter()
+        && !held.endsWithClient()
+        && held.profile().conversation().isEmpty()
+        && (successor.starter() || ProcessTable.life(process) == ProcessLife.GONE);
+  }
+
+  /** Returns whether one process has continued in a new session, after losing its connection. */
+  private boolean isRenewal(Registration held, Registration next) {
+    // A renewed session keeps the start time of the first one.
+    Optional<Moment> start = held.session().map(sessionStarts()::get);
+    return start.isPresent() && start.equals(next.session().map(sessionStarts()::get));
+  }
+
+  private Map<String, Moment> sessionStarts() {
+    if (sessionStarts == null) {
+      Map<String, Moment> starts = new HashMap<>();
+      for (SessionInfo session : store.sessions()) {
+        session.began().ifPresent(began -> starts.put(session.id(), began));
+      }
+      sessionStarts = starts;
+    }
+    return sessionStarts;
+  }
+}
