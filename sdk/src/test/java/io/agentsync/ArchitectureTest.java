@@ -244,9 +244,9 @@ class ArchitectureTest {
   }
 
   private static DescribedPredicate<JavaAccess<?>> writesFiles() {
-    Set<String> reading = Set.of("readString", "readSymbolicLink");
+    Set<String> reading = Set.of("readString", "readSymbolicLink", "newDirectoryStream");
     return describe(
-        "anything of Files but reading a text or a link",
+        "anything of Files but reading a text, a link or a directory",
         access ->
             access.getTargetOwner().isEquivalentTo(Files.class)
                 && !reading.contains(access.getTarget().getName()));

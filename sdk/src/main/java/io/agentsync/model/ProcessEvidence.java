@@ -1,7 +1,9 @@
 package io.agentsync.model;
 
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 
 /**
  * A sample of a command and its descendants. It contains the names of programs and lock files, but
@@ -9,11 +11,13 @@ import java.util.List;
  *
  * @param working whether the processes have recently computed or done I/O, which counts as progress
  * @param period the time that the three figures cover
- * @param cpuPercent the CPU time that the processes used, as a percentage of one core
- * @param bytesRead the number of bytes that they read, or 0 if that is unknown
- * @param bytesWritten the number of bytes that they wrote, or 0 if that is unknown
+ * @param cpuPercent the CPU time that the processes used, as a percentage of one core, or {@link
+ *     #UNKNOWN}
+ * @param bytesRead the number of bytes that they read, or {@link #UNKNOWN}
+ * @param bytesWritten the number of bytes that they wrote, or {@link #UNKNOWN}
  * @param blocked what the processes are waiting for, the most informative first
- * @param detached whether the command itself has exited, and left these processes running
+ * @param detached whether the command itself has exited, and left the process in {@code
+ *     blocked} running. That process is not sampled, so it may or may not be making progress.
  */
 public record ProcessEvidence(
     boolean working,
@@ -24,16 +28,43 @@ public record ProcessEvidence(
     List<Blocked> blocked,
     boolean detached) {
 
+  /** The value of a figure that the platform does not provide, or that was not measured. */
+  public static final int UNKNOWN = -1;
+
+  /** A second process is described only if the clause stays this short. */
+  private static final int READABLE_LENGTH = 220;
+
   /**
    * A process that is waiting.
    *
    * @param program the name of its program
    * @param pid its process ID, on the agent's machine
    * @param on what it is waiting for
-   * @param detail the specifics, such as the lock file and the process that holds the lock; may be
-   *     empty
+   * @param detail what it is doing, in words that follow "is", such as {@code waiting for a lock on
+   *     build.lock, which make (pid 7) holds}; may be empty
    */
-  public record Blocked(String program, long pid, Wait on, String detail) {}
+  public record Blocked(String program, long pid, Wait on, String detail) {
+
+    /** Describes the process as a clause, such as {@code cat (pid 7) is waiting on a pipe}. */
+    public String describe() {
+      return name() + " is " + (detail.isEmpty() ? inGeneral() : detail);
+    }
+
+    private String name() {
+      return program + " (pid " + pid + ")";
+    }
+
+    private String inGeneral() {
+      return switch (on) {
+        case STANDARD_INPUT -> "reading from its standard input";
+        case PIPE -> "waiting on a pipe";
+        case FILE_LOCK -> "waiting for a file lock";
+        case NETWORK -> "waiting for the network";
+        case SLEEP -> "sleeping";
+        case OTHER -> "idle";
+      };
+    }
+  }
 
   /** What a process is waiting for. */
   public enum Wait {
@@ -60,6 +91,53 @@ public record ProcessEvidence(
    * its standard input, which is a pipe}, or {@code 93% CPU, and 48 MB written in the last 1m}.
    */
   public String describe() {
-    return working ? cpuPercent + "% CPU" : "no CPU and no I/O";
+    if (detached) {
+      String survivor = blocked.isEmpty() ? "a process that" : blocked.get(0).name() + ", which";
+      return "its command has exited, but %s it started%s is still running"
+          .formatted(survivor, blocked.isEmpty() ? "" : ",");
+    }
+    return working ? describeWork() : describeWaits();
+  }
+
+  private String describeWork() {
+    List<String> figures = new ArrayList<>();
+    if (cpuPercent > 0) {
+      figures.add(cpuPercent + "% CPU");
+    }
+    if (bytesWritten > 0 && bytesWritten >= bytesRead / 100) {
+      figures.add(size(bytesWritten) + " written");
+    } else if (bytesRead > 0) {
+      figures.add(size(bytesRead) + " read");
+    }
+    if (figures.isEmpty()) {
+      // The kernel does not count the bytes of most socket calls.
+      figures.add("data received from the network");
+    }
+    Duration seconds = Duration.ofSeconds(Math.max(1, period.plusMillis(500).toSeconds()));
+    return String.join(", and ", figures) + " in the last " + Durations.format(seconds);
+  }
+
+  private String describeWaits() {
+    if (blocked.isEmpty()) {
+      return bytesWritten == UNKNOWN
+          ? "its processes are using almost no CPU, and their I/O cannot be measured"
+          : "its processes are using almost no CPU and doing almost no I/O";
+    }
+    String first = blocked.get(0).describe();
+    String both = blocked.size() > 1 ? first + ", and " + blocked.get(1).describe() : first;
+    return both.length() <= READABLE_LENGTH ? both : first;
+  }
+
+  private static String size(long bytes) {
+    if (bytes < 1_000) {
+      return bytes == 1 ? "1 byte" : bytes + " bytes";
+    }
+    double amount = bytes / 1_000.0;
+    int unit = 0;
+    for (; amount >= 999.5; unit++) {
+      amount /= 1_000;
+    }
+    return String.format(
+        Locale.ROOT, amount < 9.95 ? "%.1f %cB" : "%.0f %cB", amount, "kMGTPE".charAt(unit));
   }
 }

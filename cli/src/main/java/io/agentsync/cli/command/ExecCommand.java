@@ -3,6 +3,7 @@ package io.agentsync.cli.command;
 import io.agentsync.AgentSynchronizer;
 import io.agentsync.SynchronizedAgentRegistry;
 import io.agentsync.cli.live.SignalHandlers;
+import io.agentsync.model.AgentConflictException;
 import io.agentsync.model.AgentInfo;
 import io.agentsync.model.AgentStatus;
 import io.agentsync.model.AgentSyncException;
@@ -29,7 +30,12 @@ import picocli.CommandLine.Spec;
         """
         The agent is registered for as long as the command runs, so the other agents find out if
         the command dies. If the command succeeds, the agent is deregistered. If the command
-        fails, the agent's status becomes ERROR.
+        fails, the agent's status becomes ERROR. On Linux, if the command succeeds but leaves a
+        process running, the agent stays registered until that process ends.
+
+        While the command runs, exec records whether it is working or what it is blocked on, so
+        that the agents that wait for it can report that. To turn this off, set
+        AGENT_SYNC_SAMPLING=off.
 
         The command receives $$AGENT_SYNC_AGENT, $$AGENT_SYNC_STORE and, in a run,
         $$AGENT_SYNC_RUN, so it can call `sync` without naming the agent or the store.
@@ -79,7 +85,7 @@ final class ExecCommand extends Subcommand<Integer> {
       while (!process.waitFor(HEARTBEAT_SECONDS, TimeUnit.SECONDS)) {
         sendHeartbeat(registry, since);
       }
-      recordEnd(registry, since, process.exitValue());
+      recordEnd(registry, since, process);
       if (process.exitValue() == NOT_FOUND) {
         explainShellSyntax();
       }
@@ -128,14 +134,19 @@ final class ExecCommand extends Subcommand<Integer> {
     }
   }
 
-  private void recordEnd(SynchronizedAgentRegistry registry, Optional<Instant> since, int code) {
+  private void recordEnd(SynchronizedAgentRegistry registry, Optional<Instant> since, Process process) {
+    int code = process.exitValue();
     try {
       Optional<AgentInfo> left = registry.getAgent(agent).filter(info -> isOver(info, since));
       if (left.isPresent() && code == 0) {
-        registry.deregisterAgent(agent);
+        if (!registry.handOver(process)) {
+          registry.deregisterAgent(agent);
+        }
       } else if (left.filter(info -> info.status() != AgentStatus.ERROR).isPresent()) {
         registry.updateAgentStatus(agent, AgentStatus.ERROR, "exit code " + code);
       }
+    } catch (AgentConflictException e) {
+      // A process that the command started has just registered the agent itself.
     } catch (AgentSyncException e) {
       call.printError("cannot record that %s has exited: %s".formatted(agent, e.getMessage()));
     }

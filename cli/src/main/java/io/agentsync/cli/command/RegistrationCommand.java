@@ -5,10 +5,12 @@ import io.agentsync.SynchronizedAgentRegistry;
 import io.agentsync.cli.render.AgentReport;
 import io.agentsync.model.AgentInfo;
 import io.agentsync.model.AgentStatus;
+import io.agentsync.model.Durations;
 import io.agentsync.model.Names;
 import io.agentsync.model.NearNames;
 import io.agentsync.model.RegistrySurvey;
 import io.agentsync.model.text.FreeText;
+import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -158,22 +160,45 @@ abstract class RegistrationCommand extends Subcommand<ExitCode> {
         description = "Free-text description of what the agent is doing.")
     Optional<String> action = Optional.empty();
 
+    @Option(
+        names = "--expect",
+        paramLabel = "DURATION",
+        converter = DurationConverter.class,
+        description =
+            "How long the action should take. If it takes longer, the agents that are waiting"
+                + " for this agent report that. Requires --action.")
+    Optional<Duration> expected = Optional.empty();
+
     Status(Invocation call) {
       super(call, "status");
     }
 
     @Override
+    public ExitCode call() {
+      if (expected.isPresent() && action.isEmpty()) {
+        throw CommandException.usage(
+            "--expect says how long an action should take; name the action with --action TEXT");
+      }
+      return super.call();
+    }
+
+    @Override
     Optional<String> change(SynchronizedAgentRegistry registry) {
-      boolean registered =
-          action
-              .map(text -> registry.updateAgentStatus(agent, status, text))
-              .orElseGet(() -> registry.updateAgentStatus(agent, status));
-      return registered
-          ? Optional.of(
-              "%s is %s%s"
-                  .formatted(
-                      agent, status, action.map(text -> ": " + FreeText.action(text)).orElse("")))
+      String doing = action.map(text -> ": " + FreeText.action(text)).orElse("");
+      String within =
+          expected.map(time -> " (expected to take " + Durations.format(time) + ")").orElse("");
+      return update(registry)
+          ? Optional.of("%s is %s%s%s".formatted(agent, status, doing, within))
           : Optional.empty();
+    }
+
+    private boolean update(SynchronizedAgentRegistry registry) {
+      if (action.isEmpty()) {
+        return registry.updateAgentStatus(agent, status);
+      }
+      return expected.isPresent()
+          ? registry.updateAgentStatus(agent, status, action.get(), expected.get())
+          : registry.updateAgentStatus(agent, status, action.get());
     }
   }
 

@@ -6,6 +6,7 @@ import io.agentsync.model.SyncDiagnosis;
 import io.agentsync.model.SyncResult;
 import io.agentsync.model.SyncStatus;
 import io.agentsync.model.UnknownSyncPointException;
+import io.agentsync.model.text.ShellWord;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -113,12 +114,25 @@ final class WaitCommand extends Subcommand<ExitCode> {
     GenerationId meant = id.named() ? id : new GenerationId(id.syncId(), newest.generation());
     if (meant.generation() == newest.generation() && newest.open() && !newest.missing().isEmpty()) {
       call.printProgress("Waiting at %s for %s".formatted(id, String.join(", ", newest.missing())));
+      call.variable(Invocation.AGENT_VARIABLE)
+          .filter(newest.missing()::contains)
+          .ifPresent(this::warnOfWaitingForItself);
     }
     Duration time =
         timeout
             .filter(Duration::isZero)
             .orElse(Duration.ofMillis(Math.max(0, rest.toMillis()) + 1));
     return call.tellingCauses(synchronizer, id.syncId(), () -> await(synchronizer, meant, time));
+  }
+
+  /** Another process of the same agent may still arrive, so this is not an error. */
+  private void warnOfWaitingForItself(String agent) {
+    String point = ShellWord.of(id.syncId());
+    call.printError(
+        call.inCommands(
+            ("%s is waiting for %s, and you are %s (from %s), but `wait` does not arrive. To arrive,"
+                    + " use `sync-diag sync %s` or `sync-diag arrive %s`.")
+                .formatted(id.syncId(), agent, agent, Invocation.AGENT_VARIABLE, point, point)));
   }
 
   /** Waits for an outcome; returns empty if there was none in time, or after an interrupt. */

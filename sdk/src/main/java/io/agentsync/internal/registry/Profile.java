@@ -23,6 +23,9 @@ public record Profile(String role, Set<String> capabilities, Map<String, String>
   /** The key of the metadata that names the client of a coding agent. */
   static final String CLIENT = "client";
 
+  /** The key of the metadata that marks an agent as a process that its command left running. */
+  private static final String DETACHED = "agent-sync.detached";
+
   public Profile {
     capabilities = Names.sorted(capabilities);
     metadata = Collections.unmodifiableSortedMap(new TreeMap<>(metadata));
@@ -46,6 +49,21 @@ public record Profile(String role, Set<String> capabilities, Map<String, String>
   /** Returns this profile for the agent of a coding client. */
   public Profile inClient(String name) {
     return with(CLIENT, Optional.of(name));
+  }
+
+  /** Returns this profile for a process that the agent's command has left running. */
+  public Profile detached() {
+    return with(DETACHED, Optional.of("true"));
+  }
+
+  /** Returns whether the agent is a process that its command has left running. */
+  public boolean isDetached() {
+    return metadata.containsKey(DETACHED);
+  }
+
+  /** Returns this profile for whatever replaces such a process. */
+  Profile attached() {
+    return with(DETACHED, Optional.empty());
   }
 
   private Profile with(String key, Optional<String> value) {

@@ -73,6 +73,10 @@ public record RegisterAgent(
     if (held == null) {
       return register(agent, process, profile.apply(Profile.NONE), now, freshOp);
     }
+    if (held.profile().isDetached()) {
+      // What a command has left running may be a mere daemon, so it does not keep the name.
+      return register(agent, process, profile.apply(held.profile().attached()), now, freshOp);
+    }
     Optional<Replaceable> replaceable = judged.filter(it -> it.op().equals(held.op()));
     if (replaceable.isPresent()) {
       return register(

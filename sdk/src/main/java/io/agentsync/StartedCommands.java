@@ -1,0 +1,148 @@
+package io.agentsync;
+
+import io.agentsync.internal.follow.ActivityLog;
+import io.agentsync.internal.follow.ActivityReader;
+import io.agentsync.internal.follow.AgentJournals;
+import io.agentsync.internal.follow.JournalReader;
+import io.agentsync.journal.JournalStore;
+import io.agentsync.internal.machine.ProcessProbe;
+import io.agentsync.internal.machine.ProcessTable;
+import io.agentsync.internal.machine.ProcessUsage;
+import io.agentsync.internal.registry.ActivitySample;
+import io.agentsync.internal.registry.AgentProcess;
+import io.agentsync.internal.registry.Profile;
+import io.agentsync.internal.registry.Registration;
+import io.agentsync.internal.sampling.CommandSampler;
+import io.agentsync.internal.sampling.Survivors;
+import io.agentsync.internal.session.StoreHandle;
+import io.agentsync.model.AgentActivity;
+import io.agentsync.model.TimeSource;
+import java.io.IOException;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.WeakHashMap;
+
+/** Starts commands as agents, samples them, and follows the processes that they leave running. */
+final class StartedCommands {
+
+  private static final String AGENT_VARIABLE = "AGENT_SYNC_AGENT";
+
+  private final JournalStore store;
+  private final StoreHandle handle;
+  private final TimeSource time;
+  private final Map<Process, Command> commands = Collections.synchronizedMap(new WeakHashMap<>());
+
+  /**
+   * A command that was started.
+   *
+   * @param marks the variables by which its descendants can be recognized
+   * @param started the earliest time at which a descendant can have started
+   */
+  private record Command(String agent, CommandSampler sampler, Set<String> marks, long started) {}
+
+  StartedCommands(JournalStore store, StoreHandle handle, TimeSource time) {
+    this.store = store;
+    this.handle = handle;
+    this.time = time;
+  }
+
+  Process start(String agent, Profile profile, ProcessBuilder builder) throws IOException {
+    Process process = handle.session().agents().start(agent, profile, builder);
+    ProcessProbe probe = ProcessProbe.ofPlatform();
+    CommandSampler sampler =
+        new CommandSampler(probe, process.pid(), time, new Registered(agent));
+    // A launcher may have exited already.
+    long started =
+        probe
+            .usage(process.pid())
+            .or(() -> probe.usage(ProcessHandle.current().pid()))
+            .map(ProcessUsage::started)
+            .orElse(Long.MAX_VALUE);
+    commands.put(process, new Command(agent, sampler, marks(agent, builder), started));
+    if (handle.sampling()) {
+      sampler.start(() -> process.isAlive() && handle.present().isPresent());
+    }
+    return process;
+  }
+
+  /** Returns the variables that name the agent and its store, if the command has been given both. */
+  private static Set<String> marks(String agent, ProcessBuilder builder) {
+    Map<String, String> variables = builder.environment();
+    Set<String> marks = new HashSet<>();
+    if (agent.equals(variables.get(AGENT_VARIABLE))
+        && variables.containsKey(StoreLocation.VARIABLE)) {
+      marks.add(AGENT_VARIABLE + "=" + agent);
+      marks.add(StoreLocation.VARIABLE + "=" + variables.get(StoreLocation.VARIABLE));
+    }
+    return marks;
+  }
+
+  /** Registers a process that the command left running; returns whether there is one. */
+  boolean handOver(Process process) {
+    Command command = process.isAlive() ? null : commands.remove(process);
+    if (command == null) {
+      return false;
+    }
+    ProcessUsage survivor =
+        Survivors.find(
+                ProcessProbe.ofPlatform(),
+                command.sampler().lastSeen(),
+                command.marks(),
+                command.started())
+            .orElse(null);
+    // As a starter, its end does not prove the agent dead to versions that do not know the mark.
+    Optional<AgentProcess> named =
+        Optional.ofNullable(survivor)
+            .flatMap(it -> ProcessTable.describe(it.pid()))
+            .map(AgentProcess::asStarter);
+    if (survivor == null || named.isEmpty()) {
+      return false;
+    }
+    Registration made =
+        handle.session().agents().register(command.agent(), named, Profile::detached);
+    if (handle.sampling()) {
+      ActivitySample sample = Survivors.sample(survivor, time.now().wall());
+      handle.session().activityLog().write(command.agent(), made.since().wall(), sample);
+    }
+    return true;
+  }
+
+  /** The registration of a command, until another process or a Java agent takes it over. */
+  private final class Registered implements CommandSampler.Target {
+    private final String agent;
+    private Optional<Instant> since = Optional.empty();
+
+    Registered(String agent) {
+      this.agent = agent;
+    }
+
+    @Override
+    public Optional<Instant> lastHeartbeat() {
+      Optional<Registration> held =
+          new JournalReader<>(AgentJournals.KIND, store)
+              .read(AgentJournals.of(agent))
+              .flatMap(reading -> reading.state().registration())
+              .filter(it -> it.session().isEmpty());
+      since = since.or(() -> held.map(it -> it.since().wall()));
+      return held.filter(it -> since.equals(Optional.of(it.since().wall())))
+          .map(it -> it.lastSeen().wall());
+    }
+
+    @Override
+    public boolean hasSample() {
+      return new ActivityReader(store, time).read(agent).flatMap(AgentActivity::processes).isPresent();
+    }
+
+    @Override
+    public void write(ActivitySample sample) {
+      ActivityLog log = handle.session().activityLog();
+      since.ifPresent(registeredAt -> log.write(agent, registeredAt, sample));
+      // The sampler decides what is repeated.
+      log.forget(agent);
+    }
+  }
+}

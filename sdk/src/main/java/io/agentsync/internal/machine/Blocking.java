@@ -1,0 +1,34 @@
+package io.agentsync.internal.machine;
+
+import io.agentsync.model.ProcessEvidence.Wait;
+import java.util.Optional;
+
+/**
+ * What a process is waiting for.
+ *
+ * @param detail the wait in words that follow "is"
+ * @param specific false for waits that explain little, such as for a timer or another thread
+ * @param receiver present if a thread is waiting for data from the network
+ */
+public record Blocking(Wait on, String detail, boolean specific, Optional<Receiver> receiver) {
+
+  /**
+   * A thread that is waiting for data from the network. The kernel does not count the bytes that
+   * {@code recv} returns, so the thread's wakeups are the only sign that data is arriving.
+   *
+   * @param connection identifies the thread and its socket
+   * @param timeoutMillis when the thread wakes up even without data; negative for never
+   * @param wakeups how often the thread has woken up since it started
+   */
+  public record Receiver(String connection, long timeoutMillis, long wakeups) {}
+
+  /** Returns a wait that may explain why a command is stuck. */
+  public static Blocking specific(Wait on, String detail) {
+    return new Blocking(on, detail, true, Optional.empty());
+  }
+
+  /** Returns a wait that is worth reporting only if nothing more specific is known. */
+  public static Blocking vague(Wait on, String detail) {
+    return new Blocking(on, detail, false, Optional.empty());
+  }
+}

@@ -1,0 +1,166 @@
+package io.agentsync.internal.machine;
+
+import static io.agentsync.internal.machine.ProcFiles.field;
+import static io.agentsync.internal.machine.ProcFiles.words;
+
+import io.agentsync.internal.machine.ProcessUsage.Counters;
+import io.agentsync.model.ProcessEvidence.Wait;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/** The probe that reads {@code /proc}, as described in proc(5). */
+final class LinuxProbe implements ProcessProbe {
+
+  /** The kernel reports CPU time at 100 ticks a second on every common architecture. */
+  private static final long MILLIS_PER_TICK = 10;
+
+  /** Bounds the cost of a process with very many threads. */
+  private static final int MOST_THREADS = 128;
+
+  // The fields of /proc/PID/stat, counted from the one after the program's name.
+  private static final int PARENT = 1;
+  private static final int CPU = 11;
+  private static final int REAPED_CPU = 13;
+  private static final int THREADS = 17;
+  private static final int STARTED = 19;
+
+  private final ProcFiles proc;
+  private final ThreadWaits waits;
+  private final boolean listsChildren;
+
+  LinuxProbe(ProcFiles proc, String architecture) {
+    this.proc = proc;
+    this.waits = new ThreadWaits(proc, architecture);
+    this.listsChildren = proc.exists("thread-self/children");
+  }
+
+  private record Stat(String program, List<String> fields) {
+    long number(int field) {
+      return Long.parseLong(fields.get(field));
+    }
+
+    /** Adds the time in user mode and the time in the kernel, which follows it. */
+    long millis(int field) {
+      return (number(field) + number(field + 1)) * MILLIS_PER_TICK;
+    }
+
+    String state() {
+      return fields.get(0);
+    }
+
+    /** The first thread of a process may end before the others. */
+    boolean ended() {
+      return (state().equals("Z") || state().equals("X")) && number(THREADS) <= 1;
+    }
+  }
+
+  private Optional<Stat> stat(long pid) {
+    String text = proc.text(pid + "/stat");
+    int end = text.lastIndexOf(')');
+    return end < 0
+        ? Optional.empty()
+        : Optional.of(
+                new Stat(text.substring(text.indexOf('(') + 1, end), words(text.substring(end + 1))))
+            .filter(stat -> !stat.ended());
+  }
+
+  @Override
+  public String provides() {
+    return "CPU time, I/O and what each process is waiting for";
+  }
+
+  @Override
+  public Optional<ProcessUsage> usage(long pid) {
+    return stat(pid).map(stat -> usage(pid, stat));
+  }
+
+  private ProcessUsage usage(long pid, Stat stat) {
+    int threads = (int) stat.number(THREADS);
+    // The I/O of a process includes its ended children, and that of a thread does not. Reading the
+    // thread last keeps a write in between from being attributed to a child.
+    String all = proc.text(pid + "/io");
+    String own = threads == 1 ? proc.text(pid + "/task/" + pid + "/io") : all;
+    Counters reaped = counters(stat.millis(REAPED_CPU), all).minus(counters(0, own));
+    return new ProcessUsage(
+        pid,
+        stat.number(STARTED),
+        stat.number(PARENT),
+        stat.program(),
+        ProgramRoles.of(stat.program(), () -> texts(pid + "/cmdline")),
+        threads,
+        counters(stat.millis(CPU), own),
+        reaped,
+        !all.isEmpty() && !own.isEmpty(),
+        reaped.written() > 0 ? field(proc.text(pid + "/fdinfo/1"), "pos") : 0);
+  }
+
+  private static Counters counters(long cpuMillis, String io) {
+    return new Counters(
+        cpuMillis,
+        field(io, "rchar"),
+        field(io, "wchar"),
+        field(io, "syscw"),
+        field(io, "write_bytes"));
+  }
+
+  private List<String> texts(String file) {
+    return List.of(proc.text(file).split("\0", -1));
+  }
+
+  @Override
+  public List<Long> children(ProcessUsage process) {
+    if (!listsChildren || process.threads() > MOST_THREADS) {
+      // This reads every process of the machine.
+      return new PortableProbe().children(process);
+    }
+    List<Long> children = new ArrayList<>();
+    for (long thread : threads(process)) {
+      for (String child : words(proc.text(process.pid() + "/task/" + thread + "/children"))) {
+        children.add(Long.parseLong(child));
+      }
+    }
+    return children;
+  }
+
+  private List<Long> threads(ProcessUsage process) {
+    return process.threads() == 1
+        ? List.of(process.pid())
+        : proc.numbers(process.pid() + "/task").stream().limit(MOST_THREADS).toList();
+  }
+
+  @Override
+  public Optional<Blocking> blocking(ProcessUsage process) {
+    long pid = process.pid();
+    String state = stat(pid).map(Stat::state).orElse("");
+    if (state.equalsIgnoreCase("T")) {
+      return Optional.of(Blocking.specific(Wait.OTHER, "stopped by a signal or a debugger"));
+    }
+    Optional<Blocking> main = waits.of(pid, pid);
+    if (main.filter(Blocking::specific).isPresent()) {
+      return main;
+    } else if (state.equals("D")) {
+      return Optional.of(Blocking.specific(Wait.OTHER, "waiting for a disk or a file system"));
+    }
+    // The main thread often just waits for the one that does the work, as in every JVM.
+    return threads(process).stream()
+        .filter(thread -> thread != pid)
+        .flatMap(thread -> waits.of(pid, thread).stream())
+        .filter(Blocking::specific)
+        .findFirst()
+        .or(() -> main);
+  }
+
+  @Override
+  public List<ProcessUsage> inheritors(Set<String> variables, long started) {
+    List<ProcessUsage> found = new ArrayList<>();
+    for (long pid : proc.numbers("")) {
+      stat(pid)
+          .filter(stat -> stat.number(STARTED) >= started)
+          .filter(stat -> texts(pid + "/environ").containsAll(variables))
+          .ifPresent(stat -> found.add(usage(pid, stat)));
+    }
+    return found;
+  }
+}

@@ -1,0 +1,41 @@
+package io.agentsync.internal.machine;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Observes the processes of this machine: what they use, and what they are waiting for. A probe
+ * reports only what the platform provides, and leaves out a process that ends while it is read. It
+ * is not thread-safe.
+ */
+public interface ProcessProbe {
+
+  /** Returns a probe that reads {@code /proc} if there is one, or else asks the JDK. */
+  static ProcessProbe ofPlatform() {
+    return ProcessTable.identity().isPresent()
+        ? new LinuxProbe(ProcFiles.SYSTEM, System.getProperty("os.arch", ""))
+        : new PortableProbe();
+  }
+
+  /** Says what this probe can observe, for people. */
+  String provides();
+
+  /** Returns what a process has used so far; empty if it has ended. */
+  Optional<ProcessUsage> usage(long pid);
+
+  /** Returns the IDs of the children of a process. */
+  List<Long> children(ProcessUsage process);
+
+  /** Returns what a process is waiting for; empty if it is running or waiting for a child. */
+  Optional<Blocking> blocking(ProcessUsage process);
+
+  /**
+   * Returns the processes that have all the given variables, including those whose parent has
+   * ended.
+   *
+   * @param variables each as {@code NAME=VALUE}
+   * @param started the earliest {@link ProcessUsage#started} to consider
+   */
+  List<ProcessUsage> inheritors(Set<String> variables, long started);
+}

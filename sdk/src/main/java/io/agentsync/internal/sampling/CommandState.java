@@ -1,0 +1,167 @@
+package io.agentsync.internal.sampling;
+
+import io.agentsync.internal.machine.ProcessUsage;
+import io.agentsync.internal.machine.ProcessUsage.Counters;
+import io.agentsync.internal.registry.ActivitySample;
+import io.agentsync.model.Moment;
+import io.agentsync.model.ProcessEvidence;
+import io.agentsync.model.ProcessEvidence.Blocked;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Turns the readings of a command into a sample that changes only when the command's state does. A
+ * command is working from its first sign of work until it has been quiet for a few seconds.
+ */
+final class CommandState {
+
+  /** Bridges the pauses of a slow worker, yet reports a hang within a wait of 10 seconds. */
+  private static final Duration QUIET = Duration.ofSeconds(5);
+
+  /** The figures of a sample cover about this long, which evens out bursts. */
+  private static final Duration WINDOW = Duration.ofSeconds(10);
+
+  /** The figures of a working command are rewritten this often, and no more. */
+  private static final Duration REFRESH = Duration.ofMinutes(1);
+
+  /** A single wakeup may come from a timer or a signal. */
+  private static final int STREAM_RECEPTIONS = 2;
+
+  /** A new wait must last this many readings, so that a passing one is not recorded. */
+  private static final int SETTLED = 2;
+
+  /** A wait that was recorded before must last longer, so that a retry loop stops writing. */
+  private static final int SETTLED_AGAIN = 16;
+
+  /** Bounds the memory of a command whose waits keep changing. */
+  private static final int MOST_REMEMBERED = 64;
+
+  private record Reading(Duration length, Counters used, long receptions) {}
+
+  private final Deque<Reading> recent = new ArrayDeque<>();
+  private final Set<List<String>> recordedWaits = new HashSet<>();
+  private List<String> waits = List.of();
+  private int waitsSeen;
+  private Moment readAt;
+  private Moment lastProgress;
+  private Moment sampledAt;
+  private @Nullable Moment lastWork;
+  private int pauses;
+  private Duration longestPause = Duration.ZERO;
+  private @Nullable ActivitySample sample;
+  private List<String> sampledWaits = List.of();
+
+  CommandState(Moment started) {
+    this.readAt = started;
+    this.lastProgress = started;
+    this.sampledAt = started;
+  }
+
+  /** Returns the current sample; empty for the first seconds of a command that does nothing. */
+  Optional<ActivitySample> sample() {
+    return Optional.ofNullable(sample);
+  }
+
+  Duration idleFor(Moment now) {
+    return lastProgress.elapsedUntil(now);
+  }
+
+  void observe(ProcessWork work, ProcessTree tree, Moment now) {
+    long receptions = work.receptions();
+    remember(new Reading(readAt.elapsedUntil(now), work.used(), receptions));
+    readAt = now;
+    boolean streaming =
+        receptions > 0 && recent.stream().mapToLong(Reading::receptions).sum() >= STREAM_RECEPTIONS;
+    if (work.isBusy() || work.hasReadInput() || streaming) {
+      lastWork = now;
+      progress(now);
+    } else if (work.hasMet()) {
+      progress(now);
+    }
+    List<Blocked> blocked = tree.blocked();
+    countWaits(blocked);
+    boolean wasWorking = sample != null && sample.progressing();
+    if (lastWork != null && lastWork.elapsedUntil(now).compareTo(QUIET) < 0) {
+      if (!wasWorking || sampledAt.elapsedUntil(now).compareTo(REFRESH) >= 0) {
+        take(true, tree, List.of());
+      }
+    } else if (sample == null ? idleFor(now).compareTo(QUIET) >= 0 : isOutdated(sample)) {
+      take(false, tree, blocked);
+    }
+  }
+
+  private void remember(Reading reading) {
+    recent.add(reading);
+    while (recent.size() > 1 && period().minus(recent.element().length()).compareTo(WINDOW) >= 0) {
+      recent.remove();
+    }
+  }
+
+  /** Only real pauses count as steps: steady work says nothing about how long a call may take. */
+  private void progress(Moment now) {
+    Duration pause = Duration.ofMillis(idleFor(now).toMillis());
+    if (sample != null && !sample.progressing() && pause.compareTo(QUIET) >= 0) {
+      pauses++;
+      longestPause = pause.compareTo(longestPause) > 0 ? pause : longestPause;
+    }
+    lastProgress = now;
+    recordedWaits.clear();
+  }
+
+  /** Process IDs are left out, because a loop starts a new process for the same wait. */
+  private void countWaits(List<Blocked> blocked) {
+    List<String> current = blocked.stream().map(it -> it.program() + " " + it.detail()).toList();
+    waitsSeen = current.equals(waits) ? waitsSeen + 1 : 1;
+    waits = current;
+  }
+
+  private boolean isOutdated(ActivitySample last) {
+    return last.progressing()
+        || !last.lastProgress().equals(lastProgress.wall())
+        || (!waits.equals(sampledWaits)
+            && waitsSeen >= (recordedWaits.contains(waits) ? SETTLED_AGAIN : SETTLED));
+  }
+
+  private void take(boolean working, ProcessTree tree, List<Blocked> blocked) {
+    if (!working) {
+      // What the command did before it went quiet says nothing about it now.
+      while (recent.size() > 1) {
+        recent.remove();
+      }
+      if (recordedWaits.size() < MOST_REMEMBERED) {
+        recordedWaits.add(waits);
+      }
+    }
+    sampledWaits = waits;
+    sampledAt = readAt;
+    Optional<ProcessEvidence> evidence = Optional.of(evidence(working, tree, blocked));
+    sample =
+        new ActivitySample(
+            lastProgress.wall(), working, pauses, longestPause, Optional.empty(), evidence);
+  }
+
+  private ProcessEvidence evidence(boolean working, ProcessTree tree, List<Blocked> blocked) {
+    Counters used = recent.stream().map(Reading::used).reduce(Counters.ZERO, Counters::plus);
+    long millis = Math.max(1, period().toMillis());
+    boolean ioKnown =
+        used.written() > 0 || tree.processes().stream().allMatch(ProcessUsage::ioKnown);
+    return new ProcessEvidence(
+        working,
+        Duration.ofMillis(millis),
+        (int) (used.cpuMillis() * 100 / millis),
+        ioKnown ? used.read() : ProcessEvidence.UNKNOWN,
+        ioKnown ? used.written() : ProcessEvidence.UNKNOWN,
+        blocked,
+        false);
+  }
+
+  private Duration period() {
+    return recent.stream().map(Reading::length).reduce(Duration.ZERO, Duration::plus);
+  }
+}

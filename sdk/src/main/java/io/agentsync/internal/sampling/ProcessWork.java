@@ -1,0 +1,234 @@
+package io.agentsync.internal.sampling;
+
+import io.agentsync.internal.machine.Blocking;
+import io.agentsync.internal.machine.Blocking.Receiver;
+import io.agentsync.internal.machine.ProcessUsage;
+import io.agentsync.internal.machine.ProcessUsage.Counters;
+import io.agentsync.internal.machine.ProcessUsage.Role;
+import io.agentsync.model.ProcessEvidence.Wait;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BooleanSupplier;
+
+/**
+ * Compares two readings of a process tree, and separates work from the activity of a command that
+ * is only waiting: the timers of an idle runtime, a loop that polls, and {@code sync-diag} itself.
+ *
+ * <p>Processes that are in both readings are judged by their own counters. Short-lived processes
+ * must do more to count, because just starting a program uses CPU time and reads files.
+ */
+final class ProcessWork {
+
+  /** An idle JVM, or a loop that wakes up 100 times a second, stays below this share of a core. */
+  private static final int CPU_PERCENT = 3;
+
+  /** A shell loop that starts a small program or two between sleeps stays below this share. */
+  private static final int SHORT_LIVED_CPU_PERCENT = 15;
+
+  /** A process that polls a status file reads less than this between two readings. */
+  private static final long BULK_READ = 64 * 1024;
+
+  /** A check such as {@code cat status | grep done} writes less than this. */
+  private static final long BULK_WRITE = 4 * 1024;
+
+  /** No run of {@code sync-diag} uses less CPU time, since it starts a JVM. */
+  private static final long TOOL_CPU_MILLIS = 50;
+
+  /** Threads wake each other by writing this many bytes to an eventfd. */
+  private static final int WAKEUP_BYTES = 8;
+
+  /** curl redraws its progress meter with this many bytes each second, even while it is stuck. */
+  private static final int CURL_METER_BYTES = 79;
+
+  /** A timer this long expires too rarely to be mistaken for a stream. */
+  private static final long LONG_TIMEOUT_MILLIS = 10_000;
+
+  private static final Set<Wait> INPUT = Set.of(Wait.STANDARD_INPUT, Wait.PIPE, Wait.NETWORK);
+
+  private final ProcessTree before;
+  private final ProcessTree after;
+  private final long millis;
+
+  /** For each process, what its children have used without being in both readings. */
+  private final Map<Long, Counters> shortLived = new LinkedHashMap<>();
+
+  private Counters lasting = Counters.ZERO;
+  private boolean ranPrograms;
+
+  ProcessWork(ProcessTree before, ProcessTree after, Duration elapsed) {
+    this.before = before;
+    this.after = after;
+    this.millis = Math.max(1, elapsed.toMillis());
+    after.processes().stream().filter(process -> !process.role().isTool()).forEach(this::add);
+    ranPrograms = sum().cpuMillis() >= TOOL_CPU_MILLIS;
+    before.processes().stream()
+        .filter(process -> after.same(process).isEmpty())
+        .forEach(this::subtractEnded);
+  }
+
+  private void add(ProcessUsage process) {
+    ProcessUsage earlier = before.same(process).orElse(null);
+    if (earlier == null) {
+      long parent = after.process(process.parent()).orElse(process).pid();
+      shortLived.merge(parent, process.total(), Counters::plus);
+    } else {
+      lasting = lasting.plus(ownUse(earlier, process));
+      shortLived.merge(process.pid(), childrenUse(earlier, process), Counters::plus);
+    }
+  }
+
+  /** Everything that an ended process ever used has now been added to its parent's counters. */
+  private void subtractEnded(ProcessUsage ended) {
+    ProcessUsage heir = ended;
+    for (int i = before.processes().size(); i > 0 && after.same(heir).isEmpty(); i--) {
+      heir = before.process(heir.parent()).orElse(heir);
+    }
+    shortLived.computeIfPresent(
+        heir.pid(), (pid, used) -> ended.role().isTool() ? Counters.ZERO : used.minus(ended.total()));
+    ranPrograms |= ended.role().isTool();
+  }
+
+  private static Counters ownUse(ProcessUsage earlier, ProcessUsage now) {
+    Counters used = now.own().minus(earlier.own());
+    boolean wakeups =
+        now.threads() > 1
+            && used.read() > 0
+            && used.read() % WAKEUP_BYTES == 0
+            && used.written() == used.writes() * WAKEUP_BYTES
+            && used.written() > 0;
+    boolean meter = now.program().equals("curl") && used.written() % CURL_METER_BYTES == 0;
+    if (!isIoComparable(earlier, now) || (wakeups && used.read() <= used.written()) || meter) {
+      return cpuOf(used);
+    }
+    return wakeups ? new Counters(used.cpuMillis(), used.read(), 0, 0, 0) : used;
+  }
+
+  private static Counters childrenUse(ProcessUsage earlier, ProcessUsage now) {
+    Counters used = now.reaped().minus(earlier.reaped());
+    return isIoComparable(earlier, now) ? used : cpuOf(used);
+  }
+
+  /** Only for a process with one thread can its own I/O be told from the I/O of its children. */
+  private static boolean isIoComparable(ProcessUsage earlier, ProcessUsage now) {
+    return earlier.ioKnown() && now.ioKnown() && (earlier.threads() == 1) == (now.threads() == 1);
+  }
+
+  private static Counters cpuOf(Counters used) {
+    return new Counters(used.cpuMillis(), 0, 0, 0, 0);
+  }
+
+  /** Returns whether a program has run that may have been {@code sync-diag}. */
+  boolean ranPrograms() {
+    return ranPrograms;
+  }
+
+  /**
+   * Leaves out a {@code sync-diag heartbeat} that started and ended between the two readings.
+   *
+   * @param heartbeatSent says whether the agent has had a heartbeat in that time
+   */
+  void ignoreHeartbeat(BooleanSupplier heartbeatSent) {
+    shortLived.entrySet().stream()
+        .filter(it -> it.getValue().cpuMillis() >= TOOL_CPU_MILLIS)
+        .filter(it -> it.getValue().written() < BULK_WRITE)
+        .findFirst()
+        .filter(it -> heartbeatSent.getAsBoolean())
+        .ifPresent(it -> it.setValue(Counters.ZERO));
+  }
+
+  /** Returns everything that the processes have used between the readings. */
+  Counters used() {
+    return lasting.plus(sum());
+  }
+
+  private Counters sum() {
+    return shortLived.values().stream().reduce(Counters.ZERO, Counters::plus);
+  }
+
+  /** Returns whether the processes have computed, produced output, or read a lot. */
+  boolean isBusy() {
+    return lasting.cpuMillis() * 100 >= CPU_PERCENT * millis
+        || lasting.written() > 0
+        || lasting.read() >= BULK_READ
+        || sum().cpuMillis() * 100 >= SHORT_LIVED_CPU_PERCENT * millis
+        || sum().written() >= BULK_WRITE
+        || after.processes().stream().anyMatch(this::haveChildrenLogged);
+  }
+
+  /** Recognizes a script that logs with a program, as in {@code date >> log}. */
+  private boolean haveChildrenLogged(ProcessUsage parent) {
+    ProcessUsage earlier = before.same(parent).orElse(null);
+    if (earlier == null) {
+      return false;
+    }
+    long written = shortLived.getOrDefault(parent.pid(), Counters.ZERO).written();
+    // What the parent has read back, as in $(cat status), is not output.
+    return written > parent.own().minus(earlier.own()).read()
+        && (parent.reaped().stored() > 0 || parent.outputPosition() > earlier.outputPosition());
+  }
+
+  /** Returns whether a process that is waiting for input has read some. Needs the waits. */
+  boolean hasReadInput() {
+    return after.processes().stream()
+        .filter(process -> after.waitOf(process).filter(ProcessWork::isForInput).isPresent())
+        .filter(process -> before.waitOf(process).isEmpty() || isStillWaiting(process))
+        .anyMatch(
+            process ->
+                before.same(process).filter(it -> ownUse(it, process).read() > 0).isPresent());
+  }
+
+  private static boolean isForInput(Blocking wait) {
+    return wait.specific() && INPUT.contains(wait.on());
+  }
+
+  /** A process that reconnects to ask again is polling, and is not reading a stream. */
+  private boolean isStillWaiting(ProcessUsage process) {
+    return receiver(before, process)
+        .map(Receiver::connection)
+        .equals(receiver(after, process).map(Receiver::connection));
+  }
+
+  /** Returns how often data from the network has woken a thread. Needs the waits. */
+  long receptions() {
+    long receptions = 0;
+    for (ProcessUsage process : after.processes()) {
+      Receiver earlier = receiver(before, process).orElse(null);
+      Receiver now = receiver(after, process).orElse(null);
+      if (earlier != null && now != null && earlier.connection().equals(now.connection())) {
+        receptions += Math.max(0, now.wakeups() - earlier.wakeups() - timerWakeups(earlier, now));
+      }
+    }
+    return receptions;
+  }
+
+  /** Returns how many wakeups a timer may have caused. */
+  private long timerWakeups(Receiver earlier, Receiver now) {
+    if (isLong(earlier.timeoutMillis()) && isLong(now.timeoutMillis())) {
+      return 0;
+    }
+    boolean regular = earlier.timeoutMillis() == now.timeoutMillis() && now.timeoutMillis() >= 1_000;
+    return regular ? millis / now.timeoutMillis() + 1 : Integer.MAX_VALUE;
+  }
+
+  private static boolean isLong(long timeoutMillis) {
+    return timeoutMillis < 0 || timeoutMillis >= LONG_TIMEOUT_MILLIS;
+  }
+
+  private static Optional<Receiver> receiver(ProcessTree tree, ProcessUsage process) {
+    return tree.waitOf(process).flatMap(Blocking::receiver);
+  }
+
+  /** Returns whether the command has arrived at a sync point, or has stopped waiting at one. */
+  boolean hasMet() {
+    return hasOtherArrival(after, before) || hasOtherArrival(before, after);
+  }
+
+  private static boolean hasOtherArrival(ProcessTree tree, ProcessTree other) {
+    return tree.processes().stream()
+        .filter(process -> process.role() == Role.ARRIVAL)
+        .anyMatch(process -> other.same(process).filter(it -> it.role() == Role.ARRIVAL).isEmpty());
+  }
+}
