@@ -129,6 +129,7 @@ public final class AgentSynchronizer implements AutoCloseable {
     this.listener = ListenerThread.of(settings.listeners);
     this.handle =
         new StoreHandle(store, time, settings.shutdownGrace, listener, settings.sampling());
+    handle.describeStoreAs(() -> remedies.get().description());
     this.remedies = remedies;
     this.operator = settings.operator();
     if (listener.isPresent()) {

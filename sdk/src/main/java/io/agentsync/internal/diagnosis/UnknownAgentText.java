@@ -26,7 +26,9 @@ final class UnknownAgentText {
             + (text.over()
                 ? " (if %s already running, register %s at startup so that %s progress can be seen)"
                     .formatted(
-                        text.agree("it is", "they are"), text.them(), text.agree("its", "their"))
+                        text.agree(text.agents() + " is", "they are"),
+                        text.them(),
+                        text.agree("its", "their"))
                 : "");
     return new Wording(message, evidence, advice);
   }

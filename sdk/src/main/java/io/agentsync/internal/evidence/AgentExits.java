@@ -99,6 +99,8 @@ final class AgentExits {
     // A running process may hand the agent to its child, as exec does.
     return !process.starter()
         && !held.endsWithClient()
+        && !held.profile().isDetached()
+        && !next.profile().isDetached()
         && held.profile().conversation().isEmpty()
         && (successor.starter() || ProcessTable.life(process) == ProcessLife.GONE);
   }

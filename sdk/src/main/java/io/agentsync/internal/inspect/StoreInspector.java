@@ -236,8 +236,7 @@ public final class StoreInspector {
       Space space, AgentFacts agents, Surroundings runs, SpaceReader subjects) {
     List<Problem> problems = new ArrayList<>();
     List<Subject> read = subjects.read(problems);
-    Diagnoser diagnoser =
-        new Diagnoser(read, agents, id -> runs.inOtherRuns(space, id), time.now());
+    Diagnoser diagnoser = new Diagnoser(read, agents, runs.otherRuns(space), time.now());
     return new Examined(read, problems, diagnoser, diagnoser.causes());
   }
 

@@ -52,7 +52,7 @@ class CauseTextTest {
   void agentsThatDidNotFitIntoTheRecordMakeThePlural() {
     CauseFacts shortened = cause(CauseKind.NEVER_STARTED, "a").with(Fact.MORE, 9);
 
-    assertThat(ended(shortened).message()).isEqualTo("a and 9 more were never seen");
+    assertThat(ended(shortened).message()).isEqualTo("a and 9 more were never seen in this store");
   }
 
   @Test
