@@ -228,8 +228,9 @@ abstract class FieldReader {
     return values == null ? List.of() : values;
   }
 
+  /** Returns a wall-clock time, clamped like that of a {@link Moment}. */
   Instant time(String name) throws DamagedRecordException {
-    return present(name, findTime(name));
+    return new Moment(present(name, findTime(name)), Optional.empty(), 0).wall();
   }
 
   /** Returns a measured duration, which unlike a timeout may be zero. */

@@ -8,6 +8,7 @@ import io.agentsync.journal.Journal;
 import io.agentsync.journal.JournalName;
 import io.agentsync.journal.JournalStore;
 import io.agentsync.journal.Space;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -52,6 +53,13 @@ public final class ActivityJournals {
       }
     }
     return afterTombstone(store, name, lines);
+  }
+
+  /** Deletes the archived journals, which no reader needs. */
+  public static void deleteHistory(JournalStore store) {
+    if (!store.archived(SPACE).isEmpty()) {
+      store.prune(Duration.ZERO, SPACE::equals, false);
+    }
   }
 
   /** Returns the records that a name's tombstone hands on, followed by the given ones. */

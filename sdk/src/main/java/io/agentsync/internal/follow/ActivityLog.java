@@ -8,13 +8,15 @@ import io.agentsync.journal.Journal;
 import io.agentsync.journal.JournalName;
 import io.agentsync.journal.JournalStore;
 import io.agentsync.journal.JournalStore.StoreLock;
-import io.agentsync.model.StoreBusyException;
+import io.agentsync.model.AgentSyncException;
+import io.agentsync.model.Moment;
 import io.agentsync.model.TimeSource;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -33,9 +35,13 @@ public final class ActivityLog {
   /** An append is repeated if the journal was rotated under it, which rarely happens twice. */
   private static final int MOST_APPENDS = 3;
 
+  /** Pruning lists the history of the whole store, so many rotations share one pruning. */
+  private static final Duration BETWEEN_PRUNINGS = Duration.ofMinutes(1);
+
   private final JournalStore store;
   private final TimeSource time;
   private final Map<String, Sampled> written = new ConcurrentHashMap<>();
+  private volatile @Nullable Moment pruned;
 
   public ActivityLog(JournalStore store, TimeSource time) {
     this.store = store;
@@ -82,7 +88,11 @@ public final class ActivityLog {
     for (int i = 0; i < MOST_APPENDS; i++) {
       try (Journal journal = store.create(name)) {
         if (journal.append(lines)) {
-          rotateIfLong(journal);
+          try {
+            rotateIfLong(journal);
+          } catch (AgentSyncException e) {
+            LOG.debug("{} could not be rotated. The next append will retry.", name, e);
+          }
           return true;
         }
       }
@@ -101,13 +111,21 @@ public final class ActivityLog {
       }
       List<ActivityRecord> records = ActivityJournals.afterTombstone(store, journal.name(), lines);
       store.remove(journal, ActivityRecordCodec.encodeSummary(ActivityJournals.latest(records)));
-    } catch (StoreBusyException e) {
-      LOG.debug("The store is locked, so {} will be rotated later.", journal.name(), e);
-      return;
     }
+    // Another process may have appended between the read and the removal.
     List<byte[]> late = ActivityJournals.readOn(journal);
     if (!late.isEmpty()) {
       append(journal.name(), late);
+    }
+    pruneIfDue();
+  }
+
+  private void pruneIfDue() {
+    Moment now = time.now();
+    Moment last = pruned;
+    if (last == null || last.elapsedUntil(now).compareTo(BETWEEN_PRUNINGS) >= 0) {
+      pruned = now;
+      ActivityJournals.deleteHistory(store);
     }
   }
 }

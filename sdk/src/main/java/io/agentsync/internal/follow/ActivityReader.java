@@ -19,7 +19,6 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -94,27 +93,32 @@ public final class ActivityReader {
     return RecordedActivity.of(held, known).activity(agent, false, then);
   }
 
-  /**
-   * Returns whether the agents that were asked about have recorded nothing but heartbeats since.
-   */
+  /** Returns whether the agents that were asked about have since recorded only heartbeats. */
   public boolean areUnchanged() {
     if (registrations.isEmpty()) {
       return true;
     }
-    List<OptionalLong> before = versions;
-    versions =
-        List.of(
-            store.version(ActivityJournals.SPACE.kind()),
-            store.version(AgentJournals.SPACE.kind()));
-    if (versions.equals(before) && !versions.contains(OptionalLong.empty())) {
+    List<OptionalLong> present = versions();
+    if (present.equals(versions) && !present.contains(OptionalLong.empty())) {
       return true;
     }
     ActivityReader now = new ActivityReader(store, time);
-    Function<ActivityReader, List<Optional<RecordedActivity>>> state =
-        reader -> List.copyOf(registrations.keySet()).stream().map(reader::recorded).toList();
-    boolean unchanged = state.apply(this).equals(state.apply(now));
-    versions = unchanged ? versions : List.of();
-    return unchanged;
+    for (String agent : List.copyOf(registrations.keySet())) {
+      if (!recorded(agent).equals(now.recorded(agent))) {
+        return false;
+      }
+    }
+    versions = present;
+    return true;
+  }
+
+  private List<OptionalLong> versions() {
+    try {
+      return List.of(
+          store.version(ActivityJournals.SPACE.kind()), store.version(AgentJournals.SPACE.kind()));
+    } catch (StoreException e) {
+      return List.of(OptionalLong.empty());
+    }
   }
 
   private Optional<RecordedActivity> recorded(String agent) {

@@ -87,6 +87,9 @@ public final class AgentCleanup {
         log.unreadJournal(e);
       }
     }
+    if (!dryRun) {
+      new ActivityCleanup(store).run();
+    }
   }
 
   private void clean(JournalName name, JournalReader.Reading<AgentState> reading) {
