@@ -21,7 +21,11 @@ class PublishedTextTest {
       Set.of("kind", "op", "generation", "at", "boot", "timens", "mono");
 
   @ParameterizedTest
-  @CsvSource({"syncpoint-record, Record kinds", "agent-record, Agent journals"})
+  @CsvSource({
+    "syncpoint-record, Record kinds",
+    "agent-record, Agent journals",
+    "activity-record, Activity journals"
+  })
   void theTableNamesEveryKindAndField(String schema, String section) throws Exception {
     Map<?, ?> definitions = (Map<?, ?>) read(schema).get("$defs");
     List<String> rows = rows(section);
