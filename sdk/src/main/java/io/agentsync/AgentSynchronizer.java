@@ -2,6 +2,7 @@ package io.agentsync;
 
 import io.agentsync.admin.RemedyCommands;
 import io.agentsync.admin.StoreAdmin;
+import io.agentsync.internal.session.ArrivalLog;
 import io.agentsync.internal.session.StoreHandle;
 import io.agentsync.internal.session.StoreSession;
 import io.agentsync.internal.syncpoint.DeclareOperation;
@@ -107,6 +108,7 @@ public final class AgentSynchronizer implements AutoCloseable {
   private final TimeSource time;
   private final ExpectedSpecs specs;
   private final StoreHandle handle;
+  private final ArrivalLog arrivals;
   private final Supplier<RemedyCommands> remedies;
   private final String operator;
   private final Optional<ListenerThread> listener;
@@ -130,6 +132,7 @@ public final class AgentSynchronizer implements AutoCloseable {
     this.handle =
         new StoreHandle(store, time, settings.shutdownGrace, listener, settings.sampling());
     handle.describeStoreAs(() -> remedies.get().description());
+    this.arrivals = new ArrivalLog(store, time, handle);
     this.remedies = remedies;
     this.operator = settings.operator();
     if (listener.isPresent()) {
@@ -190,7 +193,7 @@ public final class AgentSynchronizer implements AutoCloseable {
   public StoreAdmin admin() {
     synchronized (handle) {
       if (admin == null) {
-        admin = new StoreAdmin(store, space, time, remedies.get(), handle, operator);
+        admin = new StoreAdmin(store, space, time, remedies.get(), handle, arrivals, operator);
       }
       return admin;
     }
@@ -248,10 +251,15 @@ public final class AgentSynchronizer implements AutoCloseable {
    */
   public CompletableFuture<SyncResult> joinSyncPoint(
       String syncId, String agent, SyncOptions options) {
-    JournalName point = point(syncId);
-    Names.require("agent ID", agent);
-    specs.requireRunForRound(options);
-    return session().join(handle, point, agent, Optional.empty(), options);
+    return arrivals.join(
+        syncId,
+        agent,
+        () -> {
+          JournalName point = point(syncId);
+          Names.require("agent ID", agent);
+          specs.requireRunForRound(options);
+          return session().join(handle, point, agent, Optional.empty(), options);
+        });
   }
 
   /**
@@ -308,9 +316,14 @@ public final class AgentSynchronizer implements AutoCloseable {
    */
   public CompletableFuture<SyncResult> joinOrCreateSyncPoint(
       String syncId, String agent, Set<String> agents, SyncOptions options) {
-    JournalName point = point(syncId);
-    Spec expected = specs.of(agent, agents, options, timeout);
-    return session().join(handle, point, agent, Optional.of(expected), options);
+    return arrivals.join(
+        syncId,
+        agent,
+        () -> {
+          JournalName point = point(syncId);
+          Spec expected = specs.of(agent, agents, options, timeout);
+          return session().join(handle, point, agent, Optional.of(expected), options);
+        });
   }
 
   /**
@@ -347,10 +360,16 @@ public final class AgentSynchronizer implements AutoCloseable {
       SyncOptions options,
       Consumer<CompletableFuture<SyncResult>> begun)
       throws InterruptedException {
-    JournalName point = point(syncId);
-    Spec expected = specs.of(agent, agents, options, timeout);
-    return session()
-        .joinAndWait(handle, point, agent, Optional.of(expected), options.whileBlocking(), begun);
+    return arrivals.meet(
+        syncId,
+        agent,
+        () -> {
+          JournalName point = point(syncId);
+          Spec expected = specs.of(agent, agents, options, timeout);
+          return session()
+              .joinAndWait(
+                  handle, point, agent, Optional.of(expected), options.whileBlocking(), begun);
+        });
   }
 
   /**
@@ -361,11 +380,17 @@ public final class AgentSynchronizer implements AutoCloseable {
    */
   public SyncResult meetAsDeclared(String syncId, String agent, SyncOptions options)
       throws InterruptedException {
-    JournalName point = point(syncId);
-    Names.require("agent ID", agent);
-    specs.requireRunForRound(options);
-    return session()
-        .joinAndWait(handle, point, agent, Optional.empty(), options.whileBlocking(), call -> {});
+    return arrivals.meet(
+        syncId,
+        agent,
+        () -> {
+          JournalName point = point(syncId);
+          Names.require("agent ID", agent);
+          specs.requireRunForRound(options);
+          return session()
+              .joinAndWait(
+                  handle, point, agent, Optional.empty(), options.whileBlocking(), call -> {});
+        });
   }
 
   /** Like {@link #meet(String, String, Set, SyncOptions)}, with the default options. */
@@ -390,9 +415,14 @@ public final class AgentSynchronizer implements AutoCloseable {
    *     could be either a retry or a new arrival; nothing is recorded
    */
   public SyncStatus arrive(String syncId, String agent, Set<String> agents, SyncOptions options) {
-    JournalName point = point(syncId);
-    Optional<Spec> expected = specs.ofArrival(agent, agents, options);
-    return session().arrive(point, agent, expected, options).inRun(run());
+    return arrivals.arrive(
+        syncId,
+        agent,
+        () -> {
+          JournalName point = point(syncId);
+          Optional<Spec> expected = specs.ofArrival(agent, agents, options);
+          return session().arrive(point, agent, expected, options).inRun(run());
+        });
   }
 
   /**

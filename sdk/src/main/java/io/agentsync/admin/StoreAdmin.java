@@ -1,5 +1,6 @@
 package io.agentsync.admin;
 
+import io.agentsync.internal.codec.RejectionText;
 import io.agentsync.internal.follow.ActivityReader;
 import io.agentsync.internal.follow.AgentReader;
 import io.agentsync.internal.follow.SyncPointReader;
@@ -7,6 +8,7 @@ import io.agentsync.internal.inspect.OperatorRepairs;
 import io.agentsync.internal.inspect.StoreCheck;
 import io.agentsync.internal.inspect.StoreCleanup;
 import io.agentsync.internal.inspect.StoreInspector;
+import io.agentsync.internal.session.ArrivalLog;
 import io.agentsync.internal.session.StoreHandle;
 import io.agentsync.journal.JournalName;
 import io.agentsync.journal.JournalStore;
@@ -65,6 +67,7 @@ public final class StoreAdmin {
   private final TimeSource time;
   private final RemedyCommands remedies;
   private final StoreHandle handle;
+  private final ArrivalLog arrivals;
   private final AgentReader agents;
   private final StoreInspector inspector;
   private final OperatorRepairs repairs;
@@ -80,12 +83,14 @@ public final class StoreAdmin {
       TimeSource time,
       RemedyCommands remedies,
       StoreHandle handle,
+      ArrivalLog arrivals,
       String operator) {
     this.store = store;
     this.space = space;
     this.time = time;
     this.remedies = remedies;
     this.handle = handle;
+    this.arrivals = arrivals;
     this.agents = new AgentReader(store, time);
     this.inspector = new StoreInspector(store, time);
     this.repairs = new OperatorRepairs(store, inspector, handle, time, operator);
@@ -311,6 +316,24 @@ public final class StoreAdmin {
    */
   public <T> T tellingCauses(String syncId, Consumer<Cause> listener, Supplier<T> waiting) {
     return handle.tellingCauses(point(syncId), listener, waiting);
+  }
+
+  /**
+   * Records each later arrival of an agent as its progress. This is for an agent that another
+   * process has registered, and costs a read of the registry for each arrival.
+   */
+  public void recordArrivalsOf(String agent) {
+    arrivals.follow(Arguments.require("agent", agent));
+  }
+
+  /**
+   * Records why a tool rejected an agent's arrival, for the agents that are waiting for it. Does
+   * nothing if the agent is not registered or the store cannot be written.
+   *
+   * @param reason a message that contains nothing of the payload; its first sentence is stored
+   */
+  public void recordRejectedArrival(String syncId, String agent, String reason) {
+    arrivals.reject(syncId, agent, RejectionText.clause(reason));
   }
 
   private StoreCheck check() {

@@ -10,6 +10,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
@@ -79,6 +80,24 @@ final class ArrivalOptions {
               + " Requires a run.")
   Optional<Integer> round = Optional.empty();
 
+  /** Why the payload was rejected, if it was. */
+  private Optional<String> payloadRejection = Optional.empty();
+
+  /** Builds the options of an arrival, and records it for the other agents if they are invalid. */
+  <T> T recordingRejection(Invocation call, String syncId, Supplier<T> options) {
+    try {
+      return options.get();
+    } catch (CommandException | InvalidRequestException e) {
+      // A message about --with repeats the command line, and with it the payload.
+      String reason =
+          others.stream().allMatch(Names::allowed)
+              ? payloadRejection.orElse(String.valueOf(e.getMessage()))
+              : "--with contains an invalid agent ID";
+      RejectedArrivals.record(call, syncId, agent, reason);
+      throw e;
+    }
+  }
+
   /** Converts the options for the SDK, rejecting combinations that would have no effect. */
   SyncOptions.Builder checked(Invocation call) {
     others.forEach(this::checkOther);
@@ -101,9 +120,11 @@ final class ArrivalOptions {
     if (status.equals(Optional.of(ArrivalStatus.FAILED))) {
       return new PayloadSource(call, given).readForFailure();
     }
+    PayloadSource source = new PayloadSource(call, given);
     try {
-      return new PayloadSource(call, given).read();
+      return source.read();
     } catch (CommandException e) {
+      payloadRejection = Optional.of(source.rejection());
       boolean file =
           given.matches("(?i)[^@{\\[\"].*\\.json")
               || (!given.startsWith("@")

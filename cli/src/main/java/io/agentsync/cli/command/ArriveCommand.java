@@ -56,14 +56,11 @@ final class ArriveCommand extends Subcommand<ExitCode> {
   @Override
   public ExitCode call() {
     String agent = call.agent(arrival.agent);
-    SyncOptions.Builder options = arrival.checked(call);
-    after.ifPresent(options::after);
+    SyncOptions options = arrival.recordingRejection(call, id, this::options);
     try (AgentSynchronizer synchronizer = call.openOrCreate()) {
       SyncStatus status =
           call.arrive(
-              synchronizer,
-              id,
-              () -> synchronizer.arrive(id, agent, arrival.others, options.build()));
+              synchronizer, id, () -> synchronizer.arrive(id, agent, arrival.others, options));
       if (status.open()) {
         return printOpen(synchronizer, SyncReport.arrived(synchronizer.location(), agent, status));
       }
@@ -73,6 +70,12 @@ final class ArriveCommand extends Subcommand<ExitCode> {
     } catch (WhichGenerationException e) {
       throw CommandException.usage(question(agent, e));
     }
+  }
+
+  private SyncOptions options() {
+    SyncOptions.Builder options = arrival.checked(call);
+    after.ifPresent(options::after);
+    return options.build();
   }
 
   private ExitCode printOpen(AgentSynchronizer synchronizer, SyncReport arrived) {

@@ -28,6 +28,9 @@ final class PayloadSource {
   /** The text that has been read, whether or not it is JSON. */
   private String raw = "";
 
+  /** Why the payload was rejected. Unlike the error message, it quotes nothing. */
+  private String rejection = "its payload is not valid JSON";
+
   PayloadSource(Invocation call, String given) {
     this.call = call;
     this.given = given;
@@ -41,6 +44,7 @@ final class PayloadSource {
   Object read() {
     Object payload = parse();
     if (payload == null) {
+      rejection = "its payload is null";
       throw refusal(
           "the other agents could not distinguish null from no payload; omit --payload, or wrap null in an object, as in {\"result\":null}");
     }
@@ -63,10 +67,15 @@ final class PayloadSource {
     }
   }
 
+  /** Returns why {@link #read} failed, in words that may be stored. */
+  String rejection() {
+    return rejection;
+  }
+
   private Object parse() {
     if (given.equals("-") || given.equals("@-")) {
       if (call.inputIsTerminal()) {
-        throw refusal("stdin is a terminal; pipe the payload in, or use --payload @FILE");
+        throw unreadable("stdin is a terminal; pipe the payload in, or use --payload @FILE");
       }
       return read(call.input());
     }
@@ -85,13 +94,13 @@ final class PayloadSource {
 
   private Object readFile(String name) {
     if (name.isEmpty()) {
-      throw refusal("the file name is missing after the @");
+      throw unreadable("the file name is missing after the @");
     }
     try (InputStream file =
         new FileInputStream(call.directory().resolve(name).toAbsolutePath().toFile())) {
       return read(file);
     } catch (IOException | InvalidPathException e) {
-      throw refusal("cannot read " + e.getMessage());
+      throw unreadable("cannot read " + e.getMessage());
     }
   }
 
@@ -101,15 +110,17 @@ final class PayloadSource {
       // Unbuffered, a file stream fails in a pipe, since that has no position.
       bytes = new BufferedInputStream(source).readNBytes(LONGEST + 1);
     } catch (IOException e) {
-      throw refusal("cannot read the input: " + e.getMessage());
+      throw unreadable("cannot read the input: " + e.getMessage());
     }
     raw = new String(bytes, charset(bytes));
     if (bytes.length > LONGEST) {
+      rejection = "its payload is too large (over 1 MiB; the whole arrival must fit in 256 KiB)";
       throw refusal(
           "the input is larger than 1 MiB, but a payload must be smaller than 256 KiB; send a path or a URL instead of the data");
     }
     String text = decode(bytes);
     if (text.isBlank()) {
+      rejection = "its payload is empty";
       throw refusal("the input is empty; omit --payload if there is no data to send");
     }
     try {
@@ -145,6 +156,11 @@ final class PayloadSource {
     }
     boolean little = second == 0 || (first == (byte) 0xff && second == (byte) 0xfe);
     return little ? StandardCharsets.UTF_16LE : StandardCharsets.UTF_8;
+  }
+
+  private CommandException unreadable(String reason) {
+    rejection = "its payload could not be read";
+    return refusal(reason);
   }
 
   private CommandException refusal(String reason) {

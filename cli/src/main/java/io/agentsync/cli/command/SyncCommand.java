@@ -63,9 +63,10 @@ final class SyncCommand extends Subcommand<ExitCode> {
   @Override
   public ExitCode call() {
     String agent = call.agent(arrival.agent);
-    SyncOptions options = options();
+    SyncOptions options = arrival.recordingRejection(call, id, this::options);
     try (AgentSynchronizer synchronizer = call.openOrCreate();
         ExitDelay unused = new ExitDelay()) {
+      synchronizer.admin().recordArrivalsOf(agent);
       Supplier<SyncResult> meet = () -> meet(synchronizer, agent, options);
       SyncResult result =
           call.arrive(synchronizer, id, () -> call.tellingCauses(synchronizer, id, meet));

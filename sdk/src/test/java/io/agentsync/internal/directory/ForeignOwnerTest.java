@@ -8,6 +8,7 @@ import io.agentsync.model.Check;
 import io.agentsync.model.CleanupOptions;
 import io.agentsync.model.CleanupReport;
 import io.agentsync.model.Durability;
+import io.agentsync.model.SyncOptions;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
@@ -105,7 +106,9 @@ class ForeignOwnerTest {
       living.registry().deregisterAgent("gone");
       living.registry().cleanupStaleAgents(Duration.ZERO);
       living.registry().registerAgent("a", "", List.of());
+      living.arrive("open", "a", Set.of("b"), SyncOptions.none());
 
+      assertThat(directory.resolve("activity/a.jsonl")).exists();
       try (Stream<Path> all = Files.walk(directory)) {
         assertThat(all.skip(1).toList())
             .hasSizeGreaterThan(25)

@@ -1,0 +1,185 @@
+package io.agentsync.internal.session;
+
+import io.agentsync.internal.codec.RejectionText;
+import io.agentsync.internal.follow.ActivityLog;
+import io.agentsync.internal.follow.AgentReader;
+import io.agentsync.internal.registry.ActivityRecord;
+import io.agentsync.internal.registry.ActivityRecord.Arrived;
+import io.agentsync.internal.registry.ActivityRecord.Rejected;
+import io.agentsync.internal.thread.Threads;
+import io.agentsync.journal.JournalStore;
+import io.agentsync.model.InvalidRequestException;
+import io.agentsync.model.Names;
+import io.agentsync.model.SyncResult;
+import io.agentsync.model.TimeSource;
+import io.agentsync.model.UnknownSyncPointException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Future;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Records in the activity journals of registered agents that they arrived, or why they could not.
+ *
+ * <p>Most arrivals cost nothing here. The sampler reports the progress of an agent that the session
+ * holds, so its arrival is written only if that ends a step with an expected duration, or clears a
+ * rejection. Recording never fails a call, and never creates a store or a session.
+ */
+public final class ArrivalLog {
+
+  private static final Logger LOG = LoggerFactory.getLogger(ArrivalLog.class);
+
+  /** A shorter wait is recorded only when it ends, which keeps the write out of its way. */
+  private static final Duration LONG_WAIT = Duration.ofSeconds(1);
+
+  /** A call that arrives at a sync point. */
+  public interface Call<T, E extends Exception> {
+    T run() throws E;
+  }
+
+  /** Created on first use, which most processes never reach. */
+  private static final class Timer {
+    static final ScheduledExecutorService THREAD = Threads.scheduler("agent-sync-arrivals");
+  }
+
+  private final JournalStore store;
+  private final TimeSource time;
+  private final StoreHandle handle;
+  private final Set<String> followed = ConcurrentHashMap.newKeySet();
+  private final Set<String> rejected = ConcurrentHashMap.newKeySet();
+  private volatile @Nullable ActivityLog log;
+
+  public ArrivalLog(JournalStore store, TimeSource time, StoreHandle handle) {
+    this.store = store;
+    this.time = time;
+    this.handle = handle;
+  }
+
+  /** Records every arrival of an agent that another process may have registered. */
+  public void follow(String agent) {
+    followed.add(agent);
+  }
+
+  /** Runs a call that waits. The end of the wait counts as progress too. */
+  public SyncResult meet(String syncId, String agent, Call<SyncResult, InterruptedException> call)
+      throws InterruptedException {
+    if (!isWanted(agent)) {
+      return attempt(syncId, agent, call);
+    }
+    Future<?> meanwhile =
+        Timer.THREAD.schedule(() -> arrived(agent), LONG_WAIT.toNanos(), TimeUnit.NANOSECONDS);
+    SyncResult result;
+    try {
+      result = attempt(syncId, agent, call);
+    } finally {
+      meanwhile.cancel(false);
+    }
+    arrived(agent);
+    return result;
+  }
+
+  /** Runs a call that returns the future of a wait. */
+  public CompletableFuture<SyncResult> join(
+      String syncId, String agent, Supplier<CompletableFuture<SyncResult>> call) {
+    CompletableFuture<SyncResult> arrival = attempt(syncId, agent, call::get);
+    if (arrival.isCompletedExceptionally()) {
+      var unused = arrival.whenComplete((none, failure) -> rejectIfInvalid(syncId, agent, failure));
+    } else if (isWanted(agent)) {
+      arrived(agent);
+      if (!arrival.isDone()) {
+        var unused = arrival.thenRunAsync(() -> arrived(agent), Timer.THREAD);
+      }
+    }
+    return arrival;
+  }
+
+  /** Runs a call that does not wait, whose agent is usually registered by another process. */
+  public <T> T arrive(String syncId, String agent, Supplier<T> call) {
+    T status = attempt(syncId, agent, call::get);
+    arrived(agent);
+    return status;
+  }
+
+  /**
+   * Records why an agent's arrival was rejected, if the agent is registered and sampling is on.
+   *
+   * @param reason a lowercase clause that contains nothing of the payload
+   */
+  public void reject(String syncId, String agent, String reason) {
+    if (handle.sampling()
+        && record(agent, since -> new Rejected(since, time.now().wall(), syncId, reason))) {
+      rejected.add(agent);
+    }
+  }
+
+  private <T, E extends Exception> T attempt(String syncId, String agent, Call<T, E> call)
+      throws E {
+    try {
+      return call.run();
+    } catch (RuntimeException e) {
+      rejectIfInvalid(syncId, agent, e);
+      throw e;
+    }
+  }
+
+  private void rejectIfInvalid(@Nullable String syncId, @Nullable String agent, Throwable failure) {
+    if (syncId != null
+        && agent != null
+        && (failure instanceof InvalidRequestException
+            || failure instanceof UnknownSyncPointException)) {
+      reject(syncId, agent, RejectionText.of(failure));
+    }
+  }
+
+  /** The agent's name has not been validated yet. */
+  private boolean isWanted(@Nullable String agent) {
+    if (agent == null) {
+      return false;
+    }
+    Optional<StoreSession> session = handle.present();
+    return followed.contains(agent)
+        || rejected.contains(agent)
+        || (session.isPresent() && session.get().agents.arrivals.areWanted(agent));
+  }
+
+  private void arrived(String agent) {
+    rejected.remove(agent);
+    handle.present().ifPresent(session -> session.agents.arrivals.endStep(agent));
+    record(agent, since -> new Arrived(since, time.now().wall()));
+  }
+
+  private boolean record(String agent, Function<Instant, ActivityRecord> record) {
+    if (!Names.allowed(agent)) {
+      return false;
+    }
+    try {
+      return new AgentReader(store.withShortTimeout(), time)
+          .registration(agent)
+          .map(held -> log().append(agent, record.apply(held.since().wall())))
+          .orElse(false);
+    } catch (RuntimeException e) {
+      LOG.debug("The arrival of agent {} could not be recorded as its activity.", agent, e);
+      return false;
+    }
+  }
+
+  /** A race creates a second log, which does no harm. */
+  private ActivityLog log() {
+    ActivityLog known = log;
+    if (known == null) {
+      known = new ActivityLog(store.withShortTimeout(), time);
+      log = known;
+    }
+    return known;
+  }
+}
