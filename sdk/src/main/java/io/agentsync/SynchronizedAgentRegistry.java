@@ -4,6 +4,7 @@ import io.agentsync.admin.StoreAdmin;
 import io.agentsync.internal.follow.ActivityReader;
 import io.agentsync.internal.follow.AgentReader;
 import io.agentsync.internal.inspect.AgentCleanup;
+import io.agentsync.internal.machine.ProcessProbe;
 import io.agentsync.internal.machine.ProcessTable;
 import io.agentsync.internal.machine.SystemTime;
 import io.agentsync.internal.registry.Profile;
@@ -64,6 +65,7 @@ public final class SynchronizedAgentRegistry implements AutoCloseable {
   private final AgentReader reader;
   private final StoreHandle sessionHandle;
   private final boolean ownsSession;
+  private final StartedCommands commands;
 
   /**
    * Creates the registry of a store.
@@ -77,6 +79,7 @@ public final class SynchronizedAgentRegistry implements AutoCloseable {
     this.reader = new AgentReader(store, time);
     this.sessionHandle = sessionHandle;
     this.ownsSession = ownsSession;
+    this.commands = new StartedCommands(store, sessionHandle, time);
   }
 
   /**
@@ -181,6 +184,9 @@ public final class SynchronizedAgentRegistry implements AutoCloseable {
    * already registered keeps its capabilities and metadata, and also its role if {@code role} is
    * empty.
    *
+   * <p>Until this registry is closed, it samples the process and its descendants for {@link
+   * #activity}, unless sampling is turned off.
+   *
    * @throws AgentConflictException if the name is used by another process that may still be running
    * @throws IOException if the process cannot be started
    * @throws InvalidRequestException if an argument is invalid, blank or too long
@@ -190,7 +196,29 @@ public final class SynchronizedAgentRegistry implements AutoCloseable {
     Names.require("agent ID", agentId);
     Profile profile = profile(role, List.of(), Map.of());
     Arguments.require("command", command);
-    return agentsOfSession().start(agentId, profile, command);
+    return commands.start(agentId, profile, command);
+  }
+
+  /**
+   * Hands an agent over to a process that its command has left running, as a launcher does. The
+   * agent is then alive until that process ends, and counts as deregistered afterwards. Any other
+   * process may register the name in the meantime.
+   *
+   * <p>This works on Linux only. It finds the descendants that were running when the command was
+   * last sampled, and those that inherited the variables {@code AGENT_SYNC_AGENT} and {@code
+   * AGENT_SYNC_STORE} from the command. Well-known daemons, such as {@code ssh-agent}, are ignored.
+   *
+   * @param command a process from this registry's {@link #startAgent} that has exited
+   * @return false, without changing anything, if no such process was found
+   * @throws AgentConflictException if another process has registered the agent since
+   */
+  public boolean handOver(Process command) {
+    return commands.handOver(Arguments.require("command", command));
+  }
+
+  /** Says what this platform reveals about the commands of {@link #startAgent}, for people. */
+  public static String processEvidenceAvailable() {
+    return ProcessProbe.ofPlatform().provides();
   }
 
   /**

@@ -37,6 +37,7 @@ class ArchitectureTest {
   private static final String DIAGNOSIS = ROOT + "diagnosis..";
   private static final String CODEC = ROOT + "codec..";
   private static final String FOLLOW = ROOT + "follow..";
+  private static final String EVIDENCE = ROOT + "evidence..";
   private static final String SESSION = ROOT + "session..";
   private static final String INSPECT = ROOT + "inspect..";
   private static final String DIRECTORY = ROOT + "directory..";
@@ -159,10 +160,19 @@ class ArchitectureTest {
   static final ArchRule readersOfJournalsDependOnNeither =
       noClasses()
           .that()
-          .resideInAPackage(FOLLOW)
+          .resideInAnyPackage(FOLLOW, EVIDENCE)
           .should()
           .dependOnClassesThat()
           .resideInAnyPackage(SESSION, INSPECT);
+
+  @ArchTest
+  static final ArchRule readersOfJournalsDoNotDiagnose =
+      noClasses()
+          .that()
+          .resideInAPackage(FOLLOW)
+          .should()
+          .dependOnClassesThat()
+          .resideInAnyPackage(EVIDENCE, DIAGNOSIS);
 
   @ArchTest
   static final ArchRule onlyTheDirectoryEngineTouchesFiles =

@@ -31,6 +31,9 @@ public record ProcessEvidence(
   /** The value of a figure that the platform does not provide, or that was not measured. */
   public static final int UNKNOWN = -1;
 
+  /** Reading less than this is not worth mentioning if there is any output. */
+  private static final long MEGABYTE = 1_000_000;
+
   /** A second process is described only if the clause stays this short. */
   private static final int READABLE_LENGTH = 220;
 
@@ -104,7 +107,7 @@ public record ProcessEvidence(
     if (cpuPercent > 0) {
       figures.add(cpuPercent + "% CPU");
     }
-    if (bytesWritten > 0 && bytesWritten >= bytesRead / 100) {
+    if (bytesWritten > 0 && (bytesRead < MEGABYTE || bytesWritten >= bytesRead / 100)) {
       figures.add(size(bytesWritten) + " written");
     } else if (bytesRead > 0) {
       figures.add(size(bytesRead) + " read");

@@ -21,6 +21,7 @@ final class LinuxProbe implements ProcessProbe {
 
   // The fields of /proc/PID/stat, counted from the one after the program's name.
   private static final int PARENT = 1;
+  private static final int REAPED_FAULTS = 8;
   private static final int CPU = 11;
   private static final int REAPED_CPU = 13;
   private static final int THREADS = 17;
@@ -78,11 +79,13 @@ final class LinuxProbe implements ProcessProbe {
 
   private ProcessUsage usage(long pid, Stat stat) {
     int threads = (int) stat.number(THREADS);
-    // The I/O of a process includes its ended children, and that of a thread does not. Reading the
-    // thread last keeps a write in between from being attributed to a child.
-    String all = proc.text(pid + "/io");
-    String own = threads == 1 ? proc.text(pid + "/task/" + pid + "/io") : all;
-    Counters reaped = counters(stat.millis(REAPED_CPU), all).minus(counters(0, own));
+    // The I/O of a process includes its ended children, and the I/O of its threads does not.
+    // Reading the threads last keeps a write in between from being attributed to a child.
+    String io = proc.text(pid + "/io");
+    Counters all = counters(stat.millis(CPU) + stat.millis(REAPED_CPU), io);
+    boolean hasReaped = stat.number(REAPED_FAULTS) > 0;
+    Counters own = hasReaped ? ofThreads(pid, threads, stat.millis(CPU)) : all;
+    Counters reaped = all.minus(own);
     return new ProcessUsage(
         pid,
         stat.number(STARTED),
@@ -90,10 +93,18 @@ final class LinuxProbe implements ProcessProbe {
         stat.program(),
         ProgramRoles.of(stat.program(), () -> texts(pid + "/cmdline")),
         threads,
-        counters(stat.millis(CPU), own),
+        own,
         reaped,
-        !all.isEmpty() && !own.isEmpty(),
+        !io.isEmpty(),
         reaped.written() > 0 ? field(proc.text(pid + "/fdinfo/1"), "pos") : 0);
+  }
+
+  private Counters ofThreads(long pid, int count, long cpuMillis) {
+    Counters sum = new Counters(cpuMillis, 0, 0, 0, 0);
+    for (long thread : threads(pid, count)) {
+      sum = sum.plus(counters(0, proc.text(pid + "/task/" + thread + "/io")));
+    }
+    return sum;
   }
 
   private static Counters counters(long cpuMillis, String io) {
@@ -116,7 +127,7 @@ final class LinuxProbe implements ProcessProbe {
       return new PortableProbe().children(process);
     }
     List<Long> children = new ArrayList<>();
-    for (long thread : threads(process)) {
+    for (long thread : threads(process.pid(), process.threads())) {
       for (String child : words(proc.text(process.pid() + "/task/" + thread + "/children"))) {
         children.add(Long.parseLong(child));
       }
@@ -124,10 +135,10 @@ final class LinuxProbe implements ProcessProbe {
     return children;
   }
 
-  private List<Long> threads(ProcessUsage process) {
-    return process.threads() == 1
-        ? List.of(process.pid())
-        : proc.numbers(process.pid() + "/task").stream().limit(MOST_THREADS).toList();
+  private List<Long> threads(long pid, int count) {
+    return count == 1
+        ? List.of(pid)
+        : proc.numbers(pid + "/task").stream().limit(MOST_THREADS).toList();
   }
 
   @Override
@@ -144,7 +155,7 @@ final class LinuxProbe implements ProcessProbe {
       return Optional.of(Blocking.specific(Wait.OTHER, "waiting for a disk or a file system"));
     }
     // The main thread often just waits for the one that does the work, as in every JVM.
-    return threads(process).stream()
+    return threads(pid, process.threads()).stream()
         .filter(thread -> thread != pid)
         .flatMap(thread -> waits.of(pid, thread).stream())
         .filter(Blocking::specific)

@@ -72,14 +72,18 @@ public record Registration(
     return profile.conversation().filter(id -> status != AgentStatus.INACTIVE);
   }
 
-  /** Returns whether a coding client has closed the agent's conversation and then ended. */
+  /**
+   * Returns whether a coding client has closed the agent's conversation and then ended, or the
+   * process that the agent's command left running has ended (R-2).
+   */
   public boolean endedWithClient(SignsOfLife session) {
     return endsWithClient() && session.named() == ProcessLife.GONE;
   }
 
   /** Returns whether the end of its process would count as a deregistration. */
   public boolean endsWithClient() {
-    return status == AgentStatus.INACTIVE && profile.metadata().containsKey(Profile.CLIENT);
+    return profile.isDetached()
+        || (status == AgentStatus.INACTIVE && profile.metadata().containsKey(Profile.CLIENT));
   }
 
   /** Returns this registration after a change of its status. */

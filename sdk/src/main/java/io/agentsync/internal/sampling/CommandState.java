@@ -51,7 +51,7 @@ final class CommandState {
   private Moment readAt;
   private Moment lastProgress;
   private Moment sampledAt;
-  private @Nullable Moment lastWork;
+  private boolean hasWorked;
   private int pauses;
   private Duration longestPause = Duration.ZERO;
   private @Nullable ActivitySample sample;
@@ -79,15 +79,12 @@ final class CommandState {
     boolean streaming =
         receptions > 0 && recent.stream().mapToLong(Reading::receptions).sum() >= STREAM_RECEPTIONS;
     if (work.isBusy() || work.hasReadInput() || streaming) {
-      lastWork = now;
-      progress(now);
-    } else if (work.hasMet()) {
       progress(now);
     }
     List<Blocked> blocked = tree.blocked();
     countWaits(blocked);
     boolean wasWorking = sample != null && sample.progressing();
-    if (lastWork != null && lastWork.elapsedUntil(now).compareTo(QUIET) < 0) {
+    if (hasWorked && idleFor(now).compareTo(QUIET) < 0) {
       if (!wasWorking || sampledAt.elapsedUntil(now).compareTo(REFRESH) >= 0) {
         take(true, tree, List.of());
       }
@@ -110,6 +107,7 @@ final class CommandState {
       pauses++;
       longestPause = pause.compareTo(longestPause) > 0 ? pause : longestPause;
     }
+    hasWorked = true;
     lastProgress = now;
     recordedWaits.clear();
   }
@@ -123,7 +121,6 @@ final class CommandState {
 
   private boolean isOutdated(ActivitySample last) {
     return last.progressing()
-        || !last.lastProgress().equals(lastProgress.wall())
         || (!waits.equals(sampledWaits)
             && waitsSeen >= (recordedWaits.contains(waits) ? SETTLED_AGAIN : SETTLED));
   }

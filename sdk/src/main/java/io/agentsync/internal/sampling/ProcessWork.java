@@ -4,13 +4,11 @@ import io.agentsync.internal.machine.Blocking;
 import io.agentsync.internal.machine.Blocking.Receiver;
 import io.agentsync.internal.machine.ProcessUsage;
 import io.agentsync.internal.machine.ProcessUsage.Counters;
-import io.agentsync.internal.machine.ProcessUsage.Role;
 import io.agentsync.model.ProcessEvidence.Wait;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.BooleanSupplier;
 
 /**
@@ -34,6 +32,9 @@ final class ProcessWork {
   /** A check such as {@code cat status | grep done} writes less than this. */
   private static final long BULK_WRITE = 4 * 1024;
 
+  /** Starting a few programs reads less than this. */
+  private static final long PROGRAM_BYTES = 1024 * 1024;
+
   /** No run of {@code sync-diag} uses less CPU time, since it starts a JVM. */
   private static final long TOOL_CPU_MILLIS = 50;
 
@@ -45,8 +46,6 @@ final class ProcessWork {
 
   /** A timer this long expires too rarely to be mistaken for a stream. */
   private static final long LONG_TIMEOUT_MILLIS = 10_000;
-
-  private static final Set<Wait> INPUT = Set.of(Wait.STANDARD_INPUT, Wait.PIPE, Wait.NETWORK);
 
   private final ProcessTree before;
   private final ProcessTree after;
@@ -107,13 +106,13 @@ final class ProcessWork {
   }
 
   private static Counters childrenUse(ProcessUsage earlier, ProcessUsage now) {
-    Counters used = now.reaped().minus(earlier.reaped());
+    // The I/O of a thread that ends moves from the one counter to the other.
+    Counters used = now.total().minus(earlier.total()).minus(now.own().minus(earlier.own()));
     return isIoComparable(earlier, now) ? used : cpuOf(used);
   }
 
-  /** Only for a process with one thread can its own I/O be told from the I/O of its children. */
   private static boolean isIoComparable(ProcessUsage earlier, ProcessUsage now) {
-    return earlier.ioKnown() && now.ioKnown() && (earlier.threads() == 1) == (now.threads() == 1);
+    return earlier.ioKnown() && now.ioKnown();
   }
 
   private static Counters cpuOf(Counters used) {
@@ -139,9 +138,11 @@ final class ProcessWork {
         .ifPresent(it -> it.setValue(Counters.ZERO));
   }
 
-  /** Returns everything that the processes have used between the readings. */
+  /** Returns what the processes have used between the readings, except to load programs. */
   Counters used() {
-    return lasting.plus(sum());
+    Counters brief = sum();
+    long loading = brief.read() < PROGRAM_BYTES ? brief.read() : 0;
+    return lasting.plus(brief).minus(new Counters(0, loading, 0, 0, 0));
   }
 
   private Counters sum() {
@@ -172,23 +173,26 @@ final class ProcessWork {
 
   /** Returns whether a process that is waiting for input has read some. Needs the waits. */
   boolean hasReadInput() {
-    return after.processes().stream()
-        .filter(process -> after.waitOf(process).filter(ProcessWork::isForInput).isPresent())
-        .filter(process -> before.waitOf(process).isEmpty() || isStillWaiting(process))
-        .anyMatch(
-            process ->
-                before.same(process).filter(it -> ownUse(it, process).read() > 0).isPresent());
+    return after.processes().stream().anyMatch(this::hasReadInput);
   }
 
-  private static boolean isForInput(Blocking wait) {
-    return wait.specific() && INPUT.contains(wait.on());
-  }
-
-  /** A process that reconnects to ask again is polling, and is not reading a stream. */
-  private boolean isStillWaiting(ProcessUsage process) {
-    return receiver(before, process)
-        .map(Receiver::connection)
-        .equals(receiver(after, process).map(Receiver::connection));
+  private boolean hasReadInput(ProcessUsage process) {
+    ProcessUsage earlier = before.same(process).orElse(null);
+    Blocking wait = after.waitOf(process).orElse(null);
+    if (earlier == null || wait == null || ownUse(earlier, process).read() == 0) {
+      return false;
+    }
+    if (wait.on() == Wait.NETWORK) {
+      // A process that connects again is polling, and another thread may have read a mere file.
+      Receiver now = wait.receiver().orElse(null);
+      Receiver then = receiver(before, process).orElse(null);
+      return now == null
+          || before.waitOf(process).isEmpty()
+          || (then != null
+              && then.connection().equals(now.connection())
+              && now.wakeups() > then.wakeups());
+    }
+    return wait.specific() && (wait.on() == Wait.STANDARD_INPUT || wait.on() == Wait.PIPE);
   }
 
   /** Returns how often data from the network has woken a thread. Needs the waits. */
@@ -219,16 +223,5 @@ final class ProcessWork {
 
   private static Optional<Receiver> receiver(ProcessTree tree, ProcessUsage process) {
     return tree.waitOf(process).flatMap(Blocking::receiver);
-  }
-
-  /** Returns whether the command has arrived at a sync point, or has stopped waiting at one. */
-  boolean hasMet() {
-    return hasOtherArrival(after, before) || hasOtherArrival(before, after);
-  }
-
-  private static boolean hasOtherArrival(ProcessTree tree, ProcessTree other) {
-    return tree.processes().stream()
-        .filter(process -> process.role() == Role.ARRIVAL)
-        .anyMatch(process -> other.same(process).filter(it -> it.role() == Role.ARRIVAL).isEmpty());
   }
 }

@@ -144,6 +144,9 @@ final class AgentLives {
     AgentLiveness liveness = AgentLiveness.of(newest, session, now);
     Observation observed = observe(agent, newest, session, liveness, now);
     boolean lived = livedAfter(since, newest, session.lastSeen(newest), observed);
+    if (newest.profile().isDetached() && newest.endedWithClient(session)) {
+      return AgentLife.deregistered(observed.gone().orElse(now), lived);
+    }
     return liveness.liveness() == Liveness.DEAD
         ? AgentLife.dead(observed.gone().orElse(now), lived, liveness.evidence())
         : AgentLife.alive(lived, liveness.evidence());
@@ -158,9 +161,9 @@ final class AgentLives {
 
   private Observation observe(
       String agent, Registration held, SignsOfLife signs, AgentLiveness liveness, Moment now) {
-    boolean dead = liveness.liveness() == Liveness.DEAD;
+    boolean gone = liveness.liveness() == Liveness.DEAD || held.endedWithClient(signs);
     return see(
-        agent, held, seen -> dead ? seen.gone(now) : signs.provenAlive() ? seen.alive(now) : seen);
+        agent, held, seen -> gone ? seen.gone(now) : signs.provenAlive() ? seen.alive(now) : seen);
   }
 
   private static <V> Map<String, V> recentlyUsed() {
