@@ -129,6 +129,7 @@ public final class AgentSynchronizer implements AutoCloseable {
     this.listener = ListenerThread.of(settings.listeners);
     this.handle =
         new StoreHandle(store, time, settings.shutdownGrace, listener, settings.sampling());
+    handle.describeStoreAs(() -> remedies.get().description());
     this.remedies = remedies;
     this.operator = settings.operator();
     if (listener.isPresent()) {
@@ -533,6 +534,17 @@ public final class AgentSynchronizer implements AutoCloseable {
    */
   public SyncDiagnosis diagnoseSyncIssues(String syncId) {
     return admin().diagnose(syncId);
+  }
+
+  /**
+   * Like {@link #diagnoseSyncIssues(String)}, but for any generation that is still in the journal
+   * or the history. The registry entries of the participants are current, not historical.
+   *
+   * @param generation the number of the generation, or 0 for the newest
+   * @throws io.agentsync.model.UnknownSyncPointException if there is no such generation
+   */
+  public SyncDiagnosis diagnoseSyncIssues(String syncId, long generation) {
+    return admin().diagnose(syncId, generation);
   }
 
   /** Diagnoses every sync point that {@link #survey} returns, reading the registry only once. */
