@@ -42,7 +42,12 @@ final class StartedCommands {
    * @param marks the variables by which its descendants can be recognized
    * @param started the earliest time at which a descendant can have started
    */
-  private record Command(String agent, CommandSampler sampler, Set<String> marks, long started) {}
+  private record Command(String agent, Registered target, CommandSampler sampler, Set<String> marks, long started) {
+
+    Optional<ProcessUsage> survivor() {
+      return Survivors.find(ProcessProbe.ofPlatform(), sampler.lastSeen(), marks, started);
+    }
+  }
 
   StartedCommands(JournalStore store, StoreHandle handle, TimeSource time) {
     this.store = store;
@@ -53,7 +58,8 @@ final class StartedCommands {
   Process start(String agent, Profile profile, ProcessBuilder builder) throws IOException {
     Process process = handle.session().agents().start(agent, profile, builder);
     ProcessProbe probe = ProcessProbe.ofPlatform();
-    CommandSampler sampler = new CommandSampler(probe, process.pid(), time, new Registered(agent));
+    Registered target = new Registered(agent);
+    CommandSampler sampler = new CommandSampler(probe, process.pid(), time, target);
     // A launcher may have exited already.
     long started =
         probe
@@ -61,7 +67,7 @@ final class StartedCommands {
             .or(() -> probe.usage(ProcessHandle.current().pid()))
             .map(ProcessUsage::started)
             .orElse(Long.MAX_VALUE);
-    commands.put(process, new Command(agent, sampler, marks(agent, builder), started));
+    commands.put(process, new Command(agent, target, sampler, marks(agent, builder), started));
     if (handle.sampling()) {
       sampler.start(() -> process.isAlive() && handle.present().isPresent());
     }
@@ -82,40 +88,33 @@ final class StartedCommands {
     return marks;
   }
 
-  /** Registers a process that the command left running; returns whether there is one. */
+  /** See {@link SynchronizedAgentRegistry#handOver}. */
   boolean handOver(Process process) {
     Command command = process.isAlive() ? null : commands.remove(process);
-    if (command == null) {
+    ProcessUsage survivor = command == null ? null : command.survivor().orElse(null);
+    if (command == null || survivor == null) {
       return false;
     }
-    ProcessUsage survivor =
-        Survivors.find(
-                ProcessProbe.ofPlatform(),
-                command.sampler().lastSeen(),
-                command.marks(),
-                command.started())
-            .orElse(null);
     // As a starter, its end does not prove the agent dead to versions that do not know the mark.
-    Optional<AgentProcess> named =
-        Optional.ofNullable(survivor)
-            .flatMap(it -> ProcessTable.describe(it.pid()))
+    Optional<AgentProcess> heir =
+        ProcessTable.describe(survivor.pid())
+            .filter(any -> process.exitValue() == 0)
             .map(AgentProcess::asStarter);
-    if (survivor == null || named.isEmpty()) {
-      return false;
+    Registered target = command.target();
+    if (heir.isPresent()) {
+      handle.session().agents().register(command.agent(), heir, Profile::detached);
+      target = new Registered(command.agent());
     }
-    Registration made =
-        handle.session().agents().register(command.agent(), named, Profile::detached);
-    if (handle.sampling()) {
-      ActivitySample sample = Survivors.sample(survivor, time.now().wall());
-      handle.session().activityLog().write(command.agent(), made.since().wall(), sample);
+    if (handle.sampling() && target.lastHeartbeat().isPresent()) {
+      target.write(Survivors.sample(survivor, time.now().wall()));
     }
-    return true;
+    return heir.isPresent();
   }
 
   /** The registration of a command, until another process or a Java agent takes it over. */
   private final class Registered implements CommandSampler.Target {
     private final String agent;
-    private Optional<Instant> since = Optional.empty();
+    private volatile Optional<Instant> since = Optional.empty();
 
     Registered(String agent) {
       this.agent = agent;
@@ -128,8 +127,9 @@ final class StartedCommands {
               .read(AgentJournals.of(agent))
               .flatMap(reading -> reading.state().registration())
               .filter(it -> it.session().isEmpty());
-      since = since.or(() -> held.map(it -> it.since().wall()));
-      return held.filter(it -> since.equals(Optional.of(it.since().wall())))
+      Optional<Instant> first = since.or(() -> held.map(it -> it.since().wall()));
+      since = first;
+      return held.filter(it -> first.equals(Optional.of(it.since().wall())))
           .map(it -> it.lastSeen().wall());
     }
 

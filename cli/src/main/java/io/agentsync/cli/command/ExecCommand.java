@@ -139,12 +139,14 @@ final class ExecCommand extends Subcommand<Integer> {
     int code = process.exitValue();
     try {
       Optional<AgentInfo> left = registry.getAgent(agent).filter(info -> isOver(info, since));
-      if (left.isPresent() && code == 0) {
-        if (!registry.handOver(process)) {
-          registry.deregisterAgent(agent);
-        }
-      } else if (left.filter(info -> info.status() != AgentStatus.ERROR).isPresent()) {
+      if (left.isEmpty()) {
+        return;
+      }
+      if (code != 0 && left.get().status() != AgentStatus.ERROR) {
         registry.updateAgentStatus(agent, AgentStatus.ERROR, "exit code " + code);
+      }
+      if (!registry.handOver(process) && code == 0) {
+        registry.deregisterAgent(agent);
       }
     } catch (AgentConflictException e) {
       // A process that the command started has just registered the agent itself.
