@@ -4,7 +4,6 @@ import io.agentsync.internal.follow.ActivityLog;
 import io.agentsync.internal.follow.ActivityReader;
 import io.agentsync.internal.follow.AgentJournals;
 import io.agentsync.internal.follow.JournalReader;
-import io.agentsync.journal.JournalStore;
 import io.agentsync.internal.machine.ProcessProbe;
 import io.agentsync.internal.machine.ProcessTable;
 import io.agentsync.internal.machine.ProcessUsage;
@@ -15,6 +14,7 @@ import io.agentsync.internal.registry.Registration;
 import io.agentsync.internal.sampling.CommandSampler;
 import io.agentsync.internal.sampling.Survivors;
 import io.agentsync.internal.session.StoreHandle;
+import io.agentsync.journal.JournalStore;
 import io.agentsync.model.AgentActivity;
 import io.agentsync.model.TimeSource;
 import java.io.IOException;
@@ -53,8 +53,7 @@ final class StartedCommands {
   Process start(String agent, Profile profile, ProcessBuilder builder) throws IOException {
     Process process = handle.session().agents().start(agent, profile, builder);
     ProcessProbe probe = ProcessProbe.ofPlatform();
-    CommandSampler sampler =
-        new CommandSampler(probe, process.pid(), time, new Registered(agent));
+    CommandSampler sampler = new CommandSampler(probe, process.pid(), time, new Registered(agent));
     // A launcher may have exited already.
     long started =
         probe
@@ -69,7 +68,9 @@ final class StartedCommands {
     return process;
   }
 
-  /** Returns the variables that name the agent and its store, if the command has been given both. */
+  /**
+   * Returns the variables that name the agent and its store, if the command has been given both.
+   */
   private static Set<String> marks(String agent, ProcessBuilder builder) {
     Map<String, String> variables = builder.environment();
     Set<String> marks = new HashSet<>();
@@ -134,7 +135,10 @@ final class StartedCommands {
 
     @Override
     public boolean hasSample() {
-      return new ActivityReader(store, time).read(agent).flatMap(AgentActivity::processes).isPresent();
+      return new ActivityReader(store, time)
+          .read(agent)
+          .flatMap(AgentActivity::processes)
+          .isPresent();
     }
 
     @Override

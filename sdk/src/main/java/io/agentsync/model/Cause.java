@@ -99,22 +99,25 @@ public record Cause(
    * Returns the remedy that {@code sync-diag diagnose --fix} would run, which is the first one that
    * has a command. The result is empty if the wait is over, the cause is not urgent, or a person
    * has to decide what to do. An abort that prepares a change of team is skipped, because it only
-   * helps if someone also reconfigures the agents.
+   * helps if someone also reconfigures the agents. An agent that is merely late is never left out.
    */
   public Optional<Remedy> fix() {
-    return over || !urgent() || CauseTraits.of(kind).fix() == CauseTraits.Fix.MANUAL
+    return over || !urgent()
         ? Optional.empty()
         : remedies.stream()
-            .filter(remedy -> !remedy.command().isEmpty() && !preparesNewTeam(remedy))
+            .filter(remedy -> !remedy.command().isEmpty() && isSafe(remedy))
             .findFirst();
   }
 
-  private boolean preparesNewTeam(Remedy remedy) {
+  private boolean isSafe(Remedy remedy) {
     List<String> words = remedy.command();
-    int subcommand = words.indexOf("--store") == 1 ? 3 : 1;
-    return kind != CauseKind.MISSPELT_SYNC_POINT
-        && words.size() > subcommand
-        && words.get(subcommand).equals("abort");
+    int position = words.indexOf("--store") == 1 ? 3 : 1;
+    String subcommand = words.size() > position ? words.get(position) : "";
+    return switch (CauseTraits.of(kind).fix()) {
+      case MANUAL -> false;
+      case EXTEND_ONLY -> subcommand.equals("extend");
+      case AUTOMATIC -> kind == CauseKind.MISSPELT_SYNC_POINT || !subcommand.equals("abort");
+    };
   }
 
   /** Returns whether this cause affects the given sync point. */

@@ -38,9 +38,12 @@ public enum CauseKind {
   TIMEOUT_TOO_SHORT,
   /** The deadline has passed, and no more specific cause was found. */
   DEADLINE_PASSED,
-  /** The deadline is approaching, and an agent that appears healthy has not arrived yet. */
+  /** The deadline is approaching, and a running agent has not arrived yet. */
   DEADLINE_NEAR,
-  /** A missing agent has stopped sending heartbeats. */
+  /**
+   * A missing agent has stopped sending heartbeats, or appears to be stuck: its thread is
+   * deadlocked, a step is overdue, or it has made no progress for unusually long.
+   */
   SILENT,
   /** A missing agent is running and has not arrived yet. */
   BUSY,

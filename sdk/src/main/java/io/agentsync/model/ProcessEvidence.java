@@ -16,8 +16,8 @@ import java.util.Locale;
  * @param bytesRead the number of bytes that they read, or {@link #UNKNOWN}
  * @param bytesWritten the number of bytes that they wrote, or {@link #UNKNOWN}
  * @param blocked what the processes are waiting for, the most informative first
- * @param detached whether the command itself has exited, and left the process in {@code
- *     blocked} running. That process is not sampled, so it may or may not be making progress.
+ * @param detached whether the command itself has exited, and left the process in {@code blocked}
+ *     running. That process is not sampled, so it may or may not be making progress.
  */
 public record ProcessEvidence(
     boolean working,

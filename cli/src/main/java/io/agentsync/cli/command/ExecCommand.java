@@ -134,7 +134,8 @@ final class ExecCommand extends Subcommand<Integer> {
     }
   }
 
-  private void recordEnd(SynchronizedAgentRegistry registry, Optional<Instant> since, Process process) {
+  private void recordEnd(
+      SynchronizedAgentRegistry registry, Optional<Instant> since, Process process) {
     int code = process.exitValue();
     try {
       Optional<AgentInfo> left = registry.getAgent(agent).filter(info -> isOver(info, since));

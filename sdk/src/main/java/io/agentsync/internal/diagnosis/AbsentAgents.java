@@ -37,6 +37,7 @@ final class AbsentAgents {
           EndedAgentRules::died,
           RunningAgentRules::suspended,
           RunningAgentRules::needsPerson,
+          RunningAgentRules::stuck,
           RunningAgentRules::silent,
           EndedAgentRules::diedElsewhere,
           EndedAgentRules::left,
@@ -118,6 +119,10 @@ final class AbsentAgents {
         || EndedAgentRules.placeOfDeath(agent).isPresent()
         || EarlierWaitRules.cameEarlier(agent).isPresent()
         || last.filter(seen -> !seen.openAt(horizon) && !isHeldByAProcess(id)).isPresent();
+  }
+
+  Optional<Progress> progress(String id, Facts at) {
+    return Progress.of(new MissingAgent(id, at, points, sightings, horizon));
   }
 
   private boolean isHeldByAProcess(String agent) {

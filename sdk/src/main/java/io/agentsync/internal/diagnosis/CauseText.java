@@ -71,7 +71,7 @@ record CauseText(
 
   /** Returns the facts that support the message. */
   String evidence() {
-    return wording().evidence();
+    return wording().evidence() + say("; also missing: %s", Fact.OTHERS);
   }
 
   /** Returns the next step, or an empty string if only a command can help. */

@@ -103,7 +103,9 @@ final class Remedies {
                   "Find out which other program is writing to the store:",
                   List.of("sync-diag", "doctor")));
       case CONTINUE_WITHOUT -> unlessOverdue(cause, where, () -> without(where));
-      case MORE_TIME -> unlessOverdue(cause, where, () -> extendOrContinue(where));
+      case MORE_TIME ->
+          unlessOverdue(
+              cause, where, () -> isProgressing(cause) ? extendOrContinue(where) : without(where));
       case BREAK_DEADLOCK ->
           unlessOverdue(
               cause, where, () -> DeadlockExits.of(where.agents(), facts(where), MOST_COMMANDS));
@@ -118,7 +120,9 @@ final class Remedies {
       return repairs.get();
     }
     // More time would keep a wrong team in place.
-    return CauseTraits.of(cause.cause().kind()).is(Trait.WRONG_TEAM) ? List.of() : moreTime(where);
+    return CauseTraits.of(cause.cause().kind()).is(Trait.WRONG_TEAM)
+        ? List.of()
+        : moreTime(cause, where);
   }
 
   private List<Remedy> abortOneSpelling(CauseText cause, WaitRoot where) {
@@ -154,14 +158,19 @@ final class Remedies {
     return points.apply(syncId).overdue();
   }
 
-  private List<Remedy> moreTime(WaitRoot where) {
+  private static boolean isProgressing(CauseText cause) {
+    return Activity.in(cause.cause()).isProgress();
+  }
+
+  private List<Remedy> moreTime(CauseText cause, WaitRoot where) {
+    String first =
+        isProgressing(cause)
+            ? "The deadline of %s has passed. Extend it:"
+            : "The deadline of %s has passed. To keep the wait open while you fix the cause:";
     List<Remedy> found = new ArrayList<>();
     for (String syncId : where.syncIds()) {
       if (overdue(syncId)) {
-        String words =
-            found.isEmpty()
-                ? "The deadline of %s has passed. Extend it first:"
-                : "Do the same at %s:";
+        String words = found.isEmpty() ? first : "Do the same at %s:";
         found.add(extend(words.formatted(syncId), points.apply(syncId)));
       }
     }

@@ -3,6 +3,7 @@ package io.agentsync.internal.diagnosis;
 import io.agentsync.internal.deadlock.WaitAnalysis;
 import io.agentsync.internal.deadlock.WaitAnalysis.WaitRoot;
 import io.agentsync.internal.deadlock.WaitingAgents;
+import io.agentsync.internal.diagnosis.Activity.Outlook;
 import io.agentsync.internal.syncpoint.CauseFacts;
 import io.agentsync.internal.syncpoint.CauseFacts.Fact;
 import io.agentsync.internal.syncpoint.CauseFacts.Wait;
@@ -53,6 +54,7 @@ public final class RootCauses {
 
   private final Map<String, Facts> points = new TreeMap<>();
   private final AbsentAgents absent;
+  private final Map<Boolean, List<Root>> knownRoots = new TreeMap<>();
 
   /** A cause, and the waits that it holds up. */
   private record Root(WaitRoot where, CauseFacts cause, Severity severity) {}
@@ -87,10 +89,50 @@ public final class RootCauses {
 
   /** Returns the cause of a wait that fails at this moment. */
   public Optional<CauseFacts> ofFailure(String syncId) {
-    return rootsAt(syncId, true)
-        .findFirst()
-        .map(root -> isVague(root) ? root.cause().as(CauseKind.DEADLINE_PASSED) : root.cause())
-        .map(CauseFacts::shortened);
+    List<Root> roots = rootsAt(syncId, true).toList();
+    if (roots.isEmpty()) {
+      return Optional.empty();
+    }
+    Root worst = roots.get(0);
+    CauseFacts cause = isVague(worst) ? worst.cause().as(CauseKind.DEADLINE_PASSED) : worst.cause();
+    // Only one cause is stored, so it also carries what the next missing agents were doing.
+    List<String> others =
+        roots.stream()
+            .skip(1)
+            .flatMap(root -> ProgressText.inBrief(root.cause()).stream())
+            .limit(MOST_NEWS - 1)
+            .toList();
+    return Optional.of(
+        (others.isEmpty() ? cause : cause.withDescription(Fact.OTHERS, Phrases.and(others)))
+            .shortened());
+  }
+
+  /**
+   * Returns the causes that are no reason for an alarm, but show where an agent has been pausing.
+   */
+  public List<Cause> pauses(String syncId) {
+    Instant began = point(syncId).now().minus(Progress.NOTEWORTHY_PAUSE);
+    return rootsAt(syncId, false)
+        .filter(root -> root.severity() == Severity.INFO)
+        .filter(root -> outlook(root).compareTo(Outlook.NO_EVIDENCE) > 0)
+        .filter(
+            root ->
+                root.cause()
+                    .get(Fact.PROGRESS)
+                    .map(Instant::parse)
+                    .filter(began::isAfter)
+                    .isPresent())
+        .limit(MOST_NEWS)
+        .map(this::cause)
+        .toList();
+  }
+
+  /** Returns the times at which the progress of a missing agent may be judged differently. */
+  public Stream<Instant> turningPoints() {
+    return points.values().stream()
+        .flatMap(
+            at -> at.status().missing().stream().flatMap(id -> absent.progress(id, at).stream()))
+        .flatMap(Progress::turningPoints);
   }
 
   /** Returns what would hold up the first agent at a sync point that is ready. */
@@ -104,13 +146,18 @@ public final class RootCauses {
 
   /** Returns the roots of the wait at a sync point, the worst first. */
   private Stream<Root> rootsAt(String syncId, boolean ending) {
-    return roots(ending).stream()
+    return knownRoots.computeIfAbsent(ending, this::roots).stream()
         .filter(root -> root.where().syncIds().contains(syncId))
         .sorted(
             Comparator.comparing(Root::severity)
                 .thenComparing(root -> !isVague(root))
+                .thenComparing(RootCauses::outlook)
                 .thenComparing(root -> root.where().blocked().size())
                 .reversed());
+  }
+
+  private static Outlook outlook(Root root) {
+    return Activity.in(root.cause()).outlook();
   }
 
   private static boolean isVague(Root root) {
@@ -215,7 +262,10 @@ public final class RootCauses {
               its -> new ArrayList<>())
           .add(new Root(blocker, worst.cause(), worst.severity()));
     }
-    return together.values().stream().map(this::merged).toList();
+    return together.values().stream()
+        .map(this::merged)
+        .sorted(Comparator.comparing(RootCauses::outlook).reversed())
+        .toList();
   }
 
   /** Returns a key that is equal for causes that one message can describe together. */
@@ -224,6 +274,14 @@ public final class RootCauses {
     return List.of(
         cause.kind(),
         cause.get(Fact.NAME),
+        Activity.in(cause),
+        cause.get(Fact.ALARM),
+        // Workers that wait in the same call differ only in the numbers of their threads or
+        // processes.
+        cause
+            .get(Fact.OBSERVED)
+            .filter(text -> !Activity.in(cause).isProgress())
+            .map(text -> text.replaceAll("\\d", "")),
         // Each stopped process needs a command of its own.
         cause.get(Fact.PROCESS).filter(process -> cause.kind() == CauseKind.STOPPED),
         cause.get(Fact.TEXT).filter(text -> !ended),

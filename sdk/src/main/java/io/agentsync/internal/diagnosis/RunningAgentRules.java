@@ -1,6 +1,8 @@
 package io.agentsync.internal.diagnosis;
 
+import io.agentsync.internal.syncpoint.CauseFacts;
 import io.agentsync.internal.syncpoint.CauseFacts.Fact;
+import io.agentsync.model.AgentInfo;
 import io.agentsync.model.CauseKind;
 import io.agentsync.model.Liveness;
 import io.agentsync.model.Severity;
@@ -34,12 +36,29 @@ final class RunningAgentRules {
                     agent.here().arrived().isEmpty() ? Severity.INFO : Severity.ERROR));
   }
 
+  /** Applies if there is a reason for an {@link Alarm} about the agent's progress. */
+  static Optional<Absence> stuck(MissingAgent agent) {
+    return Progress.of(agent)
+        // If nothing but the pause is known, the missing heartbeats say more.
+        .filter(it -> it.agent().liveness() != Liveness.SUSPECT || it.known().thread().isPresent())
+        .flatMap(
+            progress ->
+                progress
+                    .alarm()
+                    .map(
+                        alarm ->
+                            new Absence(
+                                alarm.addTo(
+                                    withProgress(CauseKind.SILENT, agent, progress.agent())),
+                                alarm.severity())));
+  }
+
   /** Applies if the agent has sent no heartbeat for so long that it is suspect. */
   static Optional<Absence> silent(MissingAgent agent) {
     return agent
         .registered()
         .filter(info -> info.liveness() == Liveness.SUSPECT)
-        .map(info -> Absence.warning(agent.cause(CauseKind.SILENT, info)));
+        .map(info -> Absence.warning(withProgress(CauseKind.SILENT, agent, info)));
   }
 
   /** Applies if the agent has missed a few heartbeats, which is no reason for an alarm yet. */
@@ -47,17 +66,12 @@ final class RunningAgentRules {
     return agent
         .registered()
         .filter(info -> info.liveness() == Liveness.LATE)
-        .map(info -> Absence.info(agent.cause(CauseKind.SILENT, info)));
+        .map(info -> Absence.info(withProgress(CauseKind.SILENT, agent, info)));
   }
 
   /** Applies to any other registered agent. */
   static Optional<Absence> running(MissingAgent agent) {
-    return agent
-        .registered()
-        .map(
-            info ->
-                Absence.info(
-                    agent.cause(CauseKind.BUSY, info).with(Fact.BEGAN, info.registeredAt())));
+    return agent.registered().map(info -> Absence.info(withProgress(CauseKind.BUSY, agent, info)));
   }
 
   /** Applies if the agent is not registered, but has used a sync point. */
@@ -65,11 +79,19 @@ final class RunningAgentRules {
     return agent
         .lastWait()
         .map(
-            seen ->
-                Absence.info(
-                    agent
-                        .cause(CauseKind.BUSY)
-                        .with(Fact.POINT, seen.syncId())
-                        .with(Fact.SINCE, seen.at())));
+            seen -> {
+              Activity activity =
+                  Progress.isRecent(seen.at(), agent.at()) ? Activity.ADVANCING : Activity.UNKNOWN;
+              return Absence.info(
+                  activity
+                      .addTo(agent.cause(CauseKind.BUSY))
+                      .with(Fact.POINT, seen.syncId())
+                      .with(Fact.SINCE, seen.at()));
+            });
+  }
+
+  private static CauseFacts withProgress(CauseKind kind, MissingAgent agent, AgentInfo info) {
+    CauseFacts cause = agent.cause(kind, info).with(Fact.BEGAN, info.registeredAt());
+    return Progress.of(agent).map(it -> it.addTo(cause)).orElse(cause);
   }
 }

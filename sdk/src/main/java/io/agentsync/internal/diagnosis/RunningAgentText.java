@@ -3,9 +3,12 @@ package io.agentsync.internal.diagnosis;
 import io.agentsync.internal.diagnosis.CauseText.Wording;
 import io.agentsync.internal.syncpoint.CauseFacts.Fact;
 import io.agentsync.model.CauseKind;
+import java.util.stream.Collectors;
 
 /** Words the causes of {@link RunningAgentRules} and {@link TrackRecordRules}. */
 final class RunningAgentText {
+
+  private static final String LONGER_TIMEOUT = "Use a longer timeout";
 
   private RunningAgentText() {}
 
@@ -42,37 +45,61 @@ final class RunningAgentText {
   }
 
   static Wording silent(CauseText text) {
-    String message = text.agents() + " stopped sending heartbeats" + text.say(" (%s)", Fact.ACTION);
+    return Alarm.in(text.cause())
+        .map(alarm -> stuck(text, alarm))
+        .orElseGet(() -> noHeartbeat(text));
+  }
+
+  private static Wording stuck(CauseText text, Alarm alarm) {
+    String message =
+        switch (alarm) {
+          case DEADLOCK -> text.agentsAre() + " stuck in a deadlock of threads";
+          case OVERDUE_STEP -> text.agentsAre() + " taking longer than expected";
+          case UNUSUAL_PAUSE -> text.agents() + " stopped making progress";
+        };
+    String moreTime =
+        text.over()
+            ? LONGER_TIMEOUT
+            : "Wait for %s, or extend the deadline".formatted(text.agents());
+    return new Wording(
+        message + action(text), ProgressText.evidence(text), ProgressText.advice(text, moreTime));
+  }
+
+  private static Wording noHeartbeat(CauseText text) {
+    String message = text.agents() + " stopped sending heartbeats" + action(text);
     String evidence =
         text.first()
             + text.say(" (%s)", Fact.PROCESS)
             + " sent its last heartbeat"
-            + text.when(Fact.SINCE);
-    String advice =
+            + text.when(Fact.SINCE)
+            + ProgressText.details(text).stream().map("; "::concat).collect(Collectors.joining());
+    String check =
         "Check whether %s %s hanging. If so, restart %s"
             .formatted(text.located(), text.agree("is", "are"), text.them());
-    return new Wording(message, evidence, advice);
+    return new Wording(
+        message, evidence, hasEvidence(text) ? ProgressText.advice(text, check) : check);
   }
 
   static Wording busy(CauseText text) {
-    String message = text.agentsHave() + " not arrived yet" + text.say(" (%s)", Fact.ACTION);
-    String evidence = lastSign(text);
-    String advice = "Wait for " + text.agents();
-    return new Wording(message, evidence, advice);
+    return late(text, text.agentsHave() + " not arrived yet", "Wait for " + text.agents());
   }
 
   static Wording deadlineNear(CauseText text) {
-    String message = text.agents() + " may miss the deadline" + text.say(" (%s)", Fact.ACTION);
-    String evidence = lastSign(text);
-    String advice = "";
-    return new Wording(message, evidence, advice);
+    return late(text, text.agents() + " may miss the deadline", "");
   }
 
   static Wording deadlinePassed(CauseText text) {
-    String message = text.agents() + " did not arrive in time" + text.say(" (%s)", Fact.ACTION);
-    String evidence = lastSign(text);
-    String advice = text.over() ? "Use a longer timeout" : "";
-    return new Wording(message, evidence, advice);
+    return late(text, text.agents() + " did not arrive in time", longerTimeout(text));
+  }
+
+  private static Wording late(CauseText text, String message, String moreTime) {
+    boolean rejected = Activity.in(text.cause()) == Activity.REJECTED;
+    return new Wording(
+        rejected
+            ? text.agents() + " tried to arrive, but " + text.agree("was", "were") + " rejected"
+            : message + action(text),
+        ProgressText.evidence(text),
+        ProgressText.advice(text, moreTime));
   }
 
   static Wording failsRepeatedly(CauseText text) {
@@ -80,10 +107,19 @@ final class RunningAgentText {
         (text.over() ? text.agents() : text.agentsHave()) + " repeatedly failed to arrive";
     String evidence =
         "%s was missing from %s failed generations in a row; %s%s"
-            .formatted(text.first(), text.fact(Fact.COUNT), lastSign(text), text.lastAction());
+            .formatted(
+                text.first(),
+                text.fact(Fact.COUNT),
+                ProgressText.evidence(text),
+                text.lastAction());
+    String whether = "Check whether %s %s ".formatted(text.located(), text.agree("is", "are"));
     String advice =
-        "Check whether %s %s hanging or skipping this sync point. Restart %s or remove %s from the team"
-            .formatted(text.located(), text.agree("is", "are"), text.them(), text.them());
+        hasEvidence(text)
+            ? ProgressText.advice(
+                text, whether + "skipping this sync point. If not, use a longer timeout")
+            : whether
+                + "hanging or skipping this sync point. Restart %s or remove %s from the team"
+                    .formatted(text.them(), text.them());
     return new Wording(message, evidence, advice);
   }
 
@@ -96,8 +132,24 @@ final class RunningAgentText {
                 text.length(Fact.USUAL),
                 text.isOrWas(),
                 text.length(Fact.TIMEOUT));
-    String advice = text.over() ? "Use a longer timeout" : "";
-    return new Wording(message, evidence, advice);
+    boolean known = text.has(Fact.PROGRESS) && (hasEvidence(text) || text.has(Fact.REJECTED));
+    return new Wording(
+        message,
+        known ? evidence + "; " + ProgressText.evidence(text) : evidence,
+        ProgressText.advice(text, longerTimeout(text)));
+  }
+
+  /** While the wait is open, {@link Remedies} offers a command instead. */
+  private static String longerTimeout(CauseText text) {
+    return text.over() ? LONGER_TIMEOUT : "";
+  }
+
+  private static boolean hasEvidence(CauseText text) {
+    return Activity.in(text.cause()) != Activity.UNKNOWN;
+  }
+
+  private static String action(CauseText text) {
+    return text.say(" (%s)", Fact.ACTION);
   }
 
   static String lastSign(CauseText text) {

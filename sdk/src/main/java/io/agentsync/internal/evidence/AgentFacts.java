@@ -75,7 +75,8 @@ public final class AgentFacts implements Facts.Registry {
   /** Reads all agents in one pass, with their proposals. */
   public static AgentFacts ofAll(JournalStore store, TimeSource time) {
     AgentFacts all = new AgentFacts(store, time);
-    RegistrySurvey survey = all.reader.survey();
+    RegistrySurvey survey =
+        all.reader.survey((id, held) -> all.registrations.put(id, Optional.of(held)));
     for (AgentInfo agent : survey.agents()) {
       all.agents.put(agent.agentId(), Optional.of(agent));
       agent.proposal().ifPresent(any -> all.proposing.add(agent));
@@ -115,7 +116,8 @@ public final class AgentFacts implements Facts.Registry {
 
   @Override
   public Optional<AgentActivity> activity(String id) {
-    return agent(id).flatMap(activities::of);
+    return agent(id)
+        .flatMap(it -> activities.of(it, registrations.getOrDefault(id, Optional.empty())));
   }
 
   @Override

@@ -19,6 +19,7 @@ import io.agentsync.model.text.CauseTraits.Trait;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -33,6 +34,7 @@ import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -81,6 +83,7 @@ public final class WaitExplainer {
 
   // The rest belongs to the thread.
   private final Surroundings surroundings;
+  private final PauseLog pauses = new PauseLog();
   private long listed;
   private long refreshed;
   private long restedAt = System.nanoTime();
@@ -282,9 +285,7 @@ public final class WaitExplainer {
   }
 
   private static boolean holds(@Nullable Answer answer, Moment now) {
-    return answer != null
-        && (now.wall().isBefore(answer.validUntil())
-            || !answer.at().wall().isBefore(answer.validUntil()));
+    return answer != null && now.wall().isBefore(answer.validUntil());
   }
 
   /** Returns whether a sync point may have changed, and the thread has rested enough. */
@@ -436,8 +437,7 @@ public final class WaitExplainer {
     return end.filter(time -> time.plus(JUST_NOW).isBefore(now.wall())).isPresent();
   }
 
-  private static Answer answer(
-      Subject point, Optional<Instant> end, Diagnoser diagnoser, Moment now) {
+  private Answer answer(Subject point, Optional<Instant> end, Diagnoser diagnoser, Moment now) {
     Generation generation = point.newest().orElseThrow();
     Wait wait = Wait.of(point.name(), generation);
     if (!generation.open()) {
@@ -451,11 +451,23 @@ public final class WaitExplainer {
     Optional<Instant> past = end.filter(any -> isPast(end, now));
     RootCauses causes = diagnoser.around(point.name(), generation, point.past(), past);
     Optional<CauseFacts> ofFailure = causes.ofFailure(point.name().id());
-    // Time alone makes an agent suspicious that is unknown or gone, but not one that is at work.
-    Instant validUntil =
+    // Time alone makes an agent suspicious that is unknown or gone, or that is making no progress.
+    Stream<Instant> graceEnds =
         ofFailure.filter(it -> it.kind() == CauseKind.DEADLINE_PASSED).isPresent()
-            ? Instant.MAX
-            : point.status().startedAt().orElse(now.wall()).plus(Facts.STARTUP_GRACE);
+            ? Stream.empty()
+            : Stream.of(point.status().startedAt().orElse(now.wall()).plus(Facts.STARTUP_GRACE));
+    Instant validUntil =
+        Stream.of(
+                graceEnds,
+                causes.turningPoints(),
+                Stream.of(PauseLog.startFor(point.status(), now.wall())))
+            .flatMap(times -> times)
+            .filter(time -> !time.isBefore(now.wall()))
+            .min(Comparator.naturalOrder())
+            .orElse(Instant.MAX);
+    if (end.isEmpty()) {
+      pauses.log(point.status(), causes, now.wall());
+    }
     List<Cause> news = past.isPresent() ? List.of() : causes.news(point.name().id());
     return new Answer(wait, now, validUntil, news, ofFailure);
   }

@@ -87,6 +87,14 @@ public final class ActivityReader {
         .map(it -> it.activity(agent, it.progressing() && isSuspended(agent), time.now().wall()));
   }
 
+  /** Returns the same without reading the agent's journal again, if the registration is its own. */
+  public Optional<AgentActivity> of(AgentInfo agent, Optional<Registration> known) {
+    if (known.filter(held -> held.since().wall().equals(agent.registeredAt())).isPresent()) {
+      registrations.putIfAbsent(agent.agentId(), known);
+    }
+    return of(agent);
+  }
+
   /** Returns the activity at an earlier time, given the agent and its registration at that time. */
   public AgentActivity asOf(Instant then, AgentInfo agent, Registration held) {
     List<ActivityRecord> known =

@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.BiConsumer;
 
 /** Reads the registry without changing it. */
 public final class AgentReader {
@@ -64,6 +65,11 @@ public final class AgentReader {
 
   /** Returns all registered agents, and what could not be read. */
   public RegistrySurvey survey() {
+    return survey((agent, held) -> {});
+  }
+
+  /** Returns the same, and passes on each registration so that it need not be read again. */
+  public RegistrySurvey survey(BiConsumer<String, Registration> registrations) {
     List<Problem> problems = new ArrayList<>();
     Map<String, Registration> standing = new TreeMap<>();
     for (JournalName name : AgentJournals.all(store, problems::add)) {
@@ -79,6 +85,7 @@ public final class AgentReader {
         problems.add(new Problem(e.place(), e.reason()));
       }
     }
+    standing.forEach(registrations);
     SignsOfLifeReader statuses = new SignsOfLifeReader(store);
     List<AgentInfo> agents = new ArrayList<>();
     standing.forEach((agent, held) -> info(agent, held, statuses).ifPresent(agents::add));

@@ -62,7 +62,8 @@ final class LinuxProbe implements ProcessProbe {
     return end < 0
         ? Optional.empty()
         : Optional.of(
-                new Stat(text.substring(text.indexOf('(') + 1, end), words(text.substring(end + 1))))
+                new Stat(
+                    text.substring(text.indexOf('(') + 1, end), words(text.substring(end + 1))))
             .filter(stat -> !stat.ended());
   }
 

@@ -30,7 +30,8 @@ final class PortableProbe implements ProcessProbe {
                     info.startInstant().map(Instant::toEpochMilli).orElse(0L),
                     process.parent().map(ProcessHandle::pid).orElse(0L),
                     program,
-                    ProgramRoles.of(program, () -> info.arguments().map(List::of).orElse(List.of())),
+                    ProgramRoles.of(
+                        program, () -> info.arguments().map(List::of).orElse(List.of())),
                     1,
                     new Counters(cpu.toMillis(), 0, 0, 0, 0),
                     Counters.ZERO,

@@ -32,7 +32,9 @@ public record ReportedProgress(
   /** Returns the progress after another report. A new status ends the expectation of a step. */
   ReportedProgress after(StatusChange change) {
     Instant now = change.at().wall();
-    Duration step = Duration.ofMillis(Math.min(now.toEpochMilli() - at.toEpochMilli(), LONGEST_STEP.toMillis()));
+    Duration step =
+        Duration.ofMillis(
+            Math.min(now.toEpochMilli() - at.toEpochMilli(), LONGEST_STEP.toMillis()));
     return new ReportedProgress(
         now,
         change.action().isPresent() ? now : actionSince,

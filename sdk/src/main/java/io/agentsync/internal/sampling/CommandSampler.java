@@ -40,7 +40,9 @@ public final class CommandSampler {
 
   private static final ScheduledExecutorService THREAD = Threads.scheduler("agent-sync-commands");
 
-  /** The agent's registration, as far as the sampler needs it. Any method may fail with the store. */
+  /**
+   * The agent's registration, as far as the sampler needs it. Any method may fail with the store.
+   */
   public interface Target {
     /** Returns the last heartbeat; empty if the command is no longer what holds the agent. */
     Optional<Instant> lastHeartbeat();

@@ -87,7 +87,8 @@ final class ProcessWork {
       heir = before.process(heir.parent()).orElse(heir);
     }
     shortLived.computeIfPresent(
-        heir.pid(), (pid, used) -> ended.role().isTool() ? Counters.ZERO : used.minus(ended.total()));
+        heir.pid(),
+        (pid, used) -> ended.role().isTool() ? Counters.ZERO : used.minus(ended.total()));
     ranPrograms |= ended.role().isTool();
   }
 
@@ -209,7 +210,8 @@ final class ProcessWork {
     if (isLong(earlier.timeoutMillis()) && isLong(now.timeoutMillis())) {
       return 0;
     }
-    boolean regular = earlier.timeoutMillis() == now.timeoutMillis() && now.timeoutMillis() >= 1_000;
+    boolean regular =
+        earlier.timeoutMillis() == now.timeoutMillis() && now.timeoutMillis() >= 1_000;
     return regular ? millis / now.timeoutMillis() + 1 : Integer.MAX_VALUE;
   }
 

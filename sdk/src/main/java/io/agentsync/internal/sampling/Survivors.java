@@ -54,7 +54,8 @@ public final class Survivors {
   /** Returns the sample that says that a command has left a process running. */
   public static ActivitySample sample(ProcessUsage survivor, Instant now) {
     String program = survivor.role().isTool() ? "sync-diag" : survivor.program();
-    List<Blocked> named = List.of(new Blocked(program, survivor.pid(), Wait.OTHER, "still running"));
+    List<Blocked> named =
+        List.of(new Blocked(program, survivor.pid(), Wait.OTHER, "still running"));
     int unknown = ProcessEvidence.UNKNOWN;
     ProcessEvidence evidence =
         new ProcessEvidence(false, Duration.ZERO, unknown, unknown, unknown, named, true);

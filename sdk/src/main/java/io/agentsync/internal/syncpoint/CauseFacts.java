@@ -28,6 +28,15 @@ public record CauseFacts(
 
   private static final int LONGEST_FACT = 200;
 
+  /** Two facts of this size leave room for the rest of a cause. */
+  private static final int FACT_BYTES = 3 * LONGEST_FACT;
+
+  /** How much of its beginning a description keeps if it is too long. */
+  private static final int DESCRIPTION_START = 30;
+
+  /** The facts to leave out if they would leave no room for an agent, the least useful first. */
+  private static final List<Fact> DISPENSABLE = List.of(Fact.OTHERS, Fact.ACTION, Fact.REJECTED);
+
   /** Leaves room for the names of the fields in 2 KB. */
   private static final int MOST_BYTES = 1_700;
 
@@ -50,6 +59,7 @@ public record CauseFacts(
     USUAL,
     TIMEOUT,
     MORE,
+    OTHERS,
     PROGRESS,
     ACTIVITY,
     OBSERVED,
@@ -88,14 +98,34 @@ public record CauseFacts(
 
   /** Adds a fact, as the beginning of its text on one line. */
   public CauseFacts with(Fact fact, Object value) {
+    return with(fact, value, LONGEST_FACT);
+  }
+
+  /**
+   * Adds a longer fact. If it does not fit, it loses its middle, as it may end with a stack frame.
+   */
+  public CauseFacts withDescription(Fact fact, String text) {
+    String shown = text;
+    if (bytes(text) >= FACT_BYTES) {
+      String start = text.substring(0, text.offsetByCodePoints(0, DESCRIPTION_START)) + "...";
+      int from = text.length();
+      while (bytes(start + text.substring(text.offsetByCodePoints(from, -1))) < FACT_BYTES) {
+        from = text.offsetByCodePoints(from, -1);
+      }
+      shown = start + text.substring(from);
+    }
+    return with(fact, shown, FACT_BYTES);
+  }
+
+  private CauseFacts with(Fact fact, Object value, int longest) {
     StringBuilder line = new StringBuilder();
     String text =
         value instanceof Collection<?> names
             ? names.stream().map(String::valueOf).collect(Collectors.joining(", "))
             : value.toString();
     int read = 0;
-    int room = 3 * LONGEST_FACT;
-    while (read < text.length() && read < LONGEST_FACT && room > 0) {
+    int room = FACT_BYTES;
+    while (read < text.length() && read < longest && room > 0) {
       int c = text.codePointAt(read);
       read += Character.charCount(c);
       boolean shown = !Character.isISOControl(c) && Character.getType(c) != Character.SURROGATE;
@@ -124,6 +154,14 @@ public record CauseFacts(
 
   /** Returns what fits into a record: without the last waits, and then without the last agents. */
   public CauseFacts shortened() {
+    int needed = bytes(facts.values()) + bytes(agents.stream().limit(1).toList());
+    for (Fact fact : DISPENSABLE) {
+      if (needed > MOST_BYTES && facts.containsKey(fact)) {
+        Map<Fact, String> fewer = new HashMap<>(facts);
+        fewer.remove(fact);
+        return new CauseFacts(kind, agents, fewer, waits).shortened();
+      }
+    }
     int room = MOST_BYTES - bytes(facts.values());
     Set<String> named = new TreeSet<>();
     for (String agent : agents) {
@@ -150,6 +188,6 @@ public record CauseFacts(
 
   /** Returns the most bytes that a text takes in JSON. */
   private static int bytes(String text) {
-    return text.chars().map(c -> c > '~' ? 6 : c == '"' || c == '\\' ? 2 : 1).sum();
+    return text.chars().map(c -> c > '~' || c < ' ' ? 6 : c == '"' || c == '\\' ? 2 : 1).sum();
   }
 }

@@ -105,9 +105,9 @@ public enum CauseTraits {
       WRONG_TEAM,
       EXPLAINS_LOSS),
   FAILS_REPEATEDLY("", "missing again", Fix.AUTOMATIC, Commands.CONTINUE_WITHOUT, NOT_COMING),
-  TIMEOUT_TOO_SHORT("", "", Fix.AUTOMATIC, Commands.MORE_TIME),
-  DEADLINE_PASSED("", "", Fix.AUTOMATIC, Commands.CONTINUE_WITHOUT),
-  DEADLINE_NEAR("", "", Fix.AUTOMATIC, Commands.MORE_TIME, EXPLAINS_LOSS),
+  TIMEOUT_TOO_SHORT("", "", Fix.EXTEND_ONLY, Commands.MORE_TIME),
+  DEADLINE_PASSED("", "", Fix.EXTEND_ONLY, Commands.CONTINUE_WITHOUT),
+  DEADLINE_NEAR("", "", Fix.EXTEND_ONLY, Commands.MORE_TIME, EXPLAINS_LOSS),
   SILENT(
       "silent-agents",
       "no heartbeat",
@@ -149,6 +149,8 @@ public enum CauseTraits {
   public enum Fix {
     /** {@code diagnose --fix} may run the first command. */
     AUTOMATIC,
+    /** {@code diagnose --fix} may extend the deadline, but never drops the running agent. */
+    EXTEND_ONLY,
     /** A person has to choose. */
     MANUAL
   }
@@ -157,6 +159,7 @@ public enum CauseTraits {
   public enum Commands {
     NONE,
     CONTINUE_WITHOUT,
+    /** Extends the deadline if there is a sign of progress, or else continues without the agent. */
     MORE_TIME,
     BREAK_DEADLOCK,
     ABORT_ONE_SPELLING,
@@ -225,7 +228,11 @@ public enum CauseTraits {
   /** Returns the words that tables show next to the agent's name; may be empty. */
   public String label(boolean urgent) {
     // An agent may work for a long time before it first uses a sync point.
-    return this == NEVER_STARTED && !urgent ? "not seen yet" : label;
+    if (this == NEVER_STARTED && !urgent) {
+      return "not seen yet";
+    }
+    // An urgent silence may also be a lack of progress in an agent that still sends heartbeats.
+    return this == SILENT && urgent ? "stuck?" : label;
   }
 
   public Fix fix() {

@@ -162,7 +162,9 @@ class ConfirmedCausesTest {
     arrive("p", "a");
 
     assertThat(alarms(Read.SURVEY)).isEmpty();
-    assertThat(store.calls("open")).as("two agents and one sync point").isEqualTo(3);
+    assertThat(store.calls("open"))
+        .as("two agents, one sync point and the missing agent's activity")
+        .isEqualTo(4);
   }
 
   /**

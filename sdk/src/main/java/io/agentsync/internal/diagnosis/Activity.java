@@ -1,0 +1,112 @@
+package io.agentsync.internal.diagnosis;
+
+import io.agentsync.internal.syncpoint.CauseFacts;
+import io.agentsync.internal.syncpoint.CauseFacts.Fact;
+import io.agentsync.model.ProcessEvidence;
+import io.agentsync.model.ThreadEvidence;
+import java.util.Locale;
+import java.util.stream.Stream;
+
+/**
+ * What a running agent is doing instead of arriving. A cause stores it as {@link Fact#ACTIVITY}.
+ */
+enum Activity {
+  /** It is computing or doing I/O. */
+  WORKING(Outlook.PROGRESS),
+  /** It has recently reported a step or arrived somewhere. */
+  ADVANCING(Outlook.PROGRESS),
+  UNKNOWN(Outlook.NO_EVIDENCE),
+  /** Its command has exited and left a process running, which nothing samples. */
+  DETACHED(Outlook.NO_EVIDENCE),
+  NETWORK(Outlook.SLOW_OR_HUNG),
+  SLEEP(Outlook.SLOW_OR_HUNG),
+  WAITING(Outlook.SLOW_OR_HUNG),
+  SYNC_POINT(Outlook.SLOW_OR_HUNG),
+  THREAD_ENDED(Outlook.BLOCKED),
+  GARBAGE_COLLECTION(Outlook.BLOCKED),
+  LOCK(Outlook.BLOCKED),
+  DEADLOCKED(Outlook.BLOCKED),
+  STANDARD_INPUT(Outlook.BLOCKED),
+  PIPE(Outlook.BLOCKED),
+  FILE_LOCK(Outlook.BLOCKED),
+  /** It tried to arrive at this sync point, and was rejected. */
+  REJECTED(Outlook.BLOCKED);
+
+  /** What an activity suggests about the agent's arrival, the most hopeful first. */
+  enum Outlook {
+    PROGRESS,
+    NO_EVIDENCE,
+    SLOW_OR_HUNG,
+    BLOCKED
+  }
+
+  /**
+   * A JVM that spends this much of its time collecting garbage is busy without getting anywhere.
+   */
+  private static final int THRASHING_PERCENT = 50;
+
+  private final Outlook outlook;
+
+  Activity(Outlook outlook) {
+    this.outlook = outlook;
+  }
+
+  Outlook outlook() {
+    return outlook;
+  }
+
+  /** Returns whether there is a sign of progress, which alone justifies recommending more time. */
+  boolean isProgress() {
+    return outlook == Outlook.PROGRESS;
+  }
+
+  /** Returns the activity in a cause. A later version may store one that is unknown here. */
+  static Activity in(CauseFacts cause) {
+    String stored = cause.get(Fact.ACTIVITY).orElse("");
+    return Stream.of(values()).filter(it -> it.word().equals(stored)).findFirst().orElse(UNKNOWN);
+  }
+
+  CauseFacts addTo(CauseFacts cause) {
+    return this == UNKNOWN ? cause : cause.with(Fact.ACTIVITY, word());
+  }
+
+  private String word() {
+    return name().toLowerCase(Locale.ROOT);
+  }
+
+  static Activity of(ThreadEvidence thread) {
+    if (thread.gcPercent() >= THRASHING_PERCENT
+        && thread.state() != ThreadEvidence.State.DEADLOCKED) {
+      return GARBAGE_COLLECTION;
+    }
+    return switch (thread.state()) {
+      case COMPUTING -> WORKING;
+      case NETWORK -> NETWORK;
+      case LOCK -> LOCK;
+      case DEADLOCKED -> DEADLOCKED;
+      case WAITING -> WAITING;
+      case AT_SYNC_POINT -> SYNC_POINT;
+      case ENDED -> THREAD_ENDED;
+    };
+  }
+
+  static Activity of(ProcessEvidence processes) {
+    if (processes.detached()) {
+      return DETACHED;
+    }
+    if (processes.working()) {
+      return WORKING;
+    }
+    if (processes.blocked().isEmpty()) {
+      return WAITING;
+    }
+    return switch (processes.blocked().get(0).on()) {
+      case STANDARD_INPUT -> STANDARD_INPUT;
+      case PIPE -> PIPE;
+      case FILE_LOCK -> FILE_LOCK;
+      case NETWORK -> NETWORK;
+      case SLEEP -> SLEEP;
+      case OTHER -> WAITING;
+    };
+  }
+}

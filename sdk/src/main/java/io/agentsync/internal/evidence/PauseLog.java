@@ -1,0 +1,52 @@
+package io.agentsync.internal.evidence;
+
+import io.agentsync.internal.diagnosis.RootCauses;
+import io.agentsync.model.Cause;
+import io.agentsync.model.SyncStatus;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Logs what a missing agent is doing while it makes no progress. That is not an alarm, so it is
+ * logged at the level INFO, once for each wait and step, and listeners are not notified. This class
+ * is not thread-safe.
+ */
+final class PauseLog {
+
+  private static final Logger LOG = LoggerFactory.getLogger(PauseLog.class);
+
+  /** Keeps short waits out of the log. */
+  private static final Duration LEAST_WAIT = Duration.ofSeconds(10);
+
+  /** Bounds the memory of a process that runs for months. Forgetting only repeats a line. */
+  private static final int MOST_REMEMBERED = 10_000;
+
+  private final Set<List<Object>> logged = new LinkedHashSet<>();
+
+  /** Returns the time from which pauses are logged for a wait. */
+  static Instant startFor(SyncStatus point, Instant now) {
+    return point.startedAt().orElse(now).plus(LEAST_WAIT);
+  }
+
+  void log(SyncStatus point, RootCauses causes, Instant now) {
+    if (!LOG.isInfoEnabled() || now.isBefore(startFor(point, now))) {
+      return;
+    }
+    for (Cause cause : causes.pauses(point.syncId())) {
+      if (logged.add(List.of(point.run(), point.syncId(), point.generation(), cause.message()))) {
+        LOG.info(
+            "This process is still waiting at {}: {}",
+            point.syncId(),
+            String.join(" ", cause.summary()));
+      }
+      if (logged.size() > MOST_REMEMBERED) {
+        logged.remove(logged.iterator().next());
+      }
+    }
+  }
+}
