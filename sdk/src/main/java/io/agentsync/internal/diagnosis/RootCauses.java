@@ -274,10 +274,10 @@ public final class RootCauses {
     return List.of(
         cause.kind(),
         cause.get(Fact.NAME),
+        Stream.of(Fact.LATE, Fact.POOL, Fact.CRASHES, Fact.EXITS).map(cause::get).toList(),
         Activity.in(cause),
         cause.get(Fact.ALARM),
-        // Workers that wait in the same call differ only in the numbers of their threads or
-        // processes.
+        // Workers in the same call differ only in their thread numbers or process IDs.
         cause
             .get(Fact.OBSERVED)
             .filter(text -> !Activity.in(cause).isProgress())
