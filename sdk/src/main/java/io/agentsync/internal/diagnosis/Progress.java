@@ -28,7 +28,7 @@ record Progress(AgentInfo agent, AgentActivity known, Facts at) {
   static final Duration NOTEWORTHY_PAUSE = Duration.ofSeconds(10);
 
   /** Progress this recent counts in any wait. Samplers need about as long to notice a pause. */
-  private static final Duration RECENT = Duration.ofSeconds(5);
+  static final Duration RECENT = Duration.ofSeconds(5);
 
   /** A sample of work is outdated after this long without progress: its sampler has stopped. */
   private static final Duration WORK_EXPIRES = Duration.ofSeconds(15);

@@ -2,6 +2,7 @@ package io.agentsync.internal.diagnosis;
 
 import io.agentsync.internal.syncpoint.CauseFacts;
 import io.agentsync.internal.syncpoint.CauseFacts.Fact;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -59,11 +60,8 @@ final class ProgressText {
       taken.ifPresent(it -> clauses.add(it + " (expected: " + text.length(Fact.EXPECTED) + ")"));
       return clauses;
     }
-    // If the step was the last progress, the pause has said how long it has taken.
     taken
-        .filter(
-            any ->
-                text.has(Fact.OBSERVED) && !text.fact(Fact.STEP).equals(text.fact(Fact.PROGRESS)))
+        .filter(any -> text.has(Fact.OBSERVED) && beganBeforeThePause(text))
         .ifPresent(clauses::add);
     if (text.has(Fact.LONGEST) && Activity.in(text.cause()) != Activity.WORKING) {
       clauses.add("its longest earlier step took " + text.length(Fact.LONGEST));
@@ -71,6 +69,14 @@ final class ProgressText {
       clauses.add("the sync point usually takes " + text.length(Fact.USUAL));
     }
     return clauses;
+  }
+
+  /** Otherwise, the length of the pause has already said how long the step has taken. */
+  private static boolean beganBeforeThePause(CauseText text) {
+    Instant pauseBegan = text.instant(Fact.PROGRESS).orElse(text.now());
+    return text.instant(Fact.STEP)
+        .filter(since -> Duration.between(since, pauseBegan).compareTo(Progress.RECENT) > 0)
+        .isPresent();
   }
 
   /**
@@ -99,16 +105,16 @@ final class ProgressText {
       case WORKING, ADVANCING -> moreTime;
       case UNKNOWN -> howToGetEvidence(text);
       case DETACHED ->
-          "Check on that process. Restarting %s while it runs would do the work twice"
+          "Restarting %s while that process runs would do the work twice. Check on the process"
               .formatted(agents);
       case NETWORK ->
           "The other end of the connection may be slow or hung. Check the service that %s called"
               .formatted(agents);
       case SLEEP ->
-          "Check why %s sleeping. The pause may be intended, or part of a retry loop that never ends"
+          "The sleep may be intended, or part of an endless retry loop. Check why %s sleeping"
               .formatted(agents + are);
       case WAITING ->
-          "Check what %s waiting for, which may be slow or hung".formatted(agents + are);
+          "Whatever %s waiting for may be slow or hung. Check on it".formatted(agents + are);
       case SYNC_POINT ->
           "Find out where that thread is waiting. If it runs several agents, give each agent its own thread";
       case THREAD_ENDED ->
@@ -118,7 +124,7 @@ final class ProgressText {
           "Restart %s with a larger heap (-Xmx), or look for a memory leak".formatted(agents);
       case LOCK -> "Find out why the thread that holds the lock is not releasing it";
       case DEADLOCKED ->
-          "Make sure that the threads take their locks in the same order, and restart " + agents;
+          "Make sure that the threads take their locks in the same order and restart " + agents;
       case STANDARD_INPUT ->
           "Give %s the input, or close standard input by starting %s with < /dev/null"
               .formatted(agents, text.them());
