@@ -75,6 +75,7 @@ final class AgentWatch {
       if (!latest.reportedAt().equals(calls.reportedAt())) {
         stored = stored != null && stored.progressing() ? stored : null;
         shown = Optional.empty();
+        lastBusy = null;
       }
       calls = latest;
       cpu.reset();

@@ -111,6 +111,7 @@ class ThreadSampler implements Runnable {
   }
 
   final void round() {
+    StackReader.load();
     List<AgentWatch> checked = new ArrayList<>(watches);
     Set<Thread> wanted = new HashSet<>();
     boolean anyQuiet = false;

@@ -1,0 +1,316 @@
+package io.agentsync.internal.sampling;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.agentsync.internal.registry.ActivitySample;
+import io.agentsync.model.ManualTime;
+import io.agentsync.model.ThreadEvidence;
+import io.agentsync.model.ThreadEvidence.State;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.IntConsumer;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Runs the sampler's rounds by hand, with a clock and threads that the test controls. */
+class ThreadSamplerTest {
+
+  private static final String SLEEP = "java.lang.Thread.sleep";
+  private static final String SOCKET = "java.net.Socket.connect";
+  private static final String MEET = "io.agentsync.internal.session.SyncFuture.block";
+  private static final String POOL = "java.util.concurrent.ThreadPoolExecutor.runWorker";
+
+  private final ManualTime time = new ManualTime();
+  private final FakeProbe probe = new FakeProbe();
+  private final ThreadSampler sampler =
+      new ThreadSampler(time, probe) {
+        @Override
+        synchronized void start() {}
+      };
+  private final Map<String, List<ActivitySample>> written = new HashMap<>();
+  private final SampledAgents agents = new SampledAgents(time, this::write, sampler);
+  private boolean storeFails;
+  private int elapsedSeconds;
+
+  private static final class FakeProbe implements ThreadProbe {
+    List<String> stack = List.of(SOCKET, "Reviewer.ask");
+    int cpuPercent;
+    int gcPercent;
+    long cpuNanos;
+    long gcMillis;
+    int dumps;
+
+    @Override
+    public long cpuNanos(Thread thread) {
+      return cpuNanos;
+    }
+
+    @Override
+    public long gcMillis() {
+      return gcMillis;
+    }
+
+    @Override
+    public Map<Thread, ThreadDump> dump(Set<Thread> threads) {
+      dumps++;
+      return Map.of(Thread.currentThread(), StackReaderTest.dump("pool-1-thread-3", stack));
+    }
+  }
+
+  @Test
+  void aThousandStalledAgentsInTwoStoresShareOneDumpEveryFiveSeconds() {
+    SampledAgents otherStore = new SampledAgents(time, this::write, sampler);
+    for (int i = 0; i < 1000; i++) {
+      (i % 2 == 0 ? agents : otherStore).add("agent" + i);
+    }
+
+    run(3);
+    assertThat(probe.dumps).isEqualTo(1);
+    assertThat(written).hasSize(1000);
+
+    run(20);
+    assertThat(probe.dumps).isEqualTo(5);
+  }
+
+  @Test
+  void fiftyAgentsInALongModelCallWriteOneSampleEach() {
+    for (int i = 0; i < 50; i++) {
+      agents.add("agent" + i);
+      agents.reported("agent" + i);
+    }
+
+    run(120);
+
+    assertThat(written).hasSize(50);
+    assertThat(written.values()).allSatisfy(samples -> assertThat(samples).hasSize(1));
+  }
+
+  @Test
+  void anAgentThatKeepsReportingIsNeitherDumpedNorWritten() {
+    agents.add("a");
+
+    run(60, second -> agents.reported("a"));
+
+    assertThat(probe.dumps).isZero();
+    assertThat(written).isEmpty();
+  }
+
+  @Test
+  void anAgentThatKeepsArrivingWritesOneSampleOfProgress() {
+    agents.add("a");
+
+    run(60, second -> agents.arrived("a"));
+
+    assertThat(probe.dumps).isZero();
+    assertThat(written.get("a")).extracting(ActivitySample::progressing).containsExactly(true);
+  }
+
+  @Test
+  void aThreadThatComputesWritesOneSampleOfProgress() {
+    agents.add("a");
+    probe.cpuPercent = 90;
+
+    run(60);
+
+    assertThat(probe.dumps).isZero();
+    assertThat(written.get("a")).extracting(ActivitySample::progressing).containsExactly(true);
+    assertThat(thread("a").state()).isEqualTo(State.COMPUTING);
+  }
+
+  @Test
+  void aPollingLoopWithLittleCpuIsNotProgress() {
+    agents.add("a");
+    Instant joined = time.now().wall();
+
+    run(60, second -> probe.cpuPercent = second % 10 == 5 ? 7 : 1);
+
+    assertThat(written.get("a")).extracting(ActivitySample::lastProgress).containsExactly(joined);
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {10, 11, 12, 13, 14})
+  void theEvidenceIsWrittenWithinEightSeconds_wheneverTheLastDumpWas(int hangsAfter) {
+    agents.add("stalled");
+    agents.add("a");
+    run(hangsAfter, second -> agents.arrived("a"));
+
+    run(7);
+
+    assertThat(thread("a").state()).isEqualTo(State.NETWORK);
+  }
+
+  @Test
+  void aSampleOfProgressIsWithdrawn_alsoAfterAReport() {
+    agents.add("a");
+    run(5, second -> agents.arrived("a"));
+    agents.reported("a");
+    agents.beginWait("call", "a");
+
+    run(3);
+
+    assertThat(last("a").progressing()).isFalse();
+  }
+
+  @Test
+  void progressReplacesTheEvidenceOfAStall() {
+    agents.add("a");
+    run(5);
+
+    agents.arrived("a");
+    run(1);
+
+    assertThat(last("a").thread()).isEmpty();
+  }
+
+  @Test
+  void aStallInTheSamePlaceIsWrittenAgainAfterAReport() {
+    agents.add("a");
+    run(10);
+
+    agents.reported("a");
+    run(10);
+
+    assertThat(written.get("a")).hasSize(2);
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {1, 7, 30})
+  void theStoreStopsGrowingDuringARetryLoop(int secondsInEachPlace) {
+    agents.add("a");
+    IntConsumer retry =
+        second ->
+            probe.stack =
+                List.of(second / secondsInEachPlace % 2 == 0 ? SOCKET : SLEEP, "Reviewer.ask");
+    run(120, retry);
+    int before = written.get("a").size();
+
+    run(1200, retry);
+
+    assertThat(written.get("a")).hasSize(before).hasSizeLessThan(5);
+  }
+
+  @Test
+  void aThreadThatLeavesItsLoopIsReportedWhereItStays() {
+    agents.add("a");
+    run(5);
+    probe.stack = List.of(SLEEP, "Reviewer.ask");
+    run(5);
+
+    probe.stack = List.of(SOCKET, "Reviewer.ask");
+    run(15);
+
+    assertThat(thread("a").state()).isEqualTo(State.NETWORK);
+  }
+
+  @Test
+  void anAgentThatWaitsOutsideOfAPoolIsNotSampled() {
+    probe.stack = List.of(MEET, "Reviewer.main");
+    agents.add("a");
+    agents.beginWait("call", "a");
+
+    run(60);
+
+    assertThat(probe.dumps).isEqualTo(1);
+    assertThat(written).isEmpty();
+  }
+
+  @Test
+  void anAgentThatWaitsInAPoolIsSampledOnce() {
+    probe.stack = List.of(MEET, "Reviewer.run", POOL);
+    agents.add("a");
+    agents.beginWait("call", "a");
+
+    run(60);
+
+    assertThat(written.get("a")).hasSize(1);
+    assertThat(thread("a").pool()).contains("pool-1");
+  }
+
+  @Test
+  void theTimeAtASyncPointIsNotAStep() {
+    agents.add("a");
+    run(2);
+    agents.beginWait("call", "a");
+    run(60);
+    agents.endWait("call", "a");
+    run(1);
+    agents.reported("a");
+
+    run(10);
+
+    assertThat(last("a").earlierSteps()).isEqualTo(2);
+    assertThat(last("a").longestEarlierStep()).isEqualTo(Duration.ofSeconds(2));
+  }
+
+  @Test
+  void garbageCollectionThatVariesALittleIsWrittenOnce() {
+    agents.add("a");
+
+    run(60, second -> probe.gcPercent = 80 + second % 7);
+
+    assertThat(written.get("a")).hasSize(1);
+    assertThat(thread("a").gcPercent()).isBetween(80, 86);
+  }
+
+  @Test
+  void aSampleThatCouldNotBeWrittenIsWrittenLater() {
+    agents.add("a");
+    storeFails = true;
+    run(10);
+
+    storeFails = false;
+    run(1);
+
+    assertThat(written.get("a")).hasSize(1);
+  }
+
+  @Test
+  void aRemovedAgentIsNotSampled() {
+    agents.add("a");
+    agents.remove("a");
+
+    run(10);
+
+    assertThat(probe.dumps).isZero();
+  }
+
+  private void run(int seconds) {
+    run(seconds, second -> {});
+  }
+
+  private void run(int seconds, IntConsumer beforeEach) {
+    for (int i = 0; i < seconds; i++) {
+      beforeEach.accept(elapsedSeconds++);
+      time.advance(Duration.ofSeconds(1));
+      probe.cpuNanos += probe.cpuPercent * 10_000_000L;
+      probe.gcMillis += probe.gcPercent * 10L;
+      sampler.round();
+    }
+  }
+
+  /** Skips a repeated sample, as the real log does. */
+  private void write(String agent, ActivitySample sample) {
+    if (storeFails) {
+      throw new IllegalStateException("The store has failed.");
+    }
+    if (!written.containsKey(agent) || !last(agent).equals(sample)) {
+      written.computeIfAbsent(agent, any -> new ArrayList<>()).add(sample);
+    }
+  }
+
+  private ActivitySample last(String agent) {
+    return written.get(agent).get(written.get(agent).size() - 1);
+  }
+
+  private ThreadEvidence thread(String agent) {
+    Optional<ThreadEvidence> thread = last(agent).thread();
+    return thread.orElseThrow();
+  }
+}
