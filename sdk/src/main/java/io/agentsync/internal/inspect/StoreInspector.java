@@ -1,13 +1,13 @@
 package io.agentsync.internal.inspect;
 
 import io.agentsync.internal.diagnosis.RootCauses;
-import io.agentsync.internal.follow.AgentFacts;
-import io.agentsync.internal.follow.Diagnoser;
+import io.agentsync.internal.evidence.AgentFacts;
+import io.agentsync.internal.evidence.Diagnoser;
+import io.agentsync.internal.evidence.Subject;
+import io.agentsync.internal.evidence.Surroundings;
+import io.agentsync.internal.evidence.WaitEvidence;
 import io.agentsync.internal.follow.JournalReader.Reading;
-import io.agentsync.internal.follow.Subject;
-import io.agentsync.internal.follow.Surroundings;
 import io.agentsync.internal.follow.SyncPointReader;
-import io.agentsync.internal.follow.WaitEvidence;
 import io.agentsync.internal.syncpoint.SyncPoint;
 import io.agentsync.internal.syncpoint.SyncStatuses;
 import io.agentsync.journal.JournalName;
@@ -131,6 +131,25 @@ public final class StoreInspector {
     List<Cause> causes =
         read.causes().stream().filter(cause -> cause.concerns(subject.status())).toList();
     return read.diagnoser().diagnose(subject, causes, cleanedUp.get());
+  }
+
+  /** Diagnoses one generation of a sync point; the newest if {@code generation} is 0. */
+  public SyncDiagnosis diagnose(JournalName point, long generation) {
+    SyncDiagnosis newest = diagnose(point);
+    if (generation == 0 || generation == newest.status().generation()) {
+      return newest;
+    }
+    String place = point.space().in(store.location());
+    return new EarlierGeneration(store, time, point, generation)
+        .diagnose(readAll(point.space(), false, new ArrayList<>()))
+        .orElseThrow(() -> new UnknownSyncPointException(point.id(), generation, place));
+  }
+
+  /** Returns the sync point at which each blocked agent is waiting, skipping unreadable ones. */
+  public Map<String, String> waitingAgents(List<Space> spaces) {
+    List<Subject> points = new ArrayList<>();
+    spaces.forEach(space -> points.addAll(readAll(space, false, new ArrayList<>())));
+    return BlockedAgents.at(points, new AgentFacts(store, time));
   }
 
   private Subject currentOrArchived(JournalName point, Optional<Reading<SyncPoint>> current) {

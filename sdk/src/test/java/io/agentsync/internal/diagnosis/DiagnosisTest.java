@@ -21,6 +21,7 @@ import io.agentsync.model.SyncDiagnosis;
 import io.agentsync.model.SyncOutcome;
 import io.agentsync.model.SyncState;
 import io.agentsync.model.SyncStatus;
+import io.agentsync.model.text.CauseTraits;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -59,6 +60,7 @@ class DiagnosisTest {
   @Test
   void everyCauseAndEveryCodeIsOnThePage() throws Exception {
     List<String> names = new ArrayList<>(Stream.of(CauseKind.values()).map(Enum::name).toList());
+    Stream.of(CauseTraits.values()).forEach(traits -> traits.code().ifPresent(names::add));
     for (String source : List.of("Diagnosis.java", "Remarks.java")) {
       Pattern.compile("\"([a-z]+(?:-[a-z]+)+|deadlock|overdue|proposal)\"")
           .matcher(
