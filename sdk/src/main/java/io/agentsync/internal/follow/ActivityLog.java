@@ -48,18 +48,20 @@ public final class ActivityLog {
    *
    * @param registeredAt when the agent was registered; readers ignore the sample once it has been
    *     registered anew
+   * @return false if the sample could not be written
    */
-  public void write(String agent, Instant registeredAt, ActivitySample sample) {
+  public boolean write(String agent, Instant registeredAt, ActivitySample sample) {
     Sampled last = written.get(agent);
     if (last != null && last.registeredAt().equals(registeredAt) && last.sample().equals(sample)) {
-      return;
+      return true;
     }
     Sampled next = new Sampled(registeredAt, time.now().wall(), sample);
     if (append(agent, next)) {
       written.put(agent, next);
-    } else {
-      written.remove(agent);
+      return true;
     }
+    written.remove(agent);
+    return false;
   }
 
   /** Forgets the last sample of an agent that this process no longer samples. */

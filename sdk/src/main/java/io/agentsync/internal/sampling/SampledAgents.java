@@ -4,7 +4,7 @@ import io.agentsync.internal.registry.ActivitySample;
 import io.agentsync.model.TimeSource;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.BiConsumer;
+import java.util.function.BiPredicate;
 
 /**
  * Tracks the progress of the Java agents that one session holds, and has the JVM's {@link
@@ -13,7 +13,7 @@ import java.util.function.BiConsumer;
 public final class SampledAgents {
 
   private final TimeSource time;
-  private final BiConsumer<String, ActivitySample> log;
+  private final SampleWriter writer;
   private final ThreadSampler sampler;
   private final Map<String, AgentWatch> agents = new ConcurrentHashMap<>();
   private volatile boolean closed;
@@ -21,21 +21,22 @@ public final class SampledAgents {
   /**
    * Creates an instance without agents.
    *
-   * @param log stores an agent's sample, unless it has already stored that sample
+   * @param log stores an agent's sample, unless it has already stored that sample, and returns
+   *     false if that fails
    */
-  public SampledAgents(TimeSource time, BiConsumer<String, ActivitySample> log) {
+  public SampledAgents(TimeSource time, BiPredicate<String, ActivitySample> log) {
     this(time, log, ThreadSampler.OF_THIS_JVM);
   }
 
-  SampledAgents(TimeSource time, BiConsumer<String, ActivitySample> log, ThreadSampler sampler) {
+  SampledAgents(TimeSource time, BiPredicate<String, ActivitySample> log, ThreadSampler sampler) {
     this.time = time;
-    this.log = log;
+    this.writer = new SampleWriter(time, log);
     this.sampler = sampler;
   }
 
   /** Begins to watch an agent that the calling thread has just registered. */
   public void add(String agent) {
-    AgentWatch watch = new AgentWatch(time, sample -> log.accept(agent, sample));
+    AgentWatch watch = new AgentWatch(time, writer.of(agent));
     AgentWatch known = agents.putIfAbsent(agent, watch);
     if (known != null) {
       known.progress.reported();

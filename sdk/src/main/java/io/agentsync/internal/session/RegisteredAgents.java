@@ -238,8 +238,11 @@ public final class RegisteredAgents {
     }
   }
 
-  private void write(String agent, ActivitySample sample) {
-    heartbeats.held(agent).ifPresent(held -> activityLog.write(agent, held.since().wall(), sample));
+  private boolean write(String agent, ActivitySample sample) {
+    return heartbeats
+        .held(agent)
+        .map(held -> activityLog.write(agent, held.since().wall(), sample))
+        .orElse(true);
   }
 
   private void stopSampling(String agent) {

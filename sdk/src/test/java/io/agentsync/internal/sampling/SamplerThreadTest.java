@@ -59,7 +59,7 @@ class SamplerThreadTest {
   }
 
   private SampledAgents session() {
-    return new SampledAgents(SystemTime.INSTANCE, (agent, sample) -> {}, sampler);
+    return new SampledAgents(SystemTime.INSTANCE, (agent, sample) -> true, sampler);
   }
 
   private Thread thread() {

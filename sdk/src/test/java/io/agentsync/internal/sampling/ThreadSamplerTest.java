@@ -37,6 +37,7 @@ class ThreadSamplerTest {
   private final Map<String, List<ActivitySample>> written = new HashMap<>();
   private final SampledAgents agents = new SampledAgents(time, this::write, sampler);
   private boolean storeFails;
+  private int failedWrites;
   private int elapsedSeconds;
 
   private static final class FakeProbe implements ThreadProbe {
@@ -266,9 +267,38 @@ class ThreadSamplerTest {
     run(10);
 
     storeFails = false;
-    run(1);
+    run(5);
 
     assertThat(written.get("a")).hasSize(1);
+  }
+
+  @Test
+  void aFailingStoreIsTriedOnlyOnceInEachRound() {
+    for (int i = 0; i < 100; i++) {
+      agents.add("agent" + i);
+    }
+    storeFails = true;
+
+    run(12);
+
+    assertThat(failedWrites).isEqualTo(10);
+  }
+
+  @Test
+  void anExceptionFromOneStoreDoesNotAffectAnother() {
+    SampledAgents broken =
+        new SampledAgents(
+            time,
+            (agent, sample) -> {
+              throw new IllegalStateException("broken");
+            },
+            sampler);
+    broken.add("b");
+    agents.add("a");
+
+    run(3);
+
+    assertThat(written).containsOnlyKeys("a");
   }
 
   @Test
@@ -296,13 +326,15 @@ class ThreadSamplerTest {
   }
 
   /** Skips a repeated sample, as the real log does. */
-  private void write(String agent, ActivitySample sample) {
+  private boolean write(String agent, ActivitySample sample) {
     if (storeFails) {
-      throw new IllegalStateException("The store has failed.");
+      failedWrites++;
+      return false;
     }
     if (!written.containsKey(agent) || !last(agent).equals(sample)) {
       written.computeIfAbsent(agent, any -> new ArrayList<>()).add(sample);
     }
+    return true;
   }
 
   private ActivitySample last(String agent) {
