@@ -23,7 +23,7 @@ _sync_diag_options() {
     registry) echo "--capability --color --help --json --no-input --outfile --output --quiet --run --stale-after --status --store --verbose --version" ;;
     setup) echo "--allow --color --dry-run --help --json --no-input --outfile --output --quiet --remove --run --store --user --verbose --version" ;;
     stats) echo "--changes --check --color --fail-after --help --json --no-input --outfile --output --quiet --run --store --verbose --version --warn-after" ;;
-    status) echo "--action --color --help --json --no-input --outfile --output --quiet --run --store --verbose --version" ;;
+    status) echo "--action --color --expect --help --json --no-input --outfile --output --quiet --run --store --verbose --version" ;;
     sync) echo "--agent --at-least --color --fail-fast --help --json --loss-grace --no-input --outfile --output --payload --quiet --quorum --round --run --status --store --timeout --verbose --version --with" ;;
     wait) echo "--color --help --json --no-input --outfile --output --quiet --run --store --timeout --verbose --version" ;;
     withdraw) echo "--agent --color --help --json --no-input --outfile --output --quiet --run --store --verbose --version" ;;
@@ -40,6 +40,7 @@ _sync_diag_values() {
     --capability) echo "?" ;;
     --color) echo "always auto never" ;;
     --count) echo "?" ;;
+    --expect) echo "?" ;;
     --fail-after) echo "?" ;;
     --history-older-than) echo "?" ;;
     --interval) echo "?" ;;
