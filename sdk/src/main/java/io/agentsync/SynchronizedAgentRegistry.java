@@ -1,8 +1,10 @@
 package io.agentsync;
 
 import io.agentsync.admin.StoreAdmin;
+import io.agentsync.internal.follow.ActivityReader;
 import io.agentsync.internal.follow.AgentReader;
 import io.agentsync.internal.inspect.AgentCleanup;
+import io.agentsync.internal.machine.ProcessProbe;
 import io.agentsync.internal.machine.ProcessTable;
 import io.agentsync.internal.machine.SystemTime;
 import io.agentsync.internal.registry.Profile;
@@ -12,6 +14,7 @@ import io.agentsync.internal.session.StoreHandle;
 import io.agentsync.journal.Engines;
 import io.agentsync.journal.JournalStore;
 import io.agentsync.journal.Location;
+import io.agentsync.model.AgentActivity;
 import io.agentsync.model.AgentConflictException;
 import io.agentsync.model.AgentInfo;
 import io.agentsync.model.AgentStatus;
@@ -26,6 +29,7 @@ import io.agentsync.model.RegistryStats;
 import io.agentsync.model.RegistrySurvey;
 import io.agentsync.model.StoreException;
 import io.agentsync.model.TimeSource;
+import io.agentsync.model.Timeouts;
 import io.agentsync.model.text.FreeText;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -61,6 +65,7 @@ public final class SynchronizedAgentRegistry implements AutoCloseable {
   private final AgentReader reader;
   private final StoreHandle sessionHandle;
   private final boolean ownsSession;
+  private final StartedCommands commands;
 
   /**
    * Creates the registry of a store.
@@ -74,6 +79,7 @@ public final class SynchronizedAgentRegistry implements AutoCloseable {
     this.reader = new AgentReader(store, time);
     this.sessionHandle = sessionHandle;
     this.ownsSession = ownsSession;
+    this.commands = new StartedCommands(store, sessionHandle, time);
   }
 
   /**
@@ -97,8 +103,9 @@ public final class SynchronizedAgentRegistry implements AutoCloseable {
     String location = StoreLocation.find(given, System.getenv(), Path.of("")).location();
     JournalStore store = Engines.open(location, Durability.POWER);
     TimeSource time = SystemTime.INSTANCE;
-    return new SynchronizedAgentRegistry(
-        store, time, new StoreHandle(store, time, Duration.ZERO, Optional.empty()), true);
+    boolean sampling = SynchronizerBuilder.samplingIn(System.getenv());
+    StoreHandle handle = new StoreHandle(store, time, Duration.ZERO, Optional.empty(), sampling);
+    return new SynchronizedAgentRegistry(store, time, handle, true);
   }
 
   /** Returns the location of the store. */
@@ -143,6 +150,9 @@ public final class SynchronizedAgentRegistry implements AutoCloseable {
     RegisteredAgents agents = agentsOfSession();
     agents.register(agentId, profile);
     agents.sendHeartbeats(agentId);
+    if (sessionHandle.sampling()) {
+      agents.sample(agentId);
+    }
     return registered(agentId);
   }
 
@@ -174,6 +184,9 @@ public final class SynchronizedAgentRegistry implements AutoCloseable {
    * already registered keeps its capabilities and metadata, and also its role if {@code role} is
    * empty.
    *
+   * <p>Until this registry is closed, it samples the process and its descendants for {@link
+   * #activity}, unless sampling is turned off.
+   *
    * @throws AgentConflictException if the name is used by another process that may still be running
    * @throws IOException if the process cannot be started
    * @throws InvalidRequestException if an argument is invalid, blank or too long
@@ -183,7 +196,30 @@ public final class SynchronizedAgentRegistry implements AutoCloseable {
     Names.require("agent ID", agentId);
     Profile profile = profile(role, List.of(), Map.of());
     Arguments.require("command", command);
-    return agentsOfSession().start(agentId, profile, command);
+    return commands.start(agentId, profile, command);
+  }
+
+  /**
+   * Hands an agent over to a process that its command has left running, as a launcher does. The
+   * agent is then alive until that process ends, and counts as deregistered afterwards. Any other
+   * process may register the name in the meantime. If the command failed, the agent stays dead,
+   * and the surviving process is only named in its {@link #activity}.
+   *
+   * <p>This works on Linux only. It finds the descendants that were running when the command was
+   * last sampled, and those that inherited the variables {@code AGENT_SYNC_AGENT} and {@code
+   * AGENT_SYNC_STORE} from the command. Well-known daemons, such as {@code ssh-agent}, are ignored.
+   *
+   * @param command a process from this registry's {@link #startAgent} that has exited
+   * @return whether the agent was handed over
+   * @throws AgentConflictException if another process has registered the agent since
+   */
+  public boolean handOver(Process command) {
+    return commands.handOver(Arguments.require("command", command));
+  }
+
+  /** Says what this platform reveals about the commands of {@link #startAgent}, for people. */
+  public static String processEvidenceAvailable() {
+    return ProcessProbe.ofPlatform().provides();
   }
 
   /**
@@ -238,7 +274,7 @@ public final class SynchronizedAgentRegistry implements AutoCloseable {
    * @return false if the agent is not registered
    */
   public boolean updateAgentStatus(String agentId, AgentStatus status) {
-    return update(agentId, status, Optional.empty());
+    return update(agentId, status, Optional.empty(), Optional.empty());
   }
 
   /**
@@ -249,7 +285,22 @@ public final class SynchronizedAgentRegistry implements AutoCloseable {
    * @return false if the agent is not registered
    */
   public boolean updateAgentStatus(String agentId, AgentStatus status, @Nullable String action) {
-    return update(agentId, status, Optional.of(FreeText.action(action)));
+    return update(agentId, status, Optional.of(FreeText.action(action)), Optional.empty());
+  }
+
+  /**
+   * Sets an agent's status and its last action, and says how long the action should take. If the
+   * agent has neither reported anything else nor arrived at a sync point by then, the agents that
+   * wait for it report that it is overdue. No outcome depends on the duration.
+   *
+   * @return false if the agent is not registered
+   * @throws InvalidRequestException if the duration is shorter than 1 millisecond or longer than 10
+   *     years
+   */
+  public boolean updateAgentStatus(
+      String agentId, AgentStatus status, @Nullable String action, Duration expected) {
+    Duration valid = Timeouts.require("An expected duration", expected);
+    return update(agentId, status, Optional.of(FreeText.action(action)), Optional.of(valid));
   }
 
   /**
@@ -296,6 +347,14 @@ public final class SynchronizedAgentRegistry implements AutoCloseable {
   /** Returns an agent's entry, or empty if the agent is not registered. */
   public Optional<AgentInfo> getAgent(String agentId) {
     return reader.info(Names.require("agent ID", agentId));
+  }
+
+  /**
+   * Returns when an agent last made progress and what it is doing, or empty if the agent is not
+   * registered.
+   */
+  public Optional<AgentActivity> activity(String agentId) {
+    return new ActivityReader(store, time).read(Names.require("agent ID", agentId));
   }
 
   /**
@@ -386,9 +445,10 @@ public final class SynchronizedAgentRegistry implements AutoCloseable {
     }
   }
 
-  private boolean update(String agentId, AgentStatus status, Optional<String> action) {
+  private boolean update(
+      String agentId, AgentStatus status, Optional<String> action, Optional<Duration> expected) {
     Arguments.require("status", status);
-    return isRegistered(agentId) && agentsOfSession().update(agentId, status, action);
+    return isRegistered(agentId) && agentsOfSession().update(agentId, status, action, expected);
   }
 
   /** Checks first, so that a call for an unknown agent creates neither a store nor a session. */

@@ -1,16 +1,20 @@
 package io.agentsync.admin;
 
+import io.agentsync.internal.codec.RejectionText;
+import io.agentsync.internal.follow.ActivityReader;
 import io.agentsync.internal.follow.AgentReader;
 import io.agentsync.internal.follow.SyncPointReader;
 import io.agentsync.internal.inspect.OperatorRepairs;
 import io.agentsync.internal.inspect.StoreCheck;
 import io.agentsync.internal.inspect.StoreCleanup;
 import io.agentsync.internal.inspect.StoreInspector;
+import io.agentsync.internal.session.ArrivalLog;
 import io.agentsync.internal.session.StoreHandle;
 import io.agentsync.journal.JournalName;
 import io.agentsync.journal.JournalStore;
 import io.agentsync.journal.Space;
 import io.agentsync.journal.StoreCheckup;
+import io.agentsync.model.AgentActivity;
 import io.agentsync.model.Arguments;
 import io.agentsync.model.Cause;
 import io.agentsync.model.Check;
@@ -33,7 +37,9 @@ import io.agentsync.model.TimeSource;
 import io.agentsync.model.UnknownSyncPointException;
 import io.agentsync.model.UnreadableSyncPointException;
 import java.time.Duration;
+import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
@@ -61,6 +67,7 @@ public final class StoreAdmin {
   private final TimeSource time;
   private final RemedyCommands remedies;
   private final StoreHandle handle;
+  private final ArrivalLog arrivals;
   private final AgentReader agents;
   private final StoreInspector inspector;
   private final OperatorRepairs repairs;
@@ -76,12 +83,14 @@ public final class StoreAdmin {
       TimeSource time,
       RemedyCommands remedies,
       StoreHandle handle,
+      ArrivalLog arrivals,
       String operator) {
     this.store = store;
     this.space = space;
     this.time = time;
     this.remedies = remedies;
     this.handle = handle;
+    this.arrivals = arrivals;
     this.agents = new AgentReader(store, time);
     this.inspector = new StoreInspector(store, time);
     this.repairs = new OperatorRepairs(store, inspector, handle, time, operator);
@@ -116,6 +125,24 @@ public final class StoreAdmin {
   /** Returns all registered agents, sorted by ID, along with any read errors. */
   public RegistrySurvey agents() {
     return agents.survey();
+  }
+
+  /**
+   * Returns the progress of the given agents and what they are doing, sorted by ID. Agents that are
+   * not registered or cannot be read are omitted.
+   */
+  public Map<String, AgentActivity> activities(Collection<String> agentIds) {
+    Arguments.requireAll("agentIds", agentIds).forEach(id -> Names.require("agent ID", id));
+    return new ActivityReader(store, time).readAll(agentIds);
+  }
+
+  /**
+   * Returns the sync point at which each blocked agent is waiting, by agent ID. This covers every
+   * run. Unlike {@link io.agentsync.model.AgentInfo#waitingAt}, it includes an agent for which
+   * another process is waiting, such as a script that has called {@code sync-diag sync}.
+   */
+  public Map<String, String> waitingAgents() {
+    return inspector.waitingAgents(store.spaces(space.kind()));
   }
 
   /**
@@ -178,6 +205,11 @@ public final class StoreAdmin {
   /** Checks only that the store's location is suitable. The store does not have to exist yet. */
   public List<Check> checkUpPlace() {
     return remedies.complete(check().place());
+  }
+
+  /** Returns whether this process samples its agents when they stop making progress. */
+  public boolean sampling() {
+    return handle.sampling();
   }
 
   /** Returns the script that creates the store, if its engine has one. */
@@ -243,6 +275,16 @@ public final class StoreAdmin {
     return remedies.complete(inspector.diagnose(point(syncId)));
   }
 
+  /**
+   * Diagnoses any generation that is still in the journal or the history.
+   *
+   * @param generation the number of the generation, or 0 for the newest
+   * @throws UnknownSyncPointException if there is no such generation
+   */
+  public SyncDiagnosis diagnose(String syncId, long generation) {
+    return remedies.complete(inspector.diagnose(point(syncId), generation));
+  }
+
   /** Like {@link #survey}, but throws the first read error as a {@link StoreException}. */
   public StoreSurvey readableSurvey() {
     StoreSurvey survey = survey();
@@ -274,6 +316,24 @@ public final class StoreAdmin {
    */
   public <T> T tellingCauses(String syncId, Consumer<Cause> listener, Supplier<T> waiting) {
     return handle.tellingCauses(point(syncId), listener, waiting);
+  }
+
+  /**
+   * Records each later arrival of an agent as its progress. This is for an agent that another
+   * process has registered, and costs a read of the registry for each arrival.
+   */
+  public void recordArrivalsOf(String agent) {
+    arrivals.follow(Arguments.require("agent", agent));
+  }
+
+  /**
+   * Records why a tool rejected an agent's arrival, for the agents that are waiting for it. Does
+   * nothing if the agent is not registered or the store cannot be written.
+   *
+   * @param reason a message that contains nothing of the payload; its first sentence is stored
+   */
+  public void recordRejectedArrival(String syncId, String agent, String reason) {
+    arrivals.reject(syncId, agent, RejectionText.clause(reason));
   }
 
   private StoreCheck check() {

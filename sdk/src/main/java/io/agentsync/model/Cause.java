@@ -1,7 +1,8 @@
 package io.agentsync.model;
 
+import io.agentsync.model.text.CauseTraits;
+import io.agentsync.model.text.CauseTraits.Trait;
 import java.time.Instant;
-import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -46,16 +47,6 @@ public record Cause(
     List<String> waits,
     List<Remedy> remedies) {
 
-  /** The kinds for which a person has to choose the remedy, so {@link #fix} offers none. */
-  private static final Set<CauseKind> CAREFUL =
-      EnumSet.of(
-          CauseKind.NEEDS_PERSON,
-          CauseKind.SILENT,
-          CauseKind.DIFFERENT_SETS,
-          CauseKind.DAMAGED,
-          CauseKind.OTHER_RUN,
-          CauseKind.STOPPED);
-
   public Cause {
     agents = Names.sorted(agents);
     blocked = Names.sorted(blocked);
@@ -96,7 +87,7 @@ public record Cause(
 
   /** Returns whether the responsible agents are waiting for each other. */
   public boolean circular() {
-    return kind == CauseKind.DEADLOCK || kind == CauseKind.MISSPELT_SYNC_POINT;
+    return CauseTraits.of(kind).is(Trait.CIRCULAR);
   }
 
   /** Returns the number of blocked agents, including any that are waiting for each other. */
@@ -108,22 +99,25 @@ public record Cause(
    * Returns the remedy that {@code sync-diag diagnose --fix} would run, which is the first one that
    * has a command. The result is empty if the wait is over, the cause is not urgent, or a person
    * has to decide what to do. An abort that prepares a change of team is skipped, because it only
-   * helps if someone also reconfigures the agents.
+   * helps if someone also reconfigures the agents. An agent that is merely late is never left out.
    */
   public Optional<Remedy> fix() {
-    return over || !urgent() || CAREFUL.contains(kind)
+    return over || !urgent()
         ? Optional.empty()
         : remedies.stream()
-            .filter(remedy -> !remedy.command().isEmpty() && !preparesNewTeam(remedy))
+            .filter(remedy -> !remedy.command().isEmpty() && isSafe(remedy))
             .findFirst();
   }
 
-  private boolean preparesNewTeam(Remedy remedy) {
+  private boolean isSafe(Remedy remedy) {
     List<String> words = remedy.command();
-    int subcommand = words.indexOf("--store") == 1 ? 3 : 1;
-    return kind != CauseKind.MISSPELT_SYNC_POINT
-        && words.size() > subcommand
-        && words.get(subcommand).equals("abort");
+    int position = words.indexOf("--store") == 1 ? 3 : 1;
+    String subcommand = words.size() > position ? words.get(position) : "";
+    return switch (CauseTraits.of(kind).fix()) {
+      case MANUAL -> false;
+      case EXTEND_ONLY -> subcommand.equals("extend");
+      case AUTOMATIC -> kind == CauseKind.MISSPELT_SYNC_POINT || !subcommand.equals("abort");
+    };
   }
 
   /** Returns whether this cause affects the given sync point. */

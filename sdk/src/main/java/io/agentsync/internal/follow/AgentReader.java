@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.BiConsumer;
 
 /** Reads the registry without changing it. */
 public final class AgentReader {
@@ -52,7 +53,7 @@ public final class AgentReader {
     return registration(agent).flatMap(held -> info(agent, held, new SignsOfLifeReader(store)));
   }
 
-  Optional<Registration> registration(String agent) {
+  public Optional<Registration> registration(String agent) {
     Optional<JournalReader.Reading<AgentState>> reading = reader.read(AgentJournals.of(agent));
     if (reading.isPresent() && reading.get().state().newest().isEmpty()) {
       for (Problem problem : reading.get().problems()) {
@@ -64,6 +65,11 @@ public final class AgentReader {
 
   /** Returns all registered agents, and what could not be read. */
   public RegistrySurvey survey() {
+    return survey((agent, held) -> {});
+  }
+
+  /** Returns the same, and passes on each registration so that it need not be read again. */
+  public RegistrySurvey survey(BiConsumer<String, Registration> registrations) {
     List<Problem> problems = new ArrayList<>();
     Map<String, Registration> standing = new TreeMap<>();
     for (JournalName name : AgentJournals.all(store, problems::add)) {
@@ -79,6 +85,7 @@ public final class AgentReader {
         problems.add(new Problem(e.place(), e.reason()));
       }
     }
+    standing.forEach(registrations);
     SignsOfLifeReader statuses = new SignsOfLifeReader(store);
     List<AgentInfo> agents = new ArrayList<>();
     standing.forEach((agent, held) -> info(agent, held, statuses).ifPresent(agents::add));
@@ -90,7 +97,7 @@ public final class AgentReader {
    * process ends, perhaps after its journal was read. So it is dead or suspect only if its journal
    * is still the same afterwards.
    */
-  Optional<AgentInfo> info(String agent, Registration standing, SignsOfLifeReader statuses) {
+  public Optional<AgentInfo> info(String agent, Registration standing, SignsOfLifeReader statuses) {
     Optional<AgentInfo> found = judge(agent, standing, statuses);
     Liveness liveness = found.map(AgentInfo::liveness).orElse(Liveness.UNKNOWN);
     if (liveness != Liveness.DEAD && liveness != Liveness.SUSPECT) {

@@ -22,6 +22,7 @@ import java.util.Optional;
  * @param since when the agent was registered; an update by the same session keeps it
  * @param need what the agent needs from a person
  * @param lastSeen the last heartbeat that is a record
+ * @param progress what its actions and changes of status add up to; empty if there were none
  */
 public record Registration(
     String op,
@@ -35,7 +36,13 @@ public record Registration(
     Optional<String> action,
     Optional<Need> need,
     Optional<Proposal> proposal,
-    Moment lastSeen) {
+    Moment lastSeen,
+    Optional<ReportedProgress> progress) {
+
+  /** Returns the progress that the agent has reported. The registration itself counts too. */
+  public ReportedProgress reported() {
+    return progress.orElseGet(() -> ReportedProgress.since(since.wall()));
+  }
 
   /** Returns the agent as users see it. */
   public AgentInfo info(String id, SignsOfLife session, Moment now) {
@@ -65,14 +72,18 @@ public record Registration(
     return profile.conversation().filter(id -> status != AgentStatus.INACTIVE);
   }
 
-  /** Returns whether a coding client has closed the agent's conversation and then ended. */
+  /**
+   * Returns whether a coding client has closed the agent's conversation and then ended, or the
+   * process that the agent's command left running has ended (R-2).
+   */
   public boolean endedWithClient(SignsOfLife session) {
     return endsWithClient() && session.named() == ProcessLife.GONE;
   }
 
   /** Returns whether the end of its process would count as a deregistration. */
   public boolean endsWithClient() {
-    return status == AgentStatus.INACTIVE && profile.metadata().containsKey(Profile.CLIENT);
+    return profile.isDetached()
+        || (status == AgentStatus.INACTIVE && profile.metadata().containsKey(Profile.CLIENT));
   }
 
   /** Returns this registration after a change of its status. */
@@ -89,7 +100,36 @@ public record Registration(
         change.action().or(() -> action),
         change.needs().map(what -> new Need(what, change.at())),
         change.proposal(),
-        lastSeen);
+        lastSeen,
+        isProgress(change) ? Optional.of(reported().after(change)) : progress);
+  }
+
+  /** A record that only states a need or a proposal is not progress. */
+  private boolean isProgress(StatusChange change) {
+    return change.status() != status || (change.action().isPresent() && change.needs().isEmpty());
+  }
+
+  /**
+   * Returns this registration as a rotation has handed it on. Earlier versions hand on the action
+   * without its time, so the time of the rotation has to stand in for it.
+   */
+  Registration handedOn(Moment at) {
+    return progress.isPresent() || action.isEmpty()
+        ? this
+        : new Registration(
+            op,
+            number,
+            session,
+            slot,
+            process,
+            profile,
+            since,
+            status,
+            action,
+            need,
+            proposal,
+            lastSeen,
+            Optional.of(ReportedProgress.since(at.wall())));
   }
 
   /** Returns this registration after a person has given the agent what it needs. */
@@ -100,7 +140,8 @@ public record Registration(
 
   Registration seenAt(Moment at) {
     return new Registration(
-        op, number, session, slot, process, profile, since, status, action, need, proposal, at);
+        op, number, session, slot, process, profile, since, status, action, need, proposal, at,
+        progress);
   }
 
   /** Something that an agent needs from a person, such as a permission, and since when. */

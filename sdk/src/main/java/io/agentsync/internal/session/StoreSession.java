@@ -1,6 +1,8 @@
 package io.agentsync.internal.session;
 
 import io.agentsync.internal.codec.SyncRecordCodec;
+import io.agentsync.internal.evidence.WaitExplainer;
+import io.agentsync.internal.follow.ActivityLog;
 import io.agentsync.internal.registry.Profile;
 import io.agentsync.internal.session.WaitCauses.ToldCauses;
 import io.agentsync.internal.syncpoint.AfterGeneration;
@@ -34,7 +36,9 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Represents this process in one store. All synchronizers in the process that use the store share
@@ -60,11 +64,13 @@ public final class StoreSession {
   final OngoingWork work = new OngoingWork();
   final ExecutorService callbacks = Threads.executor("agent-sync-callbacks");
   final RegisteredAgents agents;
+  final ActivityLog activityLog;
   final Notifications notifications;
   final AgentLives lives;
   final DeadlockScanner deadlocks;
   final WaitExplainer explainer;
   final CopyOnWriteArrayList<ToldCauses> causeListeners = new CopyOnWriteArrayList<>();
+  volatile @Nullable Supplier<String> storeDescription;
 
   private final Session signOfLife;
   private final ReentrantLock closing = new ReentrantLock();
@@ -95,7 +101,8 @@ public final class StoreSession {
     this.lives = new AgentLives(shortTimeoutStore, time);
     this.deadlocks = new DeadlockScanner(store, time);
     this.notifications = new Notifications(store, signOfLife, workers.all());
-    this.agents = new RegisteredAgents(store, signOfLife, time, ids, notifications);
+    this.activityLog = new ActivityLog(shortTimeoutStore, time);
+    this.agents = new RegisteredAgents(store, signOfLife, time, ids, notifications, activityLog);
   }
 
   /** Returns the ID by which other processes currently know this one. */
@@ -113,6 +120,11 @@ public final class StoreSession {
     return agents;
   }
 
+  /** Returns the log to which this process writes what its agents are doing. */
+  public ActivityLog activityLog() {
+    return activityLog;
+  }
+
   /**
    * Registers an agent for one execution.
    *
@@ -121,8 +133,11 @@ public final class StoreSession {
    * @throws io.agentsync.model.AgentConflictException if the agent is executed in this process
    *     already, or another process holds it
    */
-  public AgentLease lease(Object owner, String agent, UnaryOperator<Profile> profile) {
+  public AgentLease lease(StoreHandle owner, String agent, UnaryOperator<Profile> profile) {
     AgentLease lease = AgentLease.take(agents, work, agent, profile);
+    if (owner.sampling()) {
+      agents.sample(agent);
+    }
     work.begin(lease, owner);
     work.withdrawIfOver(lease, owner);
     return lease;
@@ -193,9 +208,13 @@ public final class StoreSession {
         options.round().isPresent()
             ? new NamedRound(options.round().get(), 0)
             : new AfterGeneration(options.after());
-    return run(
-        point,
-        ArriveOperation.of(request(point, agent, Optional.empty(), lookback, expected, options)));
+    SyncStatus status =
+        run(
+            point,
+            ArriveOperation.of(
+                request(point, agent, Optional.empty(), lookback, expected, options)));
+    agents.arrived(agent);
+    return status;
   }
 
   JoinRequest request(

@@ -1,7 +1,13 @@
-package io.agentsync.internal.follow;
+package io.agentsync.internal.evidence;
 
+import io.agentsync.internal.diagnosis.AgentExit;
 import io.agentsync.internal.diagnosis.Facts;
 import io.agentsync.internal.diagnosis.Facts.AgentEnd;
+import io.agentsync.internal.follow.ActivityReader;
+import io.agentsync.internal.follow.AgentJournals;
+import io.agentsync.internal.follow.AgentReader;
+import io.agentsync.internal.follow.JournalReader;
+import io.agentsync.internal.follow.SignsOfLifeReader;
 import io.agentsync.internal.machine.ProcessTable;
 import io.agentsync.internal.registry.AgentLiveness;
 import io.agentsync.internal.registry.AgentProcess;
@@ -12,6 +18,7 @@ import io.agentsync.internal.syncpoint.Generation;
 import io.agentsync.internal.syncpoint.SyncRecord.Arrive;
 import io.agentsync.journal.JournalName;
 import io.agentsync.journal.JournalStore;
+import io.agentsync.model.AgentActivity;
 import io.agentsync.model.AgentInfo;
 import io.agentsync.model.AgentStatus;
 import io.agentsync.model.Liveness;
@@ -46,6 +53,8 @@ public final class AgentFacts implements Facts.Registry {
   private final TimeSource time;
   private final AgentReader reader;
   private final SignsOfLifeReader statuses;
+  private final ActivityReader activities;
+  private final AgentExits exits;
   private final Map<String, Optional<AgentInfo>> agents = new TreeMap<>();
   private final Map<String, AgentHistory> histories = new HashMap<>();
   private final Set<Problem> problems = new LinkedHashSet<>();
@@ -62,12 +71,15 @@ public final class AgentFacts implements Facts.Registry {
     this.time = time;
     this.reader = new AgentReader(store, time);
     this.statuses = new SignsOfLifeReader(store);
+    this.activities = new ActivityReader(store, time);
+    this.exits = new AgentExits(store);
   }
 
   /** Reads all agents in one pass, with their proposals. */
   public static AgentFacts ofAll(JournalStore store, TimeSource time) {
     AgentFacts all = new AgentFacts(store, time);
-    RegistrySurvey survey = all.reader.survey();
+    RegistrySurvey survey =
+        all.reader.survey((id, held) -> all.registrations.put(id, Optional.of(held)));
     for (AgentInfo agent : survey.agents()) {
       all.agents.put(agent.agentId(), Optional.of(agent));
       agent.proposal().ifPresent(any -> all.proposing.add(agent));
@@ -103,6 +115,12 @@ public final class AgentFacts implements Facts.Registry {
     // The history is read later than the agent, and may end with a registration that came since.
     AgentHistory history = history(id);
     return history.end(registered ? Instant.MAX : history.lastDeparture(), registered);
+  }
+
+  @Override
+  public Optional<AgentActivity> activity(String id) {
+    return agent(id)
+        .flatMap(it -> activities.of(it, registrations.getOrDefault(id, Optional.empty())));
   }
 
   @Override
@@ -152,7 +170,8 @@ public final class AgentFacts implements Facts.Registry {
       }
     }
     return (!written || names == null || names.equals(new AgentFacts(store, time).names()))
-        && statuses.areUnchanged();
+        && statuses.areUnchanged()
+        && activities.areUnchanged();
   }
 
   private Optional<AgentInfo> info(String id, SignsOfLifeReader sessions) {
@@ -199,6 +218,17 @@ public final class AgentFacts implements Facts.Registry {
       @Override
       public AgentEnd end(String id) {
         return history(id).end(then, agent(id).isPresent());
+      }
+
+      @Override
+      public Optional<AgentActivity> activity(String id) {
+        Optional<Registration> held = history(id).registration(then);
+        return agent(id).flatMap(agent -> held.map(it -> activities.asOf(then, agent, it)));
+      }
+
+      @Override
+      public List<AgentExit> exits(String id) {
+        return AgentFacts.this.exits(id).stream().filter(it -> !it.ended().isAfter(then)).toList();
       }
 
       @Override
@@ -257,6 +287,11 @@ public final class AgentFacts implements Facts.Registry {
     }
     dead.values().removeIf(gone -> !gone);
     return dead.keySet();
+  }
+
+  @Override
+  public List<AgentExit> exits(String id) {
+    return read(() -> exits.in(history(id).changes.values()), List.of());
   }
 
   private AgentHistory history(String id) {
@@ -342,6 +377,11 @@ public final class AgentFacts implements Facts.Registry {
       return new AgentEnd(departed, failed, Optional.empty());
     }
 
+    Optional<Registration> registration(Instant then) {
+      return Optional.ofNullable(changes.floorEntry(then))
+          .flatMap(entry -> entry.getValue().registration());
+    }
+
     /**
      * Returns the agent as it was. A death has no time, so it shows only as a silence that had
      * begun.
@@ -349,8 +389,7 @@ public final class AgentFacts implements Facts.Registry {
      * @param present the agent as it is now
      */
     Optional<AgentInfo> agent(String id, Instant then, Optional<AgentInfo> present) {
-      return Optional.ofNullable(changes.floorEntry(then))
-          .flatMap(entry -> entry.getValue().registration())
+      return registration(then)
           .map(
               held -> {
                 Optional<AgentInfo> same =
