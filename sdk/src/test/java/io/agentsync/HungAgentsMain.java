@@ -1,5 +1,6 @@
 package io.agentsync;
 
+import io.agentsync.model.AgentActivity;
 import java.io.BufferedReader;
 import java.io.InputStreamReader;
 import java.net.InetAddress;
@@ -40,6 +41,7 @@ public final class HungAgentsMain {
   private static final Phaser MONITORS_TAKEN = new Phaser(3);
 
   private static volatile List<long[]> hoard = new ArrayList<>();
+  private static volatile Object[] chain;
   private static Path directory;
   private static AgentSynchronizer sync;
 
@@ -183,16 +185,20 @@ public final class HungAgentsMain {
   }
 
   private static void fillTheHeapForAWhile() throws InterruptedException {
-    long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(6);
+    while (sync.registry().activity("oom").flatMap(AgentActivity::thread).isEmpty()) {
+      Thread.sleep(500);
+    }
     Thread.sleep(1);
-    Object[] chain = null;
-    while (System.nanoTime() - end < 0) {
+    for (int size = 1 << 16; size > 0; ) {
       try {
-        chain = new Object[] {chain};
+        Object[] link = new Object[size];
+        link[0] = chain;
+        chain = link;
       } catch (OutOfMemoryError full) {
-        Thread.sleep(100);
+        size /= 4;
       }
     }
+    Thread.sleep(6_000);
     chain = null;
     new CountDownLatch(1).await();
   }

@@ -39,11 +39,6 @@ final class StackReader {
 
   private StackReader() {}
 
-  /** Initializes the tables. A class whose initialization runs out of memory is lost for good. */
-  static void load() {
-    KnownCode[] unused = KnownCode.values();
-  }
-
   /** Returns the evidence about a thread that does not need to be dumped. */
   static ThreadEvidence withoutStack(Thread thread, State state, int gcPercent) {
     return new ThreadEvidence(

@@ -33,6 +33,9 @@ class ThreadSampler implements Runnable {
   /** A dump pauses the whole JVM, so all agents share one, and dumps are this far apart. */
   private static final long DUMP_NANOS = Duration.ofSeconds(5).toNanos();
 
+  /** Enough for the classes that a round may have to initialize. */
+  private static final int RESERVE_BYTES = 256 * 1024;
+
   static final ThreadSampler OF_THIS_JVM = new ThreadSampler(SystemTime.INSTANCE, new JvmProbe());
 
   private final TimeSource time;
@@ -43,6 +46,12 @@ class ThreadSampler implements Runnable {
   // The rest belongs to the thread.
   private final GcMeter gc = new GcMeter();
   private long nextDump;
+
+  @SuppressWarnings({
+    "UnusedVariable",
+    "FieldCanBeLocal"
+  }) // Keeps the JIT from dropping the allocation.
+  private volatile byte @Nullable [] reserve;
 
   ThreadSampler(TimeSource time, ThreadProbe probe) {
     this.time = time;
@@ -111,7 +120,7 @@ class ThreadSampler implements Runnable {
   }
 
   final void round() {
-    StackReader.load();
+    requireMemory();
     List<AgentWatch> checked = new ArrayList<>(watches);
     Set<Thread> wanted = new HashSet<>();
     boolean anyQuiet = false;
@@ -134,6 +143,20 @@ class ThreadSampler implements Runnable {
         // One store's failure must not cost the agents of other stores their samples.
         survive(e);
       }
+    }
+  }
+
+  /**
+   * Ends the round with an {@link OutOfMemoryError} if the heap is full. It is better to fail here
+   * than while initializing a class, which would leave that class unusable even for the
+   * application.
+   */
+  private void requireMemory() {
+    Runtime runtime = Runtime.getRuntime();
+    // The figures include garbage, so only an allocation can tell whether the heap is really full.
+    if (runtime.totalMemory() - runtime.freeMemory() > runtime.maxMemory() / 4 * 3) {
+      reserve = new byte[RESERVE_BYTES];
+      reserve = null;
     }
   }
 
