@@ -95,8 +95,8 @@ class ProgressTest {
     try (AgentSynchronizer off = AgentSynchronizer.builder().store(store).sampling(false).build()) {
       inThread(() -> off.agent("private").join()).get();
       inThread(() -> off.registry().registerAgent("secret", "", List.of())).get();
-      inThread(() -> sync.agent("joined").join());
-      inThread(() -> sync.registry().registerAgent("registered", "", List.of()));
+      inThread(() -> sync.agent("joined").join()).get();
+      inThread(() -> sync.registry().registerAgent("registered", "", List.of())).get();
       FutureTask<?> execution = inThread(worker::execute);
 
       for (String agent : List.of("joined", "registered", "worker")) {
@@ -114,7 +114,7 @@ class ProgressTest {
   void anArrivalThroughTheSynchronizerCountsAsACallOfTheAgent() throws Exception {
     sync.agent("a").join();
 
-    inThread(() -> sync.meet("p", "a", Set.of("a")));
+    inThread(() -> sync.meet("p", "a", Set.of("a"))).get();
 
     await(() -> activity("a").thread().filter(it -> it.name().equals("helper")).isPresent());
   }
