@@ -53,7 +53,6 @@ public final class CommandSampler {
     void write(ActivitySample sample);
   }
 
-  private final ProcessProbe probe;
   private final long command;
   private final TimeSource time;
   private final Target target;
@@ -64,7 +63,6 @@ public final class CommandSampler {
   private @Nullable ActivitySample written;
 
   public CommandSampler(ProcessProbe probe, long command, TimeSource time, Target target) {
-    this.probe = probe;
     this.command = command;
     this.time = time;
     this.target = target;

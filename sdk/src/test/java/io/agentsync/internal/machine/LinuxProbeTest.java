@@ -2,6 +2,7 @@ package io.agentsync.internal.machine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.agentsync.SynchronizedAgentRegistry;
 import io.agentsync.internal.machine.ProcessUsage.Role;
 import io.agentsync.model.ProcessEvidence.Wait;
 import java.io.IOException;
@@ -131,9 +132,9 @@ class LinuxProbeTest {
         "t = threading.Thread(target=s.recv, args=[1]); t.start(); t.join()",
       })
   void aServerThatNeverAnswersIsTheNetwork(String waiting) throws IOException {
-    try (ServerSocket server = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"))) {
+    try (ServerSocket server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
       String script =
-          "import select, socket, threading; s = socket.create_connection(('127.0.0.1', %d)); %s"
+          "import select, socket, threading; s = socket.create_connection(('localhost', %d)); %s"
               .formatted(server.getLocalPort(), waiting);
       awaitWait(python(script), Wait.NETWORK, "data from the network");
     }
@@ -164,6 +165,11 @@ class LinuxProbeTest {
     for (ProcessProbe each : List.of(probe, new PortableProbe())) {
       assertThat(each.children(each.usage(script.pid()).orElseThrow())).containsExactly(child);
     }
+  }
+
+  @Test
+  void linuxProvidesAllEvidence() {
+    assertThat(SynchronizedAgentRegistry.processEvidenceAvailable()).contains("I/O", "waiting");
   }
 
   @Test
