@@ -166,8 +166,10 @@ final class SituationJudge {
     return cause.path("evidence").asString("");
   }
 
+  /** Omits the store, which each reader describes in its own way. */
   private static String advice(JsonNode cause) {
-    return cause.path("remedies").path(0).path("advice").asString("");
+    String advice = cause.path("remedies").path(0).path("advice").asString("");
+    return advice.replaceFirst(" This store is .*", "");
   }
 
   private static String key(SyncStatus point) {

@@ -111,6 +111,15 @@ public final class FailedWaits {
         remedies);
   }
 
+  /** Explains a timeout from its journal alone, when there was no time to read anything else. */
+  public static CauseFacts ofTimeout(
+      String syncId, Optional<String> run, SyncPoint state, Generation failed) {
+    return state
+        .whole(failed.number() - 1)
+        .flatMap(before -> LatecomerRules.inJournal(syncId, run.isPresent(), before, failed))
+        .orElseGet(() -> CauseFacts.of(CauseKind.DEADLINE_PASSED, failed.missing()));
+  }
+
   /** Returns the facts of a call that was refused. */
   public static CauseFacts refusal(String agent, Set<String> expected, Set<String> required) {
     return CauseFacts.of(CauseKind.DIFFERENT_SETS, Set.of(agent))

@@ -50,17 +50,33 @@ final class LatecomerRules {
         .filter(before -> agent.isOfThisJob(before) && !mayBeInTheNextRound(agent, before))
         .map(
             before -> {
-              End end = before.end().orElseThrow();
-              CauseFacts cause =
-                  agent
-                      .cause(CauseKind.GONE_ON)
-                      .with(Fact.POINT, agent.here().syncId())
-                      .with(Fact.GENERATION, before.number())
-                      .with(Fact.OUTCOME, end.outcome())
-                      .with(Fact.SINCE, end.due());
-              CauseFacts late = late(cause, agent, before);
+              CauseFacts late =
+                  late(endOf(before, agent.here().syncId(), Set.of(agent.id())), agent, before);
               return ending ? Absence.warning(late) : new Absence(late, own.severity());
             });
+  }
+
+  /**
+   * Applies both rules to a failed generation as far as its journal alone allows.
+   *
+   * @param before the generation before it
+   */
+  static Optional<CauseFacts> inJournal(
+      String syncId, boolean inRun, Generation before, Generation failed) {
+    End end = before.end().orElseThrow();
+    Instant began = failed.first().map(first -> first.at()).orElse(failed.openedAt()).wall();
+    boolean late =
+        allMissed(failed.arrived(), before)
+            && before.arrived().containsAll(failed.missing())
+            && end.outcome() != SyncOutcome.ABORTED
+            && !(before.completed() && inRun)
+            && end.due().isAfter(began.minus(MissingAgent.SAME_JOB));
+    return late
+        ? Optional.of(
+            endOf(before, syncId, failed.missing())
+                .with(Fact.LATE, failed.arrived())
+                .with(Fact.BEGAN, began))
+        : Optional.empty();
   }
 
   /** Returns the agents that are to blame for a failed wait, if they are latecomers. */
@@ -79,14 +95,27 @@ final class LatecomerRules {
 
   /** Returns the previous generation, if the agent arrived there and no waiting agent did. */
   private static Optional<Generation> missedGeneration(MissingAgent agent) {
-    Set<String> waiting = agent.here().arrived();
     return agent
         .at()
         .past()
         .previous()
-        .filter(before -> !waiting.isEmpty() && before.arrived().contains(agent.id()))
-        .filter(before -> waiting.stream().noneMatch(before::hasSeen))
-        .filter(before -> before.spec().required().containsAll(waiting));
+        .filter(before -> before.arrived().contains(agent.id()))
+        .filter(before -> allMissed(agent.here().arrived(), before));
+  }
+
+  private static boolean allMissed(Set<String> waiting, Generation before) {
+    return !waiting.isEmpty()
+        && waiting.stream().noneMatch(before::hasSeen)
+        && before.spec().required().containsAll(waiting);
+  }
+
+  private static CauseFacts endOf(Generation before, String syncId, Set<String> agents) {
+    End end = before.end().orElseThrow();
+    return CauseFacts.of(CauseKind.GONE_ON, agents)
+        .with(Fact.POINT, syncId)
+        .with(Fact.GENERATION, before.number())
+        .with(Fact.OUTCOME, end.outcome())
+        .with(Fact.SINCE, end.due());
   }
 
   /** Returns whether the job appears to continue, so that the agent's own progress matters more. */

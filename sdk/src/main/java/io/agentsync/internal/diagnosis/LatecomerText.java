@@ -35,12 +35,9 @@ final class LatecomerText {
     if (!text.over()) {
       advice = "Have %s retry".formatted(text.agents());
     } else if (timedOut) {
-      advice =
-          "Start %s earlier or give %s a longer timeout".formatted(latecomers(text), text.agents());
+      advice = "Start %s earlier or use a longer timeout".formatted(latecomers(text));
     } else {
-      advice =
-          "Restart %s sooner or give %s a longer loss grace period"
-              .formatted(latecomers(text), text.agents());
+      advice = "Restart %s sooner or use a longer loss grace period".formatted(latecomers(text));
     }
     return new Wording(message, evidence, advice);
   }

@@ -296,7 +296,7 @@ final class WaitCauses {
       // An older process has ended it, or one that knew no cause in time.
       cause =
           ofEnd(ended, end.due(), any -> true)
-              .or(() -> Optional.of(CauseFacts.of(CauseKind.DEADLINE_PASSED, ended.missing())));
+              .or(() -> Optional.of(FailedWaits.ofTimeout(point.id(), run, state, ended)));
     }
     Optional<PausedProcess> pause =
         call != null && end.outcome() == SyncOutcome.TIMED_OUT
