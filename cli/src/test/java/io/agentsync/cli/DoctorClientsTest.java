@@ -183,13 +183,13 @@ class DoctorClientsTest {
   }
 
   @Test
-  void aSkillThatDiffersOnlyInWordingIsFine_andSetupUpdatesIt() throws IOException {
+  void theSkillOfAnEarlierReleaseIsAWarning_andSetupUpdatesIt() throws IOException {
     run("setup", "codex");
     Path skill = project.resolve(".agents/skills/agent-sync/SKILL.md");
     String current = Files.readString(skill);
-    installSkill("reworded-skill.txt", skill);
+    installSkill("released-skill.txt", skill);
 
-    assertThat(checks(project)).containsExactly("codex-settings ok");
+    assertThat(checks(project)).containsExactly("codex-settings warning");
 
     run("setup", "codex");
     assertThat(skill).hasContent(current);

@@ -12,8 +12,10 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -82,12 +84,37 @@ class HookScriptTest {
 
   /** Calls the hook, and returns its line for the person. */
   private String report(String event, String json) throws IOException {
+    return output(event, json).path("systemMessage").asString("");
+  }
+
+  private JsonNode output(String event, String json) throws IOException {
     String output = call("sh \"$HOOK\" " + event, json.getBytes(StandardCharsets.UTF_8));
     assertThat(output).endsWith(" exit 0");
-    return JsonMapper.shared()
-        .readTree(output.replace(" exit 0", ""))
-        .path("systemMessage")
-        .asString("");
+    return JsonMapper.shared().readTree(output.replace(" exit 0", ""));
+  }
+
+  private boolean reminds(String event, String json) throws IOException {
+    return output(event, json).has("decision");
+  }
+
+  private List<String> toolCalls() throws IOException {
+    return Files.readAllLines(store.resolve("agents/c.jsonl")).stream()
+        .filter(line -> line.contains("tool call: "))
+        .toList();
+  }
+
+  /** Calls the hook with a {@code date} that runs a command instead of reading the clock. */
+  private void reportWithDate(String command, String event, String json) throws IOException {
+    Path date = Files.createDirectories(directory.resolve("bin")).resolve("date");
+    Files.writeString(date, "#!/bin/sh\n" + command + "\n");
+    Files.setPosixFilePermissions(date, PosixFilePermissions.fromString("rwx------"));
+    call(
+        "PATH=%s:$PATH sh \"$HOOK\" %s".formatted(date.getParent(), event),
+        json.getBytes(StandardCharsets.UTF_8));
+  }
+
+  private void callTool(String name, Instant at) throws IOException {
+    reportWithDate("echo " + at, "PreToolUse", NPM_TEST.replace("Bash", name));
   }
 
   private void converse(String agent, Optional<String> id) {
@@ -290,6 +317,153 @@ class HookScriptTest {
     assertThat(seen).hasSize(2);
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"Stop", "AfterAgent"})
+  void aTurnThatEndsWhileOthersWaitGetsOneReminder(String event) throws IOException {
+    waitForC();
+    JsonNode reminder = output(event, "{}");
+
+    assertThat(reminder.get("decision").asString()).isEqualTo("block");
+    assertThat(reminder.get("reason").asString())
+        .contains("a has been waiting for c at p", "call meet now, as agent c at sync_point p");
+    report("PreToolUse", NPM_TEST);
+    assertThat(output(event, "{\"stop_hook_active\":false}").isMissingNode()).isTrue();
+  }
+
+  @Test
+  void theNextGenerationGetsItsOwnReminder() throws IOException {
+    tool.run("arrive", "p", "--agent", "a", "--with", "c");
+    report("Stop", "{}");
+    tool.run("arrive", "p", "--agent", "c");
+    tool.run("arrive", "p", "--agent", "a", "--after", "1");
+
+    assertThat(reminds("Stop", "{}")).isTrue();
+  }
+
+  @Test
+  void aTurnEndsWithoutAReminder_ifNoAgentWaits() throws IOException {
+    assertThat(output("Stop", "{}").isMissingNode()).isTrue();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"{\"stop_hook_active\": true}", "{\"last_assistant_message\":\"Red?\"}"})
+  void aTurnThatAHookHasProlongedOrThatAsksAQuestionGetsNoReminder(String json) throws IOException {
+    waitForC();
+
+    assertThat(reminds("Stop", json)).isFalse();
+  }
+
+  @Test
+  void aTurnThatTheUserHasEndedGetsNoReminder() throws IOException {
+    waitForC();
+    report("PermissionRequest", NPM_TEST);
+
+    assertThat(reminds("AfterAgent", "{}")).isFalse();
+  }
+
+  @Test
+  void aReminderThatCannotBeRecordedIsNotGiven() throws IOException {
+    waitForC();
+
+    assertThat(call("( ulimit -f 0; sh \"$HOOK\" Stop )", new byte[0])).isEqualTo(" exit 0");
+  }
+
+  @Test
+  void anIdleAgentIsTheFirstFinding_untilItsNextPrompt() throws IOException {
+    report("AfterAgent", "{}");
+    waitForC();
+    assertThat(firstFinding(tool.run("diagnose", "p"))).contains("c needs input", "idle");
+
+    report("BeforeAgent", "{}");
+    assertThat(needing()).isEmpty();
+  }
+
+  @Test
+  void anAgentWhoseMeetIsInTheBackgroundIsNotIdle() throws IOException {
+    tool.run("arrive", "p", "--agent", "c", "--with", "a");
+    report("Stop", "{}");
+
+    assertThat(needing()).isEmpty();
+  }
+
+  @Test
+  void aScriptThatRunsAClientIsNotIdleWhenThatClientIs() throws IOException {
+    waitForC();
+
+    assertThat(call("\"$CLIENT\" -c 'sh \"$HOOK\" Stop; :'", new byte[0])).isEqualTo(" exit 0");
+    assertThat(needing()).isEmpty();
+  }
+
+  @Test
+  void theLauncherOfAClientIsIdleWhenThatClientIs() throws Exception {
+    Path launcher = directory.resolve("gemini");
+    Files.writeString(
+        launcher, "read _; \"$1\" -c 'sh \"$0\" AfterAgent; :' \"$2\" </dev/null; echo; read _");
+    ProcessBuilder command =
+        new ProcessBuilder("sh", launcher.toString(), directory + "/client", SCRIPT.toString());
+    command.environment().put("AGENT_SYNC_STORE", store.toString());
+    Process gemini = points.synchronizer().registry().startAgent("g", "", command);
+    try {
+      gemini.outputWriter().append("\n").flush();
+      gemini.inputReader().readLine();
+
+      assertThat(needing()).containsExactly("g");
+    } finally {
+      gemini.destroyForcibly();
+    }
+  }
+
+  @Test
+  void aToolCallIsProgress() throws IOException {
+    callTool("Bash", Instant.now().minusSeconds(15));
+    Instant again = Instant.now().truncatedTo(ChronoUnit.MILLIS);
+    callTool("Bash", again);
+
+    assertThat(points.synchronizer().registry().activity("c").orElseThrow().lastProgress())
+        .isEqualTo(again);
+  }
+
+  @Test
+  void theNameOfTheLastToolIsStored_butNotItsArguments() throws IOException {
+    report("PreToolUse", "{\"tool_name\":\"Read\"}");
+    report("PreToolUse", NPM_TEST);
+
+    assertThat(agent().get("lastAction").asString()).isEqualTo("tool call: Bash");
+    assertThat(store.resolve("agents/c.jsonl")).content().doesNotContain("npm test");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1, 1", "12, 5"})
+  void aBurstOfToolCallsLeavesFewRecords(int tools, int records) throws IOException {
+    Instant now = Instant.now();
+    for (int call = 0; call < 12; call++) {
+      callTool("tool" + call % tools, now);
+    }
+
+    assertThat(toolCalls()).hasSize(records);
+  }
+
+  @Test
+  void toolCallsAreNotRecorded_ifSamplingIsOff() throws IOException {
+    call(
+        "AGENT_SYNC_SAMPLING=off sh \"$HOOK\" PreToolUse",
+        NPM_TEST.getBytes(StandardCharsets.UTF_8));
+
+    assertThat(toolCalls()).isEmpty();
+  }
+
+  @Test
+  void aToolCallDoesNotHideAPromptThatOpensAtTheSameTime() throws IOException {
+    reportWithDate(
+        "PATH=${PATH#*:}; echo {} | sh \"$HOOK\" PermissionRequest >/dev/null; echo "
+            + Instant.now(),
+        "PreToolUse",
+        NPM_TEST);
+
+    assertThat(toolCalls()).hasSize(1);
+    assertThat(needing()).containsExactly("c");
+  }
+
   @Test
   void anAgentThatWorksQuietlyFor20MinutesRaisesNoAlarm() {
     waitForC();
@@ -318,9 +492,11 @@ class HookScriptTest {
         "StopFailure | {\"error\":\"server_error\"} | help: a model request failed with server_error",
         "Interrupt | {} | an answer or the next task",
         "Stop | {\"last_assistant_message\":\"Done.\\nUse \\\"red\\\"?\"} | an answer",
-        "Stop | {\"last_assistant_message\":\"Red? Yes.\"} | null",
+        "Stop | {\"last_assistant_message\":\"Red? Yes.\"} | an answer or the next task; idle since its turn ended",
         "PostToolUse | {\"tool_name\":\"AskUserQuestion\"} | null",
-        "Stop | {\"message\":\"m\"} | null",
+        "Stop | {\"turn_id\":\"1\"} | an answer or the next task; idle since its turn ended",
+        "AfterAgent | {} | an answer or the next task; idle since its turn ended",
+        "Stop | {\"background_tasks\":[{\"id\":\"1\"}]} | null",
       })
   void eachClientSaysWhatItNeeds(String event, String json, String needs) throws IOException {
     report(event, json);

@@ -13,6 +13,7 @@ import io.agentsync.cli.render.TextStyle;
 import io.agentsync.model.AgentConflictException;
 import io.agentsync.model.AgentInfo;
 import io.agentsync.model.AgentSyncException;
+import io.agentsync.model.Cause;
 import io.agentsync.model.InvalidRequestException;
 import io.agentsync.model.Liveness;
 import io.agentsync.model.Problem;
@@ -82,6 +83,7 @@ final class AgentTools implements AutoCloseable {
                     arguments.has("sync_point") ? diagnose(arguments) : diagnoseAll(), arguments));
         case "extend" -> extend(arguments);
         case "propose" -> propose.call(call);
+        case "check_in" -> new CheckInTool(agents).call(call);
         default ->
             throw McpException.invalidParameters(call.request(), "Unknown tool \"" + tool + "\"");
       };
@@ -157,8 +159,9 @@ final class AgentTools implements AutoCloseable {
   private String status() {
     Instant now = now();
     StoreSurvey points = synchronizer.admin().survey();
+    List<Cause> causes = CheckInTool.allowingForUnknownAgents(points.causes());
     List<SyncStatus> shown =
-        SyncPointOrder.PROBLEMS.sort(points.syncPoints(), points.causes(), now).stream()
+        SyncPointOrder.PROBLEMS.sort(points.syncPoints(), causes, now).stream()
             .limit(MOST_SYNC_POINTS)
             .toList();
     RegistrySurvey registry = synchronizer.admin().agents();
@@ -170,12 +173,14 @@ final class AgentTools implements AutoCloseable {
     return text(
         "There are no sync points or agents yet.",
         problems,
-        new ListReport(store, now, points.causes(), shown, List.of()),
+        new ListReport(store, now, causes, shown, List.of()),
         new RegistryReport(store, now, running, Optional.empty(), List.of()));
   }
 
   private String diagnose(ToolArguments arguments) {
-    SyncDiagnosis diagnosis = synchronizer.diagnoseSyncIssues(arguments.syncPoint());
+    SyncDiagnosis diagnosis =
+        CheckInTool.allowingForUnknownAgents(
+            synchronizer.diagnoseSyncIssues(arguments.syncPoint()));
     return text(
         "", diagnosis.problems(), new DiagnosisReport(synchronizer.location(), now(), diagnosis));
   }
@@ -190,7 +195,12 @@ final class AgentTools implements AutoCloseable {
         "No sync point is open, and none has failed.",
         found.problems(),
         new DiagnosesReport(
-            synchronizer.location(), now(), found.causes(), MOST_CAUSES, stuck, found.problems()));
+            synchronizer.location(),
+            now(),
+            CheckInTool.allowingForUnknownAgents(found.causes()),
+            MOST_CAUSES,
+            stuck,
+            found.problems()));
   }
 
   private ToolAnswer extend(ToolArguments arguments) {

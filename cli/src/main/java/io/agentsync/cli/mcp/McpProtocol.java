@@ -27,7 +27,9 @@ record McpProtocol(String version, Object tools) {
       List.of("2025-11-25", "2025-06-18", "2025-03-26", "2024-11-05");
 
   private static final String INSTRUCTIONS =
-      "Call `meet` when your work depends on agents in other sessions, or when theirs depends on"
+      "If your task gives you an agent name or other agents to meet, call `check_in` before you start"
+          + " working, so that they can see that you are at work."
+          + " Call `meet` when your work depends on agents in other sessions, or when theirs depends on"
           + " yours. The call waits until they arrive, so do not poll or sleep. If the call moves to"
           + " the background or becomes a task, end your turn, even if you are told that you can keep"
           + " working. Continue your work only when the result of `meet` says \"Go on\".";

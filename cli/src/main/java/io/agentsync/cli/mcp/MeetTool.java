@@ -2,12 +2,9 @@ package io.agentsync.cli.mcp;
 
 import io.agentsync.AgentSynchronizer;
 import io.agentsync.cli.mcp.MeetTask.State;
-import io.agentsync.cli.render.CauseLines;
 import io.agentsync.cli.render.MeetAnswer;
 import io.agentsync.model.Cause;
-import io.agentsync.model.CauseKind;
 import io.agentsync.model.InvalidRequestException;
-import io.agentsync.model.Severity;
 import io.agentsync.model.SyncDiagnosis;
 import io.agentsync.model.SyncOptions;
 import io.agentsync.model.SyncRepair;
@@ -37,7 +34,7 @@ import java.util.function.Consumer;
 final class MeetTool {
 
   /** Stays below the 60 seconds after which several clients abandon a call. */
-  private static final Duration MAX_WAIT = Duration.ofSeconds(50);
+  static final Duration MAX_WAIT = Duration.ofSeconds(50);
 
   /** The time allowed for reading an outcome that has already been recorded. */
   private static final Duration TIME_TO_READ = Duration.ofSeconds(5);
@@ -55,8 +52,8 @@ final class MeetTool {
   private final TimeSource time;
   private final Duration progressInterval;
 
-  /** The causes that have already made a call return early. Each does so only once. */
-  private final Set<List<?>> reported = ConcurrentHashMap.newKeySet();
+  /** What each waiting agent has already been told. */
+  private final Map<Arrival, MeetNews> news = new ConcurrentHashMap<>();
 
   /** The arrivals whose outcome has not been returned yet, with the conversation that made each. */
   private final Map<Arrival, Optional<String>> unanswered = new ConcurrentHashMap<>();
@@ -69,7 +66,7 @@ final class MeetTool {
   /**
    * Creates the tool.
    *
-   * @param progressInterval the time between progress messages
+   * @param progressInterval the time between progress messages, and between checks for news
    */
   MeetTool(
       AgentSynchronizer synchronizer,
@@ -106,9 +103,9 @@ final class MeetTool {
           && maxWait.toSeconds() > 0
           && notes.isEmpty()
           && task.hasValidId()) {
-        return new ToolAnswer("task", task.json(working(point)));
+        return new ToolAnswer("task", task.json(working(point, diagnose(point).causes())));
       }
-      MeetAnswer answer = answer(point, awaitNews(point, agent, maxWait, call.progress()));
+      MeetAnswer answer = answer(point, agent, awaitNews(point, agent, maxWait, call.progress()));
       return complete(agent, notes, answer);
     } catch (WhichGenerationException e) {
       boolean awaited =
@@ -173,10 +170,13 @@ final class MeetTool {
         if (!newest.arrived().contains(task.agent())) {
           return withdrawn(task);
         }
-        boolean early = task.hasWaited(now()) || hasNews(newest, task.agent());
+        List<Cause> causes = diagnose(newest).causes();
+        boolean early = task.hasWaited(now()) || news(task.agent(), newest).isAmong(causes, now());
         // A completed task is final, so it waits for an outcome that is about to be known.
         boolean ending = newest.deadline().filter(now().plus(PRECISION)::isAfter).isPresent();
-        return early && !ending ? completed(task, answer(newest, result)) : working(newest);
+        return early && !ending
+            ? completed(task, answer(newest, task.agent(), result))
+            : working(newest, causes);
       }
       // The generation ended just after the wait did.
       result = await(task.syncId(), task.generation(), TIME_TO_READ);
@@ -197,14 +197,16 @@ final class MeetTool {
             task.agent(),
             Set.of(),
             SyncOptions.builder().after(task.generation() - 1).build());
-    return completed(task, new MeetAnswer(point, result, Optional.empty(), now()));
+    return completed(task, outcome(point, result));
   }
 
-  private State working(SyncStatus point) {
+  private State working(SyncStatus point, List<Cause> causes) {
     return State.working(
         MeetAnswer.waiting(point)
             + MeetAnswer.deadline(point, now())
-            + ". End your turn now. The result will tell you whether to go on.",
+            + ". "
+            + causes.stream().findFirst().map(cause -> cause.summary().get(0) + " ").orElse("")
+            + "End your turn now. The result will tell you whether to go on.",
         now());
   }
 
@@ -221,7 +223,11 @@ final class MeetTool {
 
   private ToolAnswer complete(String agent, String notes, MeetAnswer answer) {
     if (answer.result().isPresent()) {
-      unanswered.remove(new Arrival(agent, answer.point().syncId(), answer.point().generation()));
+      Arrival arrival = new Arrival(agent, answer.point().syncId(), answer.point().generation());
+      unanswered.remove(arrival);
+      news.remove(arrival);
+    } else {
+      news(agent, answer.point()).markReported(answer.causes());
     }
     return new ToolAnswer(notes + answer.text(), Optional.of(answer.json(notes)), false);
   }
@@ -238,11 +244,12 @@ final class MeetTool {
   /** Waits for the end of a generation, or for a cause that the agent should know about. */
   private Optional<SyncResult> awaitNews(
       SyncStatus point, String agent, Duration maxWait, ToolCall.Progress progress) {
+    MeetNews its = news(agent, point);
     Queue<Thread> waiting = new ArrayDeque<>(List.of(Thread.currentThread()));
     Consumer<Cause> wake =
         cause -> {
           synchronized (waiting) {
-            if (isNews(cause, point, agent) && !waiting.isEmpty()) {
+            if (!waiting.isEmpty() && its.claim(cause)) {
               waiting.remove().interrupt();
             }
           }
@@ -250,7 +257,7 @@ final class MeetTool {
     try {
       return synchronizer
           .admin()
-          .tellingCauses(point.syncId(), wake, () -> await(point, maxWait, progress));
+          .tellingCauses(point.syncId(), wake, () -> await(point, its, maxWait, progress));
     } finally {
       synchronized (waiting) {
         waiting.clear();
@@ -259,9 +266,9 @@ final class MeetTool {
     }
   }
 
-  /** Waits for the end of a generation; returns empty after an interrupt, too. */
+  /** Waits for the end of a generation; returns empty if there is news or an interrupt, too. */
   private Optional<SyncResult> await(
-      SyncStatus point, Duration maxWait, ToolCall.Progress progress) {
+      SyncStatus point, MeetNews its, Duration maxWait, ToolCall.Progress progress) {
     long start = System.nanoTime();
     Duration waited = Duration.ZERO;
     try {
@@ -277,7 +284,13 @@ final class MeetTool {
         if (result.isPresent() || waited.compareTo(maxWait) >= 0) {
           return result;
         }
-        progress.report(waited, MeetAnswer.waiting(synchronizer.getSyncStatus(point.syncId())));
+        SyncDiagnosis diagnosis = diagnose(point);
+        if (isStillOpen(point, diagnosis)) {
+          if (its.isAmong(diagnosis.causes(), now())) {
+            return Optional.empty();
+          }
+          progress.report(waited, MeetAnswer.progress(diagnosis.status(), diagnosis.causes()));
+        }
       }
     } catch (InterruptedException e) {
       // A cause was found, the call was cancelled, or the server is exiting. The arrival stays.
@@ -285,37 +298,42 @@ final class MeetTool {
     }
   }
 
-  private boolean hasNews(SyncStatus point, String agent) {
-    return CauseLines.urgent(synchronizer.diagnoseSyncIssues(point.syncId()))
-        .filter(cause -> isNews(cause, point, agent))
-        .isPresent();
+  private MeetNews news(String agent, SyncStatus point) {
+    return news.computeIfAbsent(
+        new Arrival(agent, point.syncId(), point.generation()),
+        any -> new MeetNews(synchronizer.registry()));
   }
 
-  /**
-   * Returns true once per error. An open prompt does not count, because the user will answer it.
-   */
-  private boolean isNews(Cause cause, SyncStatus point, String agent) {
-    return cause.severity() == Severity.ERROR
-        && cause.kind() != CauseKind.NEEDS_PERSON
-        && reported.add(
-            List.of(agent, point.syncId(), point.generation(), cause.kind(), cause.agents()));
+  private SyncDiagnosis diagnose(SyncStatus point) {
+    return CheckInTool.allowingForUnknownAgents(synchronizer.diagnoseSyncIssues(point.syncId()));
   }
 
-  private MeetAnswer answer(SyncStatus arrived, Optional<SyncResult> result) {
+  private static boolean isStillOpen(SyncStatus arrived, SyncDiagnosis diagnosis) {
+    return diagnosis.status().open() && diagnosis.status().generation() == arrived.generation();
+  }
+
+  private MeetAnswer answer(SyncStatus arrived, String agent, Optional<SyncResult> result) {
     if (result.isPresent()) {
-      return new MeetAnswer(arrived, result, Optional.empty(), now());
+      return outcome(arrived, result);
     }
-    SyncDiagnosis diagnosis = synchronizer.diagnoseSyncIssues(arrived.syncId());
-    SyncStatus newest = diagnosis.status();
-    if (newest.open() && newest.generation() == arrived.generation()) {
-      return new MeetAnswer(newest, result, CauseLines.urgent(diagnosis), now());
+    SyncDiagnosis diagnosis = diagnose(arrived);
+    if (isStillOpen(arrived, diagnosis)) {
+      SyncStatus newest = diagnosis.status();
+      return new MeetAnswer(
+          newest,
+          result,
+          diagnosis.causes(),
+          new Latecomers(synchronizer).missedBy(agent, newest, now()),
+          now());
     }
     // The generation ended just after the wait did.
+    return outcome(arrived, await(arrived.syncId(), arrived.generation(), TIME_TO_READ));
+  }
+
+  private MeetAnswer outcome(SyncStatus point, Optional<SyncResult> result) {
+    List<Cause> cause = result.flatMap(SyncResult::cause).stream().toList();
     return new MeetAnswer(
-        arrived,
-        await(arrived.syncId(), arrived.generation(), TIME_TO_READ),
-        Optional.empty(),
-        now());
+        point, result, CheckInTool.allowingForUnknownAgents(cause), Optional.empty(), now());
   }
 
   private Instant now() {

@@ -1,20 +1,25 @@
 package io.agentsync.cli.render;
 
+import static java.util.stream.Collectors.joining;
+
 import io.agentsync.model.Cause;
 import io.agentsync.model.CauseKind;
+import io.agentsync.model.Durations;
 import io.agentsync.model.SyncOutcome;
 import io.agentsync.model.SyncResult;
 import io.agentsync.model.SyncStatus;
 import io.agentsync.model.WhichGenerationException;
+import io.agentsync.model.text.CauseTraits;
 import io.agentsync.model.text.Payloads;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
-import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * The response of the {@code meet} tool, which tells a coding agent whether it may continue and
@@ -26,20 +31,21 @@ import java.util.Set;
  *
  * @param point the state of the generation at or after the agent's arrival
  * @param result its outcome; empty while it is open
- * @param cause why agents are missing, if that is known
+ * @param causes why agents are missing, or why the wait failed, the worst first
+ * @param missed the previous generation, if the agent came too late for it
  */
 public record MeetAnswer(
-    SyncStatus point, Optional<SyncResult> result, Optional<Cause> cause, Instant now) {
+    SyncStatus point,
+    Optional<SyncResult> result,
+    List<Cause> causes,
+    Optional<MissedGeneration> missed,
+    Instant now) {
 
-  /** The causes for which an agent is not going to arrive. After a typo or a deadlock, it can. */
-  private static final Set<CauseKind> NOT_COMING =
-      EnumSet.of(
-          CauseKind.DIED,
-          CauseKind.FAILED,
-          CauseKind.LEFT,
-          CauseKind.NEVER_STARTED,
-          CauseKind.FAILS_REPEATEDLY,
-          CauseKind.GONE_ON);
+  /** Keeps a large team from filling the model's context. */
+  private static final int MOST_CAUSES = 5;
+
+  /** Matches the advice for a failed wait that more time would have helped. */
+  private static final Pattern LONGER_TIMEOUT = Pattern.compile("\\b[Uu]se a longer timeout");
 
   /** Returns the response as text, followed by the agents' payloads. */
   public String text() {
@@ -115,6 +121,12 @@ public record MeetAnswer(
     return "Waiting for %s at %s".formatted(inProse(point.missing()), generation(point));
   }
 
+  /** Returns the message of a progress notification: who is missing, and the worst cause. */
+  public static String progress(SyncStatus point, List<Cause> causes) {
+    return waiting(point)
+        + causes.stream().findFirst().map(cause -> ". " + cause.summary().get(0)).orElse("");
+  }
+
   /** Returns a clause that says when a generation times out; empty if no deadline is running. */
   public static String deadline(SyncStatus point, Instant now) {
     return point
@@ -123,23 +135,62 @@ public record MeetAnswer(
         .orElse("");
   }
 
-  /** Puts the cause first, because it determines what the agent should do. */
+  /** Puts urgent causes first, because they determine what the agent should do. */
   private String message() {
-    return cause
-            .or(() -> result.flatMap(SyncResult::cause))
-            .map(
-                why ->
-                    "%s Advice for your user: %s "
-                        .formatted(why.summary().get(0), why.summary().get(1)))
-            .orElse("")
+    return missed.map(generation -> generation.text(now) + " ").orElse("")
+        + shown().filter(this::needsAction).map(MeetAnswer::withAdvice).collect(joining())
         + state()
+        + extension()
         + proposal();
+  }
+
+  /** Returns the causes, without those that only repeat what happened to a missed generation. */
+  private Stream<Cause> shown() {
+    Set<String> explained = missed.map(MissedGeneration::agents).orElse(Set.of());
+    return causes.stream()
+        .filter(why -> why.kind() != CauseKind.GONE_ON || !explained.containsAll(why.agents()))
+        .limit(MOST_CAUSES);
+  }
+
+  private boolean needsAction(Cause cause) {
+    return cause.urgent() || result.isPresent();
+  }
+
+  private static String withAdvice(Cause cause) {
+    List<String> summary = cause.summary();
+    return summary.get(1).isEmpty()
+        ? summary.get(0) + " "
+        : "%s Advice for your user: %s ".formatted(summary.get(0), summary.get(1));
+  }
+
+  /** Suggests {@code extend} if a remedy does, which takes a sign of progress. */
+  private String extension() {
+    return shown()
+        .flatMap(cause -> cause.remedies().stream())
+        .flatMap(remedy -> asCallOfExtend(remedy.command()).stream())
+        .findFirst()
+        .orElse("");
+  }
+
+  /** Translates {@code sync-diag [--store STORE] extend POINT DURATION}. */
+  private static Optional<String> asCallOfExtend(List<String> command) {
+    int at = command.indexOf("--store") == 1 ? 3 : 1;
+    if (command.size() < at + 3 || !command.get(at).equals("extend")) {
+      return Optional.empty();
+    }
+    return Durations.parse(command.get(at + 2))
+        .map(
+            by ->
+                " To allow more time, call extend with sync_point=%s and by_seconds=%d."
+                    .formatted(command.get(at + 1), by.toSeconds()));
   }
 
   /** Suggests {@code propose} for the agents that are missing here and are not going to arrive. */
   private String proposal() {
     List<String> absent =
-        cause.filter(why -> NOT_COMING.contains(why.kind()) && why.fix().isPresent()).stream()
+        shown()
+            .filter(why -> CauseTraits.of(why.kind()).is(CauseTraits.Trait.NOT_COMING))
+            .filter(why -> why.fix().isPresent())
             .flatMap(why -> why.agents().stream())
             .filter(missing()::contains)
             .toList();
@@ -150,8 +201,15 @@ public record MeetAnswer(
 
   private String state() {
     if (result.isEmpty()) {
-      return "Still %s%s. Do not go on yet. Call meet again with after=%d."
-          .formatted(waiting(point).replaceFirst("W", "w"), deadline(point, now), after());
+      return "Still %s%s. %sDo not go on yet. Call meet again with after=%d."
+          .formatted(
+              waiting(point).replaceFirst("W", "w"),
+              deadline(point, now),
+              shown()
+                  .filter(cause -> !needsAction(cause))
+                  .map(cause -> cause.summary().get(0) + " ")
+                  .collect(joining()),
+              after());
     }
     SyncResult end = result.get();
     if (end.success()) {
@@ -163,9 +221,15 @@ public record MeetAnswer(
             outcome(end),
             missingAgents(),
             after(),
-            end.outcome() == SyncOutcome.TIMED_OUT
+            moreTimeWouldHelp()
                 ? " To allow more time, also pass a longer `timeout` (the default is 30m)."
                 : "");
+  }
+
+  private boolean moreTimeWouldHelp() {
+    return shown()
+        .flatMap(cause -> cause.remedies().stream())
+        .anyMatch(remedy -> LONGER_TIMEOUT.matcher(remedy.advice()).find());
   }
 
   /** Returns a sentence with the outcome, and its age unless the generation has only just ended. */
@@ -194,7 +258,7 @@ public record MeetAnswer(
   }
 
   /** Joins names as in "a, b and c". */
-  private static String inProse(Collection<String> names) {
+  public static String inProse(Collection<String> names) {
     return SentenceParts.list(names).replaceFirst(", (?=[^,]*$)", " and ");
   }
 

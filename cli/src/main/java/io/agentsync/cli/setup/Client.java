@@ -27,7 +27,7 @@ public enum Client {
     return title;
   }
 
-  /** Returns the events that show whether an agent is waiting for a person. */
+  /** Returns the events that show whether an agent is working, idle or waiting for a person. */
   public List<String> events() {
     return List.of(events.split(" ", -1));
   }

@@ -132,7 +132,6 @@ record SettingsCheck(Client client, ClientFiles files, boolean ofUser, ClientChe
 
   /**
    * Finds hooks that are missing or call a script that has moved, and files from earlier versions.
-   * A file that differs only in its wording still works, so it is not reported.
    */
   private Optional<Check> version(ServerEntry server) {
     boolean inRepository = !ofUser && StoreLocation.ofRepository(files.root()).isPresent();
@@ -140,7 +139,7 @@ record SettingsCheck(Client client, ClientFiles files, boolean ofUser, ClientChe
     String outdated =
         new ClientSetup(any -> files, inRepository, launcher)
             .install(client, false).changes().stream()
-                .filter(change -> change.after().isPresent() && !SkillFile.isOnlyReworded(change))
+                .filter(change -> change.after().isPresent())
                 .map(change -> files.root().relativize(change.path()).toString())
                 .collect(Collectors.joining(", "));
     return outdated.isEmpty()

@@ -29,24 +29,12 @@ final class SkillFile {
           "99b67d3fa1f29f4a",
           "776c50461c207fba");
 
-  /**
-   * The checksums in the last line of a released skill and hook script that differ from the current
-   * files only in wording. Remove an entry when the behavior of its file changes.
-   */
-  private static final Set<String> REWORDED = Set.of("773517d79638bbd8", "17c7185c72616610");
-
   private final FileChange file;
   private final String name;
 
   SkillFile(FileChange file) {
     this.file = file;
     this.name = String.valueOf(file.path().getFileName());
-  }
-
-  /** Returns whether a planned change only updates the wording of an installed file. */
-  static boolean isOnlyReworded(FileChange change) {
-    String installed = change.before().orElse("");
-    return REWORDED.stream().anyMatch(checksum -> installed.contains(MARK + checksum));
   }
 
   void install() {

@@ -1,15 +1,16 @@
 #!/bin/sh
 #
-# Reports to agent-sync when a coding agent starts waiting for a person, resumes work, or ends. Claude
-# Code, Codex and Gemini CLI call this script as a hook, with the event as JSON on stdin:
+# Reports to agent-sync when a coding agent calls a tool, starts waiting for a person, resumes work,
+# ends its turn, or exits. Claude Code, Codex and Gemini CLI call this script as a hook, with the event
+# as JSON on stdin:
 #
 #   agent-sync-hook.sh EVENT
 #
 # The script finds the agent that is registered with the event's session ID, or else with the client's
-# process, and appends one record to that agent's journal. If a prompt opens while other agents are
-# waiting for the agent, the script also prints one line for the user. Other agents can read the
-# journal, so values that may be secrets are masked first. The script does not need Java, and always
-# exits with 0.
+# process, and appends one record to that agent's journal. If other agents are waiting for the agent,
+# the script also prints one line for the user when a prompt opens, and one reminder for the model when
+# it ends its turn. Other agents can read the journal, so values that may be secrets are masked first.
+# The script does not need Java, and always exits with 0.
 
 exec 3>&1 >/dev/null 2>&1
 
@@ -62,7 +63,7 @@ decode() {
   }'
 }
 
-# The rest is one program for awk, in six parts.
+# The rest is one program for awk, in eight parts.
 
 json='
   BEGIN {
@@ -282,6 +283,8 @@ agents='
       }
       if (line ~ /^\{"kind":"deregister"/) registration[file] = process[file] = conversation[file] = ""
       if (line ~ /^\{"kind":"(journal|status)"/) last = line
+      if (is_tool_call(line)) tool_calls[file, ++tool_call_count[file]] = line
+      else if (line ~ /^\{"kind":"status"/) last_report[file] = line
     }
     close(file)
     status[file] = word(last, "status")
@@ -313,8 +316,8 @@ agents='
 '
 
 waits='
-  # Sets longest_wait to a sentence about the agents that are waiting for this one, and sets arrived
-  # if this agent is itself waiting.
+  # Sets longest_wait to a sentence about the agents that are waiting for this one, wait_point to their
+  # sync point, and wait_id to the ID of their first arrival. Sets arrived if this agent is itself waiting.
   function find_waits(agent,  journals, file) {
     journals = "cd \"$STORE\" && find syncpoints runs/*/syncpoints -name \"*.jsonl\" -mtime -7"
     while ((journals | getline file) > 0) read_sync_point(ENVIRON["STORE"] "/" file, agent)
@@ -322,7 +325,7 @@ waits='
   }
 
   # Reads the newest generation. The result is only a hint, so the wall clock is good enough.
-  function read_sync_point(file, agent,  line, kind, newest, lines, count, spec, i, op, arrivals, since, limit, first, others, seen) {
+  function read_sync_point(file, agent,  line, kind, newest, lines, count, spec, i, op, arrivals, since, limit, first, first_op, others, seen) {
     while ((getline line < file) > 0) {
       if (line == "") continue
       sub(/"payload".*"at"/, "\"at\"", line)
@@ -350,6 +353,7 @@ waits='
     for (i = 1; i <= count; i++) {
       if (!((op = word(lines[i], "op")) in arrivals) || seen[text(lines[i], "agent")]++) continue
       if (first == "") since = seconds(now()) - seconds(word(lines[i], "at"))
+      if (first == "") first_op = op
       if (first == "") first = text(lines[i], "agent")
       else others++
     }
@@ -357,6 +361,8 @@ waits='
     if (agent in seen) arrived = 1
     else if (since >= longest) {
       longest = since
+      wait_point = id_of(file)
+      wait_id = first_op
       longest_wait = first (others ? " and " others (others > 1 ? " others" : " other") " have" : " has") \
         " been waiting for " agent " at " id_of(file) " for " duration(since)
     }
@@ -384,11 +390,101 @@ waits='
   }
 '
 
+tools='
+  BEGIN {
+    TOOL_CALL = "tool call: "
+    # Limits the growth of a journal: a period gets one record of the same tool, and a few of different ones.
+    PERIOD = 10
+    MOST_PER_PERIOD = 5
+  }
+
+  function is_tool_call(line) {
+    return line ~ /^\{"kind":"status"/ && index(line, "\"action\":\"" TOOL_CALL)
+  }
+
+  # Returns the action to record for the tool call in the event, or "" if it needs no record.
+  function tool_action(file,  tool, count) {
+    if (event !~ /Tool/ || tolower(ENVIRON["AGENT_SYNC_SAMPLING"]) ~ /^[ \t]*(off|false|no|0)[ \t]*$/) return ""
+    if ((tool = masked("tool_name")) == "") return ""
+    count = tool_call_count[file]
+    if (!is_recent(tool_calls[file, count])) return TOOL_CALL tool
+    if (text(tool_calls[file, count], "action") == TOOL_CALL tool) return ""
+    return is_recent(tool_calls[file, count - MOST_PER_PERIOD + 1]) ? "" : TOOL_CALL tool
+  }
+
+  function is_recent(record,  age) {
+    if (record == "") return 0
+    age = seconds(now()) - seconds(word(record, "at"))
+    return age >= 0 && age < PERIOD
+  }
+
+  # Tools run in parallel, so a prompt may have opened since the journal was read. The new record would
+  # hide that prompt, which is therefore reported again.
+  function record_tool_call(file, action,  line, latest) {
+    set_status(file, status[file] == "" ? "ACTIVE" : status[file], "", "\"action\":\"" action "\",")
+    while ((getline line < file) > 0) {
+      if (line ~ /^\{"kind":"status".*\}$/ && !is_tool_call(line) && index(line, registration[file])) latest = line
+    }
+    close(file)
+    if (latest == last_report[file] || !sub(/"op":"[^"]*"/, "\"op\":\"hook-again-" self "-" now() "\"", latest)) return
+    printf "\n%s\n", latest >> file
+    close(file)
+  }
+'
+
+turns='
+  # Marks the agent as idle, and reminds its model if others are waiting for it.
+  function end_turn(file,  need) {
+    find_waits(id_of(file))
+    need = wakes_by_itself() ? "" : IDLE
+    if (longest_wait != "" && may_remind(file)) {
+      set_status(file, "ACTIVE", need, "\"reminded\":\"" wait_id "\",")
+      # Without the record, nothing would prevent a loop: Gemini CLI resets stop_hook_active after a tool call.
+      if (was_reminded(file)) reminded = id_of(file)
+    } else if (need != needing[file] || status[file] == "INACTIVE") {
+      set_status(file, "ACTIVE", need)
+    }
+  }
+
+  # Only Claude Code starts a new turn when a task in the background ends, such as a call of meet.
+  # Codex uses the same event, but adds a turn_id.
+  function wakes_by_itself() {
+    if (event != "Stop" || word(input, "turn_id") != "") return 0
+    return (arrived && longest_wait == "") || input ~ /"background_tasks"[ \t]*:[ \t]*\[[ \t]*\{/
+  }
+
+  # A prompt that is still on record means that the user has ended the turn by denying it.
+  function may_remind(file) {
+    if (needing[file] != "" && needing[file] != IDLE) return 0
+    return input !~ /"stop_hook_active"[ \t]*:[ \t]*true/ && !was_reminded(file)
+  }
+
+  function was_reminded(file,  line, found) {
+    while ((getline line < file) > 0) if (index(line, "\"reminded\":\"" wait_id "\"")) found = 1
+    close(file)
+    return found
+  }
+
+  # Returns whether the agent is this client or its launcher. A script that only runs a client is not
+  # idle when that client is, and arrives by itself.
+  function is_the_client(file) {
+    if (nearest <= client_rank) return 1
+    return nearest == client_rank + 1 && system("tr \"\\0\" \"\\n\" </proc/" (process[file] + 0) \
+      "/cmdline | head -n 2 | grep -qE \"/(codex|gemini)([.]js)?$\"") == 0
+  }
+
+  function reminder() {
+    return "agent-sync: " longest_wait ". If your part is finished, call meet now, as agent " reminded \
+      " at sync_point " wait_point ". Otherwise, continue your work or end your turn. You will not be reminded again."
+  }
+'
+
 # Prints three lines: the output of the hook and then, if a prompt is open, the client and its transcript.
 main='
   BEGIN {
     NONE = 1000000
     NEXT_TASK = "an answer or the next task"
+    IDLE = NEXT_TASK "; idle since its turn ended"
 
     # The client may fail if its event is not read to the end.
     journals = ARGC
@@ -412,6 +508,9 @@ main='
   }
 
   function answer() {
+    # All three clients take "block" as a request to continue the turn, with the reason as the prompt.
+    if (reminded != "") return "{\"decision\":\"block\",\"reason\":\"" reminder() "\"}"
+    if (event ~ /^(Stop|AfterAgent)$/) return ""
     if (longest_wait != "") return "{\"systemMessage\":\"agent-sync: " longest_wait ".\"}"
     # Claude Code has just told its model to keep working, and shows it nothing that the server said.
     if (event == "PostToolUse" && input ~ /"MCP tool \\"agent-sync\/meet\\"[^"]* moved to the background/) {
@@ -421,10 +520,10 @@ main='
     return ""
   }
 
-  function report(file) {
+  function report(file,  action) {
     if (event == "SessionEnd") return end_conversation(file)
     if (event == "Watch") {
-      if (needing[file] != "" && needing[file] != NEXT_TASK) asking = 1
+      if (needing[file] != "" && index(needing[file], NEXT_TASK) != 1) asking = 1
       return
     }
     if (notice == "idle_prompt") {
@@ -435,11 +534,18 @@ main='
     }
     if (needs != "") {
       # A notification repeats a request that is known, in fewer words.
-      if (event == "Notification" && needing[file] != "" && notice != "ToolPermission") return
+      if (event == "Notification" && needing[file] != "" && needing[file] != IDLE && notice != "ToolPermission") return
       if (needing[file] !~ /^an answer: / || event != "Notification") set_status(file, "ACTIVE", needs)
       asking = conversation[file] == "" && event ~ /^(PermissionRequest|Notification|Elicitation)$/
+    } else if (event ~ /^(Stop|AfterAgent)$/ && is_the_client(file)) {
+      if (status[file] != "ERROR") end_turn(file)
     } else if (needing[file] != "" || status[file] == "INACTIVE") {
-      if (!is_beside(needing[file])) set_status(file, "ACTIVE")
+      if (is_beside(needing[file])) return
+      status[file] = "ACTIVE"
+      if ((action = tool_action(file)) != "") record_tool_call(file, action)
+      else set_status(file, "ACTIVE")
+    } else if (status[file] != "ERROR" && (action = tool_action(file)) != "") {
+      record_tool_call(file, action)
     }
     if (event ~ /^(PermissionRequest|Notification|UserPromptSubmit|BeforeAgent)$/) find_waits(id_of(file))
   }
@@ -448,12 +554,13 @@ main='
   function end_conversation(file,  continues) {
     continues = word(input, "reason") ~ /^(clear|resume)$/
     if (conversation[file] != "" && (continues || by_exec[file])) set_status(file, "INACTIVE")
+    else if (continues && needing[file] == IDLE) return
     else if (continues || nearest > client_rank) set_status(file, "ACTIVE")
     else append(file, "deregister")
   }
 
-  function set_status(file, value, needs) {
-    append(file, "status", "\"status\":\"" value "\"," (needs == "" ? "" : "\"needs\":\"" needs "\",") \
+  function set_status(file, value, needs, fields) {
+    append(file, "status", "\"status\":\"" value "\"," fields (needs == "" ? "" : "\"needs\":\"" needs "\",") \
       (proposal[file] == "" ? "" : "\"proposal\":" proposal[file] ","))
   }
 
@@ -467,7 +574,7 @@ main='
 
 # report EVENT PARENT: updates the agent of the event on stdin.
 report() {
-  STORE=$store awk -v event="$1" -v parent="$2" -v self="$$" "$json$secrets$events$agents$waits$main" "$store"/agents/*.jsonl
+  STORE=$store awk -v event="$1" -v parent="$2" -v self="$$" "$json$secrets$events$agents$waits$tools$turns$main" "$store"/agents/*.jsonl
 }
 
 # Watches an open prompt until it closes or the client exits. Claude Code and Gemini CLI do not call

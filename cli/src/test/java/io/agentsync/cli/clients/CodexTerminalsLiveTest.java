@@ -30,14 +30,14 @@ class CodexTerminalsLiveTest {
 
     web.press("Escape");
     web.quit();
+    api.awaitText(waiting.lastWords());
+    assertThat(waiting.read()).containsPattern("web (needs input from a person|left)");
     LiveProject.pause(Duration.ofMinutes(2));
     assertThat(project.agent("web")).isEmpty();
     assertThat(project.agent("api").map(AgentInfo::liveness)).hasValue(Liveness.ALIVE);
-    assertThat(api.screen()).doesNotContain(waiting.lastWords());
 
-    project.start(CODEX, "codex").finish(CODEX.meet("p", "web", "api", 10));
-    api.awaitText(waiting.lastWords());
-    assertThat(waiting.read()).contains("Go on.", "branch of web");
+    assertThat(project.start(CODEX, "codex").finish(CODEX.meet("p", "web", "api", 10)))
+        .contains("Go on.", "branch of api");
   }
 
   @Test

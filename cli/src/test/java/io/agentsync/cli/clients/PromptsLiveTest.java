@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.agentsync.cli.clients.ScriptedModel.Job;
 import io.agentsync.cli.clients.ScriptedModel.Step;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -18,6 +19,8 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** What a real client asks a person, and what others learn of it. */
 @EnabledIfSystemProperty(named = LiveProject.PROGRAMS, matches = ".+")
 class PromptsLiveTest {
+
+  private static final String IDLE = "an answer or the next task; idle since its turn ended";
 
   @RegisterExtension final LiveProject project = new LiveProject();
 
@@ -40,7 +43,7 @@ class PromptsLiveTest {
     api.press("Enter");
     awaitNeeds("");
     api.awaitText(failing.lastWords());
-    awaitNeeds("");
+    awaitNeeds(IDLE);
 
     api.askToRun("touch refused");
     awaitNeeds("permission to run touch refused");
@@ -55,7 +58,30 @@ class PromptsLiveTest {
     api.awaitText("Blue");
     awaitNeeds("an answer: Which paint?");
     api.press("Enter");
-    awaitNeeds("");
+    awaitNeeds(IDLE);
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void aModelThatEndsItsTurnWhileOthersWaitIsRemindedOnce_andIsThenIdle(RealClient client) {
+    project.setUp(client);
+    Terminal api = project.start(client, client.command);
+    assertThat(api.finish(client.call("check_in", Map.of("agent", "api"))))
+        .contains("You are checked in as api");
+    project.await("api is idle", () -> project.needs("api").equals(IDLE));
+    project.shell("sync-diag arrive merge --agent web --with api");
+
+    // The model reacts to the reminder with a tool call, but does not meet.
+    List<Step> steps = new ArrayList<>(List.of(Step.END_OF_TURN));
+    steps.addAll(client.call("status", Map.of()));
+    Job job = api.begin(steps);
+    project.await("the model has called status", () -> job.read().contains("SYNCING"));
+    project.await("api is idle again", () -> project.needs("api").equals(IDLE));
+    LiveProject.pause(Duration.ofSeconds(3));
+
+    assertThat(job.read()).containsOnlyOnce("call meet now, as agent api at sync_point merge");
+    assertThat(project.agent("api").orElseThrow().lastAction().orElseThrow())
+        .matches("tool call: .*status");
   }
 
   @ParameterizedTest

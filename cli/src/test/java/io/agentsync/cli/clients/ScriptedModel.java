@@ -31,6 +31,9 @@ final class ScriptedModel implements AutoCloseable {
 
     /** No call: the API refuses the request. */
     static final Step USAGE_LIMIT = new Step("", false, Map.of());
+
+    /** No call: the model ends its turn, and takes the next steps only if a hook prompts it. */
+    static final Step END_OF_TURN = new Step("end", false, Map.of());
   }
 
   /** The steps that the model takes after one prompt. Then it says that it has finished. */
@@ -87,7 +90,7 @@ final class ScriptedModel implements AutoCloseable {
       send(exchange, 429, "application/json", "{\"error\":{\"type\":\"rate_limit_error\"}}");
       return;
     }
-    Optional<Step> step = job.map(it -> it.steps.poll());
+    Optional<Step> step = job.map(it -> it.steps.poll()).filter(it -> !it.equals(Step.END_OF_TURN));
     String words =
         json(job.map(Job::lastWords).orElse("{\"title\":\"t\",\"next_speaker\":\"user\"}"));
     if (path.endsWith("/messages")) {

@@ -162,11 +162,9 @@ class AgentToolsTest {
   }
 
   @Test
-  void theAdviceAfterATimeoutGivesMoreTime_alsoIfTheOthersAreNotNamedAgain() {
+  void aRetryAfterATimeoutCanAllowMoreTime_evenIfTheOthersAreNotNamedAgain() {
     assertThat(TestClient.text(meet("a", "timeout", 0.05, "wait_seconds", 60)))
-        .contains(
-            "TIMED_OUT",
-            "To retry, call meet with after=1. To allow more time, also pass a longer `timeout`");
+        .contains("TIMED_OUT", "To retry, call meet with after=1.");
 
     for (int repeat = 0; repeat < 2; repeat++) {
       meet("a", "after", 1, "timeout", "PT2H", "with", List.of());
@@ -196,7 +194,7 @@ class AgentToolsTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"meet", "status", "diagnose", "extend", "propose"})
+  @ValueSource(strings = {"meet", "status", "diagnose", "extend", "propose", "check_in"})
   void everyToolNamesAnUnknownArgument(String tool) {
     assertThat(client.ask(tool, Map.of("deadline", 5)))
         .startsWith("Ignored the unknown argument `deadline`; this tool takes ");
@@ -355,10 +353,12 @@ class AgentToolsTest {
 
   @Test
   void diagnoseExplainsOneSyncPoint_orAllThatAreStuck() {
+    fail("c");
     meet("a");
 
-    assertThat(client.ask("diagnose", Map.of("sync_point", "build#1"))).contains("force 'build#1'");
-    assertThat(client.ask("diagnose", Map.of())).contains("force 'build#1'");
+    assertThat(client.ask("diagnose", Map.of("sync_point", "build#1")))
+        .contains("excuse 'build#1' c");
+    assertThat(client.ask("diagnose", Map.of())).contains("excuse 'build#1' c");
     assertThat(client.ask("diagnose", Map.of("sync_point", "nowhere"))).contains("nowhere");
   }
 

@@ -90,7 +90,7 @@ class McpServerTest {
 
     assertThat(list.toString()).hasSizeLessThan(6_000);
     assertThat(list.get("tools").valueStream().map(tool -> tool.get("name").asString()))
-        .containsExactly("meet", "status", "diagnose", "extend", "propose");
+        .containsExactly("meet", "status", "diagnose", "extend", "propose", "check_in");
     assertThat(client.request("tools/list", "{}").get("result")).isEqualTo(list);
   }
 
@@ -144,6 +144,12 @@ class McpServerTest {
                 client.modernRequest("server/discover").at("/result/instructions"),
                 client.request("tools/list", "{}").at("/result/tools/0/description")))
         .allSatisfy(text -> assertThat(text.asString()).contains("background", "end your turn"));
+  }
+
+  @Test
+  void theInstructionsSayToCheckIn() {
+    assertThat(client.request("initialize", "{}").at("/result/instructions").asString())
+        .contains("call `check_in` before you start working");
   }
 
   @Test
@@ -209,7 +215,8 @@ class McpServerTest {
 
     assertThat(progress.get("method").asString()).isEqualTo("notifications/progress");
     assertThat(progress.get("params").get("progressToken").asString()).isEqualTo("t");
-    assertThat(progress.get("params").get("message").asString()).isEqualTo("Waiting for b at p#1");
+    assertThat(progress.get("params").get("message").asString())
+        .startsWith("Waiting for b at p#1. b has not checked in");
   }
 
   @Test

@@ -32,6 +32,7 @@ final class TestClient implements AutoCloseable {
   private final PipedOutputStream input = new PipedOutputStream();
   private final BlockingQueue<JsonNode> messages = new LinkedBlockingQueue<>();
   private final CompletableFuture<Void> served;
+  private volatile Duration ahead = Duration.ZERO;
   private int lastId;
 
   TestClient(Path store) {
@@ -43,7 +44,7 @@ final class TestClient implements AutoCloseable {
     AgentTools tools =
         new AgentTools(
             synchronizer,
-            () -> new Moment(Instant.now(), Optional.empty(), System.nanoTime()),
+            () -> new Moment(Instant.now().plus(ahead), Optional.empty(), System.nanoTime()),
             text -> text,
             progressInterval);
     McpServer server =
@@ -67,6 +68,11 @@ final class TestClient implements AutoCloseable {
 
   AgentSynchronizer synchronizer() {
     return synchronizer;
+  }
+
+  /** Moves the clock of the tools forward, but not that of the store. */
+  void skip(Duration time) {
+    ahead = ahead.plus(time);
   }
 
   void send(String line) {

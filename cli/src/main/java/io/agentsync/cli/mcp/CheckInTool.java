@@ -1,0 +1,69 @@
+package io.agentsync.cli.mcp;
+
+import io.agentsync.cli.render.MeetAnswer;
+import io.agentsync.model.Cause;
+import io.agentsync.model.CauseKind;
+import io.agentsync.model.Remedy;
+import io.agentsync.model.Severity;
+import io.agentsync.model.SyncDiagnosis;
+import java.util.Comparator;
+import java.util.List;
+
+/**
+ * The {@code check_in} tool, with which an agent announces its name when its task begins. A model
+ * may skip that call, and is then unknown until its first {@code meet}.
+ */
+record CheckInTool(ClientAgents agents) {
+
+  ToolAnswer call(ToolCall call) {
+    String agent = call.arguments().name("agent");
+    agents.register(agent, call, MeetTool.MAX_WAIT);
+    return ToolAnswer.of(
+        "%sYou are checked in as %s, so the other agents can see that you are at work. Call meet when your part is finished."
+            .formatted(call.arguments().notes(), agent));
+  }
+
+  /**
+   * Rewords the causes that call an unknown agent "never started". A model that read that would
+   * propose to continue without a colleague that is merely busy.
+   */
+  static List<Cause> allowingForUnknownAgents(List<Cause> causes) {
+    return causes.stream()
+        .map(cause -> cause.kind() == CauseKind.NEVER_STARTED ? notCheckedIn(cause) : cause)
+        .sorted(Comparator.comparing(cause -> !cause.urgent()))
+        .toList();
+  }
+
+  static SyncDiagnosis allowingForUnknownAgents(SyncDiagnosis found) {
+    return new SyncDiagnosis(
+        found.status(),
+        found.participants(),
+        allowingForUnknownAgents(found.causes()),
+        found.findings(),
+        found.problems());
+  }
+
+  private static Cause notCheckedIn(Cause cause) {
+    String names = MeetAnswer.inProse(cause.agents());
+    boolean one = cause.agents().size() == 1;
+    String advice =
+        cause.over()
+            ? "Check whether %s %s running with this store, then retry."
+            : "Keep waiting. Only your user can tell whether %s %s running with this store.";
+    return new Cause(
+        cause.kind(),
+        cause.over() ? cause.severity() : Severity.INFO,
+        cause.run(),
+        cause.agents(),
+        cause.blocked(),
+        cause.syncIds(),
+        cause.syncId(),
+        cause.since(),
+        cause.over(),
+        "%s %s not checked in and may be at work"
+            .formatted(names, cause.over() ? "had" : one ? "has" : "have"),
+        cause.evidence(),
+        cause.waits(),
+        List.of(new Remedy(advice.formatted(names, one ? "is" : "are"), List.of())));
+  }
+}
