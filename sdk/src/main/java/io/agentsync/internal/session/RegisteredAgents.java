@@ -1,10 +1,13 @@
 package io.agentsync.internal.session;
 
+import io.agentsync.internal.follow.ActivityLog;
 import io.agentsync.internal.follow.AgentJournals;
 import io.agentsync.internal.follow.ClientProcesses;
 import io.agentsync.internal.follow.JournalReader;
 import io.agentsync.internal.follow.SignsOfLifeReader;
 import io.agentsync.internal.machine.ProcessTable;
+import io.agentsync.internal.machine.SystemTime;
+import io.agentsync.internal.registry.ActivitySample;
 import io.agentsync.internal.registry.AgentOperation;
 import io.agentsync.internal.registry.AgentProcess;
 import io.agentsync.internal.registry.AgentRecord;
@@ -14,6 +17,7 @@ import io.agentsync.internal.registry.RegisterAgent;
 import io.agentsync.internal.registry.RegisterAgent.Holder;
 import io.agentsync.internal.registry.Registration;
 import io.agentsync.internal.registry.UpdateAgent;
+import io.agentsync.internal.sampling.SampledAgents;
 import io.agentsync.internal.thread.Threads;
 import io.agentsync.journal.JournalName;
 import io.agentsync.journal.JournalStore;
@@ -57,6 +61,8 @@ public final class RegisteredAgents {
   /** Keeps a cleanup from hanging while another process holds the lock for removals. */
   private static final Duration REMOVAL_TIMEOUT = Duration.ofSeconds(5);
 
+  final WantedArrivals arrivals = new WantedArrivals();
+
   private final JournalStore store;
   private final Session session;
   private final TimeSource time;
@@ -65,6 +71,8 @@ public final class RegisteredAgents {
   private final Notifications notifications;
   private final SlotPool slots = new SlotPool();
   private final Heartbeats heartbeats;
+  private final ActivityLog activityLog;
+  private final SampledAgents sampled;
   private final Set<String> executed = ConcurrentHashMap.newKeySet();
   private final ReentrantLock moving = new ReentrantLock();
   private volatile String heldBy;
@@ -89,7 +97,8 @@ public final class RegisteredAgents {
       Session session,
       TimeSource time,
       OperationIds ids,
-      Notifications notifications) {
+      Notifications notifications,
+      ActivityLog activityLog) {
     this.store = store;
     this.session = session;
     this.heldBy = session.id();
@@ -100,6 +109,8 @@ public final class RegisteredAgents {
     this.heartbeats =
         new Heartbeats(
             session, time, Threads.scheduler("agent-sync-heartbeats"), this::moveToPresentSession);
+    this.activityLog = activityLog;
+    this.sampled = new SampledAgents(time, this::write);
   }
 
   /**
@@ -132,6 +143,7 @@ public final class RegisteredAgents {
 
   /** Registers an agent that no process holds: each process may speak for it. */
   public Registration registerUnattended(String agent, Profile profile) {
+    arrivals.addUnheld(agent);
     return run(agent, RegisterAgent.of(agent, store.location(), Optional.empty(), any -> profile));
   }
 
@@ -144,6 +156,11 @@ public final class RegisteredAgents {
    */
   public Registration register(
       String agent, Optional<AgentProcess> process, UnaryOperator<Profile> profile) {
+    if (process
+        .filter(it -> !it.starter() && it.pid() == ProcessHandle.current().pid())
+        .isPresent()) {
+      arrivals.addUnheld(agent);
+    }
     return run(
         agent, RegisterAgent.of(agent, store.location(), Optional.empty(), process, profile));
   }
@@ -213,8 +230,26 @@ public final class RegisteredAgents {
     }
   }
 
+  /** Samples an agent that the calling thread has just registered as held by this session. */
+  public void sample(String agent) {
+    // Threads run in real time, so samples would make a test with its own clock unpredictable.
+    if (time == SystemTime.INSTANCE) {
+      sampled.add(agent);
+    }
+  }
+
+  private void write(String agent, ActivitySample sample) {
+    heartbeats.held(agent).ifPresent(held -> activityLog.write(agent, held.since().wall(), sample));
+  }
+
+  private void stopSampling(String agent) {
+    sampled.remove(agent);
+    activityLog.forget(agent);
+  }
+
   /** Allows another execution of an agent. */
   void endLease(String agent) {
+    stopSampling(agent);
     executed.remove(agent);
     heartbeats.setAutomatic(agent, false);
   }
@@ -233,27 +268,36 @@ public final class RegisteredAgents {
   /** Like the other form, with the time that the action is expected to take. */
   public boolean update(
       String agent, AgentStatus status, Optional<String> action, Optional<Duration> expected) {
-    return update(agent, UpdateAgent.status(status, action, expected));
+    Optional<Registration> before = update(agent, UpdateAgent.status(status, action, expected));
+    // Repeating the status without an action is only a heartbeat.
+    if (before.filter(it -> action.isPresent() || it.status() != status).isPresent()) {
+      sampled.reported(agent);
+      arrivals.beginStep(agent, expected.isPresent());
+    }
+    return before.isPresent();
   }
 
   /** Records the proposal of an agent; returns whether it is registered. */
   public boolean propose(String agent, Proposal proposal) {
-    return update(agent, UpdateAgent.propose(proposal));
+    return update(agent, UpdateAgent.propose(proposal)).isPresent();
   }
 
-  private boolean update(String agent, UpdateAgent update) {
+  /** Returns the registration before the update, or empty if there is none. */
+  private Optional<Registration> update(String agent, UpdateAgent update) {
     moveToPresentSession();
     Optional<Registration> updated = run(agent, update);
     if (updated.filter(this::isMine).isPresent()) {
       heartbeats.record(agent, () -> true);
     }
-    return updated.isPresent();
+    return updated;
   }
 
   /** Updates an agent, if this session holds it. */
   void updateIfHeld(String agent, AgentStatus status, String action, Optional<Duration> expected) {
     moveToPresentSession();
     run(agent, UpdateAgent.status(status, Optional.of(action), expected).ifHeldBy(session.id()));
+    sampled.reported(agent);
+    arrivals.beginStep(agent, expected.isPresent());
   }
 
   /**
@@ -282,6 +326,7 @@ public final class RegisteredAgents {
   /** Ends the registration of an agent, also of another session; returns whether there was one. */
   public boolean deregister(String agent) {
     moveToPresentSession();
+    arrivals.forget(agent);
     Optional<Registration> ended = run(agent, UpdateAgent.deregister());
     if (ended.filter(this::isMine).isPresent()) {
       release(agent);
@@ -312,10 +357,17 @@ public final class RegisteredAgents {
   /** Notes that an agent waits at a sync point, so that its heartbeats can report it. */
   void waitAt(Object call, String agent, String point) {
     heartbeats.waitAt(call, agent, point);
+    sampled.beginWait(call, agent);
   }
 
   void stopWaiting(Object call, String agent) {
     heartbeats.stopWaiting(call, agent);
+    sampled.endWait(call, agent);
+  }
+
+  /** Notes that an agent has arrived at a sync point without waiting there. */
+  void arrived(String agent) {
+    sampled.arrived(agent);
   }
 
   /** Notes that another process has changed a journal. */
@@ -331,6 +383,7 @@ public final class RegisteredAgents {
    * @return whether this session still holds an agent
    */
   boolean stop() {
+    sampled.close();
     heartbeats.stop();
     return !heartbeats.heldAgents().isEmpty();
   }
@@ -367,6 +420,7 @@ public final class RegisteredAgents {
           agent,
           run(agent, RegisterAgent.of(agent, store.location(), holder, any -> held.profile())));
       run(agent, UpdateAgent.repeat(held));
+      sampled.registeredAgain(agent);
     } catch (AgentConflictException e) {
       LOG.warn(
           "Another process took over agent {} after this process's session expired.", agent, e);
@@ -387,6 +441,8 @@ public final class RegisteredAgents {
   }
 
   private void release(String agent) {
+    arrivals.forget(agent);
+    stopSampling(agent);
     heartbeats.release(agent).flatMap(Registration::slot).ifPresent(slots::free);
   }
 
