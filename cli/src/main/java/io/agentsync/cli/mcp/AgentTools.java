@@ -1,6 +1,7 @@
 package io.agentsync.cli.mcp;
 
 import io.agentsync.AgentSynchronizer;
+import io.agentsync.cli.live.ProgressReader;
 import io.agentsync.cli.render.DiagnosesReport;
 import io.agentsync.cli.render.DiagnosisReport;
 import io.agentsync.cli.render.JsonFields;
@@ -174,15 +175,23 @@ final class AgentTools implements AutoCloseable {
         "There are no sync points or agents yet.",
         problems,
         new ListReport(store, now, causes, shown, List.of()),
-        new RegistryReport(store, now, running, Optional.empty(), List.of()));
+        new RegistryReport(
+            store, now, running, progress().ofAgents(running), Optional.empty(), List.of()));
   }
 
   private String diagnose(ToolArguments arguments) {
     SyncDiagnosis diagnosis =
         CheckInTool.allowingForUnknownAgents(
-            synchronizer.diagnoseSyncIssues(arguments.syncPoint()));
+            synchronizer.diagnoseSyncIssues(arguments.syncPoint(), arguments.generation()));
     return text(
-        "", diagnosis.problems(), new DiagnosisReport(synchronizer.location(), now(), diagnosis));
+        "",
+        diagnosis.problems(),
+        new DiagnosisReport(
+            synchronizer.location(),
+            now(),
+            diagnosis,
+            progress().ofDiagnoses(List.of(diagnosis)),
+            false));
   }
 
   private String diagnoseAll() {
@@ -200,7 +209,9 @@ final class AgentTools implements AutoCloseable {
             CheckInTool.allowingForUnknownAgents(found.causes()),
             MOST_CAUSES,
             stuck,
-            found.problems()));
+            found.problems(),
+            progress().ofDiagnoses(stuck),
+            false));
   }
 
   private ToolAnswer extend(ToolArguments arguments) {
@@ -232,6 +243,10 @@ final class AgentTools implements AutoCloseable {
         problem -> lines.add("Cannot read " + problem.path() + ": " + problem.reason()));
     String text = String.join("\n", lines).strip();
     return text.isEmpty() ? ifEmpty : text;
+  }
+
+  private ProgressReader progress() {
+    return new ProgressReader(synchronizer.admin(), now());
   }
 
   private Instant now() {

@@ -98,7 +98,7 @@ class MissingAgentsTest {
         StandardOpenOption.APPEND);
   }
 
-  /** Has an agent arrive at p some time ago. */
+  /** Has an agent arrive at p some time ago. Call it first: an open session keeps its clock. */
   private void arrived(String agent, String other, Duration ago, Duration timeout) {
     Moment now = SystemTime.INSTANCE.now();
     try (AgentSynchronizer past =
@@ -165,8 +165,8 @@ class MissingAgentsTest {
 
   @Test
   void extendIsRecommendedForAnAgentThatIsMakingProgress_whenTheDeadlineIsNear() {
-    checkIn("b");
     arrived("a", "b", Duration.ofMinutes(57), Duration.ofHours(1));
+    checkIn("b");
     registry.updateAgentStatus("b", AgentStatus.ACTIVE, "tool call: Bash");
 
     assertThat(meet("b")).containsPattern("call extend with sync_point=p#1 and by_seconds=\\d+\\.");
