@@ -54,10 +54,11 @@ class PromptsLiveTest {
       // Only there it asks questions.
       api.type("/plan");
     }
-    api.begin(client.ask("Which paint?"));
+    Job asking = api.begin(client.ask("Which paint?"));
     api.awaitText("Blue");
     awaitNeeds("an answer: Which paint?");
     api.press("Enter");
+    api.awaitText(asking.lastWords());
     awaitNeeds(IDLE);
   }
 
@@ -79,7 +80,9 @@ class PromptsLiveTest {
     project.await("api is idle again", () -> project.needs("api").equals(IDLE));
     LiveProject.pause(Duration.ofSeconds(3));
 
-    assertThat(job.read()).containsOnlyOnce("call meet now, as agent api at sync_point merge");
+    assertThat(job.read())
+        .contains("call meet now, as agent api at sync_point merge")
+        .doesNotContainPattern("SYNCING.*call meet now");
     assertThat(project.agent("api").orElseThrow().lastAction().orElseThrow())
         .matches("tool call: .*status");
   }
