@@ -1,6 +1,7 @@
 package io.agentsync.cli.mcp;
 
 import io.agentsync.AgentSynchronizer;
+import io.agentsync.cli.live.ProgressReader;
 import io.agentsync.cli.render.DiagnosesReport;
 import io.agentsync.cli.render.DiagnosisReport;
 import io.agentsync.cli.render.JsonFields;
@@ -13,6 +14,7 @@ import io.agentsync.cli.render.TextStyle;
 import io.agentsync.model.AgentConflictException;
 import io.agentsync.model.AgentInfo;
 import io.agentsync.model.AgentSyncException;
+import io.agentsync.model.Cause;
 import io.agentsync.model.InvalidRequestException;
 import io.agentsync.model.Liveness;
 import io.agentsync.model.Problem;
@@ -82,6 +84,7 @@ final class AgentTools implements AutoCloseable {
                     arguments.has("sync_point") ? diagnose(arguments) : diagnoseAll(), arguments));
         case "extend" -> extend(arguments);
         case "propose" -> propose.call(call);
+        case "check_in" -> new CheckInTool(agents).call(call);
         default ->
             throw McpException.invalidParameters(call.request(), "Unknown tool \"" + tool + "\"");
       };
@@ -157,8 +160,9 @@ final class AgentTools implements AutoCloseable {
   private String status() {
     Instant now = now();
     StoreSurvey points = synchronizer.admin().survey();
+    List<Cause> causes = CheckInTool.allowingForUnknownAgents(points.causes());
     List<SyncStatus> shown =
-        SyncPointOrder.PROBLEMS.sort(points.syncPoints(), points.causes(), now).stream()
+        SyncPointOrder.PROBLEMS.sort(points.syncPoints(), causes, now).stream()
             .limit(MOST_SYNC_POINTS)
             .toList();
     RegistrySurvey registry = synchronizer.admin().agents();
@@ -170,14 +174,24 @@ final class AgentTools implements AutoCloseable {
     return text(
         "There are no sync points or agents yet.",
         problems,
-        new ListReport(store, now, points.causes(), shown, List.of()),
-        new RegistryReport(store, now, running, Optional.empty(), List.of()));
+        new ListReport(store, now, causes, shown, List.of()),
+        new RegistryReport(
+            store, now, running, progress().ofAgents(running), Optional.empty(), List.of()));
   }
 
   private String diagnose(ToolArguments arguments) {
-    SyncDiagnosis diagnosis = synchronizer.diagnoseSyncIssues(arguments.syncPoint());
+    SyncDiagnosis diagnosis =
+        CheckInTool.allowingForUnknownAgents(
+            synchronizer.diagnoseSyncIssues(arguments.syncPoint(), arguments.generation()));
     return text(
-        "", diagnosis.problems(), new DiagnosisReport(synchronizer.location(), now(), diagnosis));
+        "",
+        diagnosis.problems(),
+        new DiagnosisReport(
+            synchronizer.location(),
+            now(),
+            diagnosis,
+            progress().ofDiagnoses(List.of(diagnosis)),
+            false));
   }
 
   private String diagnoseAll() {
@@ -190,7 +204,14 @@ final class AgentTools implements AutoCloseable {
         "No sync point is open, and none has failed.",
         found.problems(),
         new DiagnosesReport(
-            synchronizer.location(), now(), found.causes(), MOST_CAUSES, stuck, found.problems()));
+            synchronizer.location(),
+            now(),
+            CheckInTool.allowingForUnknownAgents(found.causes()),
+            MOST_CAUSES,
+            stuck,
+            found.problems(),
+            progress().ofDiagnoses(stuck),
+            false));
   }
 
   private ToolAnswer extend(ToolArguments arguments) {
@@ -222,6 +243,10 @@ final class AgentTools implements AutoCloseable {
         problem -> lines.add("Cannot read " + problem.path() + ": " + problem.reason()));
     String text = String.join("\n", lines).strip();
     return text.isEmpty() ? ifEmpty : text;
+  }
+
+  private ProgressReader progress() {
+    return new ProgressReader(synchronizer.admin(), now());
   }
 
   private Instant now() {
