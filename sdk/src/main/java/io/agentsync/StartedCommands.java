@@ -42,7 +42,8 @@ final class StartedCommands {
    * @param marks the variables by which its descendants can be recognized
    * @param started the earliest time at which a descendant can have started
    */
-  private record Command(String agent, Registered target, CommandSampler sampler, Set<String> marks, long started) {
+  private record Command(
+      String agent, Registered target, CommandSampler sampler, Set<String> marks, long started) {
 
     Optional<ProcessUsage> survivor() {
       return Survivors.find(ProcessProbe.ofPlatform(), sampler.lastSeen(), marks, started);

@@ -202,8 +202,8 @@ public final class SynchronizedAgentRegistry implements AutoCloseable {
   /**
    * Hands an agent over to a process that its command has left running, as a launcher does. The
    * agent is then alive until that process ends, and counts as deregistered afterwards. Any other
-   * process may register the name in the meantime. If the command failed, the agent stays dead,
-   * and the surviving process is only named in its {@link #activity}.
+   * process may register the name in the meantime. If the command failed, the agent stays dead, and
+   * the surviving process is only named in its {@link #activity}.
    *
    * <p>This works on Linux only. It finds the descendants that were running when the command was
    * last sampled, and those that inherited the variables {@code AGENT_SYNC_AGENT} and {@code

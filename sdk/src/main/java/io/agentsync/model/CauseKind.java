@@ -61,7 +61,10 @@ public enum CauseKind {
    * run name has been reused.
    */
   RUN_USED_AGAIN,
-  /** A missing agent was at the sync point earlier, but is no longer waiting there. */
+  /**
+   * A missing agent was at the sync point earlier, but is no longer waiting there. If the waiting
+   * agents came too late for it, the cause of their failed wait names them instead.
+   */
   GONE_ON,
   /** A missing agent's process is suspended, for example by Ctrl-Z. */
   STOPPED,

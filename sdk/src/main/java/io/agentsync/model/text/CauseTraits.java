@@ -74,7 +74,7 @@ public enum CauseTraits {
       EXPLAINS_LOSS),
   NEVER_STARTED(
       "never-registered",
-      "never started",
+      "not seen",
       Fix.AUTOMATIC,
       Commands.CONTINUE_WITHOUT,
       NEVER_SEEN,
