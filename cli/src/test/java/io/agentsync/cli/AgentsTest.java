@@ -55,8 +55,8 @@ class AgentsTest {
     assertThat(ran.lines().get(2))
         .matches("LIVENESS +AGENT +STATUS +LAST SEEN +PROGRESS +ROLE +CAPABILITIES");
     assertThat(ran.lines().get(3))
-        .matches("✓ ALIVE +builder +ACTIVE +\\d+s ago +builds things +build, test");
-    assertThat(ran.lines().get(4)).matches("✓ ALIVE +reviewer +ACTIVE +\\d+s ago +- +review");
+        .matches("✓ ALIVE +builder +ACTIVE +\\d+s ago +.+ +builds things +build, test");
+    assertThat(ran.lines().get(4)).matches("✓ ALIVE +reviewer +ACTIVE +\\d+s ago +.+ +- +review");
     assertThat(ran.lastLine()).isEqualTo("2 agents: 2 ALIVE");
     assertThat(ran.err()).isEmpty();
     assertThat(ran.code()).isZero();

@@ -41,9 +41,28 @@ class DoctorTest {
       assertThat(ran.lastLine()).startsWith("PASSED");
       Ran json = Tool.on(directory).run("--doctor", "--json");
       assertThat(json.json().get("fit").asBoolean()).isTrue();
-      assertThat(json.json().get("checks")).hasSize(13);
-      assertThat(Tool.on(directory).run("doctor", "-o", "plain").lines()).hasSize(13);
+      assertThat(json.json().get("checks")).hasSize(14);
+      assertThat(Tool.on(directory).run("doctor", "-o", "plain").lines()).hasSize(14);
       assertThat(Tool.on(directory).run("doctor", "-q").out()).isEmpty();
+    }
+  }
+
+  @Test
+  void samplingIsReportedWithTheEvidenceOfThisPlatform() {
+    try (TestStore points = new TestStore(directory)) {
+      points.completed("p");
+      assertThat(Tool.on(directory).run("doctor", "-o", "plain").out())
+          .contains("sampling\tok\ton; for commands under exec: CPU time");
+    }
+  }
+
+  @Test
+  void samplingThatIsTurnedOffIsReportedWithoutAWarning() {
+    try (TestStore points = new TestStore(directory)) {
+      points.completed("p");
+      Tool tool =
+          Tool.in(Map.of("AGENT_SYNC_STORE", directory.toString(), "AGENT_SYNC_SAMPLING", "off"));
+      assertThat(tool.run("doctor", "-o", "plain").out()).contains("sampling\tok\tturned off");
     }
   }
 

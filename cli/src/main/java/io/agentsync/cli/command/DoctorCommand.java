@@ -1,6 +1,8 @@
 package io.agentsync.cli.command;
 
 import io.agentsync.AgentSynchronizer;
+import io.agentsync.SynchronizedAgentRegistry;
+import io.agentsync.admin.StoreAdmin;
 import io.agentsync.cli.render.CheckupReport;
 import io.agentsync.cli.setup.ClientCheckup;
 import io.agentsync.model.Check;
@@ -56,16 +58,28 @@ final class DoctorCommand extends Subcommand<ExitCode> {
       call.warnOfRelativeStore();
       requireStore(synchronizer);
       CheckupReport report =
-          new CheckupReport(synchronizer.location(), withClients(synchronizer.admin().checkUp()));
+          new CheckupReport(synchronizer.location(), checks(synchronizer.admin()));
       call.print(report, !report.fit());
       boolean well = report.fit() && (!strict || report.warnings() == 0);
       return well ? ExitCode.DONE : ExitCode.FINDINGS;
     }
   }
 
-  private List<Check> withClients(List<Check> ofStore) {
+  private List<Check> checks(StoreAdmin admin) {
     ClientCheckup clients = new ClientCheckup(call.directory().toAbsolutePath(), call::variable);
-    return Stream.concat(ofStore.stream(), clients.checks().stream()).toList();
+    return Stream.of(admin.checkUp(), List.of(sampling(admin)), clients.checks())
+        .flatMap(List::stream)
+        .toList();
+  }
+
+  /** Says what evidence there will be about a stuck agent. Having less is not a problem. */
+  private static Check sampling(StoreAdmin admin) {
+    return Check.ok(
+        "sampling",
+        admin.sampling()
+            ? "on; for commands under exec: %s; for Java agents: thread state and stack, plus deadlocks and garbage collection if the JVM has java.management"
+                .formatted(SynchronizedAgentRegistry.processEvidenceAvailable())
+            : "turned off by AGENT_SYNC_SAMPLING, so agents started from this environment do not record what they are blocked on");
   }
 
   /**

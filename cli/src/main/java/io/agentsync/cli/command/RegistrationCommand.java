@@ -47,7 +47,12 @@ abstract class RegistrationCommand extends Subcommand<ExitCode> {
       String sentence = change(registry).orElseThrow(() -> notRegistered(synchronizer));
       call.print(
           new AgentReport(
-              synchronizer.location(), subcommand, agent, sentence, registry.getAgent(agent)),
+              synchronizer.location(),
+              subcommand,
+              agent,
+              sentence,
+              registry.getAgent(agent),
+              registry.activity(agent)),
           false);
       return ExitCode.DONE;
     }

@@ -22,11 +22,6 @@ public record AgentReport(
     Optional<AgentActivity> activity)
     implements Report {
 
-  public AgentReport(
-      String store, String action, String agentId, String sentence, Optional<AgentInfo> agent) {
-    this(store, action, agentId, sentence, agent, Optional.empty());
-  }
-
   @Override
   public List<String> table(TextStyle style) {
     return style.briefly(store, sentence);

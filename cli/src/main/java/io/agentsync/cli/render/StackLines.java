@@ -6,6 +6,7 @@ import io.agentsync.model.ThreadEvidence;
 import io.agentsync.model.ThreadEvidence.State;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.OptionalInt;
 import java.util.stream.IntStream;
 
 /**
@@ -52,29 +53,30 @@ record StackLines(AgentProgress progress, boolean verbose) {
 
   private List<String> stack(String agent, ThreadEvidence thread, TextStyle style) {
     List<String> frames = thread.frames();
-    int from = verbose ? 0 : blockingCall(thread);
+    OptionalInt caller =
+        IntStream.range(0, frames.size())
+            .filter(i -> thread.caller().filter(frames.get(i)::endsWith).isPresent())
+            .findFirst();
+    // The frame before the caller is the blocking call. Those before that are its internals.
+    int from = verbose ? 0 : Math.max(0, caller.orElse(0) - 1);
     int to = verbose ? frames.size() : Math.min(frames.size(), from + MOST_FRAMES);
     String part =
         to - from == frames.size()
             ? ""
             : " (%d of %d frames; diagnose -v shows all)".formatted(to - from, frames.size());
-    List<String> lines = new ArrayList<>(List.of(""));
-    lines.addAll(style.wrap(style.plain("  Stack of " + agent + part + ":")));
-    for (String frame : frames.subList(from, to)) {
-      lines.add(style.paint(Tone.MUTED, INDENT + "at " + fitted(frame, style)));
+    List<String> lines =
+        new ArrayList<>(List.of("", style.plain("  Stack of " + agent + part + ":")));
+    frames.subList(from, to).forEach(frame -> lines.add(line(frame, style)));
+    if (caller.isEmpty() && thread.caller().isPresent()) {
+      // A deep library stack can fill the whole sample.
+      lines.add(style.paint(Tone.MUTED, INDENT + "..."));
+      lines.add(line(thread.caller().get(), style));
     }
     return style.wrap(lines);
   }
 
-  /** Returns the index of the library frame that the application called, or 0. */
-  private static int blockingCall(ThreadEvidence thread) {
-    List<String> frames = thread.frames();
-    int caller =
-        IntStream.range(0, frames.size())
-            .filter(i -> thread.caller().filter(frames.get(i)::endsWith).isPresent())
-            .findFirst()
-            .orElse(0);
-    return Math.max(0, caller - 1);
+  private String line(String frame, TextStyle style) {
+    return style.paint(Tone.MUTED, INDENT + "at " + fitted(frame, style));
   }
 
   /** Leaves out the package of a frame that would not fit on its line. */
