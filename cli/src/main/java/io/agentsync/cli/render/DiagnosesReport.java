@@ -29,17 +29,6 @@ public record DiagnosesReport(
 
   private static final int MOST_HEADLINES = 10;
 
-  /** Creates a report without the progress of the agents. */
-  public DiagnosesReport(
-      String store,
-      Instant now,
-      List<Cause> causes,
-      int most,
-      List<SyncDiagnosis> diagnoses,
-      List<Problem> problems) {
-    this(store, now, causes, most, diagnoses, problems, AgentProgress.NONE, false);
-  }
-
   @Override
   public List<String> table(TextStyle style) {
     if (diagnoses.isEmpty()) {

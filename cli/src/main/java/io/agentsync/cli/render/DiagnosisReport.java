@@ -16,11 +16,6 @@ public record DiagnosisReport(
     String store, Instant now, SyncDiagnosis diagnosis, AgentProgress progress, boolean verbose)
     implements Report {
 
-  /** Creates a report without the progress of the agents. */
-  public DiagnosisReport(String store, Instant now, SyncDiagnosis diagnosis) {
-    this(store, now, diagnosis, AgentProgress.NONE, false);
-  }
-
   @Override
   public List<String> table(TextStyle style) {
     List<String> lines = style.pageOf(store);

@@ -51,16 +51,6 @@ public record RegistryReport(
     agents = agents.stream().map(progress::withWait).sorted(PROBLEMS_FIRST).toList();
   }
 
-  /** Creates a report without the progress of the agents. */
-  public RegistryReport(
-      String store,
-      Instant now,
-      List<AgentInfo> agents,
-      Optional<Duration> staleAfter,
-      List<Problem> problems) {
-    this(store, now, agents, AgentProgress.NONE, staleAfter, problems);
-  }
-
   @Override
   public List<String> table(TextStyle style) {
     if (agents.isEmpty()) {
