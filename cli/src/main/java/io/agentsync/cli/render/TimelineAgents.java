@@ -17,7 +17,7 @@ record TimelineAgents(List<AgentInfo> agents, AgentProgress progress, Instant no
     List<AgentInfo> sorted =
         agents.stream().sorted(Comparator.comparing(agent -> !progress.stalled(agent))).toList();
     return Html.section(
-        "Agents",
+        "Progress",
         "An agent that is making no progress may be hung, or may be waiting for a slow call.",
         Html.folded(sorted, SHOWN, "agent", this::row));
   }
