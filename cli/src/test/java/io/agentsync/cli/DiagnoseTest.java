@@ -72,7 +72,7 @@ class DiagnoseTest {
     assertThat(ran.out())
         .contains("p  generation 1  ✗ TIMED_OUT\n")
         .contains(
-            "✗ b was never seen: p timed out, ",
+            "✗ b was never seen in this store: p timed out, ",
             "there was no record of b in the registry or at any other sync point")
         .contains(
             "  Start b with this store (or use a longer timeout if b is already running), then retry.\n")
@@ -288,7 +288,7 @@ class DiagnoseTest {
     Ran ran = tool.run("diagnose");
     assertThat(ran.out())
         .containsSubsequence(
-            "✗ b was never seen: late timed out",
+            "✗ b was never seen in this store: late timed out",
             "Start b",
             "◐ b has not been seen yet: 1 agent waiting")
         .doesNotContain("a is waiting at p");
