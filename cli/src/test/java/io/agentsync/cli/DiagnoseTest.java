@@ -74,8 +74,7 @@ class DiagnoseTest {
         .contains(
             "✗ b was never seen in this store: p timed out, ",
             "there was no record of b in the registry or at any other sync point")
-        .contains(
-            "  Start b with this store ")
+        .contains("  Start b with this store ")
         .containsPattern("AGENT  ARRIVAL\na      arrived \\d+s ago\nb      missing\n");
     assertThat(ran.lastLine()).isEqualTo("UNHEALTHY: 1 error");
   }

@@ -9,9 +9,9 @@ import io.agentsync.cli.monitor.MonitorView;
 import io.agentsync.cli.monitor.PollResult;
 import io.agentsync.cli.monitor.ScreenSize;
 import io.agentsync.cli.monitor.ViewControls;
-import io.agentsync.cli.render.AgentProgress;
 import io.agentsync.cli.render.DiagnosesReport;
 import io.agentsync.cli.render.ListReport;
+import io.agentsync.cli.render.ProgressMark;
 import io.agentsync.cli.render.RegistryReport;
 import io.agentsync.cli.render.Report;
 import io.agentsync.cli.render.SyncPointOrder;
@@ -46,7 +46,7 @@ class ScreensTest {
       StoreSurvey survey = store.admin().survey();
       StoreDiagnosis diagnosis = store.admin().diagnoseAll();
       List<AgentInfo> agents = store.admin().agents().agents();
-      AgentProgress progress = new ProgressReader(store.admin(), ScreenStore.NOW).ofAgents(agents);
+      ProgressMark progress = new ProgressReader(store.admin(), ScreenStore.NOW).ofAgents(agents);
       PollResult.Snapshot seen =
           new PollResult.Snapshot(ScreenStore.NOW, survey, agents, progress, Optional.empty());
       for (ScreenSize size : List.of(size(40, 10), size(80, 24), size(120, 40), size(200, 60))) {

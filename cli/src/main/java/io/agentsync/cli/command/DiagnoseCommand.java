@@ -2,9 +2,9 @@ package io.agentsync.cli.command;
 
 import io.agentsync.AgentSynchronizer;
 import io.agentsync.cli.live.ProgressReader;
-import io.agentsync.cli.render.AgentProgress;
 import io.agentsync.cli.render.DiagnosesReport;
 import io.agentsync.cli.render.DiagnosisReport;
+import io.agentsync.cli.render.ProgressMark;
 import io.agentsync.cli.render.SyncPointOrder;
 import io.agentsync.cli.render.UnreadableReport;
 import io.agentsync.model.Cause;
@@ -83,7 +83,7 @@ final class DiagnoseCommand extends Subcommand<ExitCode> {
       if (earlier) {
         diagnosis = generation(synchronizer, latest, wanted.generation());
       }
-      AgentProgress progress =
+      ProgressMark progress =
           new ProgressReader(synchronizer.admin(), call.now()).ofDiagnoses(List.of(diagnosis));
       call.print(
           new DiagnosisReport(

@@ -2,7 +2,7 @@ package io.agentsync.cli.command;
 
 import io.agentsync.AgentSynchronizer;
 import io.agentsync.cli.live.ProgressReader;
-import io.agentsync.cli.render.AgentProgress;
+import io.agentsync.cli.render.ProgressMark;
 import io.agentsync.cli.render.StoryReport;
 import io.agentsync.cli.render.TimelinePage;
 import io.agentsync.model.AgentInfo;
@@ -83,8 +83,7 @@ final class ExplainCommand extends Subcommand<ExitCode> {
               .filter(cause -> !cause.over() && syncId.map(cause.syncIds()::contains).orElse(true))
               .toList();
       List<AgentInfo> agents = agents(synchronizer, syncId, open, survey);
-      AgentProgress progress =
-          new ProgressReader(synchronizer.admin(), call.now()).ofAgents(agents);
+      ProgressMark progress = new ProgressReader(synchronizer.admin(), call.now()).ofAgents(agents);
       call.write(
           new TimelinePage(
                   template(),

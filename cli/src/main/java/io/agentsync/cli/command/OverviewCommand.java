@@ -2,9 +2,9 @@ package io.agentsync.cli.command;
 
 import io.agentsync.AgentSynchronizer;
 import io.agentsync.cli.live.ProgressReader;
-import io.agentsync.cli.render.AgentProgress;
 import io.agentsync.cli.render.ListReport;
 import io.agentsync.cli.render.OverviewReport;
+import io.agentsync.cli.render.ProgressMark;
 import io.agentsync.cli.render.StatsReport;
 import io.agentsync.cli.render.SyncPointOrder;
 import io.agentsync.model.StoreSurvey;
@@ -46,7 +46,7 @@ final class OverviewCommand extends Subcommand<ExitCode> {
           SyncPointOrder.PROBLEMS.sort(survey.syncPoints(), survey.causes(), now);
       ListReport list =
           new ListReport(synchronizer.location(), now, survey.causes(), points, survey.problems());
-      AgentProgress progress =
+      ProgressMark progress =
           new ProgressReader(synchronizer.admin(), call.now()).ofCauses(survey.causes());
       StatsReport stats =
           StatsCommand.report(

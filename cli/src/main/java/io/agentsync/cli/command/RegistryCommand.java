@@ -2,8 +2,8 @@ package io.agentsync.cli.command;
 
 import io.agentsync.AgentSynchronizer;
 import io.agentsync.cli.live.ProgressReader;
-import io.agentsync.cli.render.AgentProgress;
 import io.agentsync.cli.render.HealthProblem;
+import io.agentsync.cli.render.ProgressMark;
 import io.agentsync.cli.render.RegistryReport;
 import io.agentsync.model.AgentInfo;
 import io.agentsync.model.AgentStatus;
@@ -51,7 +51,7 @@ final class RegistryCommand extends Subcommand<ExitCode> {
     try (AgentSynchronizer synchronizer = call.open()) {
       RegistrySurvey survey = synchronizer.admin().agents();
       List<AgentInfo> shown = survey.agents().stream().filter(this::wanted).toList();
-      AgentProgress progress = new ProgressReader(synchronizer.admin(), call.now()).ofAgents(shown);
+      ProgressMark progress = new ProgressReader(synchronizer.admin(), call.now()).ofAgents(shown);
       call.print(
           new RegistryReport(
               synchronizer.location(), call.now(), shown, progress, staleAfter, survey.problems()));

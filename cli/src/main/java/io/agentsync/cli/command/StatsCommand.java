@@ -2,10 +2,10 @@ package io.agentsync.cli.command;
 
 import io.agentsync.AgentSynchronizer;
 import io.agentsync.cli.live.ProgressReader;
-import io.agentsync.cli.render.AgentProgress;
 import io.agentsync.cli.render.HealthProblem;
 import io.agentsync.cli.render.HealthProblem.WaitLimits;
 import io.agentsync.cli.render.NagiosLine;
+import io.agentsync.cli.render.ProgressMark;
 import io.agentsync.cli.render.StatsReport;
 import io.agentsync.cli.render.TextEscaper;
 import io.agentsync.model.AgentSyncException;
@@ -155,7 +155,7 @@ final class StatsCommand extends Subcommand<Object> {
         agents,
         call.format() == Format.PROMETHEUS
             ? new ProgressReader(synchronizer.admin(), call.now()).ofAgents(agents.agents())
-            : AgentProgress.NONE,
+            : ProgressMark.NONE,
         causes,
         List.copyOf(problems),
         unhealthy);

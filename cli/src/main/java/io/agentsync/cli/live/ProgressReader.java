@@ -1,7 +1,7 @@
 package io.agentsync.cli.live;
 
 import io.agentsync.admin.StoreAdmin;
-import io.agentsync.cli.render.AgentProgress;
+import io.agentsync.cli.render.ProgressMark;
 import io.agentsync.model.AgentActivity;
 import io.agentsync.model.AgentInfo;
 import io.agentsync.model.Cause;
@@ -16,12 +16,12 @@ import java.util.Set;
 /** Reads the progress of the agents that a report is about to show. */
 public record ProgressReader(StoreAdmin admin, Instant now) {
 
-  public AgentProgress ofAgents(Collection<AgentInfo> agents) {
+  public ProgressMark ofAgents(Collection<AgentInfo> agents) {
     return read(agents.stream().map(AgentInfo::agentId).toList());
   }
 
   /** Reads the progress of the registered participants, and of the agents behind the causes. */
-  public AgentProgress ofDiagnoses(List<SyncDiagnosis> diagnoses) {
+  public ProgressMark ofDiagnoses(List<SyncDiagnosis> diagnoses) {
     Set<String> ids = new HashSet<>();
     for (SyncDiagnosis diagnosis : diagnoses) {
       diagnosis.participants().stream()
@@ -33,17 +33,17 @@ public record ProgressReader(StoreAdmin admin, Instant now) {
   }
 
   /** Reads the activities of the agents behind the causes, but not where agents are waiting. */
-  public AgentProgress ofCauses(List<Cause> causes) {
+  public ProgressMark ofCauses(List<Cause> causes) {
     Set<String> ids = new HashSet<>();
     causes.forEach(cause -> ids.addAll(cause.agents()));
-    return new AgentProgress(now, admin.activities(ids), Map.of());
+    return new ProgressMark(now, admin.activities(ids), Map.of());
   }
 
-  private AgentProgress read(Collection<String> ids) {
+  private ProgressMark read(Collection<String> ids) {
     Map<String, AgentActivity> activities = admin.activities(ids);
     // Finding the waits reads every sync point, which a store without agents should not pay for.
     return activities.isEmpty()
-        ? AgentProgress.NONE
-        : new AgentProgress(now, activities, admin.waitingAgents());
+        ? ProgressMark.NONE
+        : new ProgressMark(now, activities, admin.waitingAgents());
   }
 }

@@ -3,7 +3,7 @@ package io.agentsync.cli.live;
 import io.agentsync.AgentSynchronizer;
 import io.agentsync.cli.monitor.PollResult;
 import io.agentsync.cli.monitor.SyncPointId;
-import io.agentsync.cli.render.AgentProgress;
+import io.agentsync.cli.render.ProgressMark;
 import io.agentsync.model.AgentInfo;
 import io.agentsync.model.AgentSyncException;
 import io.agentsync.model.Problem;
@@ -59,7 +59,7 @@ public final class StorePoller {
       existed = exists;
       Optional<SyncDiagnosis> diagnosis = focus.flatMap(this::diagnose);
       List<AgentInfo> agents = synchronizer.admin().agents().agents();
-      AgentProgress progress =
+      ProgressMark progress =
           new ProgressReader(synchronizer.admin(), time.now().wall()).ofAgents(agents);
       return new PollResult.Snapshot(time.now().wall(), survey, agents, progress, diagnosis);
     } catch (StoreException e) {

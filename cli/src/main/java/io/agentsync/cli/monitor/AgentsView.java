@@ -1,7 +1,7 @@
 package io.agentsync.cli.monitor;
 
-import io.agentsync.cli.render.AgentProgress;
 import io.agentsync.cli.render.LivenessMark;
+import io.agentsync.cli.render.ProgressMark;
 import io.agentsync.cli.render.TextStyle;
 import io.agentsync.cli.render.TimeText;
 import io.agentsync.cli.render.Tone;
@@ -16,7 +16,7 @@ import java.util.Optional;
 
 /** The registered agents and what they are doing. Those that need attention come first. */
 record AgentsView(
-    List<AgentInfo> agents, AgentProgress progress, Instant now, ScreenSize size, TextStyle style) {
+    List<AgentInfo> agents, ProgressMark progress, Instant now, ScreenSize size, TextStyle style) {
 
   private static final int COLUMN = 38;
 

@@ -1,6 +1,6 @@
 package io.agentsync.cli.monitor;
 
-import io.agentsync.cli.render.AgentProgress;
+import io.agentsync.cli.render.ProgressMark;
 import io.agentsync.model.AgentInfo;
 import io.agentsync.model.Cause;
 import io.agentsync.model.Problem;
@@ -89,8 +89,8 @@ public record MonitorState(
     return seen.map(PollResult.Snapshot::agents).orElse(List.of());
   }
 
-  AgentProgress progress() {
-    return seen.map(PollResult.Snapshot::progress).orElse(AgentProgress.NONE);
+  ProgressMark progress() {
+    return seen.map(PollResult.Snapshot::progress).orElse(ProgressMark.NONE);
   }
 
   /** Returns whether the newest result is incomplete. */

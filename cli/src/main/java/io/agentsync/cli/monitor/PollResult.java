@@ -1,6 +1,6 @@
 package io.agentsync.cli.monitor;
 
-import io.agentsync.cli.render.AgentProgress;
+import io.agentsync.cli.render.ProgressMark;
 import io.agentsync.model.AgentInfo;
 import io.agentsync.model.Problem;
 import io.agentsync.model.StoreSurvey;
@@ -25,14 +25,14 @@ public sealed interface PollResult {
       Instant at,
       StoreSurvey survey,
       List<AgentInfo> agents,
-      AgentProgress progress,
+      ProgressMark progress,
       Optional<SyncDiagnosis> diagnosis)
       implements PollResult {
 
     /** Creates a snapshot without the progress of agents. */
     public Snapshot(
         Instant at, StoreSurvey survey, List<AgentInfo> agents, Optional<SyncDiagnosis> diagnosis) {
-      this(at, survey, agents, AgentProgress.NONE, diagnosis);
+      this(at, survey, agents, ProgressMark.NONE, diagnosis);
     }
   }
 

@@ -153,13 +153,13 @@ public final class CauseLines {
   }
 
   /** Returns the causes, each with the current activities of its agents. */
-  static List<JsonFields> json(List<Cause> causes, AgentProgress progress) {
+  static List<JsonFields> json(List<Cause> causes, ProgressMark progress) {
     return causes.stream()
         .map(cause -> json(cause).put("activities", activities(cause, progress)))
         .toList();
   }
 
-  private static List<JsonFields> activities(Cause cause, AgentProgress progress) {
+  private static List<JsonFields> activities(Cause cause, ProgressMark progress) {
     return cause.agents().stream()
         .flatMap(agent -> progress.of(agent).stream())
         .map(ActivityFields::json)

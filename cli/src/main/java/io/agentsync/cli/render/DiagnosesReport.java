@@ -23,7 +23,7 @@ public record DiagnosesReport(
     int most,
     List<SyncDiagnosis> diagnoses,
     List<Problem> problems,
-    AgentProgress progress,
+    ProgressMark progress,
     boolean verbose)
     implements Report {
 

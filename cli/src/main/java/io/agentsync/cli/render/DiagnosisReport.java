@@ -13,7 +13,7 @@ import java.util.List;
  * @param verbose whether to show whole stacks
  */
 public record DiagnosisReport(
-    String store, Instant now, SyncDiagnosis diagnosis, AgentProgress progress, boolean verbose)
+    String store, Instant now, SyncDiagnosis diagnosis, ProgressMark progress, boolean verbose)
     implements Report {
 
   @Override

@@ -38,14 +38,14 @@ public final class DiagnosisText {
 
   private final SyncDiagnosis diagnosis;
   private final SyncStatus point;
-  private final AgentProgress progress;
+  private final ProgressMark progress;
   private final StackLines stacks;
   private final Instant now;
   private final TextStyle style;
 
   private DiagnosisText(
       SyncDiagnosis diagnosis,
-      AgentProgress progress,
+      ProgressMark progress,
       boolean verbose,
       Instant now,
       TextStyle style) {
@@ -60,7 +60,7 @@ public final class DiagnosisText {
   /** Returns the lines of one diagnosis, wrapped if the style has a width. */
   public static List<String> lines(
       SyncDiagnosis diagnosis,
-      AgentProgress progress,
+      ProgressMark progress,
       boolean verbose,
       Instant now,
       TextStyle style) {

@@ -99,7 +99,7 @@ public final class Metrics {
   }
 
   /** Adds the time of last progress. Agents that have a reason to pause must not trigger alerts. */
-  Metrics withProgress(List<AgentInfo> agents, AgentProgress progress) {
+  Metrics withProgress(List<AgentInfo> agents, ProgressMark progress) {
     Family times =
         gauge(
             "last_progress_timestamp_seconds",

@@ -56,11 +56,11 @@ public final class ModelFields {
   }
 
   /** Returns all fields of an agent, with its activity. */
-  static JsonFields json(AgentInfo agent, AgentProgress progress) {
+  static JsonFields json(AgentInfo agent, ProgressMark progress) {
     return json(progress.withWait(agent)).all(activity(agent, progress));
   }
 
-  static JsonFields activity(AgentInfo agent, AgentProgress progress) {
+  static JsonFields activity(AgentInfo agent, ProgressMark progress) {
     return new JsonFields().put("activity", progress.of(agent.agentId()).map(ActivityFields::json));
   }
 

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /** The whole store: why agents are waiting, all sync points, and the statistics. */
-public record OverviewReport(StatsReport stats, ListReport list, AgentProgress progress)
+public record OverviewReport(StatsReport stats, ListReport list, ProgressMark progress)
     implements Report {
 
   @Override

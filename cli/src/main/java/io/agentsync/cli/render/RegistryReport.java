@@ -27,7 +27,7 @@ public record RegistryReport(
     String store,
     Instant now,
     List<AgentInfo> agents,
-    AgentProgress progress,
+    ProgressMark progress,
     Optional<Duration> staleAfter,
     List<Problem> problems)
     implements Report {

@@ -14,7 +14,7 @@ import java.util.stream.IntStream;
  *
  * @param verbose whether to show every sampled frame of every agent
  */
-record StackLines(AgentProgress progress, boolean verbose) {
+record StackLines(ProgressMark progress, boolean verbose) {
 
   /** Enough for both sides of a deadlock, without pushing the advice off the screen. */
   private static final int MOST_AGENTS = 2;

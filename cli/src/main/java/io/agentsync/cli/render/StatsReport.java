@@ -22,7 +22,7 @@ public record StatsReport(
     Instant now,
     SyncStatistics generations,
     RegistrySurvey agents,
-    AgentProgress progress,
+    ProgressMark progress,
     List<Cause> causes,
     List<Problem> problems,
     Optional<List<HealthProblem>> unhealthy)

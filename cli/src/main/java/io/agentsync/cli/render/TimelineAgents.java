@@ -9,7 +9,7 @@ import java.util.Comparator;
 import java.util.List;
 
 /** The registered agents on the page, with their progress. Stalled agents come first. */
-record TimelineAgents(List<AgentInfo> agents, AgentProgress progress, Instant now) {
+record TimelineAgents(List<AgentInfo> agents, ProgressMark progress, Instant now) {
 
   private static final int SHOWN = 8;
 

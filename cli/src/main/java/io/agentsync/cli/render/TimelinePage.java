@@ -31,7 +31,7 @@ public record TimelinePage(
     StoreTimeline timeline,
     List<Cause> open,
     List<AgentInfo> agents,
-    AgentProgress progress) {
+    ProgressMark progress) {
 
   private static final int PROBLEMS_SHOWN = 3;
 

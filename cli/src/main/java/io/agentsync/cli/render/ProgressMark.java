@@ -21,10 +21,10 @@ import java.util.stream.Stream;
  * @param activities the activity of each registered agent, by ID
  * @param waits the sync point at which each agent is blocked, by ID
  */
-public record AgentProgress(
+public record ProgressMark(
     Instant readAt, Map<String, AgentActivity> activities, Map<String, String> waits) {
 
-  public static final AgentProgress NONE = new AgentProgress(Instant.EPOCH, Map.of(), Map.of());
+  public static final ProgressMark NONE = new ProgressMark(Instant.EPOCH, Map.of(), Map.of());
 
   /** A shorter pause is ordinary, and may end before the agent has even been sampled. */
   private static final Duration STALLED_AFTER = Duration.ofSeconds(10);
