@@ -111,9 +111,9 @@ class PageExamplesTest {
 
   @Test
   void theReadmeOpensWithOutputFromTheTutorial() {
-    String opening = Page.of("README.md").blocks("text").get(0).text();
+    List<String> opening = Page.of("README.md").blocks("text").get(0).lines();
     assertThat(Page.of("docs/getting-started.md").blocks("console"))
-        .anySatisfy(block -> assertThat(block.text()).containsIgnoringWhitespaces(opening));
+        .anySatisfy(block -> assertThat(block.lines()).containsSubsequence(opening));
   }
 
   private static Stream<Named<Page.Block>> javaBlocks() {

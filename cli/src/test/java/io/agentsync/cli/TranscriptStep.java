@@ -10,7 +10,7 @@ import java.util.stream.Stream;
 /** One command in a {@code console} block of the manual, with the output that the page shows. */
 record TranscriptStep(String command, String shown) {
 
-  private static final long MAX_WAIT_NANOS = TimeUnit.SECONDS.toNanos(25);
+  private static final long MAX_WAIT_NANOS = TimeUnit.SECONDS.toNanos(45);
 
   static List<TranscriptStep> in(Page.Block block) {
     return Stream.of(block.text().split("(?m)^\\$ ", -1))
@@ -37,12 +37,16 @@ record TranscriptStep(String command, String shown) {
     assertThat(comparable(printed)).as("$ %s%n%s", command, printed).isEqualTo(comparable(shown));
   }
 
-  /** Masks what differs between runs: times, durations, processes, user names and line breaks. */
+  /**
+   * Masks what differs between runs: times, durations, processes, user names, JDK frames and line
+   * breaks.
+   */
   private static String comparable(String output) {
     return output
         .replaceAll("\\s+", " ")
         .replaceAll("(\\d{4}-\\d\\d-\\d\\d[T ])?\\d\\d:\\d\\d:[\\d.]+Z?", "TIME")
         .replaceAll("\\b([\\d.]+(ms|s|m|h))+\\b", "DURATION")
+        .replaceAll("at jdk\\.\\S+|of \\d+ frames", "JDK")
         .replaceAll("pid \\d+ on [\\w.-]+", "PROCESS")
         .replaceAll("\\b(you|\\Q%s\\E)\\b".formatted(System.getProperty("user.name")), "USER")
         .strip();

@@ -60,6 +60,13 @@ record StackLines(ProgressMark progress, boolean verbose) {
     // The frame before the caller is the blocking call. Those before that are its internals.
     int from = verbose ? 0 : Math.max(0, caller.orElse(0) - 1);
     int to = verbose ? frames.size() : Math.min(frames.size(), from + MOST_FRAMES);
+    while (!verbose
+        && caller.isPresent()
+        && isOfJdk(frames.get(to - 1))
+        && to - 1 > caller.getAsInt()) {
+      // How the JDK launched the application's code says nothing about the hang.
+      to--;
+    }
     String part =
         to - from == frames.size()
             ? ""
@@ -73,6 +80,10 @@ record StackLines(ProgressMark progress, boolean verbose) {
       lines.add(line(thread.caller().get(), style));
     }
     return style.wrap(lines);
+  }
+
+  private static boolean isOfJdk(String frame) {
+    return frame.matches("(java|jdk|sun|com\\.sun)\\..*");
   }
 
   private String line(String frame, TextStyle style) {
