@@ -33,8 +33,8 @@ public final class HungReviewer {
 
   /** Sends a request without a timeout to a server that never responds. */
   private static void askModel() throws IOException, InterruptedException {
-    try (ServerSocket model = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"))) {
-      URI uri = URI.create("http://127.0.0.1:" + model.getLocalPort());
+    try (ServerSocket model = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+      URI uri = URI.create("http://localhost:" + model.getLocalPort());
       HttpClient.newHttpClient().send(HttpRequest.newBuilder(uri).build(), BodyHandlers.ofString());
     }
   }
