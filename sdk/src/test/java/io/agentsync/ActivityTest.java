@@ -234,6 +234,16 @@ class ActivityTest {
   }
 
   @Test
+  void recordingAnArrivalDoesNotKeepItFromBeingWithdrawn() {
+    registry.updateAgentStatus("a", AgentStatus.ACTIVE, "step", ofSeconds(20));
+    var arrival = sync.joinOrCreateSyncPoint("p", "a", Set.of("b"));
+
+    arrival.thenApply(result -> result).cancel(false);
+
+    assertThat(arrival).isCancelled();
+  }
+
+  @Test
   void aLaterActionMakesTheEvidenceObsolete() {
     at(() -> sample(false));
     assertThat(activity().thread()).hasValue(THREAD);

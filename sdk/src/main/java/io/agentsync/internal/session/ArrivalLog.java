@@ -97,7 +97,8 @@ public final class ArrivalLog {
     } else if (isWanted(agent)) {
       arrived(agent);
       if (!arrival.isDone()) {
-        var unused = arrival.thenRunAsync(() -> arrived(agent), Timer.THREAD);
+        // A derived future would count as a waiter, and keep the arrival from being withdrawn.
+        arrival.minimalCompletionStage().thenRunAsync(() -> arrived(agent), Timer.THREAD);
       }
     }
     return arrival;
@@ -122,8 +123,7 @@ public final class ArrivalLog {
     }
   }
 
-  private <T, E extends Exception> T attempt(String syncId, String agent, Call<T, E> call)
-      throws E {
+  private <T, E extends Exception> T attempt(String syncId, String agent, Call<T, E> call) throws E {
     try {
       return call.run();
     } catch (RuntimeException e) {
