@@ -23,6 +23,7 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -254,7 +255,7 @@ public final class Agent implements AutoCloseable {
 
     /** Waits for these agents instead of the ones named in {@link Builder#with}. */
     public Arrival only(String... agents) {
-      this.others = named(agents);
+      this.others = prepare(() -> named(agents));
       return this;
     }
 
@@ -266,13 +267,13 @@ public final class Agent implements AutoCloseable {
      *     10 years
      */
     public Arrival within(Duration timeout) {
-      options.timeout(timeout);
+      prepare(() -> options.timeout(timeout));
       return this;
     }
 
     /** Attaches a payload for the other agents; see {@link SyncOptions.Builder#payload}. */
     public Arrival bring(Object payload) {
-      options.payload(payload);
+      prepare(() -> options.payload(payload));
       return this;
     }
 
@@ -318,7 +319,8 @@ public final class Agent implements AutoCloseable {
     public CompletableFuture<SyncResult> meetAsync() {
       agent.requireOpen();
       CompletableFuture<SyncResult> call =
-          agent.synchronizer.joinOrCreateSyncPoint(syncId, agent.name, others(), options.build());
+          agent.synchronizer.joinOrCreateSyncPoint(
+              syncId, agent.name, prepare(this::others), options.build());
       agent.cancelOnClose(call);
       return call;
     }
@@ -349,7 +351,11 @@ public final class Agent implements AutoCloseable {
     private SyncResult arriveAndWait() throws InterruptedException {
       agent.requireOpen();
       return agent.synchronizer.meet(
-          syncId, agent.name, others(), options.build(), agent::cancelOnClose);
+          syncId, agent.name, prepare(this::others), options.build(), agent::cancelOnClose);
+    }
+
+    private <T> T prepare(Supplier<T> step) {
+      return agent.synchronizer.prepareArrival(syncId, agent.name, step);
     }
 
     private Set<String> others() {

@@ -336,6 +336,11 @@ public final class AgentSynchronizer implements AutoCloseable {
     session().beginAnew(space, agent);
   }
 
+  /** Runs a step that prepares an arrival, and records it if the step rejects the arrival. */
+  <T> T prepareArrival(String syncId, String agent, Supplier<T> step) {
+    return arrivals.attempt(syncId, agent, step::get);
+  }
+
   /**
    * Arrives at a sync point and blocks until the generation ends. This is the blocking form of
    * {@link #joinOrCreateSyncPoint(String, String, Set, SyncOptions)}, and it implies {@link

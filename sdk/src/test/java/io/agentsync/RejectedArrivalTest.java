@@ -16,10 +16,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** The store says why the arrival of a registered agent was rejected. */
 class RejectedArrivalTest {
@@ -97,6 +101,28 @@ class RejectedArrivalTest {
     assertThat(rejection())
         .map(RejectedArrival::reason)
         .hasValue("round 2 was specified, but rounds require a run");
+  }
+
+  static Stream<Consumer<Agent.Arrival>> mistakes() {
+    return Stream.of(
+        arrival -> arrival.bring(null),
+        arrival -> arrival.within(Duration.ofSeconds(-1)),
+        arrival -> arrival.only("not a name"),
+        arrival -> arrival.only().meetAsync().join(),
+        arrival -> arrival.bring("x".repeat(400_000)).meetAsync().join());
+  }
+
+  @ParameterizedTest
+  @MethodSource("mistakes")
+  void aMistakeInTheArrivalOfAnAgentIsRecorded(Consumer<Agent.Arrival> mistake) {
+    try (Agent agent = sync.agent("c").with("b").join()) {
+      assertThatThrownBy(() -> mistake.accept(agent.at("p")))
+          .isInstanceOf(InvalidRequestException.class);
+
+      assertThat(sync.registry().activity("c").flatMap(AgentActivity::rejectedArrival))
+          .map(RejectedArrival::syncId)
+          .hasValue("p");
+    }
   }
 
   @Test

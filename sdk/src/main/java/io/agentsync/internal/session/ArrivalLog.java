@@ -92,7 +92,8 @@ public final class ArrivalLog {
   public CompletableFuture<SyncResult> join(
       String syncId, String agent, Supplier<CompletableFuture<SyncResult>> call) {
     CompletableFuture<SyncResult> arrival = attempt(syncId, agent, call::get);
-    if (arrival.isCompletedExceptionally()) {
+    // Only isDone completes a future whose failure is still on its way to the callback thread.
+    if (arrival.isDone() && arrival.isCompletedExceptionally()) {
       var unused = arrival.whenComplete((none, failure) -> rejectIfInvalid(syncId, agent, failure));
     } else if (isWanted(agent)) {
       arrived(agent);
@@ -123,7 +124,8 @@ public final class ArrivalLog {
     }
   }
 
-  private <T, E extends Exception> T attempt(String syncId, String agent, Call<T, E> call) throws E {
+  /** Runs a call, and records only its rejection. */
+  public <T, E extends Exception> T attempt(String syncId, String agent, Call<T, E> call) throws E {
     try {
       return call.run();
     } catch (RuntimeException e) {
