@@ -122,9 +122,11 @@ final class JournalArchive {
 
   /** Deletes archived journals by their age; see {@link Retention}. */
   PrunedHistory prune(Duration age, Predicate<Space> where, boolean dryRun) {
+    // In this order, or another process's pruning would look like a clock that has gone backward.
+    Instant last = date(layout.settings());
     Instant now = clock.instant();
     List<OldJournal> all = all(now);
-    Retention retention = new Retention(age, date(layout.settings()), OldJournal.dates(all), now);
+    Retention retention = new Retention(age, last, OldJournal.dates(all), now);
     PrunedHistory pruned = OldJournal.prune(all, retention, where, dryRun);
     if (!dryRun) {
       finishCleanup(now, retention.inDoubt());

@@ -17,6 +17,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -145,6 +146,24 @@ class WrongClockTest {
       assertThat(second.admin().cleanup(CleanupOptions.COMPLETED).warnings()).hasSize(1);
       assertThat(second.joinOrCreateSyncPoint("step", "a", alone).get().late()).isTrue();
     }
+  }
+
+  @Test
+  void aPruningByAnotherProcessIsNotMistakenForAWrongClock() throws IOException {
+    try (JournalStore other = store()) {
+      remove(other, 0);
+      InstantSource overtaken =
+          () -> {
+            wall = FIRST_DAY.plus(Duration.ofDays(2)).plusSeconds(1);
+            other.prune(Duration.ZERO, space -> false, false);
+            return wall.minusSeconds(1);
+          };
+      JournalArchive archive = new JournalArchive(new DirectoryLayout(directory), overtaken);
+
+      archive.prune(Duration.ofDays(1), space -> true, false);
+    }
+
+    assertThat(isKept(point(0))).isFalse();
   }
 
   private AgentSynchronizer inRun() {
