@@ -254,11 +254,13 @@ class ArchitectureTest {
   }
 
   private static DescribedPredicate<JavaAccess<?>> writesFiles() {
-    Set<String> reading = Set.of("readString", "readSymbolicLink", "newDirectoryStream");
+    Set<String> reading = Set.of("readString", "readSymbolicLink");
     return describe(
-        "anything of Files but reading a text, a link or a directory",
+        "anything of Files but reading a text or a link, or listing a directory in machine",
         access ->
             access.getTargetOwner().isEquivalentTo(Files.class)
-                && !reading.contains(access.getTarget().getName()));
+                && !reading.contains(access.getTarget().getName())
+                && !(access.getTarget().getName().equals("newDirectoryStream")
+                    && in(MACHINE).test(access.getOriginOwner())));
   }
 }
