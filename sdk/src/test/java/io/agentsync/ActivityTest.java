@@ -234,6 +234,15 @@ class ActivityTest {
   }
 
   @Test
+  void theSampleOfAThreadLeavesWaitsOutOfTheLongestEarlierStep() {
+    time.advance(Duration.ofMinutes(10));
+    doing("the step after a long wait");
+    write(new ActivitySample(now(), false, 5, ofSeconds(7), Optional.of(THREAD), Optional.empty()));
+
+    assertThat(activity().longestEarlierStep()).hasValue(ofSeconds(7));
+  }
+
+  @Test
   void recordingAnArrivalDoesNotKeepItFromBeingWithdrawn() {
     registry.updateAgentStatus("a", AgentStatus.ACTIVE, "step", ofSeconds(20));
     var arrival = sync.joinOrCreateSyncPoint("p", "a", Set.of("b"));

@@ -82,7 +82,7 @@ public record RecordedActivity(
         agent.agentId(),
         lastProgress.isAfter(now) ? now : lastProgress,
         agent.lastAction().filter(action -> !action.isEmpty()).map(this::step),
-        longestEarlierStep(),
+        longestEarlierStep(current),
         current.flatMap(ActivitySample::thread),
         current.or(() -> continuing).flatMap(ActivitySample::processes),
         rejected
@@ -110,7 +110,13 @@ public record RecordedActivity(
   }
 
   /** Both sources may have counted the same steps, so their counts are not added up. */
-  private Optional<Duration> longestEarlierStep() {
+  private Optional<Duration> longestEarlierStep(Optional<ActivitySample> current) {
+    // The sampler of a thread has seen every report, and also knows which time was spent waiting.
+    if (current
+        .filter(it -> it.thread().isPresent() && it.earlierSteps() >= ENOUGH_STEPS)
+        .isPresent()) {
+      return current.map(ActivitySample::longestEarlierStep);
+    }
     Optional<ActivitySample> sample = sampled.map(Sampled::sample);
     if (Math.max(reported.steps(), sample.map(ActivitySample::earlierSteps).orElse(0))
         < ENOUGH_STEPS) {

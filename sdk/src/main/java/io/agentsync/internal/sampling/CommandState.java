@@ -52,6 +52,7 @@ final class CommandState {
   private Moment lastProgress;
   private Moment sampledAt;
   private boolean hasWorked;
+  private Duration waitedInPause = Duration.ZERO;
   private int pauses;
   private Duration longestPause = Duration.ZERO;
   private @Nullable ActivitySample sample;
@@ -74,7 +75,11 @@ final class CommandState {
 
   void observe(ProcessWork work, ProcessTree tree, Moment now) {
     long receptions = work.receptions();
-    remember(new Reading(readAt.elapsedUntil(now), work.used(), receptions));
+    Duration length = readAt.elapsedUntil(now);
+    remember(new Reading(length, work.used(), receptions));
+    if (tree.isAtSyncPoint()) {
+      waitedInPause = waitedInPause.plus(length);
+    }
     readAt = now;
     boolean streaming =
         receptions > 0 && recent.stream().mapToLong(Reading::receptions).sum() >= STREAM_RECEPTIONS;
@@ -100,15 +105,19 @@ final class CommandState {
     }
   }
 
-  /** Only real pauses count as steps: steady work says nothing about how long a call may take. */
+  /**
+   * Only real pauses count as steps: neither steady work nor a wait for other agents says anything
+   * about how long a call may take.
+   */
   private void progress(Moment now) {
-    Duration pause = Duration.ofMillis(idleFor(now).toMillis());
+    Duration pause = Duration.ofMillis(idleFor(now).minus(waitedInPause).toMillis());
     if (sample != null && !sample.progressing() && pause.compareTo(QUIET) >= 0) {
       pauses++;
       longestPause = pause.compareTo(longestPause) > 0 ? pause : longestPause;
     }
     hasWorked = true;
     lastProgress = now;
+    waitedInPause = Duration.ZERO;
     recordedWaits.clear();
   }
 

@@ -81,6 +81,10 @@ final class ProcessTree {
     return processes.values();
   }
 
+  boolean isAtSyncPoint() {
+    return processes.values().stream().anyMatch(process -> process.role() == Role.ARRIVAL);
+  }
+
   Optional<ProcessUsage> process(long pid) {
     return Optional.ofNullable(processes.get(pid));
   }

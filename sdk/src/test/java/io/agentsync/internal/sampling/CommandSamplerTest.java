@@ -265,6 +265,17 @@ class CommandSamplerTest {
   }
 
   @Test
+  void aWaitAtASyncPointIsNotAStep() {
+    Entry sync = command.child("java").as(Role.ARRIVAL);
+    read(40);
+    sync.exit();
+    read(3, i -> command.uses(1_000, 0, 0));
+
+    assertThat(latest().working()).isTrue();
+    assertThat(written.get(written.size() - 1).longestEarlierStep()).isZero();
+  }
+
+  @Test
   void unknownIoIsNotReportedAsNone() {
     command.ioKnown = false;
     read(5);
