@@ -23,6 +23,8 @@ import picocli.CommandLine.RunLast;
 /** The entry point of {@code sync-diag}. */
 public final class Main {
 
+  private static final String INTERNAL_LOG_LEVEL =
+      "org.slf4j.simpleLogger.log.io.agentsync.internal.";
   private static final String LOG_LEVEL = "org.slf4j.simpleLogger.defaultLogLevel";
 
   /** Not an exit code: asks for the arguments to be parsed again with all subcommands. */
@@ -39,6 +41,10 @@ public final class Main {
 
   /** Runs the tool and exits the JVM. */
   public static void main(String[] args) {
+    // The tool prints causes itself. Java agents that use this jar as their library log them.
+    for (String logger : List.of("session.WaitCauses", "evidence.PauseLog")) {
+      System.getProperties().putIfAbsent(INTERNAL_LOG_LEVEL + logger, "off");
+    }
     Console console = Console.ofProcess();
     List<String> arguments = List.of(args);
     Main main = new Main(console, arguments);

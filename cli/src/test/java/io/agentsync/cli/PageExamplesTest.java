@@ -109,6 +109,19 @@ class PageExamplesTest {
     }
   }
 
+  @Tag("slow")
+  @Test
+  void aJavaAgentThatUsesTheToolsJarLogsWhyItIsWaiting() throws Exception {
+    try (ReadersShell shell = new ReadersShell(directory)) {
+      shell.save("Worker.java", Page.of("README.md").blocks("java").get(0).text());
+      shell.run("sync-diag exec reviewer -- false");
+      shell.run("java -cp cli/target/sync-diag.jar Worker.java writer >log 2>&1 &");
+
+      new TranscriptStep("cat log | grep -m1 -o 'WARN.*reviewer died' | cut -c1-4", "WARN")
+          .checkIn(shell);
+    }
+  }
+
   @Test
   void theReadmeOpensWithOutputFromTheTutorial() {
     List<String> opening = Page.of("README.md").blocks("text").get(0).lines();

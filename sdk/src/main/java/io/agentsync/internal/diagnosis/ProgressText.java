@@ -102,7 +102,10 @@ final class ProgressText {
     String agents = text.agents();
     String are = text.agree(" is", " are");
     return switch (Activity.in(text.cause())) {
-      case WORKING, ADVANCING -> moreTime;
+      // CPU time and output do not prove that the work is useful.
+      case WORKING ->
+          text.over() ? "Check that this is not an endless loop. " + moreTime : moreTime;
+      case ADVANCING -> moreTime;
       case UNKNOWN -> howToGetEvidence(text);
       case DETACHED ->
           "Restarting %s while that process runs would do the work twice. Check on the process"
@@ -114,7 +117,8 @@ final class ProgressText {
           "The sleep may be intended, or part of an endless retry loop. Check why %s sleeping"
               .formatted(agents + are);
       case WAITING ->
-          "Whatever %s waiting for may be slow or hung. Check on it".formatted(agents + are);
+          "Check what %s waiting for, which may be slow or hung"
+              .formatted(text.agree(agents + are, "they are"));
       case SYNC_POINT ->
           "Find out where that thread is waiting. If it runs several agents, give each agent its own thread";
       case THREAD_ENDED ->
@@ -122,13 +126,13 @@ final class ProgressText {
               + agents;
       case GARBAGE_COLLECTION ->
           "Restart %s with a larger heap (-Xmx), or look for a memory leak".formatted(agents);
-      case LOCK -> "Find out why the thread that holds the lock is not releasing it";
+      case LOCK -> "Find out which thread holds the lock, and why it is not released";
       case DEADLOCKED ->
           "Make sure that the threads take their locks in the same order and restart " + agents;
       case STANDARD_INPUT ->
           "Give %s the input, or close standard input by starting %s with < /dev/null"
               .formatted(agents, text.them());
-      case PIPE -> "Check why nothing is reading or writing at the other end of the pipe";
+      case PIPE -> "Check the process at the other end of the pipe";
       case FILE_LOCK -> "Have the process that holds the lock release it, or stop that process";
       case REJECTED -> "Correct the rejected call and have %s arrive again".formatted(agents);
     };

@@ -169,7 +169,7 @@ class RunningAgentsTest {
     left = Duration.ofSeconds(10);
 
     assertThat(live().fix().orElseThrow().command()).contains("extend");
-    assertThat(stored().advice()).startsWith("Use a longer timeout");
+    assertThat(stored().advice()).contains("endless loop", "Use a longer timeout");
   }
 
   @Test
