@@ -71,7 +71,7 @@ public record ProcessEvidence(
 
   /** What a process is waiting for. */
   public enum Wait {
-    /** Input on its standard input. */
+    /** Input on its standard input, unless another process of the command is known to write it. */
     STANDARD_INPUT,
     /** The other end of a pipe: to be opened, to write, or to read from a full pipe. */
     PIPE,

@@ -9,8 +9,10 @@ import java.util.Optional;
  * @param detail the wait in words that follow "is"
  * @param specific false for waits that explain little, such as for a timer or another thread
  * @param receiver present if a thread is waiting for data from the network
+ * @param pipe identifies the pipe that a thread is reading from, if that is known
  */
-public record Blocking(Wait on, String detail, boolean specific, Optional<Receiver> receiver) {
+public record Blocking(
+    Wait on, String detail, boolean specific, Optional<Receiver> receiver, Optional<String> pipe) {
 
   /**
    * A thread that is waiting for data from the network. The kernel does not count the bytes that
@@ -24,11 +26,16 @@ public record Blocking(Wait on, String detail, boolean specific, Optional<Receiv
 
   /** Returns a wait that may explain why a command is stuck. */
   public static Blocking specific(Wait on, String detail) {
-    return new Blocking(on, detail, true, Optional.empty());
+    return new Blocking(on, detail, true, Optional.empty(), Optional.empty());
   }
 
   /** Returns a wait that is worth reporting only if nothing more specific is known. */
   public static Blocking vague(Wait on, String detail) {
-    return new Blocking(on, detail, false, Optional.empty());
+    return new Blocking(on, detail, false, Optional.empty(), Optional.empty());
+  }
+
+  /** Returns this wait as one for data from the given pipe. */
+  public Blocking from(String source) {
+    return new Blocking(on, detail, specific, receiver, Optional.of(source));
   }
 }

@@ -6,6 +6,7 @@ import static io.agentsync.internal.machine.ProcFiles.words;
 import io.agentsync.internal.machine.ProcessUsage.Counters;
 import io.agentsync.model.ProcessEvidence.Wait;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -18,6 +19,10 @@ final class LinuxProbe implements ProcessProbe {
 
   /** Bounds the cost of a process with very many threads. */
   private static final int MOST_THREADS = 128;
+
+  // The access mode in the flags of /proc/PID/fdinfo.
+  private static final int ACCESS_MODE = 3;
+  private static final int WRITE_ONLY = 1;
 
   // The fields of /proc/PID/stat, counted from the one after the program's name.
   private static final int PARENT = 1;
@@ -162,6 +167,27 @@ final class LinuxProbe implements ProcessProbe {
         .filter(Blocking::specific)
         .findFirst()
         .or(() -> main);
+  }
+
+  @Override
+  public Set<String> writesTo(ProcessUsage process, Set<String> pipes) {
+    long pid = process.pid();
+    Set<String> written = new HashSet<>();
+    for (long descriptor :
+        proc.numbers(pid + "/fd").stream().limit(ThreadWaits.MOST_DESCRIPTORS).toList()) {
+      String file = proc.link(pid + "/fd/" + descriptor);
+      if (pipes.contains(file) && isWriteOnly(pid, descriptor)) {
+        written.add(file);
+      }
+    }
+    return written;
+  }
+
+  /** A named pipe that is open in both directions may just be an inherited standard input. */
+  private boolean isWriteOnly(long pid, long descriptor) {
+    // The flags are in octal, and their last digit contains the access mode.
+    long lastDigit = field(proc.text(pid + "/fdinfo/" + descriptor), "flags") % 10;
+    return (lastDigit & ACCESS_MODE) == WRITE_ONLY;
   }
 
   @Override

@@ -53,6 +53,11 @@ final class PortableProbe implements ProcessProbe {
   }
 
   @Override
+  public Set<String> writesTo(ProcessUsage process, Set<String> pipes) {
+    return Set.of();
+  }
+
+  @Override
   public List<ProcessUsage> inheritors(Set<String> variables, long started) {
     return List.of();
   }

@@ -30,6 +30,9 @@ public interface ProcessProbe {
   /** Returns what a process is waiting for; empty if it is running or waiting for a child. */
   Optional<Blocking> blocking(ProcessUsage process);
 
+  /** Returns those of the given {@link Blocking#pipe pipes} whose writing end a process holds. */
+  Set<String> writesTo(ProcessUsage process, Set<String> pipes);
+
   /**
    * Returns the processes that have all the given variables, including those whose parent has
    * ended.

@@ -15,10 +15,13 @@ import java.util.Optional;
 final class ThreadWaits {
 
   /** Bounds the cost of a process with very many open files. */
-  private static final int MOST_DESCRIPTORS = 256;
+  static final int MOST_DESCRIPTORS = 256;
+
+  private static final String FILE_WATCHER = "anon_inode:inotify";
 
   private static final Blocking SLEEPING = vague(Wait.SLEEP, "sleeping");
   private static final Blocking EVENT = vague(Wait.OTHER, "waiting for an event or a timer");
+  private static final Blocking FILE_CHANGE = vague(Wait.OTHER, "waiting for a file to change");
   private static final Blocking FUTEX =
       vague(Wait.OTHER, "waiting for a thread lock, another thread or a timer");
   private static final Blocking LISTENING = vague(Wait.OTHER, "waiting for a client to connect");
@@ -76,11 +79,13 @@ final class ThreadWaits {
     } else if (isTerminal(file)) {
       return Optional.of(TERMINAL);
     } else if (file.startsWith("pipe:")) {
-      return Optional.of(PIPE_READ);
+      return Optional.of(PIPE_READ.from(file));
+    } else if (file.equals(FILE_WATCHER)) {
+      return Optional.of(FILE_CHANGE);
     } else if (file.startsWith("socket:")) {
       return Optional.of(vague(Wait.OTHER, "waiting for data on a local socket"));
     } else if (file.startsWith("/") && isInPipe(task)) {
-      return Optional.of(specific(Wait.PIPE, "reading from a named pipe (FIFO)"));
+      return Optional.of(specific(Wait.PIPE, "reading from a named pipe (FIFO)").from(file));
     }
     return Optional.empty();
   }
@@ -99,16 +104,19 @@ final class ThreadWaits {
 
   private Blocking standardInput(long pid, String task) {
     String file = file(pid, 0);
-    String kind = "";
     if (isTerminal(file)) {
-      kind = ", which is a terminal";
+      return standardInput(", which is a terminal");
     } else if (file.startsWith("pipe:")) {
-      kind = ", which is a pipe";
+      return standardInput(", which is a pipe").from(file);
     } else if (file.startsWith("socket:")) {
-      kind = ", which is a socket";
+      return standardInput(", which is a socket");
     } else if (isInPipe(task)) {
-      kind = ", which is a named pipe (FIFO)";
+      return standardInput(", which is a named pipe (FIFO)").from(file);
     }
+    return standardInput("");
+  }
+
+  private static Blocking standardInput(String kind) {
     return specific(Wait.STANDARD_INPUT, "reading from its standard input" + kind);
   }
 
@@ -128,13 +136,24 @@ final class ThreadWaits {
 
   /** Classifies a wait for any of several descriptors. */
   private Blocking polling(long pid, String task, SystemCall call, List<Long> candidates) {
-    for (long descriptor : candidates) {
-      String file = file(pid, descriptor);
+    List<String> files = candidates.stream().map(descriptor -> file(pid, descriptor)).toList();
+    for (String file : files) {
       if (sockets.isConnection(pid, file)) {
         return receiving(task, call, file);
       }
     }
-    return candidates.contains(0L) ? standardInput(pid, task) : EVENT;
+    if (candidates.contains(0L)) {
+      return standardInput(pid, task);
+    }
+    return watchesOnlyFiles(files) ? FILE_CHANGE : EVENT;
+  }
+
+  /** Recognizes {@code tail -f}, but not an event loop that also has sockets or timers. */
+  private static boolean watchesOnlyFiles(List<String> files) {
+    return files.contains(FILE_WATCHER)
+        && files.stream()
+            .filter(file -> !file.equals(FILE_WATCHER))
+            .noneMatch(file -> file.startsWith("socket:") || file.startsWith("anon_inode:"));
   }
 
   /** What {@code poll} watches is in the memory of its process, so any opened file may be it. */
@@ -158,7 +177,7 @@ final class ThreadWaits {
     long wakeups = ProcFiles.field(proc.text(task + "/status"), "voluntary_ctxt_switches");
     Optional<Receiver> receiver =
         call.timeoutMillis().map(timeout -> new Receiver(task + " " + socket, timeout, wakeups));
-    return new Blocking(RECEIVING.on(), RECEIVING.detail(), true, receiver);
+    return new Blocking(RECEIVING.on(), RECEIVING.detail(), true, receiver, Optional.empty());
   }
 
   /** The names of these functions vary between kernels, so only their stable parts are matched. */

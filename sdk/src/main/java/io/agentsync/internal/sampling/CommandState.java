@@ -86,7 +86,7 @@ final class CommandState {
     if (work.isBusy() || work.hasReadInput() || streaming) {
       progress(now);
     }
-    List<Blocked> blocked = tree.blocked();
+    List<Blocked> blocked = BlockedProcesses.in(tree);
     countWaits(blocked);
     boolean wasWorking = sample != null && sample.progressing();
     if (hasWorked && idleFor(now).compareTo(QUIET) < 0) {

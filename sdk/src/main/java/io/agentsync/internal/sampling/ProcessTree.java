@@ -4,17 +4,17 @@ import io.agentsync.internal.machine.Blocking;
 import io.agentsync.internal.machine.ProcessProbe;
 import io.agentsync.internal.machine.ProcessUsage;
 import io.agentsync.internal.machine.ProcessUsage.Role;
-import io.agentsync.model.ProcessEvidence.Blocked;
 import io.agentsync.model.ProcessEvidence.Wait;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Comparator;
 import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /** One reading of a command and its descendants, and of what each of them is waiting for. */
 final class ProcessTree {
@@ -22,19 +22,15 @@ final class ProcessTree {
   /** Bounds the cost of a reading. A larger tree is represented by its upper levels. */
   private static final int MOST_PROCESSES = 256;
 
-  /** Keeps a sample small. The first few processes explain a stuck command. */
-  private static final int MOST_BLOCKED = 3;
-
-  /** In a pipeline, the stage that is waiting for a lock or the network holds up the others. */
-  private static final List<Wait> MOST_INFORMATIVE_FIRST =
-      List.of(Wait.FILE_LOCK, Wait.NETWORK, Wait.PIPE, Wait.STANDARD_INPUT, Wait.SLEEP, Wait.OTHER);
-
   private static final Blocking AT_SYNC_POINT =
       Blocking.specific(Wait.OTHER, "waiting at a sync point");
 
   private final ProcessProbe probe;
   private final Map<Long, ProcessUsage> processes = new LinkedHashMap<>();
   private final Map<Long, Blocking> waits = new LinkedHashMap<>();
+
+  /** For each pipe that a process is reading from, the processes that can write to it. */
+  private final Map<String, List<ProcessUsage>> writers = new LinkedHashMap<>();
 
   /** Creates a tree without processes. */
   ProcessTree(ProcessProbe probe) {
@@ -75,6 +71,20 @@ final class ProcessTree {
         probe.blocking(process).ifPresent(wait -> waits.put(process.pid(), wait));
       }
     }
+    readWriters();
+  }
+
+  private void readWriters() {
+    Set<String> pipes =
+        waits.values().stream().flatMap(wait -> wait.pipe().stream()).collect(Collectors.toSet());
+    if (pipes.isEmpty()) {
+      return;
+    }
+    for (ProcessUsage process : processes.values()) {
+      for (String pipe : probe.writesTo(process, pipes)) {
+        writers.computeIfAbsent(pipe, any -> new ArrayList<>()).add(process);
+      }
+    }
   }
 
   Collection<ProcessUsage> processes() {
@@ -98,36 +108,16 @@ final class ProcessTree {
     return Optional.ofNullable(waits.get(process.pid()));
   }
 
-  /** Returns the waits that best explain the tree, the most informative first. */
-  List<Blocked> blocked() {
-    List<Blocked> specific = new ArrayList<>();
-    List<Blocked> vague = new ArrayList<>();
-    for (ProcessUsage process : processes.values()) {
-      Blocking wait = waits.get(process.pid());
-      if (wait != null && wait.specific()) {
-        specific.add(blocked(process, wait));
-      } else if (wait != null && isLeaf(process)) {
-        vague.add(blocked(process, wait));
-      }
-    }
-    return (specific.isEmpty() ? vague : specific)
-        .stream()
-            .distinct()
-            .sorted(Comparator.comparing(each -> MOST_INFORMATIVE_FIRST.indexOf(each.on())))
-            .limit(MOST_BLOCKED)
+  /** Returns the process that the given one is reading from, if it is part of this tree. */
+  Optional<ProcessUsage> writerFor(ProcessUsage reader) {
+    List<ProcessUsage> others =
+        waitOf(reader).flatMap(Blocking::pipe).map(writers::get).orElse(List.of()).stream()
+            .filter(writer -> writer.pid() != reader.pid())
             .toList();
-  }
-
-  private boolean isLeaf(ProcessUsage process) {
-    return processes.values().stream()
-        .noneMatch(other -> other.parent() == process.pid() && other.role() == Role.WORKER);
-  }
-
-  private Blocked blocked(ProcessUsage process, Blocking wait) {
-    // A script that polls starts a new sleep each time, so the script's own ID is more useful.
-    ProcessUsage named =
-        process.program().equals("sleep") ? process(process.parent()).orElse(process) : process;
-    String program = named.role().isTool() ? "sync-diag" : named.program();
-    return new Blocked(program, named.pid(), wait.on(), wait.detail());
+    // A shell shares the pipe with the program that it runs, which comes later in the tree.
+    return others.stream()
+        .filter(writer -> waitOf(writer).isPresent())
+        .reduce((earlier, later) -> later)
+        .or(() -> others.stream().reduce((earlier, later) -> later));
   }
 }

@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Predicate;
@@ -86,6 +87,26 @@ class LinuxProbeTest {
       })
   void aShellCommandIsBlocked(String script, Wait on, String detail) throws IOException {
     awaitWait(shell(script), on, detail);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"exec cat < <(sleep 60)", "mkfifo f; sleep 60 >f & exec cat <f"})
+  void onlyTheWriterHoldsTheWritingEndOfAPipe(String script) throws IOException {
+    long pid = shell(script).pid();
+    ProcessUsage reader = await(() -> probe.usage(pid), it -> it.program().equals("cat"));
+    Set<String> pipe =
+        Set.of(await(() -> probe.blocking(reader).flatMap(Blocking::pipe), any -> true));
+    ProcessUsage writer = probe.usage(probe.children(reader).get(0)).orElseThrow();
+
+    await(() -> Optional.of(probe.writesTo(writer, pipe)), pipe::equals);
+    assertThat(probe.writesTo(reader, pipe)).isEmpty();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"os.read(watcher, 4096)", "select.select([watcher], [], [])"})
+  void aWatchOnFilesIsRecognized(String waiting) throws IOException {
+    String script = "import ctypes, os, select; watcher = ctypes.CDLL(None).inotify_init(); ";
+    awaitWait(python(script + waiting), Wait.OTHER, "a file to change");
   }
 
   @Test

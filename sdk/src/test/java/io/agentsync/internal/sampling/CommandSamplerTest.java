@@ -80,7 +80,11 @@ class CommandSamplerTest {
 
   private static Blocking network(String socket, long timeout, long wakeups) {
     return new Blocking(
-        Wait.NETWORK, "waiting", true, Optional.of(new Receiver(socket, timeout, wakeups)));
+        Wait.NETWORK,
+        "waiting",
+        true,
+        Optional.of(new Receiver(socket, timeout, wakeups)),
+        Optional.empty());
   }
 
   @Test
@@ -244,6 +248,55 @@ class CommandSamplerTest {
     read(5);
 
     assertThat(latest().blocked()).extracting("program").containsExactly("flock", "jq");
+  }
+
+  @Test
+  void theWriterOfAPipeComesBeforeItsReader_andBeforeABystander() {
+    command.child("sleep").waits(SLEEP);
+    command.child("tail").writesTo("p").waits(Blocking.vague(Wait.OTHER, "watching"));
+    command.child("grep").waits(INPUT.from("p"));
+    read(5);
+
+    assertThat(latest().describe())
+        .isEqualTo(
+            "tail (pid 102) is watching, and grep (pid 103) is waiting for output from tail");
+  }
+
+  @Test
+  void aPipelineIsReportedFromItsStart() {
+    command.waits(INPUT.from("result"));
+    Entry subshell = command.child("sh").writesTo("result");
+    subshell.child("cat").writesTo("p").waits(INPUT.from("outside"));
+    subshell.child("jq").writesTo("result").waits(INPUT.from("p"));
+    read(5);
+
+    assertThat(latest().blocked())
+        .extracting("detail")
+        .containsExactly(
+            "reading input", "waiting for output from cat", "waiting for output from jq");
+  }
+
+  @Test
+  void aPipeThatTheParentKeepsOpenIsNotStandardInput() {
+    command.writesTo("p").child("cat").waits(INPUT.from("p"));
+    read(5);
+
+    assertThat(latest().blocked())
+        .containsExactly(
+            new ProcessEvidence.Blocked("cat", 101, Wait.PIPE, "waiting for output from sh"));
+  }
+
+  @Test
+  void aLoopThatFeedsAPipeIsRecordedOnce() {
+    Entry loop = command.child("sh").writesTo("p");
+    command.child("tee").waits(INPUT.from("p"));
+    for (int i = 0; i < 10; i++) {
+      Entry sleep = loop.child("sleep").writesTo("p").waits(SLEEP);
+      read(4);
+      sleep.exit();
+    }
+
+    assertThat(written).hasSize(1);
   }
 
   @Test

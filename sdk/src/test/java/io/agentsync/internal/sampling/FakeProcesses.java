@@ -25,6 +25,7 @@ final class FakeProcesses implements ProcessProbe {
     int threads = 1;
     boolean ioKnown = true;
     boolean marked;
+    String output = "";
     Counters own = Counters.ZERO;
     Counters reaped = Counters.ZERO;
     Optional<Blocking> blocking = Optional.empty();
@@ -46,6 +47,11 @@ final class FakeProcesses implements ProcessProbe {
 
     Entry waits(Blocking on) {
       blocking = Optional.of(on);
+      return this;
+    }
+
+    Entry writesTo(String pipe) {
+      output = pipe;
       return this;
     }
 
@@ -92,6 +98,12 @@ final class FakeProcesses implements ProcessProbe {
   @Override
   public Optional<Blocking> blocking(ProcessUsage process) {
     return table.get(process.pid()).blocking;
+  }
+
+  @Override
+  public Set<String> writesTo(ProcessUsage process, Set<String> pipes) {
+    String output = table.get(process.pid()).output;
+    return pipes.contains(output) ? Set.of(output) : Set.of();
   }
 
   @Override
