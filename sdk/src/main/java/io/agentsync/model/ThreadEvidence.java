@@ -20,6 +20,7 @@ import java.util.Optional;
  * @param pool the name of the thread pool that the thread belongs to, if any
  * @param gcPercent the share of recent time that the JVM spent collecting garbage, or 0 if that
  *     share is small or unknown
+ * @param busyThreads up to three threads of the same JVM that are computing while this one waits
  */
 public record ThreadEvidence(
     String name,
@@ -29,7 +30,8 @@ public record ThreadEvidence(
     List<String> frames,
     List<String> lockOwners,
     Optional<String> pool,
-    int gcPercent) {
+    int gcPercent,
+    List<String> busyThreads) {
 
   // These limits keep a description to about 300 characters.
   private static final int LONGEST_NAME = 40;
@@ -40,6 +42,13 @@ public record ThreadEvidence(
   public enum State {
     /** It is using CPU time, which counts as progress. */
     COMPUTING,
+    /** It keeps receiving data from the network, which counts as progress. */
+    RECEIVING,
+    /**
+     * It is waiting for other threads, which are computing. That counts as progress, because the
+     * JVM holds no other agent.
+     */
+    DELEGATING,
     /** It is waiting for the network. The other side may be slow or hung. */
     NETWORK,
     /** It is waiting for a lock. */
@@ -51,12 +60,31 @@ public record ThreadEvidence(
     /** It is waiting for other agents at a sync point. */
     AT_SYNC_POINT,
     /** It has ended without closing the agent. Another thread may be continuing its work. */
-    ENDED
+    ENDED;
+
+    /** Returns whether a thread in this state is making progress. */
+    public boolean isProgress() {
+      return this == COMPUTING || this == RECEIVING || this == DELEGATING;
+    }
   }
 
   public ThreadEvidence {
     frames = List.copyOf(frames);
     lockOwners = List.copyOf(lockOwners);
+    busyThreads = List.copyOf(busyThreads);
+  }
+
+  /** Creates a sample of a JVM in which no other thread is known to be computing. */
+  public ThreadEvidence(
+      String name,
+      State state,
+      Optional<String> call,
+      Optional<String> caller,
+      List<String> frames,
+      List<String> lockOwners,
+      Optional<String> pool,
+      int gcPercent) {
+    this(name, state, call, caller, frames, lockOwners, pool, gcPercent, List.of());
   }
 
   /**
@@ -68,14 +96,24 @@ public record ThreadEvidence(
         gcPercent == 0
             ? ""
             : "; its JVM is spending " + gcPercent + "% of its time on garbage collection";
-    return "its thread " + shown(name) + " " + activity() + gc;
+    return "its thread " + shown(name) + " " + activity() + others() + gc;
+  }
+
+  private String others() {
+    if (busyThreads.isEmpty()) {
+      return "";
+    }
+    String example = busyThreads.size() == 1 ? "" : "such as ";
+    return "; other threads in its JVM are computing (" + example + shown(busyThreads.get(0)) + ")";
   }
 
   private String activity() {
     return switch (state) {
       case COMPUTING -> "is computing" + place();
+      case RECEIVING -> "is receiving data from the network" + place();
+      case DELEGATING -> "is waiting" + place();
       case NETWORK -> "is waiting for the network" + place();
-      case LOCK -> "is waiting for a lock" + holder() + place();
+      case LOCK -> "is waiting for a lock" + holder() + place() + upgrade();
       case DEADLOCKED -> deadlock();
       case WAITING ->
           isIdle()
@@ -97,6 +135,13 @@ public record ThreadEvidence(
 
   private String holder() {
     return lockOwners.isEmpty() ? "" : " held by thread " + shown(lockOwners.get(0));
+  }
+
+  /** The JVM does not record who holds a read lock, so the thread may be waiting for itself. */
+  private String upgrade() {
+    return lockOwners.isEmpty() && call.filter(it -> it.contains("$WriteLock.lock")).isPresent()
+        ? "; if it holds the read lock itself, it will never get the write lock"
+        : "";
   }
 
   private String deadlock() {

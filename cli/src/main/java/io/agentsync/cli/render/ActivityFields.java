@@ -38,6 +38,7 @@ final class ActivityFields {
         .put("lockOwners", thread.lockOwners())
         .put("pool", thread.pool())
         .put("gcPercent", thread.gcPercent())
+        .put("busyThreads", thread.busyThreads())
         .put("description", thread.describe());
   }
 

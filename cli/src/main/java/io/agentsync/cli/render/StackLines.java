@@ -40,7 +40,7 @@ record StackLines(ProgressMark progress, boolean verbose) {
   /** Returns whether a thread is blocked. */
   static boolean isBlocked(ThreadEvidence thread) {
     return !thread.frames().isEmpty()
-        && thread.state() != State.COMPUTING
+        && !thread.state().isProgress()
         && thread.state() != State.AT_SYNC_POINT
         && thread.state() != State.ENDED;
   }

@@ -24,6 +24,9 @@ public final class ActivityRecordCodec {
   /** More frames, lock owners or processes than this would not help a reader. */
   private static final int MOST_ITEMS = 32;
 
+  /** A few names are enough to recognize a pool. */
+  private static final int MOST_BUSY = 3;
+
   private ActivityRecordCodec() {}
 
   /** Returns a record as one JSON object in UTF-8, without a line feed. */
@@ -110,7 +113,8 @@ public final class ActivityRecordCodec {
         .putIfAny("frames", cut(it.frames()))
         .putIfAny("lockOwners", cut(it.lockOwners()))
         .put("pool", it.pool().map(ActivityRecordCodec::cut))
-        .put("gcPercent", it.gcPercent());
+        .put("gcPercent", it.gcPercent())
+        .putIfAny("busyThreads", cut(it.busyThreads().stream().limit(MOST_BUSY).toList()));
   }
 
   private static Optional<ThreadEvidence> thread(@Nullable FieldReader in)
@@ -127,7 +131,8 @@ public final class ActivityRecordCodec {
             in.textsInOrder("frames"),
             in.textsInOrder("lockOwners"),
             in.optionalText("pool"),
-            in.optionalCount("gcPercent").orElse(0)));
+            in.optionalCount("gcPercent").orElse(0),
+            in.textsInOrder("busyThreads")));
   }
 
   private static FieldWriter processes(FieldWriter out, ProcessEvidence it) {

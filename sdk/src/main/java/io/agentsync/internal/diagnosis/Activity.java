@@ -80,7 +80,7 @@ enum Activity {
       return GARBAGE_COLLECTION;
     }
     return switch (thread.state()) {
-      case COMPUTING -> WORKING;
+      case COMPUTING, RECEIVING, DELEGATING -> WORKING;
       case NETWORK -> NETWORK;
       case LOCK -> LOCK;
       case DEADLOCKED -> DEADLOCKED;

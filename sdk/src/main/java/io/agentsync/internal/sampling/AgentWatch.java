@@ -32,6 +32,7 @@ final class AgentWatch {
 
   // The rest belongs to the sampler's thread.
   private final CpuMeter cpu = new CpuMeter();
+  private final IndirectWork indirect = new IndirectWork();
   private RepeatFilter repeats = new RepeatFilter();
   private Snapshot calls;
   private Moment now;
@@ -40,8 +41,8 @@ final class AgentWatch {
   /** When the thread's CPU time last counted as progress. */
   private @Nullable Moment lastBusy;
 
-  /** Whether the last dump showed a thread computing whose CPU time cannot be measured. */
-  private boolean seenComputing;
+  /** Whether the last dump showed progress that the thread's CPU time does not show. */
+  private boolean seenWorking;
 
   /** Whether the thread has been dumped during the current wait. */
   private boolean waitExamined;
@@ -79,6 +80,7 @@ final class AgentWatch {
       }
       calls = latest;
       cpu.reset();
+      indirect.reset();
       waitExamined = false;
       progressedAt(latest.at());
     }
@@ -90,7 +92,7 @@ final class AgentWatch {
 
   private void progressedAt(Moment at) {
     lastProgress = at;
-    seenComputing = false;
+    seenWorking = false;
     repeats = new RepeatFilter();
   }
 
@@ -99,8 +101,17 @@ final class AgentWatch {
     return !calls.waiting() && since(calls.at()) >= ThreadSampler.ROUND_NANOS;
   }
 
+  /** Returns whether the agent should be working, but its own thread is doing little or nothing. */
+  boolean isPausing() {
+    return !calls.waiting() && since(lastProgress) >= ThreadSampler.ROUND_NANOS;
+  }
+
+  Thread thread() {
+    return calls.thread();
+  }
+
   private boolean isProgressing() {
-    return !seenComputing && since(lastProgress) < STALL_NANOS;
+    return !seenWorking && since(lastProgress) < STALL_NANOS;
   }
 
   /** Returns the agent's thread if its stack is needed. */
@@ -119,16 +130,16 @@ final class AgentWatch {
    *
    * @param dump the thread that {@link #threadToDump} returned, if it was dumped in this round
    */
-  void update(Optional<ThreadDump> dump, int gcPercent) {
+  void update(Optional<ThreadDump> dump, JvmLoad jvm) {
     if (isProgressing()) {
-      whileProgressing(gcPercent);
+      whileProgressing(jvm.gcPercent());
     } else if (progress.snapshot().changes() != calls.changes()) {
       // The agent has moved on since the check, so the dump may belong to its next step.
       return;
     } else if (calls.waiting()) {
       whileWaiting(dump);
     } else {
-      whileStalled(dump, gcPercent);
+      whileStalled(dump, jvm);
     }
     if (stored != null && !stopped) {
       // The log skips a sample that it has written, so this also retries a failed write.
@@ -159,25 +170,27 @@ final class AgentWatch {
     }
   }
 
-  private void whileStalled(Optional<ThreadDump> dump, int gcPercent) {
+  private void whileStalled(Optional<ThreadDump> dump, JvmLoad jvm) {
     Optional<ThreadEvidence> evidence =
         calls.thread().isAlive()
-            ? dump.map(it -> StackReader.read(it, cpu.mayBeComputing(), gcPercent))
+            ? dump.map(it -> indirect.read(it, cpu, jvm))
             : Optional.of(StackReader.withoutStack(calls.thread(), State.ENDED, 0));
     if (evidence.isEmpty()) {
       // Do not let readers assume progress until the next dump.
-      if (!seenComputing && isOutdated()) {
+      if (!seenWorking && isOutdated()) {
         store(false, evidence);
       }
-    } else if (evidence.get().state() == State.COMPUTING) {
-      boolean known = seenComputing;
+    } else if (evidence.get().state().isProgress()) {
+      boolean known =
+          seenWorking
+              && shown.map(ThreadEvidence::state).equals(evidence.map(ThreadEvidence::state));
       progressedAt(now);
-      seenComputing = true;
+      seenWorking = true;
       if (!known) {
         store(true, evidence);
       }
     } else {
-      seenComputing = false;
+      seenWorking = false;
       if (repeats.isNews(evidence.get())) {
         store(false, evidence);
       }

@@ -6,16 +6,32 @@ final class CpuMeter {
   /** More than a polling loop uses, and less than a busy thread gets on an overloaded machine. */
   private static final double BUSY_SHARE = 0.05;
 
+  /** The rounds between two dumps. */
+  private static final int WINDOW = 5;
+
+  /** A loop that times out every two seconds stays below this share of the rounds. */
+  private static final double STEADY_SHARE = 0.75;
+
+  /** The last three rounds, after which any agent counts as stalled. */
+  private static final int RECENT_ROUNDS = 0b111;
+
   private long cpuNanos = ThreadProbe.UNKNOWN;
   private long readAt;
   private double lastShare;
   private int runnableRounds;
+
+  /** One bit for each round in the window, set if the thread woke up. The lowest is the latest. */
+  private int wakeUps;
+
+  private int rounds;
 
   /** Forgets all readings. */
   void reset() {
     cpuNanos = ThreadProbe.UNKNOWN;
     lastShare = 0;
     runnableRounds = 0;
+    wakeUps = 0;
+    rounds = 0;
   }
 
   /** Takes a reading, and returns whether the thread has been busy since the last one. */
@@ -26,11 +42,27 @@ final class CpuMeter {
     double share = comparable ? (double) (reading - cpuNanos) / (now - readAt) : 0;
     // Averaging two rounds keeps the short burst of an occasional retry from counting.
     boolean busy = share >= BUSY_SHARE && (share + lastShare) / 2 >= BUSY_SHARE;
+    Thread.State state = thread.getState();
+    if (comparable) {
+      // A blocked thread uses no CPU time at all. One that is sleeping was woken by its timer.
+      boolean woke = share > 0 && state != Thread.State.TIMED_WAITING;
+      wakeUps = ((wakeUps << 1) | (woke ? 1 : 0)) & ((1 << WINDOW) - 1);
+      rounds = Math.min(WINDOW, rounds + 1);
+    }
     cpuNanos = reading;
     readAt = now;
     lastShare = share;
-    runnableRounds = thread.getState() == Thread.State.RUNNABLE ? runnableRounds + 1 : 0;
+    runnableRounds = state == Thread.State.RUNNABLE ? runnableRounds + 1 : 0;
     return busy;
+  }
+
+  /** Returns whether something other than a sleep has woken the thread in nearly every round. */
+  boolean wakesSteadily() {
+    return rounds >= 2 && Integer.bitCount(wakeUps) >= rounds * STEADY_SHARE;
+  }
+
+  boolean wokeRecently() {
+    return (wakeUps & RECENT_ROUNDS) != 0;
   }
 
   /**

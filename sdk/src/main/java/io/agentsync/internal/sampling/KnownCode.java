@@ -43,6 +43,43 @@ enum KnownCode {
       org.eclipse.jetty.client. org.springframework.http.client. dev.langchain4j.http.client.
       """),
 
+  SOCKET_READ("sun.nio.ch.NioSocketImpl.read sun.nio.ch.SocketChannelImpl.read"),
+
+  TIMED_READ("sun.nio.ch.NioSocketImpl.timedRead"),
+
+  /** Calls that read a whole stream, and that a timeout would end. */
+  READ_TO_END(
+      "java.io.InputStream.transferTo java.io.InputStream.readAllBytes java.nio.file.Files.copy"),
+
+  /** Reading the body of an HTTP response. */
+  BODY_READ(
+      """
+      sun.net.www.protocol.http.HttpURLConnection$HttpInputStream.read
+      jdk.internal.net.http.ResponseSubscribers$HttpResponseInputStream.
+      okhttp3.internal.http1.Http1ExchangeCodec$AbstractSource.read
+      okhttp3.internal.http2.Http2Stream$FramingSource.read
+      org.apache.http.conn.EofSensorInputStream.read
+      org.apache.hc.core5.http.io.EofSensorInputStream.read
+      """),
+
+  /** Code that reads a handshake or the answer to a request, as every attempt of a loop does. */
+  REQUEST(
+      """
+      sun.net.www. sun.security.ssl.SSLSocketImpl.startHandshake java.net.SocksSocketImpl. okhttp3.
+      org.apache.hc. org.apache.http. org.postgresql. com.mysql. org.mariadb. oracle.
+      com.microsoft.sqlserver. com.mongodb. redis.clients.
+      """),
+
+  /** Calls that wait until other threads have done their work. */
+  AWAITING_THREADS(
+      """
+      java.util.concurrent.FutureTask.get java.util.concurrent.CompletableFuture.get
+      java.util.concurrent.CompletableFuture.join java.util.concurrent.ForkJoinTask.
+      java.util.concurrent.CountDownLatch.await java.util.concurrent.ExecutorCompletionService.
+      java.util.concurrent.ThreadPoolExecutor.awaitTermination
+      java.util.concurrent.ForkJoinPool.awaitTermination java.lang.Thread.join
+      """),
+
   /** The locks that a thread waits for without being {@code BLOCKED}. */
   LOCK(
       """

@@ -37,7 +37,8 @@ final class RepeatFilter {
             evidence.call(),
             evidence.caller(),
             evidence.lockOwners(),
-            evidence.gcPercent());
+            evidence.gcPercent(),
+            evidence.busyThreads().isEmpty());
     stay = place.equals(previous) ? stay + 1 : 1;
     previous = place;
     if (place.equals(current)) {

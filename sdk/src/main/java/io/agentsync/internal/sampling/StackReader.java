@@ -59,8 +59,7 @@ final class StackReader {
    */
   static ThreadEvidence read(ThreadDump dump, boolean mayBeComputing, int gcPercent) {
     List<StackTraceElement> stack = dump.stack().stream().filter(it -> !isGenerated(it)).toList();
-    List<StackTraceElement> inLibrary =
-        stack.stream().takeWhile(KnownCode.LIBRARY::includes).toList();
+    List<StackTraceElement> inLibrary = inLibrary(dump);
     Optional<StackTraceElement> own = stack.stream().skip(inLibrary.size()).findFirst();
     return new ThreadEvidence(
         shorten(dump.name()),
@@ -71,6 +70,28 @@ final class StackReader {
         dump.lockOwners().stream().limit(MOST_OWNERS).map(StackReader::shorten).toList(),
         KnownCode.POOL.isIn(stack) ? Optional.of(poolOf(shorten(dump.name()))) : Optional.empty(),
         gcPercent);
+  }
+
+  /** Returns the frames of the library call that the thread is in. */
+  static List<StackTraceElement> inLibrary(ThreadDump dump) {
+    return dump.stack().stream()
+        .filter(it -> !isGenerated(it))
+        .takeWhile(KnownCode.LIBRARY::includes)
+        .toList();
+  }
+
+  /** Adds to the evidence what the stack alone does not show. */
+  static ThreadEvidence revised(ThreadEvidence seen, State state, List<String> busyThreads) {
+    return new ThreadEvidence(
+        seen.name(),
+        state,
+        seen.call(),
+        seen.caller(),
+        seen.frames(),
+        seen.lockOwners(),
+        seen.pool(),
+        seen.gcPercent(),
+        busyThreads.stream().map(StackReader::shorten).toList());
   }
 
   private static State state(

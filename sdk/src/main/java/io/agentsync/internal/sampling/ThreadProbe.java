@@ -1,5 +1,7 @@
 package io.agentsync.internal.sampling;
 
+import java.util.Arrays;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
@@ -14,6 +16,21 @@ interface ThreadProbe {
 
   /** Returns the total time for which garbage collection has paused the JVM. */
   long gcMillis();
+
+  /** Lists the platform threads, except the JVM's and this library's, without pausing them. */
+  default List<Thread> applicationThreads() {
+    ThreadGroup group = Thread.currentThread().getThreadGroup();
+    while (group.getParent() != null) {
+      group = group.getParent();
+    }
+    ThreadGroup system = group;
+    // The extra room is for threads that start meanwhile.
+    Thread[] threads = new Thread[system.activeCount() * 2];
+    return Arrays.stream(threads, 0, system.enumerate(threads))
+        .filter(it -> !system.equals(it.getThreadGroup()))
+        .filter(it -> !it.getName().startsWith("agent-sync-"))
+        .toList();
+  }
 
   /** Dumps all the given threads in one pause, and omits those that have ended. */
   Map<Thread, ThreadDump> dump(Set<Thread> threads);

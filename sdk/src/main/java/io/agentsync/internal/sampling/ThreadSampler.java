@@ -45,6 +45,7 @@ class ThreadSampler implements Runnable {
 
   // The rest belongs to the thread.
   private final GcMeter gc = new GcMeter();
+  private final BusyThreads busy = new BusyThreads();
   private long nextDump;
 
   @SuppressWarnings({
@@ -123,14 +124,20 @@ class ThreadSampler implements Runnable {
     requireMemory();
     List<AgentWatch> checked = new ArrayList<>(watches);
     Set<Thread> wanted = new HashSet<>();
+    Set<Thread> ofAgents = new HashSet<>();
     boolean anyQuiet = false;
+    boolean anyPausing = false;
     for (AgentWatch watch : checked) {
       watch.check(probe);
       watch.threadToDump().ifPresent(wanted::add);
       anyQuiet |= watch.isQuiet();
+      anyPausing |= watch.isPausing();
+      ofAgents.add(watch.thread());
     }
     long now = time.now().nanos();
     int gcPercent = anyQuiet ? gc.percent(probe.gcMillis(), now) : gc.reset();
+    List<String> busyThreads = anyPausing ? busy.names(probe, ofAgents, now) : busy.reset();
+    JvmLoad jvm = new JvmLoad(gcPercent, busyThreads, checked.size() == 1);
     Map<Thread, ThreadDump> dumps = Map.of();
     if (!wanted.isEmpty() && now - nextDump >= 0) {
       nextDump = now + DUMP_NANOS;
@@ -138,7 +145,7 @@ class ThreadSampler implements Runnable {
     }
     for (AgentWatch watch : checked) {
       try {
-        watch.update(watch.threadToDump().map(dumps::get), gcPercent);
+        watch.update(watch.threadToDump().map(dumps::get), jvm);
       } catch (RuntimeException e) {
         // One store's failure must not cost the agents of other stores their samples.
         survive(e);

@@ -59,7 +59,8 @@ class ActivityRecordCodecTest {
 
   private static Sampled thread(String name, ThreadEvidence.State state, List<String> frames) {
     Optional<String> some = Optional.of(name);
-    ThreadEvidence thread = new ThreadEvidence(name, state, some, some, frames, frames, some, 80);
+    ThreadEvidence thread =
+        new ThreadEvidence(name, state, some, some, frames, frames, some, 80, frames);
     return new Sampled(
         AT,
         AT,

@@ -142,7 +142,10 @@ class RunningAgentsTest {
   }
 
   @ParameterizedTest
-  @EnumSource(value = State.class, mode = EnumSource.Mode.EXCLUDE, names = "COMPUTING")
+  @EnumSource(
+      value = State.class,
+      mode = EnumSource.Mode.EXCLUDE,
+      names = {"COMPUTING", "RECEIVING", "DELEGATING"})
   void aBlockedThreadGetsNoMoreTime(State state) {
     b.pausing(6).thread(state);
 

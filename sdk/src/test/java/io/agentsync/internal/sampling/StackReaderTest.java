@@ -30,6 +30,13 @@ class StackReaderTest {
   }
 
   @Test
+  void aWriteLockWithoutAnOwnerMayBeBlockedByTheThreadsOwnReadLock() {
+    String lock = "java.util.concurrent.locks.ReentrantReadWriteLock$WriteLock.lock";
+
+    assertThat(read(lock, "Cache.refresh").describe()).contains("if it holds the read lock itself");
+  }
+
+  @Test
   void skipsProxies() {
     ThreadEvidence evidence =
         read(

@@ -9,6 +9,7 @@ import io.agentsync.model.ThreadEvidence.State;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -26,6 +27,9 @@ class ThreadSamplerTest {
   private static final String SOCKET = "java.net.Socket.connect";
   private static final String MEET = "io.agentsync.internal.session.SyncFuture.block";
   private static final String POOL = "java.util.concurrent.ThreadPoolExecutor.runWorker";
+
+  private static final String READ = "sun.nio.ch.NioSocketImpl.read";
+  private static final String FUTURE = "java.util.concurrent.FutureTask.get";
 
   private final ManualTime time = new ManualTime();
   private final FakeProbe probe = new FakeProbe();
@@ -47,10 +51,20 @@ class ThreadSamplerTest {
     long cpuNanos;
     long gcMillis;
     int dumps;
+    List<Thread> others = List.of(new Thread(() -> {}, "embedder-1"));
+    int othersPercent;
+    long othersNanos;
+    int listings;
+
+    @Override
+    public List<Thread> applicationThreads() {
+      listings++;
+      return others;
+    }
 
     @Override
     public long cpuNanos(Thread thread) {
-      return cpuNanos;
+      return thread.equals(Thread.currentThread()) ? cpuNanos : othersNanos;
     }
 
     @Override
@@ -301,6 +315,125 @@ class ThreadSamplerTest {
     assertThat(written).containsOnlyKeys("a");
   }
 
+  @ParameterizedTest
+  @ValueSource(
+      strings = {READ, "jdk.internal.net.http.ResponseSubscribers$HttpResponseInputStream.read"})
+  void aThreadThatKeepsReceivingWritesOneSampleOfProgress(String read) {
+    probe.stack = List.of(read, "Corpus.download");
+    agents.add("a");
+
+    run(60, second -> probe.cpuNanos += second % 7 == 6 ? 0 : 1000);
+
+    assertThat(written.get("a")).extracting(ActivitySample::progressing).containsExactly(true);
+    assertThat(thread("a").state()).isEqualTo(State.RECEIVING);
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {10, 11, 12, 13, 14})
+  void aStreamThatStopsIsReportedWithinEightSeconds(int stopsAfter) {
+    probe.stack = List.of(READ, "Corpus.download");
+    agents.add("a");
+    run(stopsAfter, second -> probe.cpuNanos += 1000);
+
+    run(7);
+
+    assertThat(thread("a").state()).isEqualTo(State.NETWORK);
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        SLEEP,
+        SOCKET,
+        "sun.nio.ch.NioSocketImpl.timedRead " + READ,
+        READ + " sun.net.www.http.HttpClient.parseHTTP"
+      })
+  void aLoopThatSleepsReconnectsOrTimesOutIsNotReceiving(String frames) {
+    probe.stack = List.of((frames + " Corpus.download").split(" "));
+    agents.add("a");
+
+    run(60, second -> probe.cpuNanos += 1000);
+
+    assertThat(written.get("a")).extracting(ActivitySample::progressing).containsExactly(false);
+  }
+
+  @Test
+  void anOccasionalKeepAliveIsNotReceiving() {
+    probe.stack = List.of(READ, "Corpus.download");
+    agents.add("a");
+
+    run(60, second -> probe.cpuNanos += second % 3 == 0 ? 1000 : 0);
+
+    assertThat(written.get("a")).extracting(ActivitySample::progressing).containsExactly(false);
+  }
+
+  @Test
+  void theOnlyAgentProgressesWhileItWaitsForThreadsThatCompute() {
+    probe.stack = List.of(FUTURE, "Embedder.run");
+    probe.othersPercent = 73;
+    agents.add("a");
+
+    run(60);
+
+    assertThat(written.get("a")).extracting(ActivitySample::progressing).containsExactly(true);
+    assertThat(thread("a").describe())
+        .endsWith("; other threads in its JVM are computing (embedder-1)");
+  }
+
+  @Test
+  void theProgressEndsWhenThoseThreadsStop() {
+    probe.stack = List.of(FUTURE, "Embedder.run");
+    agents.add("a");
+    run(20, second -> probe.othersPercent = second < 13 ? 73 : 0);
+
+    assertThat(last("a").progressing()).isFalse();
+    assertThat(thread("a").busyThreads()).isEmpty();
+  }
+
+  @Test
+  void withSeveralAgentsBusyThreadsAreOnlyMentioned() {
+    probe.stack = List.of(FUTURE, "Embedder.run");
+    probe.othersPercent = 73;
+    agents.add("a");
+    agents.add("b");
+
+    run(60);
+
+    assertThat(written.get("a")).extracting(ActivitySample::progressing).containsExactly(false);
+    assertThat(thread("a").busyThreads()).containsExactly("embedder-1");
+  }
+
+  @Test
+  void busyThreadsAreNotTheProgressOfAnAgentThatSleeps() {
+    probe.stack = List.of(SLEEP, "Embedder.run");
+    probe.othersPercent = 73;
+    agents.add("a");
+
+    run(60);
+
+    assertThat(written.get("a")).extracting(ActivitySample::progressing).containsExactly(false);
+  }
+
+  @Test
+  void theBurstsOfAPeriodicTaskAreNotProgress() {
+    probe.stack = List.of(FUTURE, "Embedder.run");
+    agents.add("a");
+
+    run(120, second -> probe.othersPercent = second % 7 >= 5 ? 50 : 0);
+
+    assertThat(written.get("a")).extracting(ActivitySample::progressing).containsExactly(false);
+  }
+
+  @Test
+  void thousandsOfThreadsAreReadLessOften() {
+    probe.others = Collections.nCopies(10_000, probe.others.get(0));
+    agents.add("a");
+
+    run(60);
+
+    assertThat(probe.listings).isEqualTo(3);
+  }
+
   @Test
   void aRemovedAgentIsNotSampled() {
     agents.add("a");
@@ -320,6 +453,7 @@ class ThreadSamplerTest {
       beforeEach.accept(elapsedSeconds++);
       time.advance(Duration.ofSeconds(1));
       probe.cpuNanos += probe.cpuPercent * 10_000_000L;
+      probe.othersNanos += probe.othersPercent * 10_000_000L;
       probe.gcMillis += probe.gcPercent * 10L;
       sampler.round();
     }

@@ -1,0 +1,53 @@
+package io.agentsync.internal.sampling;
+
+import io.agentsync.model.ThreadEvidence;
+import io.agentsync.model.ThreadEvidence.State;
+import java.util.List;
+
+/**
+ * Recognizes the progress of a thread that uses little CPU time itself: it keeps receiving data, or
+ * it is waiting for threads that compute.
+ */
+final class IndirectWork {
+
+  /** Whether the previous dump showed the thread in a read, with data arriving. */
+  private boolean received;
+
+  void reset() {
+    received = false;
+  }
+
+  /** Interprets the next dump of an agent's thread. */
+  ThreadEvidence read(ThreadDump dump, CpuMeter cpu, JvmLoad jvm) {
+    ThreadEvidence seen = StackReader.read(dump, cpu.mayBeComputing(), jvm.gcPercent());
+    List<StackTraceElement> call = StackReader.inLibrary(dump);
+    boolean receivedBefore = received;
+    // A stream has to be steady to count, but may then pause as long as any other work.
+    received =
+        seen.state() == State.NETWORK
+            && isReadingData(call)
+            && (receivedBefore ? cpu.wokeRecently() : cpu.wakesSteadily());
+    boolean betweenReads =
+        receivedBefore
+            && seen.state() == State.WAITING
+            && dump.state() == Thread.State.RUNNABLE
+            && cpu.wakesSteadily();
+    if (received || betweenReads) {
+      return StackReader.revised(seen, State.RECEIVING, List.of());
+    } else if (seen.state() != State.WAITING || jvm.busyThreads().isEmpty()) {
+      return seen;
+    }
+    boolean forThisAgent = jvm.oneAgent() && KnownCode.AWAITING_THREADS.isIn(call);
+    return StackReader.revised(
+        seen, forThisAgent ? State.DELEGATING : State.WAITING, jvm.busyThreads());
+  }
+
+  /** Returns whether a thread that wakes up in this call has received data. */
+  private static boolean isReadingData(List<StackTraceElement> call) {
+    // A bare read with a timeout also wakes up in a loop that receives nothing.
+    return KnownCode.BODY_READ.isIn(call)
+        || (KnownCode.SOCKET_READ.isIn(call)
+            && !KnownCode.REQUEST.isIn(call)
+            && (!KnownCode.TIMED_READ.isIn(call) || KnownCode.READ_TO_END.isIn(call)));
+  }
+}
