@@ -188,6 +188,6 @@ class LauncherTest {
     String call =
         "export %s; stty cols 30; \"$tool\" --store \"$store\" list --no-input --color never";
     assertThat(run("TERM=xterm script -qec '%s' /dev/null".formatted(call.formatted(variable))))
-        .contains("\n  " + secondLine + " ");
+        .contains("\n    " + secondLine + " ");
   }
 }

@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Leads one situation to its end and beyond, and compares each form with its label. */
 final class SituationJudge {
@@ -89,6 +90,10 @@ final class SituationJudge {
   private JsonNode firstCause(Form form, String... command) {
     JsonNode json = maker.tool().run(Tool.plus(command, "--json")).json();
     JsonNode cause = json.path("causes").path(0);
+    if (cause instanceof ObjectNode fields) {
+      // The agents' activities are current, so they may change after the wait has ended.
+      fields.remove("activities");
+    }
     String text = maker.tool().run(command).out();
     String headline = text.lines().filter(line -> line.matches("[✗!◐] .*")).findFirst().orElse("");
     require(

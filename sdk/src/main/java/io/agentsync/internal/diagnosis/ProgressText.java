@@ -141,8 +141,8 @@ final class ProgressText {
   private static String howToGetEvidence(CauseText text) {
     String how =
         text.has(Fact.PROGRESS) || text.has(Fact.BEGAN)
-            ? "have %s report each step (Agent.doing, or sync-diag status --action)"
-            : "register %s (an Agent in Java, or sync-diag exec)";
+            ? "have %s report each step (Agent.doing in Java, or the status subcommand with --action)"
+            : "register %s (as an Agent in Java, or with the exec subcommand)";
     return "Nothing shows whether %s working or hung. To find out, %s"
         .formatted(text.agentsAre(), how.formatted(text.them()));
   }
