@@ -1,0 +1,35 @@
+package io.agentsync.examples;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Runs {@code scripts/demo}, the first command in the README. */
+@Tag("slow")
+class DemoTest {
+
+  @Test
+  void theDemoShowsWhereTheReviewerHangs(@TempDir Path directory) throws Exception {
+    // Otherwise the demo would start a build of its own.
+    assumeTrue(Files.exists(Path.of("../cli/target/sync-diag.jar")), "needs the packaged tool");
+    Path output = directory.resolve("output");
+    Process demo =
+        new ProcessBuilder("../scripts/demo", "--store", directory.resolve("store").toString())
+            .redirectErrorStream(true)
+            .redirectOutput(output.toFile())
+            .start();
+    try {
+      assertThat(demo.waitFor(3, TimeUnit.MINUTES)).isTrue();
+      assertThat(demo.exitValue()).as("%s", Files.readString(output)).isZero();
+      assertThat(output).content().contains("called from HungReviewer.askModel");
+    } finally {
+      demo.destroy();
+    }
+  }
+}
