@@ -14,7 +14,7 @@ final class UnparsedArrival {
 
   private UnparsedArrival() {}
 
-  /** Records the rejection, if the command line is that of an arrival. */
+  /** Records the rejection, if the command line was an attempt to arrive. */
   static void record(Console console, ParameterException failure, List<String> words) {
     TypedLine line = new TypedLine(failure.getCommandLine().getCommandSpec().root(), words);
     if (!Set.of("sync", "arrive").contains(line.command.name())) {

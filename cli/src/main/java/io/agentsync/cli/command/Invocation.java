@@ -69,7 +69,7 @@ final class Invocation {
     return time().now().wall();
   }
 
-  /** Returns the clock. Its monotonic part is not comparable with that of other processes. */
+  /** Returns the clock. Its monotonic readings cannot be compared across processes. */
   TimeSource time() {
     return console
         .time()

@@ -24,7 +24,7 @@ record CheckInTool(ClientAgents agents) {
   }
 
   /**
-   * Rewords the causes that call an unknown agent "never started". A model that read that would
+   * Rewords the causes that tell the user to start an unknown agent. A model that read one would
    * propose to continue without a colleague that is merely busy.
    */
   static List<Cause> allowingForUnknownAgents(List<Cause> causes) {

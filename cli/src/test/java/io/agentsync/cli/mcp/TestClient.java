@@ -70,7 +70,7 @@ final class TestClient implements AutoCloseable {
     return synchronizer;
   }
 
-  /** Moves the clock of the tools forward, but not that of the store. */
+  /** Advances the tools' clock, but not the store's clock. */
   void skip(Duration time) {
     ahead = ahead.plus(time);
   }

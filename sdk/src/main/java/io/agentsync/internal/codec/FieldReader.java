@@ -228,7 +228,7 @@ abstract class FieldReader {
     return values == null ? List.of() : values;
   }
 
-  /** Returns a wall-clock time, clamped like that of a {@link Moment}. */
+  /** Returns a wall-clock time, clamped to the range that {@link Moment} allows. */
   Instant time(String name) throws DamagedRecordException {
     return new Moment(present(name, findTime(name)), Optional.empty(), 0).wall();
   }

@@ -14,7 +14,7 @@ import java.util.Set;
  * @param syncId the ID of the sync point
  * @param nonce the operation ID that opened its open generation
  * @param waiting the agents that have arrived, sorted; never empty
- * @param blocked those of them that have declared that they are blocked while they wait, sorted
+ * @param blocked the waiting agents that have declared that they do nothing else meanwhile, sorted
  * @param missing the agents that have not arrived, sorted; never empty
  * @param spare the number of missing agents that the sync point can do without
  * @param claims the operation IDs of the arrivals

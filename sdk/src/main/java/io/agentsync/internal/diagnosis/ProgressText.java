@@ -80,8 +80,8 @@ final class ProgressText {
   }
 
   /**
-   * Describes an agent that is missing in addition to those of a stored cause; empty if nothing is
-   * known.
+   * Briefly describes a missing agent that the stored cause does not name. Returns empty if nothing
+   * is known about the agent.
    */
   static Optional<String> inBrief(CauseFacts cause) {
     String agents = Phrases.some(cause.agents());

@@ -114,7 +114,7 @@ public final class Sightings {
     return waitsInOtherRuns.apply(agent);
   }
 
-  /** Returns a name that has been used, and differs from that of an agent only in its spelling. */
+  /** Returns a name in use that looks like another spelling of the agent's name. */
   Optional<String> similar(String agent, Facts.Registry registry, Predicate<String> wanted) {
     if (spellings == null) {
       Set<String> names = new HashSet<>(registry.names());

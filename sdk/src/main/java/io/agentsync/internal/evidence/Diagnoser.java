@@ -95,7 +95,7 @@ public final class Diagnoser {
   /**
    * Diagnoses one of the sync points.
    *
-   * @param causes those of {@link #causes} that concern it
+   * @param causes the results of {@link #causes} that concern this sync point
    * @param cleanedUp whether it was read from the history
    */
   public SyncDiagnosis diagnose(Subject subject, List<Cause> causes, boolean cleanedUp) {

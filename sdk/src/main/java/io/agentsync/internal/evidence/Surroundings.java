@@ -23,9 +23,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads the part of a store that may explain a wait, however large the store is: the sync points
- * that have changed last, and those of the same ID in other runs. Keeps each until it changes. This
- * class is not thread-safe.
+ * Reads the part of a store that may explain a wait, however large the store is: the most recently
+ * changed sync points, and the sync points with the same ID in other runs. Each is cached until it
+ * changes. This class is not thread-safe.
  */
 public final class Surroundings {
 

@@ -26,7 +26,7 @@ public enum AgentJournals implements JournalKind<AgentRecord, AgentState> {
   }
 
   /**
-   * Returns the journals of all agents, sorted; also those of which only a tombstone is left.
+   * Returns the journals of all agents, sorted, including agents that have only a tombstone left.
    *
    * @param strays receives what looks like a journal there but is not one
    */

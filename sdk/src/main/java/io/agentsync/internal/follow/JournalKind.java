@@ -10,8 +10,8 @@ import io.agentsync.model.StoreException;
 import java.util.Optional;
 
 /**
- * A kind of journals, those of sync points or those of agents: its records, its state, and the head
- * with which one journal follows the other.
+ * Describes either sync point journals or agent journals: their records, their state, and the head
+ * that links a journal to its predecessor.
  *
  * @param <R> the records
  * @param <S> the state that the records of one journal lead to

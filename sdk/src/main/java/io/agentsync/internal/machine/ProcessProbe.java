@@ -30,7 +30,7 @@ public interface ProcessProbe {
   /** Returns what a process is waiting for; empty if it is running or waiting for a child. */
   Optional<Blocking> blocking(ProcessUsage process);
 
-  /** Returns those of the given {@link Blocking#pipe pipes} whose writing end a process holds. */
+  /** Returns which of the given {@link Blocking#pipe pipes} a process has open for writing. */
   Set<String> writesTo(ProcessUsage process, Set<String> pipes);
 
   /**

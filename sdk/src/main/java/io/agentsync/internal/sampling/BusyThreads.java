@@ -8,13 +8,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** Finds the application's threads that keep computing, apart from those of agents. */
+/** Finds the application's threads that keep computing, other than the agents' own. */
 final class BusyThreads {
 
   /** Together they must use more of a core than housekeeping does. */
   private static final double BUSY_SHARE = 0.1;
 
-  /** Leaves out threads that only poll, but not those of a large pool that share a few cores. */
+  /**
+   * Leaves out threads that only poll, but not the workers of a large pool that share a few cores.
+   */
   private static final double LEAST_SHARE = 0.01;
 
   /** The burst of a periodic task can span two readings, but not three. */

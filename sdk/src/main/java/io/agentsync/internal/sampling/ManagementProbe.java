@@ -128,7 +128,7 @@ final class ManagementProbe implements ThreadProbe {
             || String.valueOf(info.getLockName()).contains("Sync@"));
   }
 
-  /** Identifies a stream by its monitor, since its frames look like those of any file. */
+  /** Identifies a stream by its monitor, since every file read has the same frames. */
   private static Optional<String> streamOf(ThreadInfo info) {
     for (MonitorInfo monitor : info.getLockedMonitors()) {
       if (is(monitor, System.in)) {

@@ -113,7 +113,7 @@ public final class SyncPoint implements JournalState<SyncRecord> {
   /**
    * Adds the generations of earlier journals, which an operation asked for by {@code Recall}.
    *
-   * @param before ended generations, in order; those of this journal are left out
+   * @param before ended generations, in order; this journal's generations are left out
    * @param oldest the head of the oldest of those journals; {@link Head#FIRST} if they are all
    */
   public void recall(List<EndedGeneration> before, Head oldest) {
@@ -180,7 +180,7 @@ public final class SyncPoint implements JournalState<SyncRecord> {
     return Collections.unmodifiableList(generations);
   }
 
-  /** Returns those of {@link #generations} that have a higher number. */
+  /** Returns the {@link #generations} that have a higher number. */
   public List<Generation> generationsAfter(long number) {
     long skipped = Math.max(0, Math.min(number - outlinedUpTo(), generations.size()));
     return generations().subList((int) skipped, generations.size());

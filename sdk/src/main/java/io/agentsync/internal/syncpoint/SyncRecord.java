@@ -77,7 +77,7 @@ public sealed interface SyncRecord {
    * becomes the nonce (J-2).
    *
    * @param view what the agent expects of the generation
-   * @param timeout a shorter timeout than that of the spec, if the agent asked for one
+   * @param timeout a timeout shorter than the spec's, if the agent asked for one
    * @param atLeast the number of agents with which the agent continues at the deadline; 0 if it
    *     accepts what the others ask for, empty if it needs all agents (SP-20)
    * @param status how the agent's own work went
