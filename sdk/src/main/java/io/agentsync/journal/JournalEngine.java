@@ -1,7 +1,9 @@
 package io.agentsync.journal;
 
 import io.agentsync.model.Durability;
+import io.agentsync.model.InvalidRequestException;
 import io.agentsync.model.StoreException;
+import java.util.function.Supplier;
 
 /**
  * The entry point of a storage engine, which opens the stores of one URI scheme. Engines are
@@ -25,4 +27,17 @@ public interface JournalEngine {
    * @throws StoreException if the location cannot hold a store
    */
   JournalStore open(String location, Durability durability);
+
+  /**
+   * Opens a store like {@link #open(String, Durability)}, with a password that takes precedence
+   * over any that the engine would find by itself.
+   *
+   * @param password is called for each new connection, so it can return a rotating token
+   * @throws InvalidRequestException if the engine does not use passwords
+   */
+  default JournalStore open(String location, Durability durability, Supplier<String> password) {
+    throw new InvalidRequestException(
+        "A password was given, but %s:// stores do not take one. Remove the password."
+            .formatted(scheme()));
+  }
 }

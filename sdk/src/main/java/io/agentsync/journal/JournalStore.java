@@ -7,11 +7,13 @@ import io.agentsync.model.StoreBusyException;
 import io.agentsync.model.StoreException;
 import io.agentsync.model.StoreUnreachableException;
 import java.time.Duration;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -67,11 +69,62 @@ public interface JournalStore extends AutoCloseable {
     return false;
   }
 
+  /**
+   * Returns the clock of the store's server. An engine for several machines needs one, because the
+   * machines' own clocks cannot be compared.
+   */
+  default Optional<ServerClock> serverClock() {
+    return Optional.empty();
+  }
+
   /** Returns the store's durability, which says what kind of failure its records survive. */
   Durability durability();
 
   /** Opens the journal with the given name, or returns an empty optional if there is none. */
   Optional<Journal> open(JournalName name);
+
+  /**
+   * Lists every name of the given kind that has a journal, a tombstone or a history, in all runs,
+   * with the most recently changed first. A remote engine does this in a few requests.
+   *
+   * @return empty if this would be no cheaper than listing the spaces one by one
+   */
+  default Optional<List<Listing>> listAll(String kind) {
+    return Optional.empty();
+  }
+
+  /**
+   * Passes the contents of each of the given names to a reader, in the given order. The names may
+   * belong to any spaces. The journals stay open until the reader returns, and an exception from
+   * the reader ends the call.
+   *
+   * <p>The default implementation reads one name at a time. A remote engine should fetch many names
+   * with each request, in batches of a bounded size.
+   *
+   * @param withHistory whether the caller will also read the archived journals
+   */
+  default void readAll(List<JournalName> names, boolean withHistory, Consumer<Contents> reader) {
+    for (JournalName name : names) {
+      Optional<Journal> journal = open(name);
+      try {
+        reader.accept(new Contents(name, journal, tombstone(name), Optional.empty()));
+      } finally {
+        journal.ifPresent(Journal::close);
+      }
+    }
+  }
+
+  /**
+   * Returns a version number for each of the given names, which may belong to any spaces and need
+   * not exist. The number changes whenever the name's journal or tombstone changes, and reflects
+   * every append that returned before this call began. A waiting process calls this method once a
+   * second, instead of reading each of its journals.
+   *
+   * @return an empty map if this would be no cheaper than reading the journals
+   */
+  default Map<JournalName, Long> versionsOf(Collection<JournalName> names) {
+    return Map.of();
+  }
 
   /**
    * Returns a version number for each of the given journals in a space. The number changes whenever
@@ -229,6 +282,20 @@ public interface JournalStore extends AutoCloseable {
    * <p>Reads are not atomic: a note that is being written may come back partly old and partly new.
    */
   List<byte[]> notes(String session);
+
+  /**
+   * Returns the state and the notes of the given sessions, by ID, omitting sessions that do not
+   * exist. A remote engine should override this method to read them all with one request.
+   */
+  default Map<String, SessionState> readSessions(Set<String> sessions) {
+    Map<String, SessionState> found = new HashMap<>();
+    for (SessionInfo info : sessions.isEmpty() ? List.<SessionInfo>of() : sessions()) {
+      if (sessions.contains(info.id())) {
+        found.put(info.id(), new SessionState(info, notes(info.id())));
+      }
+    }
+    return found;
+  }
 
   /**
    * Deletes all data of a session, including its notes. Does nothing unless the session is {@link
