@@ -20,7 +20,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The torture, while the server restarts or crashes every 30 s, and new processes judge all. */
+/** The torture, while the server restarts or crashes every 90 s, and new processes judge all. */
 @Tag("slow")
 class PostgresTortureTest implements TortureContract {
 
@@ -39,10 +39,11 @@ class PostgresTortureTest implements TortureContract {
   @BeforeEach
   void start(@TempDir Path data) {
     server = new TestServer(data);
-    location = server.newLocation();
+    // Short enough for a kill on another machine to be proven within a wait of 5 s.
+    location = server.newLocation() + "&session-timeout=2s";
     tasks =
         List.of(
-            threads.scheduleAtFixedRate(this::restart, 12, 30, TimeUnit.SECONDS),
+            threads.scheduleAtFixedRate(this::restart, 12, 90, TimeUnit.SECONDS),
             threads.scheduleWithFixedDelay(this::judge, 0, 300, TimeUnit.MILLISECONDS));
   }
 

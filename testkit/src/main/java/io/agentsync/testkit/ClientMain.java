@@ -4,6 +4,7 @@ import io.agentsync.journal.Engines;
 import io.agentsync.journal.JournalStore;
 import io.agentsync.journal.JournalStore.Session;
 import io.agentsync.model.Durability;
+import io.agentsync.model.TimeSource;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -24,11 +25,16 @@ import org.jspecify.annotations.Nullable;
 public final class ClientMain {
 
   private final JournalStore store;
+  private final TimeSource time;
   private final List<AutoCloseable> held = new ArrayList<>();
   private @Nullable Session session;
 
   private ClientMain(JournalStore store) {
     this.store = store;
+    this.time =
+        SimulatedMachine.canUse(store)
+            ? new SimulatedMachine(ProcessHandle.current().pid())
+            : new ManualTime();
   }
 
   /**
@@ -77,7 +83,7 @@ public final class ClientMain {
   }
 
   private String session() {
-    Session opened = store.openSession(new ManualTime().now());
+    Session opened = store.openSession(time.now());
     session = opened;
     held.add(new NotificationListener(store.notifier(opened)));
     return opened.id();
@@ -85,7 +91,7 @@ public final class ClientMain {
 
   /** Opens a session and lets its object be garbage-collected. */
   private String garbage() {
-    String id = store.openSession(new ManualTime().now()).id();
+    String id = store.openSession(time.now()).id();
     for (int i = 0; i < 3; i++) {
       System.gc();
     }
@@ -96,10 +102,10 @@ public final class ClientMain {
   private String churn() {
     SortedMap<Integer, byte[]> notes = new TreeMap<>(Map.of(3, Records.bytes("note")));
     for (int i = 0; true; i++) {
-      Session next = store.openSession(new ManualTime().now());
+      Session next = store.openSession(time.now());
       next.note(notes);
       if (i % 2 == 0) {
-        next.end(new ManualTime().now());
+        next.end(time.now());
       } else {
         next.close();
       }
@@ -112,7 +118,7 @@ public final class ClientMain {
   }
 
   private String end() {
-    mine().end(new ManualTime().now());
+    mine().end(time.now());
     return "ended";
   }
 

@@ -19,6 +19,10 @@ import org.junit.jupiter.api.io.TempDir;
  * killed, suspended and shut down, agents give up, and operators repair and clean up. All agents
  * must still get the same outcomes, on time.
  *
+ * <p>If the engine has a {@linkplain JournalStore#serverClock server clock}, each process is on a
+ * {@link SimulatedMachine} of its own, and reaches a server on the loopback address through a
+ * {@link SlowLink} with a round trip of 20 ms.
+ *
  * <p>The test runs for 12 seconds by default. To change that, set the system property {@code
  * agentsync.torture} to an ISO 8601 duration such as {@code PT20M}, or to {@code full} for 10
  * minutes. A failure reports its seed. Set {@code agentsync.seed} to that value to repeat the same
@@ -46,11 +50,12 @@ public interface TortureContract {
       TortureSyncPoint.ALL.stream()
           .filter(point -> !point.inRun() && !point.hasQuorum())
           .forEach(point -> declaring.createSyncPoint(point.id(), point.agents()));
-      try (TortureProcesses processes = new TortureProcesses(location(), logs, random)) {
+      try (TortureNetwork network = new TortureNetwork(store, location(), logs);
+          TortureProcesses processes = new TortureProcesses(network, logs, random)) {
         boolean completed = processes.allComplete();
         long end = System.nanoTime() + duration().toNanos();
         while (completed && System.nanoTime() - end < 0) {
-          processes.disturb();
+          processes.disturb(Duration.ofNanos(end - System.nanoTime()));
         }
         completed = completed && processes.allComplete();
         processes.endAll();
@@ -62,6 +67,9 @@ public interface TortureContract {
                 violations.size(), seed, location(), logs)
             .isEmpty();
         assertThat(completed).as("all sync points complete; logs in %s", logs).isTrue();
+        if (network.hasSeveralMachines() && duration().toMinutes() >= 5) {
+          assertThat(processes.waitsEndedByKills()).as("AGENT_LOST after a kill").isPositive();
+        }
       }
     }
   }

@@ -4,6 +4,7 @@ import io.agentsync.Agent;
 import io.agentsync.AgentSynchronizer;
 import io.agentsync.SynchronizerBuilder;
 import io.agentsync.model.AgentConflictException;
+import io.agentsync.model.TimeSource;
 import java.io.FileOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -33,14 +34,19 @@ public final class TortureProcessMain {
   private static final long PAUSE = Duration.ofMillis(200).toNanos();
   private static final long WORK = Duration.ofMillis(5).toNanos();
 
+  /** After a server restart, it can take more than 30 seconds to prove a killed process dead. */
+  private static final long TIME_TO_REGISTER = Duration.ofSeconds(50).toNanos();
+
   private final String location;
+  private final Optional<TimeSource> clocks;
   private final OutputStream log;
   private final Map<Optional<String>, AgentSynchronizer> synchronizers = new ConcurrentHashMap<>();
   private final Map<String, Agent> agents = new ConcurrentHashMap<>();
   private final List<Thread> threads = new ArrayList<>();
   private volatile boolean isEnding;
 
-  private TortureProcessMain(String location, OutputStream log) {
+  private TortureProcessMain(String location, Optional<TimeSource> clocks, OutputStream log) {
+    this.clocks = clocks;
     this.location = location;
     this.log = log;
   }
@@ -48,19 +54,26 @@ public final class TortureProcessMain {
   /**
    * Runs the agents of one process.
    *
-   * @param args the location of the store, the number of the process, a seed, and the log file
+   * @param args the location of the store, the number of the process, a seed, the log file, and
+   *     whether the process is on a machine of its own
    * @throws IOException if the log cannot be written
    * @throws InterruptedException never
    */
   public static void main(String[] args) throws IOException, InterruptedException {
     // TortureProcesses also reads the log messages of the library.
     System.setErr(System.out);
-    TortureProcessMain process = new TortureProcessMain(args[0], new FileOutputStream(args[3]));
+    int number = Integer.parseInt(args[1]);
+    Optional<TimeSource> clocks =
+        Boolean.parseBoolean(args[4])
+            ? Optional.of(new SimulatedMachine(number))
+            : Optional.empty();
+    TortureProcessMain process =
+        new TortureProcessMain(args[0], clocks, new FileOutputStream(args[3]));
     Thread.setDefaultUncaughtExceptionHandler((thread, failure) -> process.logFailure(failure));
     Thread speed = new Thread(process::measureSpeed, "testkit-speed");
     speed.setDaemon(true);
     speed.start();
-    process.run(Integer.parseInt(args[1]), Long.parseLong(args[2]));
+    process.run(number, Long.parseLong(args[2]));
   }
 
   boolean isEnding() {
@@ -77,6 +90,7 @@ public final class TortureProcessMain {
         name -> {
           SynchronizerBuilder builder = AgentSynchronizer.builder().store(location);
           name.ifPresent(builder::run);
+          clocks.ifPresent(builder::time);
           return builder.build();
         });
   }
@@ -104,6 +118,16 @@ public final class TortureProcessMain {
     log("failed", System.nanoTime(), causes.toString().strip().replace('\n', ' '));
   }
 
+  private void register(String agent) {
+    long end = System.nanoTime() + TIME_TO_REGISTER;
+    while (!registers(agent)) {
+      if (System.nanoTime() - end > 0) {
+        throw new IllegalStateException(agent + " cannot be registered");
+      }
+      LockSupport.parkNanos(PAUSE);
+    }
+  }
+
   /** Returns false if the agent is still registered by an earlier, killed process. */
   private boolean registers(String agent) {
     try {
@@ -119,9 +143,7 @@ public final class TortureProcessMain {
     String alone = "alone-" + number;
     synchronizer(Optional.empty()).meet(alone, alone, Set.of(alone));
     for (String agent : TortureSyncPoint.agentsOf(number)) {
-      if (!Eventually.so(() -> registers(agent))) {
-        throw new IllegalStateException(agent + " cannot be registered");
-      }
+      register(agent);
       for (TortureSyncPoint point : TortureSyncPoint.ALL) {
         if (point.agents().contains(agent)) {
           threads.add(new Thread(new TortureAgent(this, point, agent, seed + threads.size())));

@@ -2,6 +2,7 @@ package io.agentsync.testkit;
 
 import io.agentsync.journal.JournalName;
 import io.agentsync.journal.JournalStore;
+import io.agentsync.model.SyncOutcome;
 import io.agentsync.testkit.AgentCall.Result;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -23,18 +24,33 @@ final class TortureProcesses implements AutoCloseable {
 
   private static final Duration MAX_WAIT = Duration.ofMinutes(1);
 
-  private final String location;
+  /** Longer than a session timeout and a grace period, so that agents are reported as lost. */
+  private static final Duration DOWNTIME = Duration.ofSeconds(15);
+
+  private final TortureNetwork network;
   private final Path logs;
   private final Random random;
   private final List<Member> present = new ArrayList<>();
   private final List<TortureLog> past = new ArrayList<>();
   private final List<String> violations = new ArrayList<>();
+  private final List<Downtime> downtimes = new ArrayList<>();
   private int started;
+
+  /** The time, by {@link System#nanoTime}, for which a killed process was not replaced. */
+  private record Downtime(int process, long from, long until) {
+
+    boolean explains(Result result) {
+      return result.outcome() == SyncOutcome.AGENT_LOST
+          && result.atNanos() - from > 0
+          && until - result.atNanos() > 0
+          && TortureSyncPoint.agentsOf(process).stream().anyMatch(result.missing()::contains);
+    }
+  }
 
   private record Member(ClientProcess process, Path log) {}
 
-  TortureProcesses(String location, Path logs, Random random) throws IOException {
-    this.location = location;
+  TortureProcesses(TortureNetwork network, Path logs, Random random) throws IOException {
+    this.network = network;
     this.logs = logs;
     this.random = random;
     for (int number = 0; number < TortureSyncPoint.PROCESSES; number++) {
@@ -42,8 +58,12 @@ final class TortureProcesses implements AutoCloseable {
     }
   }
 
-  /** Suspends, ends or kills one of the processes, and starts another one in its place. */
-  void disturb() throws IOException, InterruptedException {
+  /**
+   * Suspends, ends or kills one of the processes, and starts another one in its place.
+   *
+   * @param timeLeft how long the test still runs; only a long test leaves a killed process down
+   */
+  void disturb(Duration timeLeft) throws IOException, InterruptedException {
     pause(2000);
     if (random.nextInt(4) > 0) {
       // Where processes start slowly, they must have time to do some work.
@@ -63,6 +83,10 @@ final class TortureProcesses implements AutoCloseable {
       long now = System.nanoTime();
       process.signal(how == 0 ? "KILL" : "TERM");
       end(present.get(number), now, how == 0 ? 137 : 143);
+      if (how == 0 && timeLeft.compareTo(MAX_WAIT) > 0 && random.nextInt(4) == 0) {
+        Thread.sleep(DOWNTIME.toMillis());
+        downtimes.add(new Downtime(number, now, System.nanoTime()));
+      }
       present.set(number, start(number));
     }
   }
@@ -103,6 +127,15 @@ final class TortureProcesses implements AutoCloseable {
             HistoryChecker.violations(store, point, there)
                 .forEach(violation -> violations.add(point + ": " + violation)));
     return violations;
+  }
+
+  /** Counts the waits that ended as {@code AGENT_LOST} while a killed process was down. */
+  long waitsEndedByKills() {
+    return past.stream()
+        .flatMap(life -> life.calls().stream())
+        .flatMap(call -> call.agentCall().result().stream())
+        .filter(result -> downtimes.stream().anyMatch(down -> down.explains(result)))
+        .count();
   }
 
   @Override
@@ -146,8 +179,15 @@ final class TortureProcesses implements AutoCloseable {
 
   private Member start(int number) throws IOException {
     Path log = logs.resolve("process-" + number + "-life-" + started++);
-    List<String> arguments = List.of(location, "" + number, "" + random.nextLong(), "" + log);
-    return new Member(ClientProcess.start(List.of(), TortureProcessMain.class, arguments), log);
+    List<String> arguments =
+        List.of(
+            network.location(),
+            "" + number,
+            "" + random.nextLong(),
+            "" + log,
+            "" + network.hasSeveralMachines());
+    return new Member(
+        ClientProcess.start(network.wrapper(number), TortureProcessMain.class, arguments), log);
   }
 
   private void pause(int millis) {
