@@ -1,12 +1,16 @@
 package io.agentsync;
 
+import io.agentsync.journal.Engines;
+import io.agentsync.journal.JournalStore;
 import io.agentsync.journal.Location;
+import io.agentsync.model.Durability;
 import io.agentsync.model.InvalidRequestException;
 import io.agentsync.model.text.Passwords;
 import io.agentsync.model.text.ShellWord;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /**
  * The location of a store. The first of the following that applies is used:
@@ -114,6 +118,14 @@ public record StoreLocation(String location, boolean given) {
       origin = "the default for this user";
     }
     return "%s (%s)".formatted(Passwords.mask(here), origin);
+  }
+
+  /** Opens the store, with the given password if there is one. */
+  JournalStore open(
+      Durability durability, Optional<Supplier<String>> password, Map<String, String> environment) {
+    return password.isPresent()
+        ? Engines.open(location, durability, password.get())
+        : Engines.open(location, durability);
   }
 
   private static String unnamed(Map<String, String> environment, Path directory) {

@@ -11,7 +11,6 @@ import io.agentsync.internal.registry.Profile;
 import io.agentsync.internal.session.AgentLease;
 import io.agentsync.internal.session.RegisteredAgents;
 import io.agentsync.internal.session.StoreHandle;
-import io.agentsync.journal.Engines;
 import io.agentsync.journal.JournalStore;
 import io.agentsync.journal.Location;
 import io.agentsync.model.AgentActivity;
@@ -39,6 +38,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -86,7 +86,7 @@ public final class SynchronizedAgentRegistry implements AutoCloseable {
    * Opens the registry of the default store, which is chosen as described in {@link StoreLocation}.
    */
   public static SynchronizedAgentRegistry open() {
-    return open(Optional.empty());
+    return find(Optional.empty(), Optional.empty());
   }
 
   /** Opens the registry of the store in a directory. */
@@ -96,12 +96,25 @@ public final class SynchronizedAgentRegistry implements AutoCloseable {
 
   /** Opens the registry of the store at a path or URI. */
   public static SynchronizedAgentRegistry open(String store) {
-    return open(Optional.of(Arguments.require("store", store)));
+    return find(Optional.of(Arguments.require("store", store)), Optional.empty());
   }
 
-  private static SynchronizedAgentRegistry open(Optional<String> given) {
-    String location = StoreLocation.find(given, System.getenv(), Path.of("")).location();
-    JournalStore store = Engines.open(location, Durability.POWER);
+  /**
+   * Opens the registry of the store at a URI, with a password as described in {@link
+   * SynchronizerBuilder#password}.
+   *
+   * @throws InvalidRequestException if the location is invalid, or the store takes no password
+   */
+  public static SynchronizedAgentRegistry open(String store, Supplier<String> password) {
+    return find(
+        Optional.of(Arguments.require("store", store)),
+        Optional.of(Arguments.require("password", password)));
+  }
+
+  private static SynchronizedAgentRegistry find(
+      Optional<String> given, Optional<Supplier<String>> password) {
+    StoreLocation location = StoreLocation.find(given, System.getenv());
+    JournalStore store = location.open(Durability.POWER, password, System.getenv());
     TimeSource time = SystemTime.INSTANCE;
     boolean sampling = SynchronizerBuilder.samplingIn(System.getenv());
     StoreHandle handle = new StoreHandle(store, time, Duration.ZERO, Optional.empty(), sampling);

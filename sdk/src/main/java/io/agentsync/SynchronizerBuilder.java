@@ -2,7 +2,6 @@ package io.agentsync;
 
 import io.agentsync.admin.RemedyCommands;
 import io.agentsync.internal.machine.SystemTime;
-import io.agentsync.journal.Engines;
 import io.agentsync.journal.Location;
 import io.agentsync.model.Arguments;
 import io.agentsync.model.Durability;
@@ -19,6 +18,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 
 /**
  * Configures and opens an {@link AgentSynchronizer}. Obtain a builder from {@link
@@ -26,6 +26,7 @@ import java.util.Set;
  */
 public final class SynchronizerBuilder {
   private Optional<String> store = Optional.empty();
+  private Optional<Supplier<String>> password = Optional.empty();
   private Optional<String> run = Optional.empty();
   Duration timeout = AgentSynchronizer.DEFAULT_TIMEOUT;
   Duration shutdownGrace = Duration.ZERO;
@@ -53,9 +54,25 @@ public final class SynchronizerBuilder {
    * Uses the store at a directory path or at a URI, such as {@code
    * postgresql://user@host/database}, {@code zookeeper://host/namespace} or, for tests, {@code
    * memory://name}. {@link StoreLocation} describes the default.
+   *
+   * <p>A PostgreSQL URI may start with {@code postgres://} and contain a password, like the {@code
+   * DATABASE_URL} of a hosting service. The password is used only to log in, and is never shown.
    */
   public SynchronizerBuilder store(String location) {
     this.store = Optional.of(Arguments.require("location", location));
+    return this;
+  }
+
+  /**
+   * Sets the source of the database password. The supplier is called for each new connection, from
+   * any thread, so it can return a token that rotates. It takes precedence over a password in the
+   * location, in {@code PGPASSWORD} or in a file.
+   *
+   * <p>Only PostgreSQL stores take a password. With the other built-in engines, {@link #build}
+   * throws {@link InvalidRequestException}.
+   */
+  public SynchronizerBuilder password(Supplier<String> supplier) {
+    this.password = Optional.of(Arguments.require("password", supplier));
     return this;
   }
 
@@ -165,7 +182,8 @@ public final class SynchronizerBuilder {
   /**
    * Opens a synchronizer with these settings.
    *
-   * @throws InvalidRequestException if the location or the run name is invalid
+   * @throws InvalidRequestException if the location or the run name is invalid, or if a password
+   *     is set for a store that takes none
    * @throws StoreException if the location cannot be used as a store
    */
   public AgentSynchronizer build() {
@@ -173,7 +191,7 @@ public final class SynchronizerBuilder {
     Map<String, String> variables = environment;
     Path from = directory;
     return new AgentSynchronizer(
-        Engines.open(location.location(), durability),
+        location.open(durability, password, environment),
         RunName.find(run, environment),
         () -> {
           StoreLocation unnamed = StoreLocation.find(Optional.empty(), variables, from);

@@ -5,6 +5,7 @@ import io.agentsync.model.InvalidRequestException;
 import java.util.List;
 import java.util.ServiceLoader;
 import java.util.TreeSet;
+import java.util.function.Supplier;
 
 /**
  * Opens a store with the engine that matches its location. A path selects the built-in directory
@@ -26,6 +27,24 @@ public final class Engines {
     Location read = Location.read(location, System.getenv());
     JournalEngine engine = read.isDirectory() ? embedded() : find(read.scheme());
     return engine.open(read.address(), durability);
+  }
+
+  /**
+   * Opens the store at the given location with a password, which takes precedence over any other.
+   *
+   * @param password is called for each new connection, so it can return a rotating token
+   * @throws InvalidRequestException if the location is not valid, no engine supports its scheme, or
+   *     the engine takes no password
+   */
+  public static JournalStore open(
+      String location, Durability durability, Supplier<String> password) {
+    Location read = Location.read(location, System.getenv());
+    if (read.isDirectory()) {
+      throw new InvalidRequestException(
+          "A password was given, but the store is the directory %s, which does not take one. Remove the password, or set the store to a postgresql:// location."
+              .formatted(read.address()));
+    }
+    return find(read.scheme()).open(read.address(), durability, password);
   }
 
   /** Loads the directory engine by name, because a {@link ServiceLoader} lookup takes 10 ms. */
