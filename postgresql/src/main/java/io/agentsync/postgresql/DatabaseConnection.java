@@ -242,6 +242,9 @@ final class DatabaseConnection implements AutoCloseable {
    * last period.
    */
   static StoreException explain(DatabaseLocation location, SQLException error) {
+    if (error instanceof ConnectFailure failure) {
+      return failure.at(location.text());
+    }
     String state = String.valueOf(error.getSQLState());
     String said =
         String.valueOf(error.getMessage())

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -24,6 +25,8 @@ import org.postgresql.jdbcurlresolver.PgPassParser;
  *
  * @param text the location as the user wrote it, which never contains a password
  * @param login the driver settings, which may include a password
+ * @param supplier the application's source of passwords. Stores share connections only if their
+ *     locations are equal, so a store never uses a connection that another supplier opened.
  */
 record DatabaseLocation(
     String text,
@@ -33,7 +36,8 @@ record DatabaseLocation(
     Map<String, String> login,
     String schema,
     Duration sessionTimeout,
-    Duration connectTimeout) {
+    Duration connectTimeout,
+    Optional<Supplier<String>> supplier) {
 
   record Server(String host, String port) {}
 
@@ -114,7 +118,28 @@ record DatabaseLocation(
             .or(() -> given(section.get("dbname")))
             .orElseThrow(() -> refused("the database name is missing"));
     return new DatabaseLocation(
-        text, servers, database, service, Map.copyOf(login), schema, session, connect);
+        text,
+        servers,
+        database,
+        service,
+        Map.copyOf(login),
+        schema,
+        session,
+        connect,
+        Optional.empty());
+  }
+
+  DatabaseLocation withPassword(Supplier<String> password) {
+    return new DatabaseLocation(
+        text,
+        servers,
+        database,
+        service,
+        login,
+        schema,
+        sessionTimeout,
+        connectTimeout,
+        Optional.of(password));
   }
 
   /**
@@ -160,11 +185,33 @@ record DatabaseLocation(
    * Returns the password for one server. The files are read each time, because the password may
    * have changed.
    */
-  Optional<String> password(Server server) {
+  Optional<String> password(Server server) throws ConnectFailure {
+    if (supplier.isPresent()) {
+      return Optional.of(supplied(supplier.get()));
+    }
     return service
         .flatMap(it -> given(it.read().get("password")))
         .or(() -> given(login.get("password")))
         .or(() -> given(PgPassParser.getPassword(server.host(), server.port(), database, user())));
+  }
+
+  private static String supplied(Supplier<String> supplier) throws ConnectFailure {
+    Optional<String> password;
+    try {
+      password = given(supplier.get());
+    } catch (RuntimeException e) {
+      // A token service can have an outage, just like the server.
+      throw new ConnectFailure(
+          "the password supplier failed (%s). Check the source of the password".formatted(e),
+          true,
+          e);
+    }
+    return password.orElseThrow(
+        () ->
+            new ConnectFailure(
+                "the password supplier returned no password. Make it return the password, or remove it",
+                false,
+                null));
   }
 
   private static Optional<String> given(@Nullable String text) {

@@ -3,6 +3,7 @@ package io.agentsync.postgresql;
 import io.agentsync.journal.JournalEngine;
 import io.agentsync.journal.JournalStore;
 import io.agentsync.model.Durability;
+import java.util.function.Supplier;
 
 /**
  * The engine for stores in PostgreSQL, which agents on several machines can share.
@@ -37,5 +38,19 @@ public final class PostgresEngine implements JournalEngine {
   @Override
   public JournalStore open(String location, Durability durability) {
     return PostgresStore.open(DatabaseLocation.parse(location, System.getenv()));
+  }
+
+  /**
+   * Opens the store like {@link #open(String, Durability)}, with a password that takes precedence
+   * over the service file, {@code PGPASSWORD} and {@code ~/.pgpass}.
+   *
+   * <p>The supplier is called for each attempt to connect, on the engine's threads, so it should
+   * cache a token that is expensive to get. If it throws, the attempt is retried as in an outage.
+   * Stores at one location share their connections only if their suppliers are equal.
+   */
+  @Override
+  public JournalStore open(String location, Durability durability, Supplier<String> password) {
+    return PostgresStore.open(
+        DatabaseLocation.parse(location, System.getenv()).withPassword(password));
   }
 }
