@@ -1,5 +1,6 @@
 package io.agentsync;
 
+import io.agentsync.journal.DatabaseUrl;
 import io.agentsync.journal.Engines;
 import io.agentsync.journal.JournalStore;
 import io.agentsync.journal.Location;
@@ -23,7 +24,12 @@ import java.util.function.Supplier;
  *   <li>{@code $HOME/.local/state/agent-sync}
  * </ol>
  *
- * @param location a directory, or a URI whose scheme selects a storage engine
+ * <p>A PostgreSQL location without a password uses the password in {@code AGENT_SYNC_STORE}, if
+ * that variable names the same user and database with the same security settings. This is why
+ * suggested commands work although they never contain the password.
+ *
+ * @param location a directory, or a URI whose scheme selects a storage engine, exactly as it was
+ *     given. It may contain a password, so show {@link #absolute} instead.
  * @param given whether the caller or {@code AGENT_SYNC_STORE} specified the location. Read-only
  *     commands fail if such a location does not exist.
  */
@@ -85,15 +91,25 @@ public record StoreLocation(String location, boolean given) {
     return !location.startsWith("/") && !location.contains(":/");
   }
 
-  /** Returns the location in a form that does not depend on the working directory. */
+  /**
+   * Returns the location in a form that does not depend on the working directory, and without the
+   * password of a PostgreSQL URI.
+   */
   public String absolute() {
     try {
       Location read = Location.read(location, System.getenv());
       return read.scheme().equals("file") ? Location.of(Path.of(read.address())) : read.address();
     } catch (InvalidRequestException e) {
       // The location is invalid. Opening the store will report that.
-      return location;
+      return DatabaseUrl.hide(location);
     }
+  }
+
+  /** Leaves out any password. */
+  @Override
+  public String toString() {
+    return "StoreLocation[location=%s, given=%s]"
+        .formatted(Passwords.mask(DatabaseUrl.hide(location)), given);
   }
 
   /**
@@ -125,7 +141,9 @@ public record StoreLocation(String location, boolean given) {
       Durability durability, Optional<Supplier<String>> password, Map<String, String> environment) {
     return password.isPresent()
         ? Engines.open(location, durability, password.get())
-        : Engines.open(location, durability);
+        : Engines.open(
+            DatabaseUrl.withPasswordOf(environment.getOrDefault(VARIABLE, ""), location),
+            durability);
   }
 
   private static String unnamed(Map<String, String> environment, Path directory) {

@@ -2,7 +2,9 @@ package io.agentsync.journal;
 
 import io.agentsync.model.Durability;
 import io.agentsync.model.InvalidRequestException;
+import io.agentsync.model.text.Passwords;
 import java.util.List;
+import java.util.Optional;
 import java.util.ServiceLoader;
 import java.util.TreeSet;
 import java.util.function.Supplier;
@@ -19,14 +21,21 @@ public final class Engines {
   /**
    * Opens the store at the given location.
    *
-   * @param location a path, or a URI whose scheme identifies an engine
+   * @param location a path, or a URI whose scheme identifies an engine. The password in a
+   *     PostgreSQL URI is passed to the engine separately.
    * @param durability the durability to use if the store has to be created
    * @throws InvalidRequestException if the location is not valid, or no engine supports its scheme
    */
   public static JournalStore open(String location, Durability durability) {
     Location read = Location.read(location, System.getenv());
     JournalEngine engine = read.isDirectory() ? embedded() : find(read.scheme());
-    return engine.open(read.address(), durability);
+    Optional<Supplier<String>> password =
+        DatabaseUrl.isOne(location)
+            ? DatabaseUrlParser.parse(location).password()
+            : Optional.empty();
+    return password.isPresent()
+        ? engine.open(read.address(), durability, password.get())
+        : engine.open(read.address(), durability);
   }
 
   /**
@@ -42,7 +51,7 @@ public final class Engines {
     if (read.isDirectory()) {
       throw new InvalidRequestException(
           "A password was given, but the store is the directory %s, which does not take one. Remove the password, or set the store to a postgresql:// location."
-              .formatted(read.address()));
+              .formatted(Passwords.mask(read.address())));
     }
     return find(read.scheme()).open(read.address(), durability, password);
   }
@@ -71,7 +80,11 @@ public final class Engines {
       }
       known.add(engine.scheme() + "://");
     }
-    if (scheme.equals("postgres") || scheme.equals("jdbc")) {
+    if (scheme.equals(DatabaseUrl.SCHEME)) {
+      throw new InvalidRequestException(
+          "The store is in PostgreSQL, but the engine for postgresql:// was not found. Add a dependency on io.agentsync:agent-sync-postgresql. If the engine is in a shaded jar, merge the META-INF/services files when you build the jar.");
+    }
+    if (scheme.matches("jdbc|postg.*|pg|pg?sql")) {
       throw new InvalidRequestException(
           "The store location has an unknown scheme, \"%s\". For PostgreSQL, start the location with postgresql://."
               .formatted(scheme));

@@ -30,6 +30,9 @@ import java.util.stream.Stream;
  * <p>Shell syntax such as {@code ~/agents} is also rejected, with an error that shows what to write
  * instead.
  *
+ * <p>A PostgreSQL URI always gets the scheme {@code postgresql}, and its address never contains the
+ * password.
+ *
  * @param scheme the scheme that selects the engine, which is {@code file} for a directory
  * @param address the absolute path of the directory, or the URI for any other engine
  */
@@ -39,12 +42,18 @@ public record Location(String scheme, String address) {
   private static final String WHOLE_PATH =
       "Use an absolute path, such as /srv/agents/shared-state.";
 
+  private static final String REMOVE_STRAY =
+      "Remove the extra characters where the location is set, or percent-encode them if they are"
+          + " part of a password.";
+  private static final String EXPAND =
+      "Write out its value, or set the location in a shell, using double quotes.";
+
   private static final String FORMS =
       "Use a directory such as /srv/agents/shared-state, or a server such as"
           + " postgresql://user@host:5432/database or zookeeper://host:2181/team.";
 
   /** The character that Java substitutes for input that it cannot decode in the current locale. */
-  private static final String LOST = "\uFFFD";
+  static final String LOST = "\uFFFD";
 
   /** A holder class, so that a plain path does not pay for compiling these patterns at startup. */
   private static final class Forms {
@@ -54,13 +63,6 @@ public record Location(String scheme, String address) {
     /** RFC 8089: a path, optionally preceded by the name of this machine. */
     static final Pattern FILE_URI =
         Pattern.compile("(?://(?:localhost)?(?=/))?((?!//[^/]).*)", Pattern.DOTALL);
-
-    /**
-     * Spaces, invisible characters and quotes that come from pasting or from configuration files.
-     */
-    static final Pattern AROUND =
-        Pattern.compile(
-            "^[\\s\\p{Z}\\p{Cf}\\p{Pi}\\p{Pf}„\"'`]+|[\\s\\p{Z}\\p{Cf}\\p{Pi}\\p{Pf}\"'`]+$");
 
     /**
      * A variable, or a home directory: {@code ~} in a shell, {@code %h} in systemd, and {@code ?}
@@ -103,29 +105,25 @@ public record Location(String scheme, String address) {
     if (isPlainPath(text)) {
       return new Location(DIRECTORY, withoutDots(Path.of(text)).toString());
     }
-    String bare = Forms.AROUND.matcher(text).replaceAll("");
+    String bare = StrayCharacters.strip(text);
     if (bare.isEmpty()) {
       throw new InvalidRequestException("The store location is empty. Specify a directory.");
     }
     if (!bare.equals(text)) {
       throw refused(
           "",
-          "has spaces or quotes around it",
-          existing(text).or(() -> expand(bare, environment)).filter(right -> canShow(bare)));
+          StrayCharacters.describe(text),
+          existing(text).or(() -> expand(bare, environment)).filter(right -> canShow(bare)),
+          isServer(bare) ? REMOVE_STRAY : WHOLE_PATH);
     }
-    Matcher unexpanded = Forms.UNEXPANDED.matcher(text);
-    if (unexpanded.find()) {
-      if (isHome(unexpanded) && home(environment).isEmpty()) {
-        throw new InvalidRequestException(
-            "The store location is in the home directory, but this user has none. Set HOME, or give an"
-                + " absolute path in AGENT_SYNC_STORE or --store.");
-      }
-      throw refused(
-          text,
-          "contains %s, which only a shell can expand"
-              .formatted(canShow(text) ? '"' + unexpanded.group() + '"' : "a variable or a ~"),
-          existing(text).or(() -> expand(text, environment)).filter(right -> canShow(text)));
+    DatabaseUrl.refuseDisguised(text);
+    if (DatabaseUrl.isOne(text)) {
+      // A dollar sign in the password is not a variable.
+      String address = DatabaseUrlParser.parse(text).address();
+      refuseUnexpanded(address, environment);
+      return new Location(DatabaseUrl.SCHEME, address);
     }
+    refuseUnexpanded(text, environment);
     Matcher uri = Forms.URI.matcher(text);
     if (!uri.matches()) {
       return recognizedDirectory(text);
@@ -136,6 +134,28 @@ public record Location(String scheme, String address) {
     }
     String path = pathOf(text, uri.group(2));
     return path.startsWith("/") ? directory(path) : recognizedDirectory(path);
+  }
+
+  private static void refuseUnexpanded(String text, Map<String, String> environment) {
+    Matcher unexpanded = Forms.UNEXPANDED.matcher(text);
+    if (unexpanded.find()) {
+      if (isHome(unexpanded) && home(environment).isEmpty()) {
+        throw new InvalidRequestException(
+            "The store location is in the home directory, but this user has none. Set HOME, or give an"
+                + " absolute path in AGENT_SYNC_STORE or --store.");
+      }
+      Optional<String> expanded = expand(text, environment);
+      throw refused(
+          text,
+          "contains %s, which only a shell can expand"
+              .formatted(canShow(text) ? '"' + unexpanded.group() + '"' : "a variable or a ~"),
+          existing(text).or(() -> expanded).filter(right -> canShow(text)),
+          isServer(expanded.orElse(text)) ? EXPAND : WHOLE_PATH);
+    }
+  }
+
+  private static boolean isServer(String text) {
+    return text.contains("://") && !text.startsWith("file:");
   }
 
   /**
@@ -366,8 +386,13 @@ public record Location(String scheme, String address) {
 
   private static InvalidRequestException refused(
       String text, String reason, Optional<String> right) {
+    return refused(text, reason, right, WHOLE_PATH);
+  }
+
+  private static InvalidRequestException refused(
+      String text, String reason, Optional<String> right, String otherwise) {
     String remedy =
-        right.filter(Location::canShow).map("Use %s instead."::formatted).orElse(WHOLE_PATH);
+        right.filter(Location::canShow).map("Use %s instead."::formatted).orElse(otherwise);
     return new InvalidRequestException(
         "The store location%s %s. %s".formatted(quoted(text), reason, remedy));
   }
