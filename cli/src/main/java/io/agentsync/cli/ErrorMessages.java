@@ -24,7 +24,7 @@ import java.util.regex.Pattern;
  *
  * @param nagios whether the Nagios format was requested; Nagios reads errors from stdout
  */
-record ErrorMessages(Console console, GlobalOptions options, boolean nagios) {
+record ErrorMessages(Console console, GlobalOptions options, boolean nagios, MisplacedUrls urls) {
 
   private static final Pattern FOR_NAGIOS =
       Pattern.compile("(?im)^(-[a-z]*o|--output)[=\n]?nagios$");
@@ -96,7 +96,8 @@ record ErrorMessages(Console console, GlobalOptions options, boolean nagios) {
 
   int print(ExitCode code, String message) {
     // A location that was not quoted, or lacks --store, is reported as a wrong argument.
-    String line = code == ExitCode.USAGE ? Passwords.mask(message) : message;
+    String safe = urls.keepOutOf(message);
+    String line = code == ExitCode.USAGE ? Passwords.mask(safe) : safe;
     if (nagios) {
       NagiosLine unknown = NagiosLine.unknown(line);
       try {

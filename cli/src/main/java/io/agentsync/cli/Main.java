@@ -36,7 +36,8 @@ public final class Main {
 
   private Main(Console console, List<String> args) {
     this.console = console;
-    this.errors = new ErrorMessages(console, options, ErrorMessages.forNagios(args));
+    this.errors =
+        new ErrorMessages(console, options, ErrorMessages.forNagios(args), new MisplacedUrls(args));
   }
 
   /** Runs the tool and exits the JVM. */
@@ -131,6 +132,13 @@ public final class Main {
       // "--help list" means the help of list.
       subcommand.getOut().print(CommandTree.help(subcommand));
       return ExitCode.DONE.code();
+    }
+    if (options.hasPasswordInStore()) {
+      return errors.print(
+          ExitCode.USAGE,
+          "--store contains a password, which would be visible in process listings. Set"
+              + " AGENT_SYNC_STORE to the location instead, or put the password in ~/.pgpass,"
+              + " PGPASSWORD or a service file.");
     }
     refuseExecWithoutAgent(parsed, subcommand);
     if (options.contradictory()) {

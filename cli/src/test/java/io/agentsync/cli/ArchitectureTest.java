@@ -15,6 +15,7 @@ import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
 import io.agentsync.cli.render.JsonText;
+import io.agentsync.journal.DatabaseUrl;
 import io.agentsync.journal.Location;
 import java.time.Clock;
 import java.time.Instant;
@@ -135,7 +136,8 @@ class ArchitectureTest {
                   DescribedPredicate.not(
                       resideInAnyPackage(
                               "io.agentsync", "io.agentsync.admin", "io.agentsync.model..")
-                          .or(type(Location.class)))));
+                          .or(type(Location.class))
+                          .or(type(DatabaseUrl.class)))));
 
   @ArchTest
   static final ArchRule ONLY_MAIN_ENDS_THE_JVM =

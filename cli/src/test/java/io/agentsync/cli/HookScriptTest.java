@@ -72,6 +72,21 @@ class HookScriptTest {
     points.close();
   }
 
+  @Test
+  void thePasswordOfAServerIsInNoArgument() throws IOException {
+    Path awk = Files.createDirectories(directory.resolve("bin")).resolve("awk");
+    Path arguments = directory.resolve("arguments");
+    Files.writeString(awk, "#!/bin/sh\necho \"$@\" >>" + arguments + "\n");
+    Files.setPosixFilePermissions(awk, PosixFilePermissions.fromString("rwx------"));
+
+    call(
+        "PATH=%s:$PATH AGENT_SYNC_STORE=postgres://me:hunter2@db/a sh \"$HOOK\" Stop"
+            .formatted(awk.getParent()),
+        new byte[0]);
+
+    assertThat(arguments).content().doesNotContain("hunter2");
+  }
+
   /** Has the client run a command with the event on its stdin; returns its output and exit code. */
   private String call(String command, byte[] event) throws IOException {
     Path input = Files.write(directory.resolve("event"), event);

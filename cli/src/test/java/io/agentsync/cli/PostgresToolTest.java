@@ -41,9 +41,11 @@ class PostgresToolTest {
   @ParameterizedTest
   @ValueSource(strings = {"list", "list --json", "doctor", "stats --check", "exec a true"})
   void aPasswordInTheLocationIsRefused_andInNoOutput(String call) {
-    Ran ran = run("postgresql://me:secret@127.0.0.1:1/agents", call);
+    Ran ran = run("", "--store postgresql://me:secret@127.0.0.1:1/agents " + call);
 
-    assertThat(ran.out() + ran.err()).contains(".pgpass").doesNotContain("secret");
+    assertThat(ran.out() + ran.err())
+        .contains("AGENT_SYNC_STORE", ".pgpass")
+        .doesNotContain("secret");
   }
 
   @Test

@@ -1,6 +1,7 @@
 package io.agentsync.cli.command;
 
 import io.agentsync.cli.render.ColorPolicy;
+import io.agentsync.journal.DatabaseUrl;
 import java.nio.file.Path;
 import java.util.Optional;
 import picocli.CommandLine.Option;
@@ -89,6 +90,11 @@ public final class GlobalOptions {
   /** Returns whether {@code --json} and {@code -o} ask for different formats. */
   public boolean contradictory() {
     return json && output.filter(format -> format != Format.JSON).isPresent();
+  }
+
+  /** Returns whether {@code --store} has a password, which process listings would show. */
+  public boolean hasPasswordInStore() {
+    return store.filter(DatabaseUrl::hasPassword).isPresent();
   }
 
   /** Returns whether {@code --outfile} was given an empty value, as from an unset variable. */

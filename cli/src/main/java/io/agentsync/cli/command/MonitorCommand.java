@@ -1,6 +1,7 @@
 package io.agentsync.cli.command;
 
 import io.agentsync.AgentSynchronizer;
+import io.agentsync.StoreLocation;
 import io.agentsync.cli.live.CauseNotifier;
 import io.agentsync.cli.live.LineLoop;
 import io.agentsync.cli.live.MonitorLimits;
@@ -11,6 +12,7 @@ import io.agentsync.cli.live.StorePoller;
 import io.agentsync.cli.monitor.MonitorEnd;
 import io.agentsync.cli.monitor.MonitorNotice;
 import io.agentsync.cli.monitor.PollResult;
+import io.agentsync.journal.DatabaseUrl;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
@@ -103,12 +105,14 @@ final class MonitorCommand extends Subcommand<ExitCode> {
   }
 
   private Consumer<PollResult> listener(String store) {
+    // The command keeps the password that it would have inherited, so that it can run the remedy.
+    String inherited = call.variable(StoreLocation.VARIABLE).orElse("");
     return notify
         .<Consumer<PollResult>>map(
             command ->
                 new CauseNotifier(
                         command,
-                        store,
+                        DatabaseUrl.withPasswordOf(inherited, store),
                         call.hasScreen(),
                         call.hasScreen() ? afterScreen::add : call::printError)
                     ::accept)

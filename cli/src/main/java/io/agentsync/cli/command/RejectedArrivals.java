@@ -32,7 +32,9 @@ public final class RejectedArrivals {
       String reason) {
     GlobalOptions options = new GlobalOptions();
     options.store = store;
-    record(new Invocation(console, options), syncId, agent, reason);
+    if (!options.hasPasswordInStore()) {
+      record(new Invocation(console, options), syncId, agent, reason);
+    }
   }
 
   static void record(Invocation call, String syncId, Optional<String> agent, String reason) {

@@ -1,5 +1,6 @@
 package io.agentsync.cli.command;
 
+import io.agentsync.journal.DatabaseUrl;
 import io.agentsync.model.text.ShellWord;
 import java.util.ArrayList;
 import java.util.List;
@@ -36,7 +37,7 @@ public final class SuggestedCommand {
   public static String shown(String argument) {
     return argument.length() > LONGEST_WORD
         ? "..."
-        : argument
+        : DatabaseUrl.hide(argument)
             .replaceFirst("(?s)(://[^/:@]*:|^(?:--store=)?[\\w.-]+:(?![/ ])).*@", "$1***@")
             .replaceFirst(
                 "(?is)((?:password|pwd|digest|secret|token|api_?key)\\w*\\s*=).*", "$1***");

@@ -22,6 +22,8 @@ find_store() {
   store=${AGENT_SYNC_STORE-}
   case $store in
     file:*) store=$(decode "${store#file:}") && return ;;
+    # A server has no files to read, and its password must not appear in the arguments of awk.
+    *://*) store=/dev/null && return ;;
     *[![:space:]]*) return ;;
   esac
   top=$(cd "${CLAUDE_PROJECT_DIR:-.}" && pwd -P)
