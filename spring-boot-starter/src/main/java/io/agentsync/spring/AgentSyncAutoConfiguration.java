@@ -26,6 +26,10 @@ import org.springframework.core.env.Environment;
  * {@link SynchronizedAgentRegistry} bean, unless the application defines its own. Every {@link
  * SyncListener} bean is added to the auto-configured synchronizer.
  *
+ * <p>A PostgreSQL store gets its password from a {@link StorePassword} bean or from {@code
+ * agent-sync.password}. With {@code agent-sync.datasource.enabled=true}, the store is in the
+ * database of {@code spring.datasource}.
+ *
  * <p>Once the application is ready, each {@link SynchronizedAgent} bean is executed on its own
  * thread, and it is interrupted when the application stops. Set {@code agent-sync.agents.start} to
  * {@code false} to keep the agents from starting, for example in tests.
@@ -40,16 +44,21 @@ public class AgentSyncAutoConfiguration {
   }
 
   @Bean
+  static ConfigurationPropertiesBindHandlerAdvisor agentSyncLoginBinding() {
+    return LoginBinding::new;
+  }
+
+  @Bean
   @ConditionalOnMissingBean
   AgentSynchronizer agentSynchronizer(
       AgentSyncProperties properties,
       Environment environment,
+      ObjectProvider<StorePassword> password,
       ObjectProvider<SyncListener> listeners) {
-    WrittenText.check(environment, "agent-sync.store");
     WrittenText.check(environment, "agent-sync.run");
     SynchronizerBuilder builder = AgentSynchronizer.builder().timeout(properties.timeout());
+    StoreLogin.configure(builder, properties.store(), password.getIfAvailable(), environment);
     PropertyMapper settings = PropertyMapper.get();
-    settings.from(properties::store).whenHasText().to(builder::store);
     settings
         .from(properties::run)
         .whenHasText()

@@ -1,5 +1,6 @@
 package io.agentsync.spring;
 
+import io.agentsync.journal.DatabaseUrl;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import org.jspecify.annotations.Nullable;
@@ -28,6 +29,13 @@ public record AgentSyncProperties(
     @DurationUnit(ChronoUnit.SECONDS) @DefaultValue("30s") Duration timeout,
     @DurationUnit(ChronoUnit.SECONDS) @DefaultValue("20s") Duration shutdownGrace,
     @DefaultValue Agents agents) {
+
+  /** Leaves out a password in the store's location. */
+  @Override
+  public String toString() {
+    return "AgentSyncProperties[store=%s, run=%s, timeout=%s, shutdownGrace=%s, agents=%s]"
+        .formatted(DatabaseUrl.hide(String.valueOf(store)), run, timeout, shutdownGrace, agents);
+  }
 
   /**
    * The configuration properties under {@code agent-sync.agents}.

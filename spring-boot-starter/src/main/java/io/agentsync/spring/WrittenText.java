@@ -13,7 +13,7 @@ import org.springframework.core.env.Environment;
 /** Rejects properties that Spring would read differently from how they were written. */
 final class WrittenText {
 
-  private static final Pattern PLACEHOLDER = Pattern.compile("placeholder ('[\\w.-]+')");
+  private static final Pattern PLACEHOLDER = Pattern.compile("placeholder '([\\w.-]+)'");
 
   private WrittenText() {}
 
@@ -24,31 +24,60 @@ final class WrittenText {
    *     write it
    */
   static void check(Environment environment, String property) {
+    check(environment, property, false);
+  }
+
+  /** Like {@link #check(Environment, String)}, but the message never shows the value. */
+  static void checkSecret(Environment environment, String property) {
+    check(environment, property, true);
+  }
+
+  private static void check(Environment environment, String property, boolean secret) {
     Object value = read(environment, property);
     if (value instanceof Boolean || value instanceof Double) {
       throw new InvalidRequestException(
           "The value of %s was parsed by YAML as %s rather than as a string. Put the value in quotes."
-              .formatted(property, value));
+              .formatted(property, secret ? "a number or a boolean" : value));
     }
     if (value instanceof String text && isUtf8ReadAsLatin1(text)) {
-      // A password could follow either sign.
-      String shown = text.contains("@") || text.contains("=") ? "garbled text" : '"' + text + '"';
+      String shown = secret || mayHoldPassword(text) ? "garbled text" : '"' + text + '"';
       throw new InvalidRequestException(
           "%s was read as %s because .properties files are decoded as ISO 8859-1. Write non-ASCII characters as escapes such as \\u00fc, or use YAML."
               .formatted(property, shown));
     }
   }
 
-  private static @Nullable Object read(Environment environment, String property) {
+  /** Returns the value of a property, with its placeholders resolved. */
+  static @Nullable Object read(Environment environment, String property) {
     try {
       return environment.getProperty(property, Object.class);
     } catch (IllegalArgumentException e) {
       // Spring's message quotes the whole value, which may contain a password.
-      Matcher name = PLACEHOLDER.matcher(String.valueOf(e.getMessage()));
+      String message = String.valueOf(e.getMessage());
+      Matcher name = PLACEHOLDER.matcher(message);
+      boolean secret = property.equals(StoreLogin.PASSWORD) || mayHoldPassword(message);
+      boolean shown = name.find() && (!secret || standsAlone(name.group(1), message));
       throw new InvalidRequestException(
-          "%s contains a placeholder%s that cannot be resolved. Define it, or give it a default value."
-              .formatted(property, name.find() ? " " + name.group(1) : ""));
+          "%s contains a placeholder%s that cannot be resolved. Define it, or give it a default value.%s"
+              .formatted(
+                  property,
+                  shown ? " '" + name.group(1) + "'" : "",
+                  secret && !shown
+                      ? " If ${ is part of a password, percent-encode it in the store location, or use a StorePassword bean."
+                      : ""));
     }
+  }
+
+  /** A password could follow either sign. */
+  private static boolean mayHoldPassword(String text) {
+    return text.contains("@") || text.contains("=");
+  }
+
+  /** Tells a placeholder for a whole value or a whole part of a URI from a piece of a password. */
+  private static boolean standsAlone(String placeholder, String message) {
+    return Pattern.compile("[\":@/=]\\$\\{" + Pattern.quote(placeholder) + "}[\":@/?&]")
+        .matcher(message)
+        .find();
   }
 
   private static boolean isUtf8ReadAsLatin1(String text) {

@@ -1,0 +1,31 @@
+package io.agentsync.spring;
+
+import org.jspecify.annotations.Nullable;
+import org.springframework.boot.context.properties.bind.AbstractBindHandler;
+import org.springframework.boot.context.properties.bind.BindContext;
+import org.springframework.boot.context.properties.bind.BindHandler;
+import org.springframework.boot.context.properties.bind.Bindable;
+import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
+
+/** Keeps the properties that {@link StoreLogin} reads from being reported as unknown. */
+final class LoginBinding extends AbstractBindHandler {
+
+  LoginBinding(BindHandler parent) {
+    super(parent);
+  }
+
+  @Override
+  public void onFinish(
+      ConfigurationPropertyName name,
+      Bindable<?> target,
+      BindContext context,
+      @Nullable Object result)
+      throws Exception {
+    if (target.getType().toClass() == AgentSyncProperties.class) {
+      for (String property : StoreLogin.PROPERTIES) {
+        onSuccess(ConfigurationPropertyName.of(property), Bindable.of(String.class), context, "");
+      }
+    }
+    super.onFinish(name, target, context, result);
+  }
+}
