@@ -1,25 +1,24 @@
 package io.agentsync.postgresql;
 
-import io.agentsync.internal.machine.Machine;
+import io.agentsync.journal.ServerClock.Reading;
 import io.agentsync.model.StoreException;
 import io.agentsync.model.StoreUnreachableException;
-import io.agentsync.postgresql.DatabaseLocation.Server;
-import java.net.UnknownHostException;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Properties;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.postgresql.Driver;
+import org.jspecify.annotations.Nullable;
 import org.postgresql.PGConnection;
 import org.postgresql.PGNotification;
 import org.slf4j.Logger;
@@ -44,12 +43,42 @@ final class DatabaseConnection implements AutoCloseable {
       """
       SET search_path = "%s"; SET default_transaction_isolation = 'read committed';
       SET statement_timeout = 0; SET lock_timeout = 0; SET idle_session_timeout = 0;
+      SET idle_in_transaction_session_timeout = 0;
+      SELECT set_config('transaction_timeout', '0', false)
+      WHERE current_setting('transaction_timeout', true) IS NOT NULL;
       SET plan_cache_mode = force_generic_plan; SET enable_seqscan = off; SET jit = off;
       SET tcp_keepalives_idle = %2$s; SET tcp_keepalives_interval = %2$s;
       SET tcp_keepalives_count = 4; SET tcp_user_timeout = %3$s;
       SELECT set_config('synchronous_commit', 'on', false)
-      WHERE current_setting('synchronous_commit') <> 'remote_apply'
+      WHERE current_setting('synchronous_commit') <> 'remote_apply';
       """;
+
+  /** Removes what an earlier client of a pooled backend may have left behind. */
+  private static final String RESET =
+      "DEALLOCATE ALL; UNLISTEN *; SELECT pg_advisory_unlock_all();";
+
+  /** Selects the server's time in microseconds if it gets the lock, and nothing otherwise. */
+  private static final String LOCK =
+      "SELECT (extract(epoch FROM clock_timestamp()) * 1000000)::bigint WHERE pg_try_advisory_lock(?)";
+
+  /** Selects the backend's process ID and the name of its {@link Access}. It changes nothing. */
+  private static final String IDENTIFY =
+      """
+      SELECT pg_backend_pid(), CASE
+        WHEN pg_is_in_recovery() THEN 'REPLICA'
+        WHEN NOT current_setting('transaction_read_only')::boolean THEN 'WRITABLE'
+        WHEN (SELECT source IN ('user', 'database user', 'client', 'session') FROM pg_settings
+          WHERE name = 'default_transaction_read_only') THEN 'READ_ONLY_SESSION'
+        ELSE 'READ_ONLY_SERVER' END
+      """;
+
+  /** Whether the server accepted writes when the connection was opened, and if not, why. */
+  enum Access {
+    WRITABLE,
+    READ_ONLY_SESSION,
+    READ_ONLY_SERVER,
+    REPLICA
+  }
 
   /**
    * Terminates the backend that holds an advisory lock, unless it is waiting for a replica to
@@ -70,6 +99,9 @@ final class DatabaseConnection implements AutoCloseable {
   }
 
   private final Connection jdbc;
+  private final int backend;
+  private final Access access;
+  private @Nullable Reading clockAtConnect;
   private final Map<String, PreparedStatement> statements = new HashMap<>();
 
   /**
@@ -77,83 +109,94 @@ final class DatabaseConnection implements AutoCloseable {
    */
   private volatile long sentAt;
 
-  private DatabaseConnection(Connection jdbc) {
+  private DatabaseConnection(Connection jdbc, int backend, Access access) {
     this.jdbc = jdbc;
+    this.backend = backend;
+    this.access = access;
   }
 
-  /**
-   * Connects and takes the advisory lock for {@code key}. Any earlier connection that holds the
-   * same lock is terminated first, so that none of its statements can take effect later.
-   *
-   * @param silence how long the server may stay silent before the connection counts as lost
-   */
   static DatabaseConnection open(DatabaseLocation location, long key, Duration silence)
       throws SQLException {
-    // Try the servers one by one. The driver would let one silent server use up the whole timeout.
-    List<Server> servers = location.servers();
-    for (Server server : servers.subList(0, servers.size() - 1)) {
-      try {
-        return open(location, server, key, silence.dividedBy(servers.size() + 1L), silence);
-      } catch (SQLException e) {
-        if (!(explain(location, e) instanceof StoreUnreachableException)) {
-          throw e;
-        }
-      }
-    }
-    return open(location, servers.get(servers.size() - 1), key, silence, silence);
+    return new Connector(location).open(key, silence);
   }
 
-  private static DatabaseConnection open(
-      DatabaseLocation location, Server server, long key, Duration toLogIn, Duration silence)
-      throws SQLException {
-    Properties settings = new Properties();
-    settings.putAll(location.login());
-    location.password(server).ifPresent(password -> settings.setProperty("password", password));
-    String seconds = Long.toString(Math.max(1, toLogIn.toSeconds()));
-    settings.setProperty("connectTimeout", seconds);
-    settings.setProperty("socketTimeout", seconds);
-    settings.setProperty("socketFactory", QuickSockets.class.getName());
-    settings.setProperty("targetServerType", "primary");
-    settings.setProperty("ApplicationName", "agent-sync " + Machine.pid());
-    Connection jdbc = Objects.requireNonNull(new Driver().connect(location.url(server), settings));
-    DatabaseConnection connection = new DatabaseConnection(jdbc);
-    try {
-      jdbc.setNetworkTimeout(Runnable::run, (int) Math.max(1_000, silence.toMillis()));
-      connection.setUp(location, key);
-      return connection;
+  /** Takes over a new connection, and finds out what is at its other end. */
+  static DatabaseConnection of(Connection jdbc) throws SQLException {
+    try (Statement statement = jdbc.createStatement();
+        ResultSet row = statement.executeQuery(IDENTIFY)) {
+      row.next();
+      return new DatabaseConnection(jdbc, row.getInt(1), Access.valueOf(row.getString(2)));
     } catch (SQLException | RuntimeException e) {
-      connection.close();
+      jdbc.close();
       throw e;
     }
   }
 
-  private void setUp(DatabaseLocation location, long key) throws SQLException {
-    if (!is("SELECT pg_backend_pid() = ?", jdbc.unwrap(PGConnection.class).getBackendPID())) {
-      throw new StoreException(
-          location.text(),
-          "this address belongs to a connection pooler such as PgBouncer, which can lose locks and notifications. Connect directly to the PostgreSQL port",
-          null);
-    }
+  /** Returns the ID of the server process that answered first. */
+  int backend() {
+    return backend;
+  }
+
+  Access access() {
+    return access;
+  }
+
+  boolean isReadOnly() {
+    return access != Access.WRITABLE;
+  }
+
+  /**
+   * Returns whether a proxy or pooler handled the login, which shows in a cancel key of its own.
+   */
+  boolean isProxied() throws SQLException {
+    return backend != jdbc.unwrap(PGConnection.class).getBackendPID();
+  }
+
+  /** Returns how long the server may stay silent before the connection counts as lost. */
+  Duration silence() throws SQLException {
+    return Duration.ofMillis(jdbc.getNetworkTimeout());
+  }
+
+  void allowSilence(Duration silence) throws SQLException {
+    jdbc.setNetworkTimeout(
+        Runnable::run, (int) Math.min(Integer.MAX_VALUE, Math.max(1_000, silence.toMillis())));
+  }
+
+  /** Applies the settings and takes the advisory lock for {@code key}, usually in one request. */
+  void setUp(DatabaseLocation location, long key) throws SQLException {
     int version = jdbc.getMetaData().getDatabaseMajorVersion();
     if (version < OLDEST_SERVER) {
-      throw new StoreException(
-          location.text(),
-          "PostgreSQL %s is not supported. Use version %s or later"
-              .formatted(version, OLDEST_SERVER),
-          null);
+      throw Failure.permanent(
+          "PostgreSQL %s is not supported".formatted(version),
+          "Use version %s or later".formatted(OLDEST_SERVER));
     }
     Duration timeout = location.sessionTimeout();
-    run(
+    String settings =
         SETTINGS.formatted(
             location.schema(),
             Math.min(3_600, Math.max(1, timeout.toSeconds() / 5)),
-            timeout.toMillis()));
-    String lock = "SELECT pg_try_advisory_lock(?)";
-    if (!is(lock, key) && !is(END_HOLDER + ";" + lock, key, key)) {
+            timeout.toMillis());
+    if (!lockAfter((isProxied() ? RESET : "") + settings, key)
+        && !lockAfter(END_HOLDER + ";", key, key)) {
       throw new SQLException(
           "an earlier connection from this process is still open, and may be waiting for a replica",
           "08000");
     }
+  }
+
+  private boolean lockAfter(String statements, Object... values) throws SQLException {
+    long sent = System.nanoTime();
+    List<Long> micros = query(statements + LOCK, row -> row.getLong(1), values);
+    long received = System.nanoTime();
+    for (long time : micros) {
+      clockAtConnect = new Reading(Instant.EPOCH.plus(time, ChronoUnit.MICROS), sent, received);
+    }
+    return !micros.isEmpty();
+  }
+
+  /** Returns the server's time during {@link #setUp}, which saves asking for it. */
+  Reading clockAtConnect() {
+    return Objects.requireNonNull(clockAtConnect);
   }
 
   /** Runs statements in one request and one transaction; returns the rows of the last query. */
@@ -183,6 +226,13 @@ final class DatabaseConnection implements AutoCloseable {
     sentAt = System.nanoTime();
     try {
       return statement.execute();
+    } catch (SQLException e) {
+      if (isReadOnly() && "25006".equals(e.getSQLState())) {
+        // The setting is read at login, so only a new connection can notice that it was lifted.
+        close();
+        throw Failure.readOnly(e);
+      }
+      throw e;
     } finally {
       sentAt = 0;
     }
@@ -237,53 +287,8 @@ final class DatabaseConnection implements AutoCloseable {
   /**
    * Translates a driver error into an exception for users. The result is a {@link
    * StoreUnreachableException} if a new connection might succeed.
-   *
-   * <p>The remedy must be a single sentence, because {@link PostgresCheckup} splits it off at the
-   * last period.
    */
   static StoreException explain(DatabaseLocation location, SQLException error) {
-    if (error instanceof ConnectFailure failure) {
-      return failure.at(location.text());
-    }
-    String state = String.valueOf(error.getSQLState());
-    String said =
-        String.valueOf(error.getMessage())
-            .lines()
-            .findFirst()
-            .orElse("")
-            .replaceAll("^(ERROR|FATAL): |\\. Check that.*|\\.$", "");
-    if (error.getCause() instanceof UnknownHostException unknown) {
-      said = "unknown host " + unknown.getMessage();
-    } else if (said.contains("targetServerType")) {
-      said = "it is a replica or is read-only";
-      state = "25006";
-    }
-    boolean unreachable = state.matches("08(?!004)...|57P..|53300|25006");
-    String remedy =
-        switch (said.contains("SSL") && state.startsWith("08") ? "TLS" : state) {
-          case "TLS" -> "Check sslmode and the certificates";
-          case "28P01", "08004" ->
-              "Check the user name and the password, which is read from the service file, PGPASSWORD or ~/.pgpass, in that order";
-          case "28000" -> "Check that the user exists and that pg_hba.conf allows it to connect";
-          case "25006" ->
-              "Connect to the primary server, and make sure that default_transaction_read_only is off";
-          case "3D000" -> "Create the database, or correct its name in the store location";
-          case "42501" ->
-              "Have the owner of the tables (or of the database, if there are no tables yet) run the script that sync-diag doctor --sql prints for this store";
-          case "42P01", "42P07", "42883" -> "Use a schema that no other program modifies";
-          case "53100" -> "Free some disk space on the server, then run sync-diag cleanup";
-          case "53300" -> "Raise max_connections, allowing two connections for each process";
-          default ->
-              unreachable
-                  ? "Check that the server is running and reachable"
-                  : "Check the server log";
-        };
-    return unreachable
-        ? new StoreUnreachableException(
-            location.text(), "the server is unavailable (%s). %s".formatted(said, remedy), error)
-        : new StoreException(
-            location.text(),
-            "the server rejected the request (%s). %s".formatted(said, remedy),
-            error);
+    return Failure.of(error).at(location.text());
   }
 }

@@ -7,17 +7,13 @@ import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.postgresql.PGProperty;
 import org.postgresql.jdbcurlresolver.PgPassParser;
 
 /**
@@ -25,6 +21,7 @@ import org.postgresql.jdbcurlresolver.PgPassParser;
  *
  * @param text the location as the user wrote it, which never contains a password
  * @param login the driver settings, which may include a password
+ * @param target the value of {@code target_session_attrs}
  * @param supplier the application's source of passwords. Stores share connections only if their
  *     locations are equal, so a store never uses a connection that another supplier opened.
  */
@@ -37,9 +34,17 @@ record DatabaseLocation(
     String schema,
     Duration sessionTimeout,
     Duration connectTimeout,
+    String target,
     Optional<Supplier<String>> supplier) {
 
-  record Server(String host, String port) {}
+  record Server(String host, String port) {
+    @Override
+    public String toString() {
+      return (host.contains(":") ? "[" + host + "]" : host) + ":" + port;
+    }
+  }
+
+  static final String DEFAULT_SCHEMA = "agent_sync";
 
   private static final Pattern FORM =
       Pattern.compile("postgresql://(?:([^@/?]+)@)?([^@/?]*)(?:/([^@/?#\\s]*)/?)?(?:\\?(.*))?");
@@ -51,24 +56,15 @@ record DatabaseLocation(
   private static final Pattern SCHEMA = Pattern.compile("(?!pg_|public$)[a-z_][a-z0-9_]{0,62}");
   private static final Duration SHORTEST_SESSION = Duration.ofSeconds(2);
 
-  /** The driver settings that users may set. */
-  private static final List<String> LOGIN =
-      Stream.of(PGProperty.values())
-          .map(PGProperty::getName)
-          .filter(it -> it.matches("user|channelBinding|requireAuth|(ssl|gss|kerberos|jaas).*"))
-          .toList();
+  /** Settings that users may have in their URLs, and what to do instead. */
+  private static final Map<String, String> UNSUPPORTED =
+      Map.of(
+          "hostaddr", "write the address in place of the host",
+          "passfile", "set PGPASSFILE instead",
+          "currentSchema", "use schema= to choose the schema of the store",
+          "cloudSqlInstance", "connect to the instance's address or to the Cloud SQL Auth Proxy");
 
-  /**
-   * The settings that are read from PGUSER and similar variables, as in psql. The server is not
-   * among them, so that a location always refers to the same store.
-   */
-  private static final List<String> FROM_VARIABLES =
-      List.of("user", "password", "sslmode", "sslrootcert", "sslcert", "sslkey");
-
-  /**
-   * Parses a location. As in psql, the location overrides the service file, which overrides
-   * environment variables.
-   */
+  /** Parses a location, completing it from the service file and the environment. */
   static DatabaseLocation parse(String text, Map<String, String> environment) {
     if (PASSWORD.matcher(text.replaceAll("(?<=[/@,])\\[[\\w:.%]+]", "ipv6")).find()) {
       throw new InvalidRequestException(
@@ -79,24 +75,33 @@ record DatabaseLocation(
       throw refused("it is not a well-formed PostgreSQL URI");
     }
     LocationSettings settings = new LocationSettings(parts.group(4), DatabaseLocation::refused);
-    Map<String, String> login = new HashMap<>();
-    for (String name : FROM_VARIABLES) {
-      given(environment.get("PG" + name.toUpperCase(Locale.ROOT)))
-          .ifPresent(value -> login.put(name, value));
-    }
     Optional<Service> service = settings.take("service").map(it -> Service.find(it, environment));
     Map<String, String> section = service.map(Service::read).orElse(Map.of());
-    section.forEach((key, value) -> loginSetting(key).ifPresent(name -> login.put(name, value)));
-    given(parts.group(1)).ifPresent(user -> login.put("user", LocationSettings.decode(user)));
-    for (String name : LOGIN) {
-      if (!name.equals("sslpassword")) {
-        settings.take(name).ifPresent(value -> login.put(name, value));
-      }
-    }
+    Optional<String> hosts = settings.take("host").or(() -> given(parts.group(2)));
+    Optional<String> port = settings.take("port");
+    Optional<String> name =
+        settings.take("dbname").or(() -> given(parts.group(3)).map(LocationSettings::decode));
+    Optional<String> user =
+        settings.take("user").or(() -> given(parts.group(1)).map(LocationSettings::decode));
+    LoginSettings options = new LoginSettings(environment, section, settings);
+    Map<String, String> login = options.forDriver();
+    TlsSettings.apply(options, login, Service.home(environment));
+    user.ifPresent(it -> login.put("user", it));
     login.putIfAbsent("user", System.getProperty("user.name"));
-    String schema = settings.take("schema").orElse("agent_sync");
+    List<Server> servers =
+        servers(
+            hosts.orElse(section.getOrDefault("host", "")),
+            port.orElse(section.getOrDefault("port", "5432")));
+    String schema = settings.take("schema").orElse(DEFAULT_SCHEMA);
     Duration session = settings.takeDuration("session-timeout", Duration.ofSeconds(10));
-    Duration connect = settings.takeDuration("connect-timeout", Duration.ofSeconds(5));
+    Duration connect =
+        settings.takeDuration("connect-timeout", connectTimeout(options, servers.size()));
+    UNSUPPORTED.forEach(
+        (setting, instead) -> {
+          if (settings.take(setting).isPresent()) {
+            throw refused("\"%s\" is not supported, so %s".formatted(setting, instead));
+          }
+        });
     settings.requireNoOthers();
     if (!SCHEMA.matcher(schema).matches()) {
       throw refused(
@@ -108,14 +113,8 @@ record DatabaseLocation(
           "a session-timeout of %s is shorter than the minimum of %s"
               .formatted(Durations.format(session), Durations.format(SHORTEST_SESSION)));
     }
-    List<Server> servers =
-        servers(
-            given(parts.group(2)).orElse(section.getOrDefault("host", "")),
-            section.getOrDefault("port", "5432"));
     String database =
-        given(parts.group(3))
-            .map(LocationSettings::decode)
-            .or(() -> given(section.get("dbname")))
+        name.or(() -> given(section.get("dbname")))
             .orElseThrow(() -> refused("the database name is missing"));
     return new DatabaseLocation(
         text,
@@ -126,7 +125,33 @@ record DatabaseLocation(
         schema,
         session,
         connect,
+        target(options),
         Optional.empty());
+  }
+
+  /**
+   * Converts psql's {@code connect_timeout}, which is in seconds and applies to each server. Zero
+   * means no limit there, and the default here, because every wait must end.
+   */
+  private static Duration connectTimeout(LoginSettings options, int servers) {
+    String text = options.get("connect_timeout").orElse("0");
+    if (!text.matches("-?\\d{1,5}")) {
+      throw options.invalid(
+          "connect_timeout", "but must be a number of seconds below 100000, such as 10");
+    }
+    long seconds = Long.parseLong(text);
+    // With several servers, Connector keeps one share of the time in reserve.
+    return Duration.ofSeconds(seconds <= 0 ? 5 : seconds * (servers == 1 ? 1 : servers + 1));
+  }
+
+  private static String target(LoginSettings options) {
+    String name = "target_session_attrs";
+    if (options.get(name).equals(Optional.of("standby"))) {
+      throw options.invalid(name, "but agent-sync works only with the primary server");
+    }
+    return options
+        .choice(name, "any", "primary", "read-write", "read-only", "prefer-standby")
+        .orElse("any");
   }
 
   DatabaseLocation withPassword(Supplier<String> password) {
@@ -139,24 +164,15 @@ record DatabaseLocation(
         schema,
         sessionTimeout,
         connectTimeout,
+        target,
         Optional.of(password));
   }
 
-  /**
-   * Returns the driver's name for a psql setting. An unsupported TLS setting is an error, because
-   * ignoring it could weaken security.
-   */
-  private static Optional<String> loginSetting(String key) {
-    Optional<String> name = LOGIN.stream().filter(key.replace("_", "")::equalsIgnoreCase).findAny();
-    if (name.isEmpty() && key.startsWith("ssl")) {
-      throw refused(
-          "its service uses the setting \"%s\", which the JDBC driver does not support"
-              .formatted(key));
-    }
-    return name;
-  }
-
   private static List<Server> servers(String hosts, String defaultPorts) {
+    if (LocationSettings.decode(hosts).startsWith("/")) {
+      throw refused(
+          "the server address is a Unix socket, but agent-sync needs a TCP address, such as 127.0.0.1:5432");
+    }
     String[] ports = defaultPorts.split(",", -1);
     List<Server> all = new ArrayList<>();
     for (String server : hosts.split(",", -1)) {
@@ -174,18 +190,15 @@ record DatabaseLocation(
 
   /** Returns the JDBC URL of the database on one server. */
   String url(Server server) {
-    return (server.host().contains(":")
-            ? "jdbc:postgresql://[%s]:%s/%s"
-            : "jdbc:postgresql://%s:%s/%s")
-        .formatted(
-            server.host(), server.port(), URLEncoder.encode(database, StandardCharsets.UTF_8));
+    return "jdbc:postgresql://%s/%s"
+        .formatted(server, URLEncoder.encode(database, StandardCharsets.UTF_8));
   }
 
   /**
    * Returns the password for one server. The files are read each time, because the password may
    * have changed.
    */
-  Optional<String> password(Server server) throws ConnectFailure {
+  Optional<String> password(Server server) throws Failure {
     if (supplier.isPresent()) {
       return Optional.of(supplied(supplier.get()));
     }
@@ -195,30 +208,27 @@ record DatabaseLocation(
         .or(() -> given(PgPassParser.getPassword(server.host(), server.port(), database, user())));
   }
 
-  private static String supplied(Supplier<String> supplier) throws ConnectFailure {
+  private static String supplied(Supplier<String> supplier) throws Failure {
     Optional<String> password;
     try {
       password = given(supplier.get());
     } catch (RuntimeException e) {
       // A token service can have an outage, just like the server.
-      throw new ConnectFailure(
-          "the password supplier failed (%s). Check the source of the password".formatted(e),
-          true,
-          e);
+      throw Failure.temporary(
+          "the password supplier failed (%s)".formatted(e), "Check the source of the password", e);
     }
     return password.orElseThrow(
         () ->
-            new ConnectFailure(
-                "the password supplier returned no password. Make it return the password, or remove it",
-                false,
-                null));
+            Failure.permanent(
+                "the password supplier returned no password",
+                "Make it return the password, or remove it"));
   }
 
   private static Optional<String> given(@Nullable String text) {
     return Optional.ofNullable(text).filter(it -> !it.isEmpty());
   }
 
-  private static InvalidRequestException refused(String reason) {
+  static InvalidRequestException refused(String reason) {
     return new InvalidRequestException(
         "The store location is not valid: %s. A valid location looks like postgresql://user@db.example.org:5432/agents?schema=team."
             .formatted(reason));

@@ -26,6 +26,12 @@ record PostgresCheckup(Database database, Schema schema) {
       ORDER BY 1 LIMIT 2
       """;
 
+  private static final String ONLY_READS =
+      """
+      SELECT bool_and(has_table_privilege(name, 'SELECT') AND NOT has_table_privilege(name, 'INSERT, UPDATE, DELETE'))
+      FROM unnest('{journal,records,tombstone,session,note}'::text[]) name
+      """;
+
   private static final String MAY_CREATE =
       """
       SELECT coalesce((SELECT has_schema_privilege(oid, 'CREATE') FROM pg_namespace WHERE nspname = ?),
@@ -50,8 +56,9 @@ record PostgresCheckup(Database database, Schema schema) {
             connection ->
                 Check.ok(
                     "server",
-                    "connected directly to PostgreSQL %s"
+                    "connected %s to PostgreSQL %s"
                         .formatted(
+                            connection.isProxied() ? "through a session proxy" : "directly",
                             text(
                                 connection,
                                 "SELECT split_part(current_setting('server_version'), ' ', 1)"))));
@@ -60,7 +67,7 @@ record PostgresCheckup(Database database, Schema schema) {
     }
     return List.of(
         server,
-        check("tls", PostgresCheckup::tls),
+        check("tls", this::tls),
         check("schema", this::tables),
         check("rights", this::rights),
         check("connections", PostgresCheckup::connections),
@@ -83,7 +90,10 @@ record PostgresCheckup(Database database, Schema schema) {
     return connection.query(sql, row -> Objects.requireNonNullElse(row.getString(1), "")).get(0);
   }
 
-  private static Check tls(DatabaseConnection connection) throws SQLException {
+  private Check tls(DatabaseConnection connection) throws SQLException {
+    if (connection.isProxied()) {
+      return tlsToProxy();
+    }
     String version =
         text(connection, "SELECT version FROM pg_stat_ssl WHERE pid = pg_backend_pid()");
     if (!version.isEmpty()) {
@@ -95,6 +105,21 @@ record PostgresCheckup(Database database, Schema schema) {
             "tls",
             "the connection is not encrypted",
             "enable ssl on the server, and add sslmode=verify-full to the store location");
+  }
+
+  /** The server knows only about the proxy's connection, so this goes by the settings. */
+  private Check tlsToProxy() {
+    DatabaseLocation location = database.location;
+    if (location.login().getOrDefault("sslmode", "").matches("require|verify-.*")) {
+      return Check.ok("tls", "the connection to the proxy is encrypted");
+    }
+    return location.servers().stream()
+            .allMatch(it -> it.host().matches("localhost|127\\.[\\d.]+|::1"))
+        ? Check.ok("tls", "not required, but the proxy is on this machine")
+        : Check.warning(
+            "tls",
+            "the connection to the proxy may not be encrypted",
+            "add sslmode=verify-full to the store location");
   }
 
   private Check tables(DatabaseConnection connection) throws SQLException {
@@ -118,6 +143,9 @@ record PostgresCheckup(Database database, Schema schema) {
 
   private Check rights(DatabaseConnection connection) throws SQLException {
     String user = database.location.user();
+    if (connection.isReadOnly()) {
+      return onlyReads(user, "to run agents, make sure that default_transaction_read_only is off");
+    }
     if (connection.is("SELECT current_setting('is_superuser')::boolean")) {
       return Check.warning(
           "rights",
@@ -129,11 +157,19 @@ record PostgresCheckup(Database database, Schema schema) {
           ? Check.ok("rights", user + " can create the tables")
           : Check.problem("rights", user + " is not allowed to create the tables", RUN_SCRIPT);
     }
+    if (connection.is(ONLY_READS)) {
+      return onlyReads(user, "to run agents, " + RUN_SCRIPT);
+    }
     String missing = String.join(", ", connection.query(MISSING_RIGHTS, row -> row.getString(1)));
     return missing.isEmpty()
         ? Check.ok("rights", user + " has all the required privileges")
         : Check.problem(
             "rights", user + " is missing privileges, including " + missing, RUN_SCRIPT);
+  }
+
+  private static Check onlyReads(String user, String remedy) {
+    return Check.warning(
+        "rights", user + " has read-only access, which is enough to observe the store", remedy);
   }
 
   private static Check connections(DatabaseConnection connection) throws SQLException {

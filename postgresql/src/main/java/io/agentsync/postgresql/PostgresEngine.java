@@ -11,10 +11,12 @@ import java.util.function.Supplier;
  * <p>Applications do not call this class. Put the module on the class path, where {@link
  * java.util.ServiceLoader} finds it, and open a location such as {@code
  * postgresql://user@db.example.org/agents?schema=team}. The first agent creates the tables. The
- * engine needs PostgreSQL 14 or later, and two direct connections for each process.
+ * engine needs PostgreSQL 14 or later, and two connections for each process. A pooler must be in
+ * session mode.
  *
- * <p>The password is read from the service file, {@code PGPASSWORD} or {@code ~/.pgpass}. A
- * location that contains a password is rejected.
+ * <p>The password is given by the application, or read from the service file, {@code PGPASSWORD} or
+ * {@code ~/.pgpass}. {@link io.agentsync.journal.Engines} removes a password from a location and
+ * passes it separately, so the engine itself rejects a location that contains one.
  */
 public final class PostgresEngine implements JournalEngine {
 

@@ -72,7 +72,15 @@ final class ReconnectingLivenessConnection implements Runnable {
    */
   String newSession() throws SQLException {
     if (connection == null) {
-      connect();
+      DatabaseConnection first = DatabaseConnection.open(database.location, process, interval);
+      try {
+        // Fail now for a role that may not write, rather than forever in the background.
+        first.run("UPDATE sign_of_life SET seen = now() WHERE false");
+      } catch (SQLException e) {
+        first.close();
+        throw e;
+      }
+      connection = first;
       thread.start();
     }
     return name + "-" + sessions.incrementAndGet();

@@ -46,10 +46,10 @@ final class Schema {
       return false;
     }
     // New tables are in the catalog a moment before they can be used.
-    connection.run(LOCK);
     int version =
         connection
-            .query("SELECT max(version) FROM " + name + ".store_format", row -> row.getInt(1))
+            .query(
+                LOCK + "SELECT max(version) FROM " + name + ".store_format", row -> row.getInt(1))
             .get(0);
     if (version != VERSION) {
       throw new StoreException(
@@ -62,20 +62,34 @@ final class Schema {
     return true;
   }
 
+  /**
+   * Returns whether the store or a place for it exists. A schema that the location names is like a
+   * directory, and must exist. The place for the default schema is the database.
+   */
+  boolean placeExists(DatabaseConnection connection) throws SQLException {
+    return location.schema().equals(DatabaseLocation.DEFAULT_SCHEMA)
+        || foundOn == connection
+        || schemaExists(connection);
+  }
+
+  private boolean schemaExists(DatabaseConnection connection) throws SQLException {
+    return connection.run("SELECT FROM pg_namespace WHERE nspname = ?", location.schema());
+  }
+
   /** Creates the tables in one transaction, unless they exist or another process is faster. */
   void create(DatabaseConnection connection) throws SQLException {
     if (exists(connection)) {
       return;
     }
     // Even with IF NOT EXISTS, creating a schema needs a privilege that its owner may lack.
-    boolean there = connection.run("SELECT FROM pg_namespace WHERE nspname = ?", location.schema());
+    boolean there = schemaExists(connection);
     try {
       connection.run(
           LOCK
               + (there ? "" : "CREATE SCHEMA " + name + ";")
               + tables().replaceFirst("store_format", name + ".$0"));
     } catch (SQLException e) {
-      if (!exists(connection)) {
+      if (connection.isReadOnly() || !exists(connection)) {
         throw e;
       }
     }

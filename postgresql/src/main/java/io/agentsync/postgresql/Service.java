@@ -17,10 +17,15 @@ import java.util.Map;
 record Service(Path file, String name) {
 
   static Service find(String name, Map<String, String> environment) {
-    String home = environment.getOrDefault("HOME", "");
-    home = home.isEmpty() ? System.getProperty("user.home") : home;
     String file = environment.getOrDefault("PGSERVICEFILE", "");
-    return new Service(file.isEmpty() ? Path.of(home, ".pg_service.conf") : Path.of(file), name);
+    return new Service(
+        file.isEmpty() ? Path.of(home(environment), ".pg_service.conf") : Path.of(file), name);
+  }
+
+  /** Returns the directory in which psql looks for its files. */
+  static String home(Map<String, String> environment) {
+    String home = environment.getOrDefault("HOME", "");
+    return home.isEmpty() ? System.getProperty("user.home") : home;
   }
 
   /** Reads the settings in this section. As in psql, the first value of each setting wins. */

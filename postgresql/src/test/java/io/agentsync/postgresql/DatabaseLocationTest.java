@@ -103,7 +103,7 @@ class DatabaseLocationTest {
         "db/a?password=secret "
       })
   void aPasswordIsRefused_andNotRepeated(String rest) {
-    assertThatThrownBy(() -> TestServer.open("postgresql://" + rest))
+    assertThatThrownBy(() -> parse(rest))
         .isInstanceOf(InvalidRequestException.class)
         .hasMessageNotContaining("cret");
   }
@@ -122,7 +122,7 @@ class DatabaseLocationTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"postgres://db/agents", "jdbc:postgresql://db/agents"})
+  @ValueSource(strings = {"jdbc:postgresql://db/agents"})
   void otherSpellingsAreToldTheRightOne(String location) {
     assertThatThrownBy(() -> TestServer.open(location)).hasMessageContaining("with postgresql://");
   }

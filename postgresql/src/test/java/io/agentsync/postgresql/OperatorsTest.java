@@ -4,7 +4,6 @@ import static io.agentsync.postgresql.TestServer.open;
 import static io.agentsync.postgresql.TestServer.soon;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.agentsync.AgentSynchronizer;
 import io.agentsync.journal.JournalName;
@@ -16,7 +15,6 @@ import io.agentsync.model.Check;
 import io.agentsync.model.CleanupOptions;
 import io.agentsync.model.ManualTime;
 import io.agentsync.model.SyncState;
-import io.agentsync.testkit.ServerPorts;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -183,7 +181,8 @@ class OperatorsTest {
 
   private static boolean logsIn(String where, Map<String, String> environment) {
     try (JournalStore store = PostgresStore.open(DatabaseLocation.parse(where, environment))) {
-      return store.locationExists();
+      store.exists();
+      return true;
     }
   }
 
@@ -234,9 +233,10 @@ class OperatorsTest {
 
   @Test
   void aReadOnlyRoleIsToldOfItsSetting() {
+    runScript();
     server.sql("ALTER ROLE %s SET default_transaction_read_only = on".formatted(name));
 
-    assertThatThrownBy(() -> logsIn(location + "&connect-timeout=2s", Map.of()))
+    assertThatThrownBy(() -> completes(location))
         .hasMessageContaining("default_transaction_read_only");
   }
 
@@ -247,13 +247,6 @@ class OperatorsTest {
 
       assertThat(logsIn(both, Map.of())).isTrue();
     }
-  }
-
-  private int shell(String command) throws Exception {
-    return new ProcessBuilder("sh", "-c", command + " >log 2>&1")
-        .directory(directory.toFile())
-        .start()
-        .waitFor();
   }
 
   @Test
@@ -270,38 +263,6 @@ class OperatorsTest {
       }
       assertThatThrownBy(() -> completes(trusting + "/other.crt"))
           .hasMessageContaining("certificates");
-    }
-  }
-
-  @Test
-  void pgBouncerIsRefusedByName() throws Exception {
-    assumeTrue(shell("unshare --user /usr/sbin/pgbouncer --version") == 0, "needs pgbouncer");
-    int port = ServerPorts.next();
-    Path settings =
-        Files.writeString(
-            directory.resolve("pgbouncer.ini"),
-            """
-            [databases]
-            postgres = host=127.0.0.1 port=%s user=agents
-            [pgbouncer]
-            listen_addr = 127.0.0.1
-            listen_port = %s
-            unix_socket_dir =
-            auth_type = any
-            pool_mode = transaction
-            """
-                .formatted(server.port(), port));
-    // It refuses to run as root.
-    Process pooler =
-        new ProcessBuilder("unshare", "--user", "/usr/sbin/pgbouncer", "-q", settings.toString())
-            .start();
-    try {
-      String pooled = "postgresql://agents@127.0.0.1:%s/postgres".formatted(port);
-
-      assertThatThrownBy(() -> completes(pooled)).hasMessageContaining("PgBouncer");
-      assertThat(findings(pooled).get(0).found()).contains("PgBouncer");
-    } finally {
-      pooler.destroyForcibly();
     }
   }
 }

@@ -1,0 +1,161 @@
+package io.agentsync.postgresql;
+
+import io.agentsync.internal.engine.ReadOnlyStoreException;
+import io.agentsync.model.StoreException;
+import io.agentsync.model.StoreUnreachableException;
+import java.net.SocketTimeoutException;
+import java.net.UnknownHostException;
+import java.sql.SQLException;
+import java.util.Map;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** A database error in words for users: what happened, what to do, and whether a retry can help. */
+final class Failure extends SQLException {
+
+  private static final long serialVersionUID = 1;
+
+  private static final String CHECK_SERVER = "Check that the server is running and reachable";
+
+  private enum Kind {
+    UNAVAILABLE("the server is unavailable (%s)"),
+    REJECTED("the server rejected the request (%s)"),
+    READ_ONLY("the server rejected the request (%s)"),
+    TEMPORARY("%s"),
+    PERMANENT("%s");
+
+    final String form;
+
+    Kind(String form) {
+      this.form = form;
+    }
+  }
+
+  private final Kind kind;
+
+  /** A single sentence, because {@link PostgresCheckup} splits it off at the last period. */
+  private final String remedy;
+
+  private Failure(Kind kind, String what, String remedy, @Nullable Throwable cause) {
+    super(what, cause);
+    this.kind = kind;
+    this.remedy = remedy;
+  }
+
+  static Failure unavailable(String what, String remedy) {
+    return new Failure(Kind.UNAVAILABLE, what, remedy, null);
+  }
+
+  static Failure temporary(String what, String remedy, Throwable cause) {
+    return new Failure(Kind.TEMPORARY, what, remedy, cause);
+  }
+
+  static Failure permanent(String what, String remedy) {
+    return new Failure(Kind.PERMANENT, what, remedy, null);
+  }
+
+  /** Describes a write on a connection that has been read-only from the start. */
+  static Failure readOnly(SQLException cause) {
+    return new Failure(
+        Kind.READ_ONLY,
+        "this operation writes to the store, but the connection is read-only",
+        "Use a role that may write, and make sure that default_transaction_read_only is off",
+        cause);
+  }
+
+  /** Combines the failures of several servers, in the order in which they were tried. */
+  static Failure ofServers(Map<DatabaseLocation.Server, Failure> failures) {
+    String each =
+        failures.entrySet().stream()
+            .map(it -> it.getKey() + ": " + it.getValue().getMessage())
+            .collect(Collectors.joining("; "));
+    // A server that is known to be a replica is the least likely to need attention.
+    Failure decisive =
+        failures.values().stream()
+            .reduce((one, next) -> next.isTemporary() && !one.isReplica() ? one : next)
+            .orElseThrow();
+    return new Failure(
+        decisive.isTemporary() ? Kind.TEMPORARY : Kind.PERMANENT,
+        "none of the servers can be used (%s)".formatted(each),
+        decisive.remedy,
+        decisive.getCause());
+  }
+
+  static Failure replica() {
+    return unavailable("it is a replica", "Connect to the primary server");
+  }
+
+  private boolean isReplica() {
+    return remedy.equals(replica().remedy);
+  }
+
+  /** Translates a driver error. */
+  static Failure of(SQLException error) {
+    if (error instanceof Failure known) {
+      return known;
+    }
+    String state = String.valueOf(error.getSQLState());
+    String said = said(error);
+    if (said.matches("(?is).*(channel binding|requireAuth|GSS Enc).*")) {
+      return new Failure(
+          Kind.PERMANENT,
+          "the server does not meet the security requirements (%s)".formatted(said),
+          "Check the server's TLS and authentication methods against channel_binding, require_auth and gssencmode",
+          error);
+    }
+    boolean temporary = state.matches("08(?!004)...|57P..|53300|25006|25P0[34]");
+    String remedy =
+        switch (isAboutTls(error) ? "TLS" : state) {
+          case "TLS" -> "Check sslmode and the certificates";
+          case "28P01", "08004" ->
+              "Check the user name and the password, which comes from the application or the location, or else from the service file, PGPASSWORD or ~/.pgpass, in that order";
+          case "28000" -> "Check that the user exists and that pg_hba.conf allows it to connect";
+          case "25006" ->
+              "Connect to the primary server, and make sure that default_transaction_read_only is off";
+          case "3D000" -> "Create the database, or correct its name in the store location";
+          case "42501" ->
+              "Have the owner of the tables (or of the database, if there are no tables yet) run the script that sync-diag doctor --sql prints for this store";
+          case "42P01", "42P07", "42883" -> "Use a schema that no other program modifies";
+          case "53100" -> "Free some disk space on the server, then run sync-diag cleanup";
+          case "53300" -> "Raise max_connections, allowing two connections for each process";
+          default -> temporary ? CHECK_SERVER : "Check the server log";
+        };
+    Kind kind =
+        temporary ? Kind.UNAVAILABLE : state.equals("42501") ? Kind.READ_ONLY : Kind.REJECTED;
+    return new Failure(kind, said, remedy, error);
+  }
+
+  static boolean isAboutTls(SQLException error) {
+    return String.valueOf(error.getSQLState()).startsWith("08")
+        && String.valueOf(error.getMessage()).matches("(?s).*(SSL|hostnameverifier).*");
+  }
+
+  private static String said(SQLException error) {
+    if (error.getCause() instanceof UnknownHostException unknown) {
+      return "unknown host " + unknown.getMessage();
+    }
+    if (error.getCause() instanceof SocketTimeoutException) {
+      return "it is not responding";
+    }
+    return String.valueOf(error.getMessage())
+        .lines()
+        .findFirst()
+        .orElse("")
+        .replaceAll("^(ERROR|FATAL): |\\. Check that.*|\\.$", "");
+  }
+
+  /** Returns whether a new connection might succeed. */
+  boolean isTemporary() {
+    return kind == Kind.UNAVAILABLE || kind == Kind.TEMPORARY;
+  }
+
+  StoreException at(String location) {
+    String reason = kind.form.formatted(getMessage()) + ". " + remedy;
+    if (isTemporary()) {
+      return new StoreUnreachableException(location, reason, getCause());
+    }
+    return kind == Kind.READ_ONLY
+        ? new ReadOnlyStoreException(location, reason, getCause())
+        : new StoreException(location, reason, getCause());
+  }
+}

@@ -1,0 +1,162 @@
+package io.agentsync.postgresql;
+
+import static io.agentsync.postgresql.DatabaseLocation.refused;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Translates psql's security settings for the JDBC driver, whose defaults are weaker in places. A
+ * requirement is either enforced or refused, and never ignored.
+ */
+final class TlsSettings {
+
+  private static final List<String> VERSIONS = List.of("TLSv1", "TLSv1.1", "TLSv1.2", "TLSv1.3");
+  private static final String METHOD = "(password|md5|gss|sspi|scram-sha-256|none)";
+
+  private final LoginSettings given;
+  private final Map<String, String> driver;
+  private final String home;
+
+  private TlsSettings(LoginSettings given, Map<String, String> driver, String home) {
+    this.given = given;
+    this.driver = driver;
+    this.home = home;
+  }
+
+  /** Checks the given settings, and adjusts the driver's settings to enforce them. */
+  static void apply(LoginSettings given, Map<String, String> driver, String home) {
+    TlsSettings settings = new TlsSettings(given, driver, home);
+    String mode = settings.mode();
+    settings.authentication(mode);
+    if (!mode.equals("disable")) {
+      settings.certificates(mode);
+      settings.versions();
+    }
+  }
+
+  /**
+   * Returns the driver modes to try in turn. With a root certificate, psql verifies the server in
+   * every mode that uses TLS, but the driver does so only in the verify modes.
+   */
+  static List<String> modesToTry(Map<String, String> driver) {
+    String mode = driver.getOrDefault("sslmode", "prefer");
+    String root = driver.get("sslrootcert");
+    if (root == null || !Files.exists(Path.of(root))) {
+      return List.of(mode);
+    }
+    return switch (mode) {
+      case "allow" -> List.of("disable", "verify-ca");
+      case "prefer" -> List.of("verify-ca", "disable");
+      case "require" -> List.of("verify-ca");
+      default -> List.of(mode);
+    };
+  }
+
+  private boolean trustsSystem() {
+    return given.get("sslrootcert").equals(Optional.of("system"));
+  }
+
+  private String mode() {
+    given.choice("ssl", "true", "false");
+    String mode =
+        given
+            .choice("sslmode", "disable", "allow", "prefer", "require", "verify-ca", "verify-full")
+            .orElse(trustsSystem() ? "verify-full" : "prefer");
+    if (trustsSystem() && !mode.equals("verify-full")) {
+      throw given.invalid("sslmode", "but sslrootcert=system needs verify-full");
+    }
+    driver.put("sslmode", mode);
+    return mode;
+  }
+
+  private void authentication(String mode) {
+    given
+        .choice("channel_binding", "disable", "prefer", "require")
+        .ifPresent(it -> driver.put("channelBinding", it));
+    Optional<String> gss = given.choice("gssencmode", "disable", "allow", "prefer", "require");
+    if (given.choice("sslnegotiation", "postgres", "direct").equals(Optional.of("direct"))) {
+      if (!mode.matches("require|verify-.*") || gss.equals(Optional.of("require"))) {
+        throw given.invalid(
+            "sslnegotiation", "which needs sslmode=require or stronger, and no gssencmode=require");
+      }
+      driver.put("sslNegotiation", "direct");
+    }
+    String methods = "%1$s(,%1$s)*|!%1$s(,!%1$s)*".formatted(METHOD);
+    if (given.get("require_auth").filter(it -> !it.matches(methods)).isPresent()) {
+      throw given.invalid(
+          "require_auth",
+          "but must list some of password, md5, gss, sspi, scram-sha-256 and none, either all with a leading ! or all without");
+    }
+    given.choice("min_protocol_version", "3.0");
+  }
+
+  private void certificates(String mode) {
+    given.choice("sslsni", "1");
+    if (given.choice("sslcertmode", "allow", "disable").equals(Optional.of("disable"))) {
+      driver.put("sslcert", "");
+      driver.put("sslkey", "");
+    }
+    for (String name : List.of("sslcrl", "sslcrldir")) {
+      if (given.get(name).isPresent()) {
+        throw cannotRevoke(given.source(name));
+      }
+    }
+    if (trustsSystem()) {
+      if (!driver.getOrDefault("sslcert", "").isEmpty()) {
+        throw given.invalid("sslrootcert", "which cannot be combined with sslcert, so name a file");
+      }
+      useOwnSockets("sslrootcert");
+      return;
+    }
+    inHome("root.crt").ifPresent(file -> driver.putIfAbsent("sslrootcert", file));
+    Optional<String> revoked = inHome("root.crl");
+    if (revoked.isPresent()
+        && (mode.startsWith("verify") || modesToTry(driver).contains("verify-ca"))) {
+      throw cannotRevoke("the file " + revoked.get());
+    }
+  }
+
+  private static RuntimeException cannotRevoke(String source) {
+    return refused(
+        "%s asks for a check of revoked certificates, which the JDBC driver does not support"
+            .formatted(source));
+  }
+
+  /** Finds one of psql's default files. The driver looks only in {@code user.home}. */
+  private Optional<String> inHome(String name) {
+    return Stream.of(home, System.getProperty("user.home"))
+        .map(directory -> Path.of(directory, ".postgresql", name))
+        .filter(Files::exists)
+        .map(Path::toString)
+        .findFirst();
+  }
+
+  private void versions() {
+    String[] all = VERSIONS.toArray(String[]::new);
+    Optional<String> min = given.choice("ssl_min_protocol_version", all);
+    Optional<String> max = given.choice("ssl_max_protocol_version", all);
+    if (min.isEmpty() && max.isEmpty()) {
+      return;
+    }
+    int first = VERSIONS.indexOf(min.orElse("TLSv1.2"));
+    int last = VERSIONS.indexOf(max.orElse("TLSv1.3"));
+    if (last < first) {
+      throw given.invalid(
+          "ssl_max_protocol_version", "which is below the minimum of " + VERSIONS.get(first));
+    }
+    driver.put(TlsSockets.VERSIONS, String.join(",", VERSIONS.subList(first, last + 1)));
+    useOwnSockets(min.isPresent() ? "ssl_min_protocol_version" : "ssl_max_protocol_version");
+  }
+
+  private void useOwnSockets(String neededBy) {
+    if (given.get("sslfactory").isPresent()) {
+      throw given.invalid(neededBy, "which cannot be combined with sslfactory");
+    }
+    driver.put("sslfactory", TlsSockets.class.getName());
+  }
+}
