@@ -47,6 +47,7 @@ final class Notifications implements Runnable {
   private final Session session;
   private final Map<JournalName, SyncPointWorker> workers;
   private final Set<Space> spaces = ConcurrentHashMap.newKeySet();
+  private final Map<JournalName, Runnable> signals = new ConcurrentHashMap<>();
   private final Thread thread = Threads.daemon("agent-sync-notifications", this);
   private final AtomicReference<@Nullable Thread> leader = new AtomicReference<>(thread);
   private final AtomicInteger waits = new AtomicInteger();
@@ -127,6 +128,11 @@ final class Notifications implements Runnable {
     agents = registered;
     listenTo(AgentJournals.SPACE);
     LockSupport.unpark(thread);
+  }
+
+  /** Runs a listener, which must not block, for each notification with a name that no journal has. */
+  void listenFor(JournalName signal, Runnable listener) {
+    signals.put(signal, listener);
   }
 
   /** Notifies other processes that a journal has changed, without waiting for them. */
@@ -344,7 +350,10 @@ final class Notifications implements Runnable {
     SyncPointWorker worker = workers.get(changed);
     RegisteredAgents registered = agents;
     if (worker == null) {
-      if (registered != null) {
+      Runnable listener = signals.get(changed);
+      if (listener != null) {
+        listener.run();
+      } else if (registered != null) {
         registered.journalChanged(changed);
       }
     } else if (isDue(worker, System.nanoTime())) {

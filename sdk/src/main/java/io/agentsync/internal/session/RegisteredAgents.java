@@ -141,6 +141,11 @@ public final class RegisteredAgents {
     }
   }
 
+  /** Reserves a note slot that no agent's heartbeats will use. */
+  int reserveSlot() {
+    return slots.take();
+  }
+
   /** Registers an agent that no process holds: each process may speak for it. */
   public Registration registerUnattended(String agent, Profile profile) {
     arrivals.addUnheld(agent);
