@@ -170,6 +170,11 @@ final class SyncPointWorker {
     if (!operations.anySubmitted()) {
       checkCurrent = true;
     }
+    pollUnchanged();
+  }
+
+  /** Polls a journal that is known to be unchanged, and reads it only if that is needed anyway. */
+  void pollUnchanged() {
     requested = true;
     takeTurns(SHORT_LOCK_WAIT);
   }
@@ -278,12 +283,15 @@ final class SyncPointWorker {
   private void work(boolean longWait) {
     try {
       boolean onlyNotified = notified && !operations.anyActive();
+      boolean mustRead = notified || checkCurrent || operations.anyActive() || isOverdue();
       notified = false;
       RecordBatch batch = arrivalsBeforeReading();
-      if (batch.isEmpty()) {
+      if (!mustRead && journal.inUse()) {
+        now = time.now();
+      } else if (batch.isEmpty()) {
         readJournal(onlyNotified);
       }
-      justRead = true;
+      justRead = mustRead;
       do {
         if (!batch.isEmpty()) {
           append(batch);
@@ -328,6 +336,11 @@ final class SyncPointWorker {
     return since.compareTo(JUST_NOW) >= 0 || (open != null && monitor.isOverdue(open, start))
         ? RecordBatch.NONE
         : operations.stepToArrivals(start);
+  }
+
+  private boolean isOverdue() {
+    Generation open = journal.state().open().orElse(null);
+    return open != null && monitor.isOverdue(open, time.now());
   }
 
   private void readJournal(boolean onlyNotified) {
