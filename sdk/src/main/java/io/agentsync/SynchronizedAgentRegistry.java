@@ -1,6 +1,7 @@
 package io.agentsync;
 
 import io.agentsync.admin.StoreAdmin;
+import io.agentsync.internal.clock.StoreClock;
 import io.agentsync.internal.follow.ActivityReader;
 import io.agentsync.internal.follow.AgentReader;
 import io.agentsync.internal.inspect.AgentCleanup;
@@ -75,8 +76,8 @@ public final class SynchronizedAgentRegistry implements AutoCloseable {
   SynchronizedAgentRegistry(
       JournalStore store, TimeSource time, StoreHandle sessionHandle, boolean ownsSession) {
     this.store = store;
-    this.time = time;
-    this.reader = new AgentReader(store, time);
+    this.time = StoreClock.forReaders(time);
+    this.reader = new AgentReader(store, this.time);
     this.sessionHandle = sessionHandle;
     this.ownsSession = ownsSession;
     this.commands = new StartedCommands(store, sessionHandle, time);
@@ -115,7 +116,7 @@ public final class SynchronizedAgentRegistry implements AutoCloseable {
       Optional<String> given, Optional<Supplier<String>> password) {
     StoreLocation location = StoreLocation.find(given, System.getenv());
     JournalStore store = location.open(Durability.POWER, password, System.getenv());
-    TimeSource time = SystemTime.INSTANCE;
+    TimeSource time = StoreClock.of(store, SystemTime.INSTANCE);
     boolean sampling = SynchronizerBuilder.samplingIn(System.getenv());
     StoreHandle handle = new StoreHandle(store, time, Duration.ZERO, Optional.empty(), sampling);
     return new SynchronizedAgentRegistry(store, time, handle, true);

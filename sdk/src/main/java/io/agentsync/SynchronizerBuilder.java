@@ -182,8 +182,8 @@ public final class SynchronizerBuilder {
   /**
    * Opens a synchronizer with these settings.
    *
-   * @throws InvalidRequestException if the location or the run name is invalid, or if a password
-   *     is set for a store that takes none
+   * @throws InvalidRequestException if the location or the run name is invalid, or if a password is
+   *     set for a store that takes none
    * @throws StoreException if the location cannot be used as a store
    */
   public AgentSynchronizer build() {

@@ -1,5 +1,6 @@
 package io.agentsync.admin;
 
+import io.agentsync.internal.clock.StoreClock;
 import io.agentsync.internal.codec.RejectionText;
 import io.agentsync.internal.follow.ActivityReader;
 import io.agentsync.internal.follow.AgentReader;
@@ -64,6 +65,7 @@ public final class StoreAdmin {
 
   private final JournalStore store;
   private final Space space;
+  private final TimeSource clock;
   private final TimeSource time;
   private final RemedyCommands remedies;
   private final StoreHandle handle;
@@ -87,13 +89,14 @@ public final class StoreAdmin {
       String operator) {
     this.store = store;
     this.space = space;
-    this.time = time;
+    this.clock = time;
+    this.time = StoreClock.forReaders(time);
     this.remedies = remedies;
     this.handle = handle;
     this.arrivals = arrivals;
-    this.agents = new AgentReader(store, time);
-    this.inspector = new StoreInspector(store, time);
-    this.repairs = new OperatorRepairs(store, inspector, handle, time, operator);
+    this.agents = new AgentReader(store, this.time);
+    this.inspector = new StoreInspector(store, this.time);
+    this.repairs = new OperatorRepairs(store, inspector, handle, this.time, operator);
   }
 
   /**
@@ -105,6 +108,22 @@ public final class StoreAdmin {
    */
   public void saveSurveys(Function<String, byte[]> load, BiConsumer<String, byte[]> save) {
     inspector.saveSurveys(load, save);
+  }
+
+  /**
+   * Returns the clock of the store's server, which the times in all results refer to; empty if the
+   * store has none. Reading this clock never contacts the server, and gives the local time until
+   * another call has done so.
+   */
+  public Optional<TimeSource> serverClock() {
+    return clock instanceof StoreClock ? Optional.of(clock) : Optional.empty();
+  }
+
+  /** Updates {@link #serverClock} if necessary and possible. */
+  public void refreshServerClock() {
+    if (clock instanceof StoreClock shared) {
+      shared.refresh(StoreClock.MAX_AGE);
+    }
   }
 
   /** Returns whether the store's location exists, even if no store has been created there yet. */
@@ -337,7 +356,7 @@ public final class StoreAdmin {
   }
 
   private StoreCheck check() {
-    return new StoreCheck(store, space.kind(), time);
+    return new StoreCheck(store, space.kind(), clock);
   }
 
   private List<Space> spaces() {

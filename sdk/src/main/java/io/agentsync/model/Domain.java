@@ -6,12 +6,17 @@ import java.util.Optional;
  * Identifies a monotonic clock by its boot and time namespace. Readings from different domains
  * cannot be compared.
  *
+ * <p>A domain also says whether its moments {@linkplain #hasServerTime have a server's time}.
+ *
  * @param boot the ID of the machine's boot
  * @param timeNamespace the time namespace of the process, or empty if the system has none
  */
 public record Domain(String boot, Optional<String> timeNamespace) {
 
   private static final String PROCESS = "process-";
+
+  /** Ends {@link #boot} in memory only. A record has a field of its own for this fact. */
+  private static final String SERVER_TIME = " with server time";
 
   /** Returns a domain for a clock that is private to one process. */
   public static Domain ofProcess(String id) {
@@ -30,6 +35,33 @@ public record Domain(String boot, Optional<String> timeNamespace) {
   @Override
   public int hashCode() {
     return 31 * boot.hashCode() + timeNamespace.hashCode();
+  }
+
+  /**
+   * Returns whether the wall-clock time of this domain's moments is the time of the store's server,
+   * which all machines share.
+   */
+  public boolean hasServerTime() {
+    return boot.endsWith(SERVER_TIME);
+  }
+
+  /** Returns the same monotonic clock, for moments that have the server's time. */
+  public Domain withServerTime() {
+    return hasServerTime() ? this : new Domain(boot.concat(SERVER_TIME), timeNamespace);
+  }
+
+  /** Returns the same monotonic clock, for moments that have the machine's own time. */
+  public Domain withLocalTime() {
+    return hasServerTime()
+        ? new Domain(boot.substring(0, boot.length() - SERVER_TIME.length()), timeNamespace)
+        : this;
+  }
+
+  /** Returns whether both domains stand for the same monotonic clock. */
+  boolean sharesClockWith(Domain other) {
+    return equals(other)
+        || (hasServerTime() != other.hasServerTime()
+            && withLocalTime().equals(other.withLocalTime()));
   }
 
   /** Returns whether the domain identifies a boot of the machine. */

@@ -37,6 +37,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.ParseResult;
 
@@ -58,6 +59,8 @@ final class Invocation {
 
   private boolean readerRequired;
 
+  private volatile @Nullable AgentSynchronizer opened;
+
   Invocation(Console console, GlobalOptions options) {
     this.console = console;
     this.options = options;
@@ -66,11 +69,22 @@ final class Invocation {
   }
 
   Instant now() {
+    AgentSynchronizer synchronizer = opened;
+    if (synchronizer != null) {
+      synchronizer.admin().refreshServerClock();
+    }
     return time().now().wall();
   }
 
-  /** Returns the clock. Its monotonic readings cannot be compared across processes. */
+  /** Returns the clock: the server's, once a store on a server has been opened. */
   TimeSource time() {
+    TimeSource local = localTime();
+    return () ->
+        Optional.ofNullable(opened).flatMap(it -> it.admin().serverClock()).orElse(local).now();
+  }
+
+  /** Its monotonic readings cannot be compared across processes. */
+  private TimeSource localTime() {
     return console
         .time()
         .orElse(() -> new Moment(Instant.now(), Optional.empty(), System.nanoTime()));
@@ -211,6 +225,7 @@ final class Invocation {
     SynchronizerBuilder builder = builder();
     run().ifPresent(builder::run);
     AgentSynchronizer synchronizer = builder.build();
+    opened = synchronizer;
     if (options.verbose) {
       console.printToStderr("sync-diag: using store " + synchronizer.location());
     }

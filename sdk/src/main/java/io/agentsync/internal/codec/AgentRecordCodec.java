@@ -105,7 +105,9 @@ public final class AgentRecordCodec {
     try {
       FieldReader in = FieldReader.of(Json.read(cell));
       long count = in.number("n");
-      Moment at = new Moment(Timestamps.parse(in.text("at")), domain, in.number("mono"));
+      Optional<Domain> own =
+          domain.map(in.hasServerTime() ? Domain::withServerTime : Domain::withLocalTime);
+      Moment at = new Moment(Timestamps.parse(in.text("at")), own, in.number("mono"));
       CellHeartbeat heartbeat =
           new CellHeartbeat(count, in.agent("agent"), at, in.optionalText("waitsAt"));
       return in.number("end") == count ? Optional.of(heartbeat) : Optional.empty();
@@ -119,6 +121,7 @@ public final class AgentRecordCodec {
         .put("n", heartbeat.count())
         .put("agent", heartbeat.agent())
         .put("at", Timestamps.write(heartbeat.at().wall()))
+        .putIfTrue(FieldWriter.SERVER_TIME, heartbeat.at().hasServerTime())
         .put("mono", heartbeat.at().nanos())
         .put("waitsAt", waitsAt)
         .put("end", heartbeat.count())

@@ -359,8 +359,18 @@ abstract class FieldReader {
 
   /** Returns the domain of a moment. */
   Optional<Domain> domain() throws DamagedRecordException {
+    boolean serverTime = hasServerTime();
     Optional<String> boot = optionalId("boot");
     Optional<String> namespace = optionalId("timens");
-    return boot.isPresent() ? Optional.of(new Domain(boot.get(), namespace)) : Optional.empty();
+    if (boot.isEmpty()) {
+      return Optional.empty();
+    }
+    Domain domain = new Domain(boot.get(), namespace);
+    return Optional.of(serverTime ? domain.withServerTime() : domain);
+  }
+
+  /** Accepts any value, because a record must also count for readers that skip this field. */
+  boolean hasServerTime() throws DamagedRecordException {
+    return find(FieldWriter.SERVER_TIME) instanceof Boolean flag && flag;
   }
 }

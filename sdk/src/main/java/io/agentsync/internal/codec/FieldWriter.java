@@ -20,6 +20,9 @@ final class FieldWriter extends ValueWriter {
   /** The version of the format, which the first record names. */
   static final long VERSION = 1;
 
+  /** The field which says that {@code at} is the time of the store's server. */
+  static final String SERVER_TIME = "serverTime";
+
   private static final byte[] TRUE = "true".getBytes(ISO_8859_1);
 
   FieldWriter() {
@@ -136,7 +139,9 @@ final class FieldWriter extends ValueWriter {
       append(last.text);
     } else {
       int from = length;
-      put("boot", domain.get().boot()).put("timens", domain.get().timeNamespace());
+      // First, so that the text of no domain is the beginning of another's.
+      putIfTrue(SERVER_TIME, domain.get().hasServerTime());
+      put("boot", domain.get().withLocalTime().boot()).put("timens", domain.get().timeNamespace());
       RepeatedText.domain = new RepeatedText<>(writtenSince(from), domain);
     }
   }

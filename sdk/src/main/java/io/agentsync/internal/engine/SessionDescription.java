@@ -96,7 +96,8 @@ public record SessionDescription(
       append(text, name, text(at.get().wall()));
       Domain domain = at.get().domain().orElse(null);
       if (domain != null) {
-        append(text, prefix + "boot", domain.boot());
+        append(text, prefix + "serverTime", domain.hasServerTime() ? "true" : null);
+        append(text, prefix + "boot", domain.withLocalTime().boot());
         append(text, prefix + "timens", domain.timeNamespace().orElse(null));
         append(text, prefix + "mono", Long.toString(at.get().nanos()));
       }
@@ -127,6 +128,9 @@ public record SessionDescription(
                 boot ->
                     new Domain(
                         boot, Optional.ofNullable(properties.getProperty(prefix + "timens"))));
+    if (Boolean.parseBoolean(properties.getProperty(prefix + "serverTime"))) {
+      domain = domain.map(Domain::withServerTime);
+    }
     long nanos = Long.parseLong(properties.getProperty(prefix + "mono", "0"));
     return Optional.of(new Moment(Instant.parse(wall), domain, nanos));
   }

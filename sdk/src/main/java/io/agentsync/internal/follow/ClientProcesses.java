@@ -1,11 +1,13 @@
 package io.agentsync.internal.follow;
 
 import io.agentsync.internal.machine.ProcessTable;
+import io.agentsync.internal.machine.SystemTime;
 import io.agentsync.internal.registry.AgentProcess;
 import io.agentsync.internal.registry.Registration;
 import io.agentsync.internal.registry.Registration.Need;
 import io.agentsync.internal.registry.SignsOfLife;
 import io.agentsync.internal.registry.SignsOfLife.ProcessLife;
+import io.agentsync.model.Moment;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -50,6 +52,14 @@ public final class ClientProcesses {
             .anyMatch(process -> program(process).equals(program));
   }
 
+  /** Returns a time that can be compared with the start of a process on this machine. */
+  private static Instant byLocalClock(Moment then) {
+    Moment now = SystemTime.INSTANCE.now();
+    return then.hasServerTime() && then.comparableWith(now)
+        ? now.wall().minus(then.elapsedUntil(now))
+        : then.wall();
+  }
+
   private static Optional<Path> program(ProcessHandle process) {
     return process.info().command().map(Path::of).map(Path::getFileName);
   }
@@ -65,7 +75,7 @@ public final class ClientProcesses {
       return false;
     }
     String command = need.what().substring(REQUEST.length()).replaceFirst("\\.\\.\\.$", "");
-    Instant asked = need.since().wall().minus(PRECISION);
+    Instant asked = byLocalClock(need.since()).minus(PRECISION);
     Optional<String> conversation = agent.profile().conversation();
     Stream<ProcessHandle> candidates =
         conversation.isPresent()

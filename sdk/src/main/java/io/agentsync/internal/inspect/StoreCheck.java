@@ -1,5 +1,6 @@
 package io.agentsync.internal.inspect;
 
+import io.agentsync.internal.clock.StoreClock;
 import io.agentsync.internal.follow.SyncPointJournals;
 import io.agentsync.internal.syncpoint.SyncPoint;
 import io.agentsync.journal.JournalName;
@@ -10,11 +11,13 @@ import io.agentsync.journal.Space;
 import io.agentsync.journal.StoreCheckup;
 import io.agentsync.model.Check;
 import io.agentsync.model.Domain;
+import io.agentsync.model.Durations;
 import io.agentsync.model.Moment;
 import io.agentsync.model.Problem;
 import io.agentsync.model.RegistrySurvey;
 import io.agentsync.model.StoreException;
 import io.agentsync.model.TimeSource;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -55,6 +58,9 @@ public record StoreCheck(JournalStore store, String kind, TimeSource time) {
   }
 
   private Check clock() {
+    if (time instanceof StoreClock shared) {
+      return serverClock(shared);
+    }
     Moment now = time.now();
     if (now.wall().isBefore(EARLIEST)) {
       return Check.warning(
@@ -71,6 +77,24 @@ public record StoreCheck(JournalStore store, String kind, TimeSource time) {
             "processes on this machine do not share a monotonic clock, so each one times a deadline"
                 + " from when it first reads the record",
             "nothing to do; waits may time out slightly late");
+  }
+
+  private static Check serverClock(StoreClock clock) {
+    clock.refresh(StoreClock.MAX_AGE);
+    if (!clock.hasReading()) {
+      return Check.warning(
+          "clock",
+          "the server does not reveal its time to this client, so the age of records from other"
+              + " machines is unknown",
+          "use credentials that may write to the store");
+    }
+    Duration ahead = Duration.between(clock.now().wall(), clock.localNow().wall());
+    Duration apart = Duration.ofSeconds(ahead.abs().plusMillis(500).toSeconds());
+    String offset =
+        "; this machine's clock is %s %s it"
+            .formatted(Durations.format(apart), ahead.isNegative() ? "behind" : "ahead of");
+    return Check.ok(
+        "clock", "all machines use the server's clock" + (apart.toSeconds() > 1 ? offset : ""));
   }
 
   private Check journals() {

@@ -1,6 +1,5 @@
 package io.agentsync.internal.registry;
 
-import io.agentsync.internal.registry.SignsOfLife.ProcessLife;
 import io.agentsync.model.Domain;
 import io.agentsync.model.Durations;
 import io.agentsync.model.Liveness;
@@ -34,12 +33,12 @@ public record AgentLiveness(Liveness liveness, String evidence) {
       if (registration.profile().conversation().isPresent() && session.provenAlive()) {
         // One process may serve many conversations, and outlive each of them.
         String client = "its client (%s) is running".formatted(session.process().orElseThrow());
-        return byHeartbeatAlone(client, lastSeen, now);
+        return byHeartbeatAlone(client, session, lastSeen, now);
       }
       return registration
           .process()
-          .map(process -> byProcess(process, session.named(), lastSeen, now))
-          .orElseGet(() -> byHeartbeatAlone("it is not tied to a process", lastSeen, now));
+          .map(process -> byProcess(process, session, lastSeen, now))
+          .orElseGet(() -> byHeartbeatAlone("it is not tied to a process", session, lastSeen, now));
     }
     String process = "its process" + session.process().map(p -> " (" + p + ")").orElse("");
     return switch (session.life().get()) {
@@ -49,7 +48,7 @@ public record AgentLiveness(Liveness liveness, String evidence) {
               Liveness.UNKNOWN, "there is no way to tell whether " + process + " is running");
       case ALIVE ->
           lastSeen
-              .until(now)
+              .ageAt(now)
               .map(age -> byAge(process + " is running", age))
               .orElseGet(
                   () ->
@@ -60,24 +59,26 @@ public record AgentLiveness(Liveness liveness, String evidence) {
   }
 
   private static AgentLiveness byProcess(
-      AgentProcess named, ProcessLife life, Moment lastSeen, Moment now) {
+      AgentProcess named, SignsOfLife signs, Moment lastSeen, Moment now) {
     String process = "its process (" + named.label() + ")";
-    return switch (life) {
+    return switch (signs.named()) {
       case OWN, RUNNING -> new AgentLiveness(Liveness.ALIVE, process + " is running");
       case GONE ->
           named.starter()
-              ? byHeartbeatAlone("the process that started it is no longer running", lastSeen, now)
+              ? byHeartbeatAlone(
+                  "the process that started it is no longer running", signs, lastSeen, now)
               : new AgentLiveness(Liveness.DEAD, process + " is no longer running");
-      case UNKNOWN -> byHeartbeatAlone(process + " is not visible from here", lastSeen, now);
+      case UNKNOWN -> byHeartbeatAlone(process + " is not visible from here", signs, lastSeen, now);
     };
   }
 
-  private static AgentLiveness byHeartbeatAlone(String alone, Moment lastSeen, Moment now) {
-    Optional<Duration> age = lastSeen.until(now);
+  private static AgentLiveness byHeartbeatAlone(
+      String alone, SignsOfLife signs, Moment lastSeen, Moment now) {
+    Optional<Duration> age = lastSeen.ageAt(now);
     if (age.isPresent()) {
       return byAge(alone, age.get());
     }
-    return earlierBoot(lastSeen, now)
+    return signs.oneMachine() && earlierBoot(lastSeen, now)
         ? new AgentLiveness(
             Liveness.SUSPECT, alone + "; its last heartbeat was before the last reboot")
         : new AgentLiveness(Liveness.UNKNOWN, alone + "; the age of its last heartbeat is unknown");
@@ -98,6 +99,8 @@ public record AgentLiveness(Liveness liveness, String evidence) {
     Optional<Domain> present = now.domain().filter(d -> d.timeNamespace().isPresent());
     return then.isPresent()
         && present.isPresent()
+        && !lastSeen.hasServerTime()
+        && !now.hasServerTime()
         && !then.get().boot().equals(present.get().boot());
   }
 }

@@ -11,15 +11,31 @@ import java.util.Optional;
  * @param process the process of the session, as {@code pid 42 on host}
  * @param heartbeat the last heartbeat that the session has noted for the agent
  * @param named whether the process named in the registration is running
+ * @param oneMachine whether only one machine uses the store, so that another boot is an earlier one
  */
 public record SignsOfLife(
     Optional<SessionLife> life,
     Optional<String> process,
     Optional<CellHeartbeat> heartbeat,
-    ProcessLife named) {
+    ProcessLife named,
+    boolean oneMachine) {
 
   public static final SignsOfLife NO_SESSION =
       new SignsOfLife(Optional.empty(), Optional.empty(), Optional.empty(), ProcessLife.UNKNOWN);
+
+  /** Creates the signs of an agent in a store on one machine. */
+  public SignsOfLife(
+      Optional<SessionLife> life,
+      Optional<String> process,
+      Optional<CellHeartbeat> heartbeat,
+      ProcessLife named) {
+    this(life, process, heartbeat, named, true);
+  }
+
+  /** Returns the same signs, in a store that is or is not limited to one machine. */
+  public SignsOfLife onOneMachine(boolean value) {
+    return value == oneMachine ? this : new SignsOfLife(life, process, heartbeat, named, value);
+  }
 
   /** Returns the status of an agent that no session holds, but that is a process. */
   public static SignsOfLife of(AgentProcess process, ProcessLife life) {

@@ -1,5 +1,6 @@
 package io.agentsync.internal.session;
 
+import io.agentsync.internal.clock.StoreClock;
 import io.agentsync.internal.syncpoint.AfterGeneration;
 import io.agentsync.internal.syncpoint.Lookback;
 import io.agentsync.internal.syncpoint.NamedRound;
@@ -10,6 +11,7 @@ import io.agentsync.model.Moment;
 import io.agentsync.model.SyncOptions;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Remembers which outcomes each agent in this session has received since it began, so that an agent
@@ -33,20 +35,43 @@ final class DeliveredOutcomes {
 
   private record AgentInRun(Space run, String agent) {}
 
+  private final @Nullable StoreClock clock;
   private final Beginning session;
   private final Map<AgentInRun, Beginning> beginnings = new ConcurrentHashMap<>();
   private final Map<AgentAtPoint, Told> told = new ConcurrentHashMap<>();
 
   DeliveredOutcomes(Moment began) {
-    this.session = new Beginning(began);
+    this(began, null);
+  }
+
+  /**
+   * Creates an instance for a session.
+   *
+   * @param clock keeps the beginnings on the server's clock; null if the store has none
+   */
+  DeliveredOutcomes(Moment began, @Nullable StoreClock clock) {
+    this.clock = clock;
+    this.session = new Beginning(began, clock);
   }
 
   /** The moment at which an agent began. Compared by identity, as a clock may stand still. */
   private static final class Beginning {
-    private final Moment at;
+    private final @Nullable StoreClock clock;
+    private volatile Moment at;
 
-    Beginning(Moment at) {
-      this.at = at;
+    Beginning(Moment at, @Nullable StoreClock clock) {
+      this.clock = clock;
+      this.at = clock == null ? at : clock.upperBound(at);
+    }
+
+    /** Follows the server's clock if that has jumped back, or is now known more precisely. */
+    Moment at() {
+      Moment known = at;
+      if (clock != null) {
+        known = clock.upperBound(known);
+        at = known;
+      }
+      return known;
     }
   }
 
@@ -71,7 +96,7 @@ final class DeliveredOutcomes {
       }
       return options.round().isPresent()
           ? new NamedRound(options.round().get(), last)
-          : new SinceAgentBegan(since.at, last, inRun);
+          : new SinceAgentBegan(since.at(), last, inRun);
     }
 
     synchronized void tell(long generation) {
@@ -101,6 +126,6 @@ final class DeliveredOutcomes {
 
   /** Forgets what an agent has received at the sync points of a run, or of no run. */
   void beginAnew(Space run, String agent, Moment now) {
-    beginnings.put(new AgentInRun(run, agent), new Beginning(now));
+    beginnings.put(new AgentInRun(run, agent), new Beginning(now, clock));
   }
 }

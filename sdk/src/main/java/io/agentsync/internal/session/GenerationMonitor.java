@@ -17,6 +17,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Decides whether an open generation has to end without all of its agents. {@link SyncPointWorker}
@@ -36,6 +37,7 @@ final class GenerationMonitor {
 
   private final JournalName name;
   private final DeadlineClock deadlines = new DeadlineClock();
+  private final @Nullable ForeignDeadlines foreign;
   private final LostAgentMonitor losses;
   private final EarlierBoots earlierBoots;
   private final DeadlockScanner scanner;
@@ -46,6 +48,10 @@ final class GenerationMonitor {
   GenerationMonitor(StoreSession session, JournalName name, WaitCauses causes) {
     this.name = name;
     this.causes = causes;
+    this.foreign =
+        session.inquiries == null
+            ? null
+            : new ForeignDeadlines(session, session.inquiries, deadlines);
     this.losses = new LostAgentMonitor(session.lives);
     this.earlierBoots = new EarlierBoots(session.shortTimeoutStore);
     this.scanner = session.deadlocks;
@@ -69,6 +75,9 @@ final class GenerationMonitor {
   /** Returns the record that ends the generation; empty if it stays open. */
   Optional<? extends SyncRecord> endingRecord(
       Generation open, OperationRunner operations, Moment now) {
+    if (foreign != null) {
+      foreign.check(open, operations.anyActive(), now);
+    }
     Duration left = deadlines.untilNext(open, now).orElse(null);
     if (left != null && left.compareTo(Duration.ZERO) > 0) {
       causes.observe(open, left, operations.anyWaiting(), now);
@@ -115,11 +124,17 @@ final class GenerationMonitor {
   /** Returns the record that ends a generation in which agents wait for each other. */
   Optional<Abort> deadlock(Generation open, Moment now) {
     Arrive first = open.first().orElse(null);
-    if (first == null || first.at().elapsedUntil(now).compareTo(YOUNG) < 0) {
+    if (first == null || isYoung(first.at(), now)) {
       return Optional.empty();
     }
     return scanner
         .newest(name.space())
         .flatMap(snapshot -> deadlocks.judge(open, snapshot, ids.next(), now));
+  }
+
+  /** After the server's clock has jumped back, the age of an earlier arrival is unknown. */
+  private static boolean isYoung(Moment first, Moment now) {
+    Duration age = first.hasServerTime() ? first.ageAt(now).orElse(YOUNG) : first.elapsedUntil(now);
+    return age.compareTo(YOUNG) < 0;
   }
 }

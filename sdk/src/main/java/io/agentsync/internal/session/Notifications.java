@@ -130,7 +130,9 @@ final class Notifications implements Runnable {
     LockSupport.unpark(thread);
   }
 
-  /** Runs a listener, which must not block, for each notification with a name that no journal has. */
+  /**
+   * Runs a listener, which must not block, for each notification with a name that no journal has.
+   */
   void listenFor(JournalName signal, Runnable listener) {
     signals.put(signal, listener);
   }

@@ -1,5 +1,6 @@
 package io.agentsync.internal.session;
 
+import io.agentsync.internal.clock.StoreClock;
 import io.agentsync.internal.follow.ActivityLog;
 import io.agentsync.internal.follow.AgentJournals;
 import io.agentsync.internal.follow.ClientProcesses;
@@ -238,7 +239,7 @@ public final class RegisteredAgents {
   /** Samples an agent that the calling thread has just registered as held by this session. */
   public void sample(String agent) {
     // Threads run in real time, so samples would make a test with its own clock unpredictable.
-    if (time == SystemTime.INSTANCE) {
+    if (time == SystemTime.INSTANCE || time instanceof StoreClock) {
       sampled.add(agent);
     }
   }

@@ -1,5 +1,6 @@
 package io.agentsync.internal.session;
 
+import io.agentsync.internal.clock.StoreClock;
 import io.agentsync.internal.session.WaitCauses.ToldCauses;
 import io.agentsync.journal.JournalName;
 import io.agentsync.journal.JournalStore;
@@ -86,7 +87,7 @@ public final class StoreHandle {
     this.sampling = sampling;
     this.store = store;
     this.time = time;
-    this.began = time.now();
+    this.began = time instanceof StoreClock clock ? clock.localNow() : time.now();
     this.shutdownGrace = shutdownGrace;
     this.results = results;
   }
@@ -147,6 +148,9 @@ public final class StoreHandle {
       StoreSession mine = session;
       if (mine == null) {
         mine = acquire(store, time, began);
+        if (time instanceof StoreClock own && mine.time instanceof StoreClock shared) {
+          own.follow(shared);
+        }
         if (!shutdownGrace.isZero()) {
           mine.allowGrace(this, shutdownGrace);
         }

@@ -1,5 +1,6 @@
 package io.agentsync.internal.session;
 
+import io.agentsync.internal.clock.StoreClock;
 import io.agentsync.internal.codec.SyncRecordCodec;
 import io.agentsync.internal.evidence.WaitExplainer;
 import io.agentsync.internal.follow.ActivityLog;
@@ -56,6 +57,7 @@ public final class StoreSession {
   // What the workers and calls of this session share.
   final JournalStore shortTimeoutStore;
   final TimeSource time;
+  final @Nullable ClockInquiries inquiries;
   final Durability durability;
   final long longestJournal;
   final OperationIds ids;
@@ -72,6 +74,7 @@ public final class StoreSession {
   final CopyOnWriteArrayList<ToldCauses> causeListeners = new CopyOnWriteArrayList<>();
   volatile @Nullable Supplier<String> storeDescription;
 
+  private final @Nullable SessionClock clock;
   private final Session signOfLife;
   private final ReentrantLock closing = new ReentrantLock();
   private boolean closed;
@@ -94,8 +97,17 @@ public final class StoreSession {
     this.time = time;
     this.longestJournal = longestJournal;
     this.explainer = explainer;
-    this.delivered = new DeliveredOutcomes(began);
-    this.signOfLife = store.openSession(began);
+    if (time instanceof StoreClock shared) {
+      shared.calibrate();
+      this.signOfLife = store.openSession(shared.upperBound(began));
+      this.clock = new SessionClock(shared);
+      clock.start();
+      this.delivered = new DeliveredOutcomes(began, shared);
+    } else {
+      this.signOfLife = store.openSession(began);
+      this.clock = null;
+      this.delivered = new DeliveredOutcomes(began);
+    }
     this.ids = new OperationIds(id());
     this.durability = store.durability();
     this.lives = new AgentLives(shortTimeoutStore, time);
@@ -103,6 +115,11 @@ public final class StoreSession {
     this.notifications = new Notifications(store, signOfLife, workers.all());
     this.activityLog = new ActivityLog(shortTimeoutStore, time);
     this.agents = new RegisteredAgents(store, signOfLife, time, ids, notifications, activityLog);
+    this.inquiries =
+        clock == null
+            ? null
+            : new ClockInquiries(
+                clock, shortTimeoutStore, signOfLife, notifications, agents::reserveSlot);
   }
 
   /** Returns the ID by which other processes currently know this one. */
@@ -145,7 +162,7 @@ public final class StoreSession {
 
   /** Forgets which outcomes an agent has received in a run, as if its process had just started. */
   public void beginAnew(Space run, String agent) {
-    delivered.beginAnew(run, agent, time.now());
+    delivered.beginAnew(run, agent, clock == null ? time.now() : clock.beginning());
   }
 
   /**
@@ -161,7 +178,7 @@ public final class StoreSession {
       String agent,
       Optional<Spec> expected,
       SyncOptions options) {
-    SyncPointWorker worker = workers.enter(point);
+    SyncPointWorker worker = enter(point);
     try {
       SyncFuture future = new SyncFuture(worker, owner, agent, expected, options, null);
       future.arrive();
@@ -189,7 +206,7 @@ public final class StoreSession {
       SyncOptions options,
       Consumer<CompletableFuture<SyncResult>> begun)
       throws InterruptedException {
-    SyncPointWorker worker = workers.enter(point);
+    SyncPointWorker worker = enter(point);
     try {
       SyncFuture future =
           new SyncFuture(worker, owner, agent, expected, options, Thread.currentThread());
@@ -257,7 +274,7 @@ public final class StoreSession {
    */
   public <T> T watch(
       Object owner, JournalName point, WaitingOperation<T> operation, Optional<Duration> maxWait) {
-    SyncPointWorker worker = workers.enter(point);
+    SyncPointWorker worker = enter(point);
     try {
       BlockingCall<T> call = new BlockingCall<>(worker, operation);
       work.begin(call, owner);
@@ -278,7 +295,7 @@ public final class StoreSession {
 
   /** Runs an operation at a sync point, and waits until it is done. */
   public <T> T run(JournalName point, Operation<T> operation) {
-    SyncPointWorker worker = workers.enter(point);
+    SyncPointWorker worker = enter(point);
     try {
       return BlockingCall.run(worker, operation, notifications);
     } finally {
@@ -292,12 +309,19 @@ public final class StoreSession {
    * @return whether this call did
    */
   public boolean remove(JournalName point, Predicate<Generation> wanted, Duration maxWait) {
-    SyncPointWorker worker = workers.enter(point);
+    SyncPointWorker worker = enter(point);
     try {
       return worker.remove(wanted, maxWait);
     } finally {
       worker.leave();
     }
+  }
+
+  private SyncPointWorker enter(JournalName point) {
+    if (clock != null) {
+      clock.beforeCall();
+    }
+    return workers.enter(point);
   }
 
   /** Withdraws all arrivals and waits of an owner, and deregisters the agents that it executes. */
@@ -322,6 +346,9 @@ public final class StoreSession {
         closed = true;
         BestEffort all = new BestEffort();
         all.run(work::close);
+        if (clock != null) {
+          all.run(clock::stop);
+        }
         all.run(notifications::stop);
         all.run(deadlocks::close);
         all.run(explainer::close);

@@ -11,10 +11,15 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Determines, for one process, whether deadlines have passed. Uses monotonic time, so a wall clock
- * that is set changes nothing (SP-11). If the clock of a record cannot be compared, or the record
- * lies in the future, its deadline counts from the first later arrival by a clock that can be
- * compared. Without one, it counts from when this process first saw it, which a short call has only
- * just done.
+ * that is set changes nothing (SP-11).
+ *
+ * <p>For a deadline from another machine, the server's clock says how much of it has passed when
+ * this process first sees it. That is the deadline's <em>anchor</em>, from which the monotonic
+ * clock counts on, so later jumps of the server's clock change nothing either.
+ *
+ * <p>If the clock of a record cannot be compared, or the record lies in the future, its deadline
+ * counts from the first later arrival by a clock that can be compared. Without one, it counts from
+ * when this process first saw it, which a short call has only just done.
  *
  * <p>This class is not thread-safe.
  */
@@ -23,16 +28,33 @@ public final class DeadlineClock {
   private static final Duration UNKNOWN = Duration.ofNanos(-1);
 
   private final Map<String, Moment> knownSince = new HashMap<>();
+
+  /** By the start of a deadline, which an extension keeps. */
+  private final Map<Moment, Anchor> anchors = new HashMap<>();
+
   private String nonce = "";
+  private @Nullable Moment nextCheck;
+
+  /** How much of a deadline had passed at a moment of this process. */
+  private record Anchor(Moment at, Duration passed) {
+    Duration passedBy(Moment now) {
+      return passed.plusNanos(now.nanos() - at.nanos());
+    }
+  }
 
   /**
-   * Returns the time until the next deadline of a generation; zero or negative if it has passed.
+   * Returns the time until the next deadline of a generation; zero or negative if it has passed,
+   * unless the decision has been {@linkplain #postpone postponed}.
    *
    * @return empty if no deadline runs
    */
   public Optional<Duration> untilNext(Generation generation, Moment now) {
     Due next = next(generation, now);
-    return next == null ? Optional.empty() : Optional.of(next.in());
+    if (next == null) {
+      return Optional.empty();
+    }
+    Duration pause = nextCheck == null ? Duration.ZERO : now.elapsedUntil(nextCheck);
+    return Optional.of(pause.isZero() ? next.in() : longer(pause, next.in()));
   }
 
   /** Returns the deadline that has passed; empty if the generation is not overdue. */
@@ -43,11 +65,53 @@ public final class DeadlineClock {
         : Optional.of(next.deadline());
   }
 
+  /** Returns whether only the server's clock says that a deadline has passed. */
+  public boolean restsOnServerClock(Generation generation, Deadline passed, Moment now) {
+    Anchor anchor = anchors.get(passed.from());
+    return anchor != null
+        && !anchor.passed().isZero()
+        && byOwnClock(generation, passed, now).compareTo(passed.after()) < 0;
+  }
+
+  /** Returns whether a deadline from another machine had already passed when it was first seen. */
+  public boolean wasOverdueAtFirstSight(Deadline deadline) {
+    Anchor anchor = anchors.get(deadline.from());
+    return anchor != null && anchor.passed().compareTo(deadline.after()) >= 0;
+  }
+
+  /**
+   * Corrects the anchor of a deadline after the server's clock has been read again.
+   *
+   * @param jump how far the server's clock has jumped forward since the deadline began
+   */
+  public void correct(Deadline deadline, Duration jump, Moment now) {
+    Anchor anchor = anchors.get(deadline.from());
+    if (anchor == null) {
+      return;
+    }
+    Duration passed = deadline.from().until(now).orElse(Duration.ZERO).minus(jump);
+    Duration anchored = anchor.passedBy(now);
+    if (!wasOverdueAtFirstSight(deadline)) {
+      // The clock may also have jumped since the anchor was set, which must not move the anchor.
+      passed = longer(passed, anchored.minus(jump));
+    }
+    if (passed.compareTo(anchored) < 0) {
+      anchors.put(deadline.from(), new Anchor(now, longer(passed, Duration.ZERO)));
+    }
+  }
+
+  /** Makes {@link #untilNext} report at least the time until the end of a pause. */
+  public void postpone(Duration pause, Moment now) {
+    nextCheck = new Moment(now.wallAfter(pause), now.domain(), now.nanos() + pause.toNanos());
+  }
+
   /** Returns the deadline that passes next; null if none runs. */
   @Nullable Due next(Generation generation, Moment now) {
     if (!generation.nonce().equals(nonce)) {
       nonce = generation.nonce();
       knownSince.clear();
+      anchors.clear();
+      nextCheck = null;
     }
     Due next = null;
     for (Deadline deadline : generation.deadlines()) {
@@ -60,15 +124,33 @@ public final class DeadlineClock {
   }
 
   private Duration remaining(Generation generation, Deadline deadline, Moment now) {
-    Duration passed = deadline.from().until(now).orElse(UNKNOWN);
+    Duration passed = byOwnClock(generation, deadline, now);
+    Moment from = deadline.from();
+    if (from.hasServerTime() && now.hasServerTime() && !from.comparableWith(now)) {
+      Anchor anchor = anchors.computeIfAbsent(from, it -> new Anchor(now, it.elapsedUntil(now)));
+      passed = longer(passed, anchor.passedBy(now));
+    }
+    return deadline.after().minus(passed);
+  }
+
+  /** Returns how much of a deadline has passed for certain, by the monotonic clock alone. */
+  private Duration byOwnClock(Generation generation, Deadline deadline, Moment now) {
+    Duration passed = monotonic(deadline.from(), now);
     if (passed.isNegative() || knownSince.containsKey(deadline.id())) {
       Moment known =
           knownSince.computeIfAbsent(
               deadline.id(), id -> laterArrival(generation, deadline, now).orElse(now));
-      Duration since = known.until(now).orElse(Duration.ZERO);
-      passed = passed.compareTo(since) > 0 ? passed : since;
+      passed = longer(passed, known.comparableWith(now) ? monotonic(known, now) : Duration.ZERO);
     }
-    return deadline.after().minus(passed);
+    return passed;
+  }
+
+  private static Duration monotonic(Moment then, Moment now) {
+    return then.comparableWith(now) ? Duration.ofNanos(now.nanos() - then.nanos()) : UNKNOWN;
+  }
+
+  private static Duration longer(Duration one, Duration other) {
+    return one.compareTo(other) > 0 ? one : other;
   }
 
   /** Returns when an agent first arrived after the deadline began, by the clock of {@code now}. */
@@ -79,9 +161,7 @@ public final class DeadlineClock {
     if (generation.first().filter(first -> first.at().equals(deadline.from())).isEmpty()) {
       arrivals = arrivals.dropWhile(at -> !at.equals(deadline.from()));
     }
-    return arrivals
-        .filter(at -> at.until(now).filter(passed -> !passed.isNegative()).isPresent())
-        .findFirst();
+    return arrivals.filter(at -> !monotonic(at, now).isNegative()).findFirst();
   }
 
   /** The next deadline, and the time until it passes. */

@@ -48,7 +48,7 @@ public interface JoinOperation extends WaitingOperation<SyncResult> {
       if (point.lacks(request.lookback()::needsHistory, request.lookback()::needsOlder)) {
         return new Step.Recall<>(this);
       }
-      Lookback.Past past = request.lookback().past(point, request);
+      Lookback.Past past = request.lookback().asOf(now).past(point, request);
       if (past.answer().isPresent()) {
         return late(past.answer().get(), point, past.missed());
       }

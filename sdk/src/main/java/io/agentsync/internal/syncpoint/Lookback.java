@@ -1,6 +1,7 @@
 package io.agentsync.internal.syncpoint;
 
 import io.agentsync.internal.syncpoint.SyncRecord.Head;
+import io.agentsync.model.Moment;
 import java.util.List;
 import java.util.Optional;
 
@@ -29,6 +30,11 @@ public interface Lookback {
    * @throws io.agentsync.model.InvalidRequestException if the call cannot be for any generation
    */
   Past past(SyncPoint point, JoinRequest request);
+
+  /** Returns the same for a decision that is made at the given moment. */
+  default Lookback asOf(Moment now) {
+    return this;
+  }
 
   /** Returns what holds once the agent has decided to arrive in a generation. */
   default Lookback decidedFor(long generation) {

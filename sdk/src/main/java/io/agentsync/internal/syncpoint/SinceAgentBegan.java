@@ -14,8 +14,21 @@ import java.util.Optional;
  * @param began when the agent began: with its session, or later if it was executed again
  * @param received the last generation of which the agent has the outcome since then; 0 if none
  * @param inRun whether the sync point belongs to a run, which remembers completed generations
+ * @param now the present, which reveals times from before a backward jump of the server's clock
  */
-public record SinceAgentBegan(Moment began, long received, boolean inRun) implements Lookback {
+public record SinceAgentBegan(Moment began, long received, boolean inRun, Optional<Moment> now)
+    implements Lookback {
+
+  public SinceAgentBegan(Moment began, long received, boolean inRun) {
+    this(began, received, inRun, Optional.empty());
+  }
+
+  @Override
+  public Lookback asOf(Moment present) {
+    return began.hasServerTime()
+        ? new SinceAgentBegan(began, received, inRun, Optional.of(present))
+        : this;
+  }
 
   @Override
   public boolean needsHistory(Head head) {
@@ -47,10 +60,13 @@ public record SinceAgentBegan(Moment began, long received, boolean inRun) implem
 
   /** If the clocks cannot be compared, an earlier outcome or arrival of this session is proof. */
   private boolean endedSinceAgentBegan(EndedGeneration past, JoinRequest request) {
-    return began
-        .until(past.endedAt())
-        .map(since -> !since.isNegative())
-        .orElseGet(() -> received > 0 || arrivedIn(past, request));
+    Moment end = past.endedAt();
+    Optional<Duration> since = began.until(end);
+    if (since.isEmpty() || (now.isPresent() && end.ageAt(now.get()).isEmpty())) {
+      return received > 0 || arrivedIn(past, request);
+    }
+    // The server's clock leaves a few milliseconds of doubt, which an arrival removes.
+    return !since.get().isNegative() || (!began.comparableWith(end) && arrivedIn(past, request));
   }
 
   private boolean arrivedIn(EndedGeneration past, JoinRequest request) {

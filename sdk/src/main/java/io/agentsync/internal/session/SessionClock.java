@@ -1,0 +1,64 @@
+package io.agentsync.internal.session;
+
+import io.agentsync.internal.clock.StoreClock;
+import io.agentsync.internal.thread.Threads;
+import io.agentsync.model.Moment;
+import java.time.Duration;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+
+/** Keeps a session's {@link StoreClock} up to date, on a thread that no wait depends on. */
+final class SessionClock {
+
+  /** A failure may be a failover, which brings another clock, so the next attempt comes soon. */
+  private static final Duration RETRY = Duration.ofSeconds(2);
+
+  /** A reading this recent is not repeated, which caps the cost of agents that restart often. */
+  static final Duration RECENT = Duration.ofSeconds(1);
+
+  final StoreClock clock;
+  final ScheduledExecutorService thread = Threads.scheduler("agent-sync-clock");
+
+  SessionClock(StoreClock clock) {
+    this.clock = clock;
+  }
+
+  /** Starts measuring, once the session is open. */
+  void start() {
+    // A server may reveal its time only in a store that exists.
+    boolean measured = clock.hasReading() || clock.refresh(Duration.ZERO);
+    plan(measured);
+  }
+
+  private void plan(boolean measured) {
+    long delay = (measured ? StoreClock.MAX_AGE : RETRY).toNanos();
+    var unused = thread.schedule(this::measure, delay, TimeUnit.NANOSECONDS);
+  }
+
+  private void measure() {
+    boolean measured = false;
+    try {
+      measured = clock.refresh(RECENT);
+    } finally {
+      plan(measured);
+    }
+  }
+
+  /** Keeps a call from writing a time that lags behind by as long as the machine has slept. */
+  void beforeCall() {
+    if (clock.hasSlept()) {
+      clock.refresh(RECENT);
+    }
+  }
+
+  /** Returns the present as the moment at which an agent begins (SP-3). */
+  Moment beginning() {
+    Moment now = clock.localNow();
+    clock.refresh(RECENT);
+    return clock.upperBound(now);
+  }
+
+  void stop() {
+    Threads.stop(thread);
+  }
+}
