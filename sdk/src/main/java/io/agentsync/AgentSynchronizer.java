@@ -2,6 +2,7 @@ package io.agentsync;
 
 import io.agentsync.admin.RemedyCommands;
 import io.agentsync.admin.StoreAdmin;
+import io.agentsync.internal.clock.StoreClock;
 import io.agentsync.internal.session.ArrivalLog;
 import io.agentsync.internal.session.StoreHandle;
 import io.agentsync.internal.session.StoreSession;
@@ -123,7 +124,7 @@ public final class AgentSynchronizer implements AutoCloseable {
       Supplier<RemedyCommands> remedies,
       SynchronizerBuilder settings) {
     this.store = store;
-    this.time = settings.time;
+    this.time = StoreClock.of(store, settings.time);
     this.location = store.location();
     this.space = new Space("syncpoints", run);
     this.timeout = settings.timeout;
