@@ -39,8 +39,9 @@ final class DatabaseUrlParser {
               + TEXT_SETTINGS
               + "|schema|host|hostaddr|port|(?:session|connect)[-_]timeout|target_session_attrs"
               + "|channel_?binding|require_?auth|client_encoding|load_balance_hosts"
-              + "|keepalives(?:_idle|_interval|_count)?|tcp_user_timeout|pgbouncer|jaasLogin"
-              + "|gss(?:encmode|lib|delegation)|ssl_(?:min|max)_protocol_version"
+              + "|keepalives(?:_idle|_interval|_count)?|tcp_user_timeout|jaasLogin"
+              + "|pgbouncer|supa|connection_limit|pool_timeout|uselibpqcompat|requiressl"
+              + "|gss(?:encmode|lib|delegation)|(?:ssl_)?(?:min|max)_protocol_version"
               + "|ssl(?:mode|sni|negotiation|certmode|compression|factory|hostnameverifier)?"
               + ")(?:=.*)?");
 
