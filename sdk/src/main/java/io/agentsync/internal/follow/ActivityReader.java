@@ -19,6 +19,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -56,27 +57,38 @@ public final class ActivityReader {
    * @throws StoreException if the agent's own journal cannot be read
    */
   public Optional<AgentActivity> read(String agent) {
-    return read(agent, new SignsOfLifeReader(store));
+    return registrations
+        .computeIfAbsent(agent, agents::registration)
+        .flatMap(held -> agents.info(agent, held, new SignsOfLifeReader(store)))
+        .flatMap(this::of);
   }
 
   /** Returns activities by agent ID, without the agents that are not registered or unreadable. */
   public Map<String, AgentActivity> readAll(Collection<String> ids) {
-    ids.forEach(this::registration);
-    SignsOfLifeReader signs = new SignsOfLifeReader(store);
+    readRegistrations(ids);
+    Map<String, Registration> standing = new TreeMap<>();
+    ids.forEach(id -> registration(id).ifPresent(held -> standing.put(id, held)));
+    Map<String, AgentInfo> infos = agents.infos(standing, new SignsOfLifeReader(store));
+    prefetch(infos.keySet());
     Map<String, AgentActivity> found = new TreeMap<>();
-    for (String id : ids) {
-      if (registration(id).isPresent()) {
-        read(id, signs).ifPresent(activity -> found.put(id, activity));
-      }
-    }
+    infos.forEach((id, agent) -> of(agent).ifPresent(activity -> found.put(id, activity)));
     return Collections.unmodifiableMap(found);
   }
 
-  private Optional<AgentActivity> read(String id, SignsOfLifeReader signs) {
-    return registrations
-        .computeIfAbsent(id, agents::registration)
-        .flatMap(held -> agents.info(id, held, signs))
-        .flatMap(this::of);
+  /** Reads the activity journals of many agents of a remote store at once, for later questions. */
+  public void prefetch(Collection<String> ids) {
+    if (BatchedStore.paysOff(store)) {
+      List<String> unread = ids.stream().filter(id -> !records.containsKey(id)).toList();
+      JournalStore batch =
+          BatchedStore.of(store, unread.stream().map(ActivityJournals.SPACE::journal).toList());
+      unread.forEach(
+          id -> records.put(id, readRecords(id, () -> ActivityJournals.read(batch, id))));
+    }
+  }
+
+  private void readRegistrations(Collection<String> ids) {
+    List<String> unread = ids.stream().filter(id -> !registrations.containsKey(id)).toList();
+    registrations.putAll(agents.registrations(unread, this::skip));
   }
 
   /** Returns the activity of an agent whose liveness has been judged already. */
@@ -110,8 +122,12 @@ public final class ActivityReader {
     if (present.equals(versions) && !present.contains(OptionalLong.empty())) {
       return true;
     }
-    ActivityReader now = new ActivityReader(store, time);
-    for (String agent : List.copyOf(registrations.keySet())) {
+    List<String> asked = List.copyOf(registrations.keySet());
+    ActivityReader now = new ActivityReader(BatchedStore.source(store), time);
+    now.readRegistrations(asked);
+    now.prefetch(asked);
+    prefetch(asked);
+    for (String agent : asked) {
       if (!recorded(agent).equals(now.recorded(agent))) {
         return false;
       }
@@ -145,24 +161,33 @@ public final class ActivityReader {
     try {
       return registrations.computeIfAbsent(agent, agents::registration);
     } catch (StoreException e) {
-      LOG.debug("Agent {} cannot be read, so its activity is unknown.", agent, e);
-      registrations.put(agent, Optional.empty());
+      skip(agent, e);
       return Optional.empty();
     }
   }
 
-  private List<ActivityRecord> records(String agent) {
-    return records.computeIfAbsent(agent, this::readRecords);
+  private void skip(String agent, StoreException reason) {
+    LOG.debug("Agent {} cannot be read, so its activity is unknown.", agent, reason);
+    registrations.put(agent, Optional.empty());
   }
 
-  private List<ActivityRecord> readRecords(String agent) {
+  private List<ActivityRecord> records(String agent) {
+    return records.computeIfAbsent(agent, any -> readRecords(agent, () -> readIfListed(agent)));
+  }
+
+  private List<ActivityRecord> readIfListed(String agent) {
+    if (listed == null && records.size() >= FEW) {
+      listed = ActivityJournals.agents(store);
+    }
+    return listed == null || listed.contains(agent)
+        ? ActivityJournals.read(store, agent)
+        : List.of();
+  }
+
+  private static List<ActivityRecord> readRecords(
+      String agent, Supplier<List<ActivityRecord>> reading) {
     try {
-      if (listed == null && records.size() >= FEW) {
-        listed = ActivityJournals.agents(store);
-      }
-      return listed == null || listed.contains(agent)
-          ? ActivityJournals.read(store, agent)
-          : List.of();
+      return reading.get();
     } catch (StoreException e) {
       LOG.debug("The activity journal of agent {} cannot be read.", agent, e);
       return List.of();

@@ -2,7 +2,6 @@ package io.agentsync.internal.follow;
 
 import io.agentsync.internal.machine.ProcessTable;
 import io.agentsync.internal.registry.AgentProcess;
-import io.agentsync.internal.registry.AgentRecord;
 import io.agentsync.internal.registry.AgentState;
 import io.agentsync.internal.registry.Registration;
 import io.agentsync.internal.registry.SignsOfLife;
@@ -19,11 +18,14 @@ import io.agentsync.model.StoreException;
 import io.agentsync.model.TimeSource;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
+import org.jspecify.annotations.Nullable;
 
 /** Reads the registry without changing it. */
 public final class AgentReader {
@@ -35,12 +37,10 @@ public final class AgentReader {
 
   private final JournalStore store;
   private final TimeSource time;
-  private final JournalReader<AgentRecord, AgentState> reader;
 
   public AgentReader(JournalStore store, TimeSource time) {
     this.store = store;
     this.time = time;
-    this.reader = new JournalReader<>(AgentJournals.KIND, store);
   }
 
   /**
@@ -54,7 +54,31 @@ public final class AgentReader {
   }
 
   public Optional<Registration> registration(String agent) {
-    Optional<JournalReader.Reading<AgentState>> reading = reader.read(AgentJournals.of(agent));
+    return registration(store, agent);
+  }
+
+  /**
+   * Reads the registrations of many agents at once.
+   *
+   * @param unreadable receives each agent that cannot be read, which the result omits
+   * @return by agent ID, with an empty value for an agent that is not registered
+   */
+  public Map<String, Optional<Registration>> registrations(
+      Collection<String> agents, BiConsumer<String, StoreException> unreadable) {
+    JournalStore batch = BatchedStore.of(store, journals(agents));
+    Map<String, Optional<Registration>> found = new TreeMap<>();
+    for (String agent : agents) {
+      try {
+        found.put(agent, registration(batch, agent));
+      } catch (StoreException e) {
+        unreadable.accept(agent, e);
+      }
+    }
+    return found;
+  }
+
+  private static Optional<Registration> registration(JournalStore from, String agent) {
+    Optional<JournalReader.Reading<AgentState>> reading = read(from, agent);
     if (reading.isPresent() && reading.get().state().newest().isEmpty()) {
       for (Problem problem : reading.get().problems()) {
         throw new StoreException(problem.path(), problem.reason(), null);
@@ -72,10 +96,12 @@ public final class AgentReader {
   public RegistrySurvey survey(BiConsumer<String, Registration> registrations) {
     List<Problem> problems = new ArrayList<>();
     Map<String, Registration> standing = new TreeMap<>();
-    for (JournalName name : AgentJournals.all(store, problems::add)) {
+    JournalStore all = BatchedStore.ofAll(store);
+    Collection<JournalName> names = AgentJournals.all(all, problems::add);
+    JournalStore batch = BatchedStore.of(all, names);
+    for (JournalName name : names) {
       try {
-        reader
-            .read(name)
+        read(batch, name.id())
             .ifPresent(
                 reading -> {
                   reading.state().registration().ifPresent(held -> standing.put(name.id(), held));
@@ -86,10 +112,8 @@ public final class AgentReader {
       }
     }
     standing.forEach(registrations);
-    SignsOfLifeReader statuses = new SignsOfLifeReader(store);
-    List<AgentInfo> agents = new ArrayList<>();
-    standing.forEach((agent, held) -> info(agent, held, statuses).ifPresent(agents::add));
-    return new RegistrySurvey(agents, problems);
+    Map<String, AgentInfo> agents = infos(standing, new SignsOfLifeReader(store));
+    return new RegistrySurvey(List.copyOf(agents.values()), problems);
   }
 
   /**
@@ -98,34 +122,68 @@ public final class AgentReader {
    * is still the same afterwards.
    */
   public Optional<AgentInfo> info(String agent, Registration standing, SignsOfLifeReader statuses) {
-    Optional<AgentInfo> found = judge(agent, standing, statuses);
-    Liveness liveness = found.map(AgentInfo::liveness).orElse(Liveness.UNKNOWN);
-    if (liveness != Liveness.DEAD && liveness != Liveness.SUSPECT) {
+    return Optional.ofNullable(infos(Map.of(agent, standing), statuses).get(agent));
+  }
+
+  /**
+   * Does the same as {@link #info(String, Registration, SignsOfLifeReader)} for many agents at
+   * once, and omits those that no longer count as registered.
+   */
+  public Map<String, AgentInfo> infos(
+      Map<String, Registration> standing, SignsOfLifeReader statuses) {
+    Map<String, AgentInfo> found = judge(standing, statuses);
+    Map<String, Registration> doubtful = new TreeMap<>(standing);
+    doubtful.keySet().removeIf(agent -> !isAlarming(found.get(agent)));
+    if (doubtful.isEmpty()) {
       return found;
     }
+    JournalStore afterwards = BatchedStore.fresh(store, journals(doubtful.keySet()));
+    Map<String, Registration> changed = new TreeMap<>();
+    doubtful.forEach(
+        (agent, held) -> {
+          boolean dead = Objects.requireNonNull(found.get(agent)).liveness() == Liveness.DEAD;
+          Optional<Registration> current = readAgain(afterwards, agent, held, dead);
+          if (!current.equals(Optional.of(held))) {
+            found.remove(agent);
+            current.ifPresent(next -> changed.put(agent, next));
+          }
+        });
+    found.putAll(judge(changed, new SignsOfLifeReader(BatchedStore.source(store))));
+    return found;
+  }
+
+  private static boolean isAlarming(@Nullable AgentInfo agent) {
+    return agent != null
+        && (agent.liveness() == Liveness.DEAD || agent.liveness() == Liveness.SUSPECT);
+  }
+
+  private Optional<Registration> readAgain(
+      JournalStore from, String agent, Registration standing, boolean dead) {
     try {
-      AgentState state = state(agent);
+      AgentState state = state(from, agent);
       for (long left = TIME_TO_RECORD_EXIT.dividedBy(PAUSE);
-          left > 0 && liveness == Liveness.DEAD && isExitUnrecorded(standing, state);
+          left > 0 && dead && isExitUnrecorded(standing, state);
           left--) {
         Threads.pause(PAUSE.toNanos());
-        state = state(agent);
+        state = state(BatchedStore.fresh(store, journals(List.of(agent))), agent);
       }
-      Optional<Registration> current = state.registration();
-      return current.equals(Optional.of(standing))
-          ? found
-          : current.flatMap(next -> judge(agent, next, new SignsOfLifeReader(store)));
+      return state.registration();
     } catch (StoreException unreadable) {
       // The next read reports that.
-      return found;
+      return Optional.of(standing);
     }
   }
 
-  private AgentState state(String agent) {
-    return reader
-        .read(AgentJournals.of(agent))
-        .map(JournalReader.Reading::state)
-        .orElseGet(AgentState::new);
+  private static AgentState state(JournalStore from, String agent) {
+    return read(from, agent).map(JournalReader.Reading::state).orElseGet(AgentState::new);
+  }
+
+  private static Optional<JournalReader.Reading<AgentState>> read(JournalStore from, String agent) {
+    return new JournalReader<>(AgentJournals.KIND, from).read(AgentJournals.of(agent));
+  }
+
+  private static List<JournalName> journals(Collection<String> agents) {
+    return agents.stream().map(AgentJournals::of).toList();
   }
 
   /**
@@ -143,6 +201,15 @@ public final class AgentReader {
             .map(starter -> ProcessTable.arguments(starter.pid()))
             .filter(words -> words.contains("exec") || words.contains("--exec"))
             .isPresent();
+  }
+
+  private Map<String, AgentInfo> judge(
+      Map<String, Registration> standing, SignsOfLifeReader statuses) {
+    statuses.prefetch(standing.values().stream().flatMap(it -> it.session().stream()).toList());
+    Map<String, AgentInfo> found = new TreeMap<>();
+    standing.forEach(
+        (agent, held) -> judge(agent, held, statuses).ifPresent(it -> found.put(agent, it)));
+    return found;
   }
 
   private Optional<AgentInfo> judge(

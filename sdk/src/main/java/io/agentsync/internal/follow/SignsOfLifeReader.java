@@ -10,14 +10,21 @@ import io.agentsync.internal.registry.SignsOfLife.SessionLife;
 import io.agentsync.journal.JournalStore;
 import io.agentsync.journal.JournalStore.Life;
 import io.agentsync.journal.JournalStore.SessionInfo;
+import io.agentsync.journal.SessionState;
+import io.agentsync.model.StoreException;
+import io.agentsync.model.StoreUnreachableException;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Reads the sessions that hold agents, and looks for processes that are agents. Reads each session
@@ -25,17 +32,53 @@ import org.jspecify.annotations.Nullable;
  */
 public final class SignsOfLifeReader {
 
+  private static final Logger LOG = LoggerFactory.getLogger(SignsOfLifeReader.class);
+
   private final JournalStore store;
   private final Map<String, SessionLife> lives = new HashMap<>();
   private final Map<String, List<byte[]>> notes = new HashMap<>();
+  private final Map<String, Optional<SessionInfo>> fetched = new HashMap<>();
   private @Nullable Map<String, SessionInfo> traces;
 
   public SignsOfLifeReader(JournalStore store) {
     this.store = store;
   }
 
+  /**
+   * Reads many sessions of a remote store with one request, so that later questions about them cost
+   * none. If that fails, each session is read when it is asked about, and reports its own problem.
+   *
+   * @throws StoreUnreachableException if the store does not respond
+   */
+  public void prefetch(Collection<String> sessions) {
+    if (!BatchedStore.paysOff(store)) {
+      return;
+    }
+    Set<String> unread = new HashSet<>(sessions);
+    unread.removeIf(fetched::containsKey);
+    try {
+      Map<String, SessionState> found = unread.isEmpty() ? Map.of() : store.readSessions(unread);
+      for (String session : unread) {
+        Optional<SessionState> state = Optional.ofNullable(found.get(session));
+        fetched.put(session, state.map(SessionState::info));
+        notes.putIfAbsent(session, state.map(SessionState::notes).orElse(List.of()));
+      }
+    } catch (StoreUnreachableException e) {
+      throw e;
+    } catch (StoreException e) {
+      LOG.debug("The sessions cannot be read together, so they are read one by one.", e);
+    }
+  }
+
+  private Life life(String session) {
+    return fetched.containsKey(session)
+        ? fetched.get(session).map(SessionInfo::life).orElse(Life.UNKNOWN)
+        : store.probe(session);
+  }
+
   /** Returns what the session or the process of an agent reveals about it. */
   public SignsOfLife of(String agent, Registration registration) {
+    registration.session().ifPresent(session -> prefetch(List.of(session)));
     SignsOfLife probed = probe(registration);
     return registration
         .session()
@@ -56,7 +99,7 @@ public final class SignsOfLifeReader {
         .map(
             session ->
                 new SignsOfLife(
-                    Optional.of(lives.computeIfAbsent(session, id -> words(store.probe(id)))),
+                    Optional.of(lives.computeIfAbsent(session, id -> words(life(id)))),
                     Optional.empty(),
                     Optional.empty(),
                     ProcessLife.UNKNOWN))
@@ -77,33 +120,38 @@ public final class SignsOfLifeReader {
   /** Returns the processes of the sessions that are alive. */
   public List<String> living(Collection<String> sessions) {
     return sessions.stream()
-        .filter(session -> store.probe(session) == Life.ALIVE)
+        .filter(session -> life(session) == Life.ALIVE)
         .map(session -> process(session).orElse("session " + session))
         .toList();
   }
 
   /** Returns whether the sessions that were asked about are still as they were. */
   public boolean areUnchanged() {
-    return lives.entrySet().stream()
-        .allMatch(it -> it.getValue() == words(store.probe(it.getKey())));
+    SignsOfLifeReader now = new SignsOfLifeReader(BatchedStore.source(store));
+    now.prefetch(lives.keySet());
+    return lives.entrySet().stream().allMatch(it -> it.getValue() == words(now.life(it.getKey())));
   }
 
   /** Returns whether a session is proven dead. */
   public boolean dead(String session) {
-    return lives.computeIfAbsent(session, id -> words(store.probe(id))) == SessionLife.DEAD;
+    return lives.computeIfAbsent(session, id -> words(life(id))) == SessionLife.DEAD;
   }
 
   /** Returns the process of a session, such as {@code pid 42 on host}. */
   public Optional<String> process(String session) {
+    return (fetched.containsKey(session) ? fetched.get(session) : listed(session))
+        .flatMap(SessionInfo::holder)
+        .map(holder -> "pid " + holder.pid() + " on " + holder.host());
+  }
+
+  private Optional<SessionInfo> listed(String session) {
     Map<String, SessionInfo> known = traces;
     if (known == null) {
       known =
           store.sessions().stream().collect(Collectors.toMap(SessionInfo::id, Function.identity()));
       traces = known;
     }
-    return Optional.ofNullable(known.get(session))
-        .flatMap(SessionInfo::holder)
-        .map(holder -> "pid " + holder.pid() + " on " + holder.host());
+    return Optional.ofNullable(known.get(session));
   }
 
   private static SessionLife words(Life life) {
