@@ -106,12 +106,15 @@ final class ReadAhead {
       return Optional.ofNullable(known).flatMap(Fetched::history);
     }
     Catalog catalog = catalog(name.space().kind()).orElse(null);
-    if (catalog == null || withHistory) {
+    if (catalog == null) {
       return Optional.empty();
     }
     // A journal that was archived after the listing has left a tombstone.
-    return known.tombstone().isEmpty() && catalog.find(name).filter(Listing::hasHistory).isEmpty()
-        ? Optional.of(List.of())
+    if (known.tombstone().isEmpty() && catalog.find(name).filter(Listing::hasHistory).isEmpty()) {
+      return Optional.of(List.of());
+    }
+    return withHistory
+        ? Optional.empty()
         : guess(name, catalog, Interest.HISTORY).flatMap(Fetched::history);
   }
 

@@ -1,5 +1,9 @@
 package io.agentsync.internal.inspect;
 
+import io.agentsync.internal.follow.BatchedStore;
+import io.agentsync.internal.session.GroupRemoval;
+import java.util.Collection;
+import io.agentsync.model.StoreException;
 import io.agentsync.internal.codec.ActivityRecordCodec;
 import io.agentsync.internal.follow.ActivityJournals;
 import io.agentsync.internal.follow.AgentJournals;
@@ -35,37 +39,52 @@ final class ActivityCleanup {
 
   void run() {
     try {
-      ActivityJournals.agents(store).forEach(this::deleteIfGone);
+      Collection<String> agents = ActivityJournals.agents(store);
+      // Most agents are still registered, and one batch rules them out.
+      Collection<String> suspects = BatchedStore.paysOff(store) ? gone(agents) : agents;
+      Groups.of(store, suspects, GroupRemoval.SIZE).forEach(this::deleteIfGone);
       ActivityJournals.deleteHistory(store);
     } catch (AgentSyncException e) {
       LOG.debug("The activity journals could not be cleaned up.", e);
     }
   }
 
-  private void deleteIfGone(String agent) {
+  private void deleteIfGone(List<String> agents) {
     try {
-      if (isGone(agent)) {
-        delete(agent);
+      List<JournalName> names = gone(agents).stream().map(ActivityJournals.SPACE::journal).toList();
+      if (!names.isEmpty()) {
+        delete(names);
       }
     } catch (AgentSyncException e) {
-      LOG.debug("The activity journal of agent {} could not be cleaned up.", agent, e);
+      LOG.debug("The activity journals of the agents {} could not be cleaned up.", agents, e);
     }
   }
 
-  private boolean isGone(String agent) {
-    return new JournalReader<>(AgentJournals.KIND, store).read(AgentJournals.of(agent)).isEmpty();
+  private List<String> gone(Collection<String> agents) {
+    JournalStore batch = BatchedStore.of(store, agents.stream().map(AgentJournals::of).toList());
+    return agents.stream().filter(agent -> isGone(batch, agent)).toList();
   }
 
-  private void delete(String agent) {
-    JournalName name = ActivityJournals.SPACE.journal(agent);
+  private static boolean isGone(JournalStore from, String agent) {
+    try {
+      return new JournalReader<>(AgentJournals.KIND, from).read(AgentJournals.of(agent)).isEmpty();
+    } catch (StoreException e) {
+      LOG.debug("Agent {} cannot be read, so its activity journal is kept.", agent, e);
+      return false;
+    }
+  }
+
+  private void delete(List<JournalName> names) {
     try (StoreLock lock = store.lock(JournalFollower.REMOVAL, Duration.ZERO)) {
-      Optional<Journal> found = store.open(name);
-      if (found.isPresent()) {
-        try (Journal journal = found.get()) {
-          store.remove(journal, ActivityRecordCodec.encodeSummary(List.of()));
+      for (JournalName name : names) {
+        Optional<Journal> found = store.open(name);
+        if (found.isPresent()) {
+          try (Journal journal = found.get()) {
+            store.remove(journal, ActivityRecordCodec.encodeSummary(List.of()));
+          }
         }
       }
-      store.deleteTombstone(name);
+      store.deleteTombstones(names);
     }
   }
 }

@@ -1,5 +1,11 @@
 package io.agentsync.internal.inspect;
 
+import io.agentsync.internal.follow.BatchedStore;
+import io.agentsync.internal.session.GroupRemoval;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.LinkedHashMap;
 import io.agentsync.internal.follow.AgentJournals;
 import io.agentsync.internal.follow.JournalReader;
 import io.agentsync.internal.follow.SignsOfLifeReader;
@@ -26,6 +32,9 @@ import java.util.function.Supplier;
  * its process runs, however old it is (R-4).
  */
 public final class AgentCleanup {
+
+  /** Bounds the number of agents whose state is in memory at the same time. */
+  private static final int AT_ONCE = 2_000;
 
   private final JournalStore store;
   private final Supplier<RegisteredAgents> agents;
@@ -79,12 +88,13 @@ public final class AgentCleanup {
   }
 
   void clean() {
-    JournalReader<AgentRecord, AgentState> reader = new JournalReader<>(AgentJournals.KIND, store);
-    for (JournalName name : AgentJournals.all(store, stray -> {})) {
-      try {
-        reader.read(name).ifPresent(reading -> clean(name, reading));
-      } catch (StoreException e) {
-        log.unreadJournal(e);
+    JournalStore view = BatchedStore.ofAll(store);
+    for (List<JournalName> names : Groups.of(store, AgentJournals.all(view, stray -> {}), AT_ONCE)) {
+      Map<JournalName, AgentState> stale = findStale(read(BatchedStore.of(view, names), names));
+      for (List<JournalName> group : Groups.of(store, stale.keySet(), GroupRemoval.SIZE)) {
+        Map<JournalName, AgentState> states = new LinkedHashMap<>();
+        group.forEach(name -> states.put(name, stale.get(name)));
+        remove(states);
       }
     }
     if (!dryRun) {
@@ -92,20 +102,75 @@ public final class AgentCleanup {
     }
   }
 
-  private void clean(JournalName name, JournalReader.Reading<AgentState> reading) {
-    log.problems.addAll(reading.problems());
-    AgentState agent = reading.state();
-    if (wanted(name, agent)) {
-      if (dryRun || agents.get().remove(name, current -> wanted(name, current))) {
-        log.removed(Kind.AGENT, name.id(), reason(agent));
-        return;
+  private Map<JournalName, AgentState> read(JournalStore view, List<JournalName> names) {
+    JournalReader<AgentRecord, AgentState> reader = new JournalReader<>(AgentJournals.KIND, view);
+    Map<JournalName, AgentState> states = new LinkedHashMap<>();
+    for (JournalName name : names) {
+      try {
+        reader
+            .read(name)
+            .ifPresent(
+                reading -> {
+                  log.problems.addAll(reading.problems());
+                  states.put(name, reading.state());
+                });
+      } catch (StoreException e) {
+        log.unreadJournal(e);
       }
-      log.skipped(Kind.AGENT, name.id(), "it is in use again");
     }
-    agent.registration().flatMap(Registration::session).ifPresent(log.sessionsInUse::add);
+    return states;
   }
 
-  private boolean wanted(JournalName name, AgentState agent) {
+  private Map<JournalName, AgentState> findStale(Map<JournalName, AgentState> states) {
+    SignsOfLifeReader signs = new SignsOfLifeReader(store);
+    if (maxAge.isPresent()) {
+      signs.prefetch(states.values().stream().flatMap(agent -> session(agent).stream()).toList());
+    }
+    Map<JournalName, AgentState> stale = new LinkedHashMap<>();
+    states.forEach(
+        (name, agent) -> {
+          try {
+            if (wanted(name, agent, signs)) {
+              stale.put(name, agent);
+            } else {
+              session(agent).ifPresent(log.sessionsInUse::add);
+            }
+          } catch (StoreException e) {
+            log.unreadJournal(e);
+          }
+        });
+    return stale;
+  }
+
+  private void remove(Map<JournalName, AgentState> stale) {
+    Set<JournalName> removed =
+        dryRun || !BatchedStore.paysOff(store)
+            ? Set.of()
+            : agents.get().groupRemoval().removeAgents(stale);
+    stale.forEach(
+        (name, agent) -> {
+          try {
+            if (dryRun || removed.contains(name) || removeAlone(name)) {
+              log.removed(Kind.AGENT, name.id(), reason(agent));
+            } else {
+              log.skipped(Kind.AGENT, name.id(), "it is in use again");
+              session(agent).ifPresent(log.sessionsInUse::add);
+            }
+          } catch (StoreException e) {
+            log.unreadJournal(e);
+          }
+        });
+  }
+
+  private boolean removeAlone(JournalName name) {
+    return agents.get().remove(name, agent -> wanted(name, agent, new SignsOfLifeReader(store)));
+  }
+
+  private static Optional<String> session(AgentState agent) {
+    return agent.registration().flatMap(Registration::session);
+  }
+
+  private boolean wanted(JournalName name, AgentState agent, SignsOfLifeReader signs) {
     Registration newest = agent.newest().orElse(null);
     if (newest == null || maxAge.isEmpty()) {
       return false;
@@ -113,7 +178,7 @@ public final class AgentCleanup {
     if (agent.deregistered().isPresent()) {
       return old(agent.deregistered().get().at());
     }
-    SignsOfLife session = new SignsOfLifeReader(store).of(name.id(), newest);
+    SignsOfLife session = signs.of(name.id(), newest);
     boolean mayLive = session.life().map(life -> life != SessionLife.DEAD).orElse(false);
     return !mayLive && !session.provenAlive() && old(session.lastSeen(newest));
   }

@@ -1,5 +1,7 @@
 package io.agentsync.internal.inspect;
 
+import io.agentsync.internal.follow.BatchedStore;
+import java.util.function.BiFunction;
 import io.agentsync.internal.evidence.Subject;
 import io.agentsync.internal.follow.SyncPointReader;
 import io.agentsync.journal.JournalName;
@@ -28,38 +30,41 @@ final class KnownSyncPoints {
   /** The number of sync points that are worth a file. */
   private static final int MANY = 1_000;
 
-  private final JournalStore store;
   private final Map<Space, SoftReference<List<Known>>> memory = new HashMap<>();
   @Nullable SavedSyncPoints saved;
 
   /** A sync point, and the version of its journal. */
   record Known(long version, Subject subject) {}
 
-  KnownSyncPoints(JournalStore store) {
-    this.store = store;
-  }
+  /**
+   * What has to be read of a space.
+   *
+   * @param unread the sync points that are not known, or have changed
+   * @param strays what looks like a journal but is not one
+   * @param finish takes those sync points and the time, and returns all in the order of their names
+   */
+  record Update(
+      Space space,
+      List<JournalName> unread,
+      List<Problem> strays,
+      BiFunction<List<Subject>, Moment, List<Subject>> finish) {}
 
   /**
-   * Returns the sync points of a space, in the order of their names.
+   * Lists a space, and finds out which of its sync points have to be read.
    *
    * @param whole whether to read those again of which a file keeps only the status
-   * @param strays receives what looks like a journal but is not one
-   * @param read reads those that are not known, or have changed
    */
-  List<Subject> read(
-      Space space,
-      boolean whole,
-      Moment now,
-      Consumer<Problem> strays,
-      Function<List<JournalName>, List<Subject>> read) {
+  Update update(JournalStore store, Space space, boolean whole) {
+    List<Problem> strays = new ArrayList<>();
     List<JournalName> names =
-        new SyncPointReader(store).withRotated(space, store.list(space, strays));
+        new SyncPointReader(store).withRotated(space, store.list(space, strays::add));
     SavedSyncPoints file = names.size() < MANY ? null : saved;
     SoftReference<List<Known>> last = memory.putIfAbsent(space, new SoftReference<>(null));
-    // Most callers never ask again.
-    long[] versions = last == null && file == null ? new long[0] : store.versions(space, names);
+    // Most callers never ask again, but the listing of a remote store includes the versions.
+    boolean once = last == null && file == null && !BatchedStore.paysOff(store);
+    long[] versions = once ? new long[0] : store.versions(space, names);
     if (versions.length == 0) {
-      return read.apply(names);
+      return new Update(space, names, strays, (read, now) -> read);
     }
     List<Known> before = last == null ? null : last.get();
     if (before == null) {
@@ -83,16 +88,24 @@ final class KnownSyncPoints {
         changed.put(name, versions[i]);
       }
     }
-    int worthSaving = 0;
-    for (Subject subject : read.apply(List.copyOf(changed.keySet()))) {
-      current.add(new Known(Objects.requireNonNull(changed.get(subject.name())), subject));
-      worthSaving += file != null && SavedSyncPoints.fits(subject) ? 1 : 0;
-    }
+    return new Update(
+        space,
+        List.copyOf(changed.keySet()),
+        strays,
+        (read, now) -> {
+          read.forEach(
+              it -> current.add(new Known(Objects.requireNonNull(changed.get(it.name())), it)));
+          remember(space, current, read, file);
+          return current.stream().map(point -> point.subject().at(now)).toList();
+        });
+  }
+
+  private void remember(
+      Space space, List<Known> current, List<Subject> read, @Nullable SavedSyncPoints file) {
     current.sort(Comparator.comparing(point -> point.subject().name()));
     memory.put(space, new SoftReference<>(current));
-    if (file != null && worthSaving >= MANY) {
+    if (file != null && read.stream().filter(SavedSyncPoints::fits).count() >= MANY) {
       file.replace(space, current);
     }
-    return current.stream().map(point -> point.subject().at(now)).toList();
   }
 }

@@ -1,5 +1,6 @@
 package io.agentsync.internal.inspect;
 
+import io.agentsync.internal.follow.BatchedStore;
 import io.agentsync.internal.diagnosis.Statistics;
 import io.agentsync.internal.follow.JournalReader.Reading;
 import io.agentsync.internal.follow.SyncPointReader;
@@ -43,7 +44,6 @@ public final class StatisticsCollector {
 
   private final JournalStore store;
   private final List<Space> spaces;
-  private final SyncPointReader reader;
   private final FailureCollector failures;
   private final Statistics statistics = new Statistics();
   private final List<Problem> problems = new ArrayList<>();
@@ -56,7 +56,6 @@ public final class StatisticsCollector {
     this.store = store;
     this.spaces = spaces;
     this.failures = failures;
-    this.reader = new SyncPointReader(store);
   }
 
   /** Reads all journals. */
@@ -72,15 +71,18 @@ public final class StatisticsCollector {
    */
   private SyncStatistics take(
       Predicate<JournalName> wanted, BiConsumer<JournalName, SyncPoint> each) {
+    List<JournalName> all = new ArrayList<>();
     for (Space space : spaces) {
       Set<JournalName> current = new TreeSet<>(store.list(space));
       Set<JournalName> names = new TreeSet<>(store.archived(space));
       names.addAll(current);
       names.removeIf(wanted.negate());
-      names.forEach(name -> count(name, each.andThen(failures::accept)));
+      all.addAll(names);
       journals += current.size();
       tombstones += store.tombstones(space).size();
     }
+    SyncPointReader reader = new SyncPointReader(BatchedStore.of(store, all));
+    all.forEach(name -> count(reader, name, each.andThen(failures::accept)));
     long dead = store.sessions().stream().filter(trace -> trace.life() == Life.DEAD).count();
     StoreHealth health =
         new StoreHealth(
@@ -88,7 +90,7 @@ public final class StatisticsCollector {
     return statistics.result(health, problems, failures.result());
   }
 
-  private void count(JournalName name, BiConsumer<JournalName, SyncPoint> each) {
+  private void count(SyncPointReader reader, JournalName name, BiConsumer<JournalName, SyncPoint> each) {
     long archivedBefore = archivedJournals;
     try {
       reader

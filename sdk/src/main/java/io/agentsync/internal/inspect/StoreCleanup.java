@@ -1,5 +1,7 @@
 package io.agentsync.internal.inspect;
 
+import io.agentsync.internal.follow.BatchedStore;
+import io.agentsync.internal.session.GroupRemoval;
 import io.agentsync.internal.follow.AgentJournals;
 import io.agentsync.internal.follow.JournalFollower;
 import io.agentsync.internal.follow.JournalKind;
@@ -61,11 +63,15 @@ public final class StoreCleanup {
   private static final Duration HISTORY_AGE = Duration.ofDays(30);
   private static final Duration LEFTOVER_AGE = Duration.ofDays(30);
 
+  /** Keeps one request that deletes sessions or tombstones small. */
+  private static final int DELETED_AT_ONCE = 2_000;
+
   private final JournalStore store;
-  private final List<Space> spaces;
+  private final Set<Space> spaces;
   private final CleanupOptions options;
   private final Supplier<StoreSession> session;
   private final Moment now;
+  private final Map<JournalName, Generation> ended = new LinkedHashMap<>();
   private final CleanupLog log = new CleanupLog();
   private final Set<String> warnings = new LinkedHashSet<>();
 
@@ -82,7 +88,7 @@ public final class StoreCleanup {
       Supplier<StoreSession> session,
       Moment now) {
     this.store = store;
-    this.spaces = List.copyOf(spaces);
+    this.spaces = new LinkedHashSet<>(spaces);
     this.options = options;
     this.session = session;
     this.now = now;
@@ -128,7 +134,7 @@ public final class StoreCleanup {
     if (age.compareTo(HISTORY_AGE) >= 0) {
       pruneHistory(age, space -> true);
     } else {
-      RunsInUse runs = new RunsInUse(store, age, now);
+      RunsInUse runs = new RunsInUse(BatchedStore.ofAll(store), age, now);
       pruneHistory(age, space -> selected(space) && !runs.contains(space));
       pruneHistory(HISTORY_AGE, space -> !selected(space) || runs.contains(space));
     }
@@ -150,9 +156,12 @@ public final class StoreCleanup {
   }
 
   private void clean() {
-    SyncPointReader reader = new SyncPointReader(store);
-    for (Space space : spaces) {
-      for (JournalName name : reader.list(space)) {
+    JournalStore view = BatchedStore.ofAll(store);
+    for (List<Space> runs : Groups.of(store, spaces, Math.max(1, spaces.size()))) {
+      SyncPointReader lister = new SyncPointReader(view);
+      List<JournalName> names = runs.stream().flatMap(run -> lister.list(run).stream()).toList();
+      SyncPointReader reader = new SyncPointReader(BatchedStore.of(view, names));
+      for (JournalName name : names) {
         try {
           reader.read(name).ifPresent(reading -> clean(name, reading));
         } catch (StoreException e) {
@@ -160,6 +169,7 @@ public final class StoreCleanup {
         }
       }
     }
+    removeEnded();
     new AgentCleanup(
             store, () -> session.get().agents(), options.staleAgents(), options.dryRun(), now, log)
         .clean();
@@ -171,7 +181,10 @@ public final class StoreCleanup {
     if (newest.isPresent() && newest.get().open()) {
       keep(name, newest.get());
     } else if (newest.filter(this::wanted).isPresent()) {
-      remove(name, newest.get());
+      ended.put(name, newest.get());
+      if (!BatchedStore.paysOff(store) || ended.size() == GroupRemoval.SIZE) {
+        removeEnded();
+      }
     }
   }
 
@@ -182,8 +195,8 @@ public final class StoreCleanup {
     boolean earlierBoot = new EarlierBoots(store).left(open, now);
     if (overdue || earlierBoot) {
       String why = overdue ? "it was overdue" : "it was left open before a reboot";
-      if (!options.dryRun()) {
-        session.get().run(name, new IsOpenOperation());
+      if (!options.dryRun() && session.get().run(name, new IsOpenOperation())) {
+        return;
       }
       String then = options.dryRun() ? " and would be ended" : " and has now been ended";
       log.skipped(Kind.SYNC_POINT, name.id(), why + then);
@@ -200,9 +213,30 @@ public final class StoreCleanup {
         .isPresent();
   }
 
-  private void remove(JournalName name, Generation newest) {
+  private void removeEnded() {
+    Map<JournalName, Generation> group = new LinkedHashMap<>(ended);
+    ended.clear();
+    Set<JournalName> removed =
+        options.dryRun() || group.isEmpty() || !BatchedStore.paysOff(store)
+            ? Set.of()
+            : new GroupRemoval(store, session.get()).removeSyncPoints(group);
+    group.forEach(
+        (name, newest) -> {
+          try {
+            report(name, newest, options.dryRun() || removed.contains(name) || removeAlone(name));
+          } catch (StoreException e) {
+            log.unreadJournal(e);
+          }
+        });
+  }
+
+  private boolean removeAlone(JournalName name) {
+    return session.get().remove(name, this::wanted, REMOVAL_TIMEOUT);
+  }
+
+  private void report(JournalName name, Generation newest, boolean removed) {
     String run = name.space().run().map(it -> " in run " + it).orElse("");
-    if (options.dryRun() || session.get().remove(name, this::wanted, REMOVAL_TIMEOUT)) {
+    if (removed) {
       SyncOutcome outcome = newest.end().orElseThrow().outcome();
       log.removed(
           Kind.SYNC_POINT,
@@ -218,16 +252,20 @@ public final class StoreCleanup {
       log.skipped(Kind.LEFTOVER, "sessions", "unreadable journals may still refer to them");
       return;
     }
-    for (SessionInfo trace : sessions) {
-      if (trace.life() == Life.DEAD && !log.sessionsInUse.contains(trace.id())) {
-        try {
-          store.deleteSession(trace.id());
+    List<SessionInfo> unused =
+        sessions.stream()
+            .filter(trace -> trace.life() == Life.DEAD && !log.sessionsInUse.contains(trace.id()))
+            .toList();
+    for (List<SessionInfo> group : Groups.of(store, unused, DELETED_AT_ONCE)) {
+      try {
+        store.deleteSessions(group.stream().map(SessionInfo::id).toList());
+        for (SessionInfo trace : group) {
           String why =
               trace.ended().isPresent() ? "it has ended" : "its process is no longer running";
           log.removed(Kind.LEFTOVER, "session " + trace.id(), why);
-        } catch (StoreException e) {
-          log.problem(e);
         }
+      } catch (StoreException e) {
+        log.problem(e);
       }
     }
   }
@@ -239,22 +277,23 @@ public final class StoreCleanup {
    */
   private void removeTombstones() {
     try (StoreLock lock = store.lock(JournalFollower.REMOVAL, Duration.ZERO)) {
+      JournalStore view = BatchedStore.ofAll(store);
       Map<JournalName, Moment> removals = new LinkedHashMap<>();
       for (Space space : spaces) {
-        findRemovals(SyncPointJournals.KIND, space, removals);
+        findRemovals(view, SyncPointJournals.KIND, space, removals);
         // Without a tombstone, the next generation would get a number that is in the history.
-        store.archived(space).forEach(removals::remove);
+        view.archived(space).forEach(removals::remove);
       }
-      findRemovals(AgentJournals.KIND, AgentJournals.SPACE, removals);
+      findRemovals(view, AgentJournals.KIND, AgentJournals.SPACE, removals);
       List<SessionInfo> running =
           store.sessions().stream().filter(trace -> trace.life() != Life.DEAD).toList();
-      removals.forEach(
-          (name, at) -> {
-            if (running.stream().noneMatch(trace -> beganBefore(trace, at))) {
-              store.deleteTombstone(name);
-              log.removed(Kind.LEFTOVER, "tombstone " + name.id(), "no running process needs it");
-            }
-          });
+      removals.values().removeIf(at -> running.stream().anyMatch(trace -> beganBefore(trace, at)));
+      for (List<JournalName> group : Groups.of(store, removals.keySet(), DELETED_AT_ONCE)) {
+        store.deleteTombstones(group);
+        for (JournalName name : group) {
+          log.removed(Kind.LEFTOVER, "tombstone " + name.id(), "no running process needs it");
+        }
+      }
     } catch (StoreBusyException e) {
       log.skipped(
           Kind.LEFTOVER,
@@ -264,11 +303,11 @@ public final class StoreCleanup {
   }
 
   private <R, S extends JournalState<R>> void findRemovals(
-      JournalKind<R, S> kind, Space space, Map<JournalName, Moment> removals) {
-    Set<JournalName> current = Set.copyOf(store.list(space));
-    for (JournalName name : store.tombstones(space)) {
+      JournalStore view, JournalKind<R, S> kind, Space space, Map<JournalName, Moment> removals) {
+    Set<JournalName> current = Set.copyOf(view.list(space));
+    for (JournalName name : view.tombstones(space)) {
       try {
-        R head = kind.expectedHead(store, name);
+        R head = kind.expectedHead(view, name);
         // After a rotation, and until the next record, only the tombstone has the state.
         if (!kind.startingAt(head).known() || current.contains(name)) {
           removals.put(name, kind.head(head).at().orElse(now));
@@ -282,7 +321,7 @@ public final class StoreCleanup {
   private static boolean beganBefore(SessionInfo trace, Moment removal) {
     return trace
         .began()
-        .map(began -> began.until(removal).map(age -> !age.isNegative()).orElse(true))
+        .map(began -> !began.comparableWith(removal) || began.nanos() - removal.nanos() <= 0)
         .orElse(true);
   }
 
@@ -317,62 +356,4 @@ public final class StoreCleanup {
     }
   }
 
-  /**
-   * Finds the runs with agents that may still need the history: a sync point is open there, or one
-   * has ended or was removed not long ago (SP-4).
-   */
-  static final class RunsInUse {
-
-    private static final Logger LOG = LoggerFactory.getLogger(RunsInUse.class);
-
-    private final JournalStore store;
-    private final SyncPointReader reader;
-    private final Duration quiet;
-    private final Moment now;
-    private final Map<Space, Boolean> known = new HashMap<>();
-
-    /**
-     * Creates a finder that reads each run once.
-     *
-     * @param quiet how long a run must have been idle before it no longer counts as in use
-     */
-    RunsInUse(JournalStore store, Duration quiet, Moment now) {
-      this.store = store;
-      this.reader = new SyncPointReader(store);
-      this.quiet = quiet;
-      this.now = now;
-    }
-
-    /** Returns whether a space belongs to a run in use; true if it cannot be read. */
-    boolean contains(Space space) {
-      return space.run().isPresent() && known.computeIfAbsent(space, this::read);
-    }
-
-    private boolean read(Space space) {
-      try {
-        return store.list(space).stream().anyMatch(this::openOrRecent)
-            || store.tombstones(space).stream().anyMatch(this::recentlyRemoved);
-      } catch (StoreException e) {
-        LOG.debug("Cannot tell whether {} is still in use. Keeping its history.", space, e);
-        return true;
-      }
-    }
-
-    private boolean openOrRecent(JournalName name) {
-      Optional<Generation> newest = reader.read(name).flatMap(reading -> reading.state().newest());
-      return newest.isPresent() && newest.get().end().map(end -> recent(end.at())).orElse(true);
-    }
-
-    private boolean recentlyRemoved(JournalName name) {
-      return SyncPointJournals.KIND
-          .head(SyncPointJournals.KIND.expectedHead(store, name))
-          .at()
-          .map(this::recent)
-          .orElse(true);
-    }
-
-    private boolean recent(Moment moment) {
-      return moment.elapsedUntil(now).compareTo(quiet) < 0;
-    }
-  }
 }

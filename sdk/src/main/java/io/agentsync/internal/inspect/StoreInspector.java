@@ -1,5 +1,9 @@
 package io.agentsync.internal.inspect;
 
+import io.agentsync.internal.follow.BatchedStore;
+import io.agentsync.internal.inspect.Examination.Examined;
+import io.agentsync.internal.inspect.Examination.SpaceReader;
+import io.agentsync.internal.inspect.SubjectReader.InSpace;
 import io.agentsync.internal.diagnosis.RootCauses;
 import io.agentsync.internal.evidence.AgentFacts;
 import io.agentsync.internal.evidence.Diagnoser;
@@ -42,29 +46,23 @@ import java.util.function.Function;
  */
 public final class StoreInspector {
 
-  /** With this many sync points or more, reading them in parallel pays off. */
-  private static final int MANY = 256;
-
-  /** How often to read again before leaving out an alarm whose waits keep changing. */
-  private static final int MOST_CONFIRMATIONS = 3;
-
   private final JournalStore store;
   private final SyncPointReader reader;
   private final JournalHistory history;
   private final TimeSource time;
-  private final KnownSyncPoints known;
+  private final SubjectReader subjects;
 
   public StoreInspector(JournalStore store, TimeSource time) {
     this.store = store;
     this.reader = new SyncPointReader(store);
     this.history = new JournalHistory(store);
     this.time = time;
-    this.known = new KnownSyncPoints(store);
+    this.subjects = new SubjectReader(time);
   }
 
   /** Saves what surveys of many sync points find, for the next process. */
   public void saveSurveys(Function<String, byte[]> load, BiConsumer<String, byte[]> save) {
-    known.saved = new SavedSyncPoints(store.location(), load, save);
+    subjects.saveTo(new SavedSyncPoints(store.location(), load, save));
   }
 
   /** Returns the newest generation of a sync point. */
@@ -83,50 +81,49 @@ public final class StoreInspector {
 
   /** Returns the newest generations of all sync points in some spaces. */
   public StoreSurvey survey(Optional<String> run, List<Space> spaces) {
-    AgentFacts agents = AgentFacts.ofAll(store, time);
-    Surroundings runs = new Surroundings(store, time);
     List<SyncStatus> found = new ArrayList<>();
     List<Cause> causes = new ArrayList<>();
     List<Problem> problems = new ArrayList<>();
-    for (Space space : spaces) {
-      Examined read = examine(space, agents, runs, unread -> readAll(space, false, unread));
-      problems.addAll(read.problems());
-      for (Subject subject : read.subjects()) {
-        found.add(subject.status());
-        problems.addAll(subject.problems());
-      }
-      causes.addAll(read.causes());
-    }
+    examination(false)
+        .examine(
+            spaces,
+            read -> {
+              problems.addAll(read.problems());
+              for (Subject subject : read.subjects()) {
+                found.add(subject.status());
+                problems.addAll(subject.problems());
+              }
+              causes.addAll(read.causes());
+            });
     List<Cause> sorted = worstFirst(causes);
     return new StoreSurvey(run, found, Blocker.among(sorted), problems, sorted);
   }
 
   /** Returns the sync points of one ID in all runs, and in none. */
   public List<SyncStatus> everywhere(String kind, String id) {
-    return store.spaces(kind).stream()
-        .map(space -> space.journal(id))
+    List<JournalName> names = store.spaces(kind).stream().map(space -> space.journal(id)).toList();
+    SyncPointReader batch = new SyncPointReader(BatchedStore.of(store, names));
+    return names.stream()
         .flatMap(
-            name -> reader.read(name).flatMap(reading -> statusIfKnown(name, reading)).stream())
+            name -> batch.read(name).flatMap(reading -> statusIfKnown(name, reading)).stream())
         .toList();
   }
 
   /** Diagnoses a sync point; by its history if it was cleaned up. */
   public SyncDiagnosis diagnose(JournalName point) {
     AtomicBoolean cleanedUp = new AtomicBoolean();
-    Examined read =
-        examine(
-            point.space(),
-            AgentFacts.ofAll(store, time),
-            new Surroundings(store, time),
-            unread -> {
-              Optional<Reading<SyncPoint>> current = reader.read(point);
-              cleanedUp.set(current.isEmpty());
-              Subject own = currentOrArchived(point, current);
-              List<Subject> all = new ArrayList<>(readAll(point.space(), false, unread));
-              all.removeIf(other -> other.name().equals(point));
-              all.add(own);
-              return all;
-            });
+    SpaceReader ownLast =
+        (view, spaces) -> {
+          Optional<Reading<SyncPoint>> current =
+              new SyncPointReader(BatchedStore.of(view, List.of(point))).read(point);
+          cleanedUp.set(current.isEmpty());
+          Subject own = currentOrArchived(point, current);
+          List<Subject> all = new ArrayList<>(subjects.read(view, point.space()));
+          all.removeIf(other -> other.name().equals(point));
+          all.add(own);
+          return List.of(new InSpace(point.space(), all, List.of()));
+        };
+    Examined read = new Examination(store, time, ownLast).examine(point.space());
     Subject subject = read.subjects().get(read.subjects().size() - 1);
     List<Cause> causes =
         read.causes().stream().filter(cause -> cause.concerns(subject.status())).toList();
@@ -140,22 +137,24 @@ public final class StoreInspector {
       return newest;
     }
     String place = point.space().in(store.location());
-    return new EarlierGeneration(store, time, point, generation)
-        .diagnose(readAll(point.space(), false, new ArrayList<>()))
+    JournalStore view = BatchedStore.ofAll(store);
+    return new EarlierGeneration(view, time, point, generation)
+        .diagnose(subjects.read(view, point.space()))
         .orElseThrow(() -> new UnknownSyncPointException(point.id(), generation, place));
   }
 
   /** Returns the sync point at which each blocked agent is waiting, skipping unreadable ones. */
   public Map<String, String> waitingAgents(List<Space> spaces) {
     List<Subject> points = new ArrayList<>();
-    spaces.forEach(space -> points.addAll(readAll(space, false, new ArrayList<>())));
-    return BlockedAgents.at(points, new AgentFacts(store, time));
+    JournalStore view = BatchedStore.ofAll(store);
+    subjects.read(view, spaces, false).forEach(read -> points.addAll(read.subjects()));
+    return BlockedAgents.at(points, new AgentFacts(view, time));
   }
 
   private Subject currentOrArchived(JournalName point, Optional<Reading<SyncPoint>> current) {
     return current
         .or(() -> history.read(point).newest())
-        .flatMap(reading -> subject(point, reading))
+        .flatMap(reading -> Subject.of(point, reading, time.now()))
         .orElseThrow(() -> unknown(point, current.map(Reading::problems).orElse(List.of())));
   }
 
@@ -163,143 +162,63 @@ public final class StoreInspector {
   public SyncStory story(JournalName point) {
     return history
         .read(point)
-        .story(point, time.now(), failures())
+        .story(point, time.now(), failures(BatchedStore.ofAll(store)))
         .orElseThrow(() -> unknown(point));
   }
 
   /** Returns a collector for the statistics of some spaces. */
   public StatisticsCollector statistics(List<Space> spaces) {
-    return new StatisticsCollector(store, spaces, failures());
+    JournalStore view = BatchedStore.ofAllWithHistory(store);
+    return new StatisticsCollector(view, spaces, failures(view));
   }
 
-  private FailureCollector failures() {
-    return new FailureCollector(store, time, space -> readAll(space, false, new ArrayList<>()));
+  private FailureCollector failures(JournalStore view) {
+    return new FailureCollector(view, time, space -> subjects.read(view, space));
   }
 
   /** Diagnoses all sync points in some spaces. */
   public StoreDiagnosis diagnoseAll(List<Space> spaces) {
-    AgentFacts agents = AgentFacts.ofAll(store, time);
-    Surroundings runs = new Surroundings(store, time);
     List<SyncDiagnosis> found = new ArrayList<>();
     List<Cause> causes = new ArrayList<>();
     List<Problem> problems = new ArrayList<>();
-    for (Space space : spaces) {
-      Examined read = examine(space, agents, runs, unread -> readAll(space, true, unread));
-      problems.addAll(read.problems());
-      Map<String, List<Cause>> byPoint = new HashMap<>();
-      for (Cause cause : read.causes()) {
-        causes.add(cause);
-        cause
-            .syncIds()
-            .forEach(id -> byPoint.computeIfAbsent(id, its -> new ArrayList<>()).add(cause));
-      }
-      for (Subject subject : read.subjects()) {
-        found.add(
-            read.diagnoser()
-                .diagnose(subject, byPoint.getOrDefault(subject.name().id(), List.of()), false));
-      }
-    }
+    examination(true)
+        .examine(
+            spaces,
+            read -> {
+              problems.addAll(read.problems());
+              causes.addAll(read.causes());
+              found.addAll(diagnoseEach(read));
+            });
     List<Cause> sorted = worstFirst(causes);
     return new StoreDiagnosis(found, Blocker.among(sorted), problems, sorted);
   }
 
-  /** The sync points of a space with their causes, and the reasons why some are not among them. */
-  private record Examined(
-      List<Subject> subjects, List<Problem> problems, Diagnoser diagnoser, List<Cause> causes) {}
+  private static List<SyncDiagnosis> diagnoseEach(Examined read) {
+    Map<String, List<Cause>> byPoint = new HashMap<>();
+    for (Cause cause : read.causes()) {
+      cause
+          .syncIds()
+          .forEach(id -> byPoint.computeIfAbsent(id, its -> new ArrayList<>()).add(cause));
+    }
+    List<SyncDiagnosis> found = new ArrayList<>();
+    for (Subject subject : read.subjects()) {
+      List<Cause> own = byPoint.getOrDefault(subject.name().id(), List.of());
+      found.add(read.diagnoser().diagnose(subject, own, false));
+    }
+    return found;
+  }
 
   /**
-   * Reads a space and finds its causes. If one is an alarm, reads the sync points and the agents
-   * again. An alarm counts only if its waits were there both before and after that read (SP-22).
+   * Begins to examine whole spaces.
+   *
+   * @param whole whether the sync points are diagnosed themselves
    */
-  private Examined examine(
-      Space space, AgentFacts agents, Surroundings runs, SpaceReader subjects) {
-    Examined read = examineOnce(space, agents, runs, subjects);
-    List<Cause> doubtful = read.causes().stream().filter(WaitEvidence::needsConfirmation).toList();
-    for (int i = 0; i < MOST_CONFIRMATIONS && !doubtful.isEmpty(); i++) {
-      WaitEvidence before = WaitEvidence.of(read.subjects());
-      runs.refresh(agent -> true);
-      read = examineOnce(space, agents.again(), runs, subjects);
-      WaitEvidence during = WaitEvidence.of(read.subjects());
-      WaitEvidence after = WaitEvidence.fresh(store, space);
-      doubtful =
-          read.causes().stream()
-              .filter(WaitEvidence::needsConfirmation)
-              .filter(cause -> !during.confirms(cause, before) || !during.confirms(cause, after))
-              .toList();
-    }
-    List<Cause> confirmed = new ArrayList<>(read.causes());
-    confirmed.removeAll(doubtful);
-    return new Examined(read.subjects(), read.problems(), read.diagnoser(), confirmed);
-  }
-
-  private Examined examineOnce(
-      Space space, AgentFacts agents, Surroundings runs, SpaceReader subjects) {
-    List<Problem> problems = new ArrayList<>();
-    List<Subject> read = subjects.read(problems);
-    Diagnoser diagnoser = new Diagnoser(read, agents, runs.otherRuns(space), time.now());
-    return new Examined(read, problems, diagnoser, diagnoser.causes());
-  }
-
-  /** Reads the sync points of a space, and adds the reasons why some are not among them. */
-  private interface SpaceReader {
-    List<Subject> read(List<Problem> unread);
+  private Examination examination(boolean whole) {
+    return new Examination(store, time, (view, spaces) -> subjects.read(view, spaces, whole));
   }
 
   private List<Cause> worstFirst(List<Cause> causes) {
     return RootCauses.worstFirst(causes, time.now().wall());
-  }
-
-  /**
-   * Reads all sync points of a space.
-   *
-   * @param whole whether the sync points are diagnosed themselves
-   * @param problems receives the reasons why some are not among them
-   */
-  private synchronized List<Subject> readAll(Space space, boolean whole, List<Problem> problems) {
-    return known.read(
-        space,
-        whole,
-        time.now(),
-        problems::add,
-        names -> {
-          List<Result> results = names.size() < MANY ? readEach(names) : readMany(space, names);
-          results.forEach(result -> problems.addAll(result.problems()));
-          return results.stream().flatMap(result -> result.subject().stream()).toList();
-        });
-  }
-
-  private List<Result> readMany(Space space, List<JournalName> names) {
-    try {
-      return reader.readMany(space, names, this::read);
-    } catch (StoreException e) {
-      // Read one by one, each reports its own problem.
-      return readEach(names);
-    }
-  }
-
-  private List<Result> readEach(List<JournalName> names) {
-    return names.stream().map(name -> read(name, reader::read)).toList();
-  }
-
-  private Result read(
-      JournalName name, Function<JournalName, Optional<Reading<SyncPoint>>> journals) {
-    try {
-      Optional<Reading<SyncPoint>> reading = journals.apply(name);
-      Optional<Subject> subject = reading.flatMap(read -> subject(name, read));
-      // A subject carries its problems itself.
-      return new Result(
-          subject,
-          subject.isPresent() ? List.of() : reading.map(Reading::problems).orElse(List.of()));
-    } catch (StoreException e) {
-      return new Result(Optional.empty(), List.of(new Problem(e.place(), e.reason())));
-    }
-  }
-
-  /** A sync point, or the problems because of which nothing is known of it. */
-  private record Result(Optional<Subject> subject, List<Problem> problems) {}
-
-  private Optional<Subject> subject(JournalName name, Reading<SyncPoint> reading) {
-    return Subject.of(name, reading, time.now());
   }
 
   private SyncStatus status(JournalName point, Reading<SyncPoint> reading) {

@@ -1,0 +1,138 @@
+package io.agentsync.internal.inspect;
+
+import java.util.Objects;
+import io.agentsync.internal.evidence.AgentFacts;
+import io.agentsync.internal.evidence.Diagnoser;
+import io.agentsync.internal.evidence.Subject;
+import io.agentsync.internal.evidence.Surroundings;
+import io.agentsync.internal.evidence.WaitEvidence;
+import io.agentsync.internal.follow.BatchedStore;
+import io.agentsync.internal.inspect.SubjectReader.InSpace;
+import io.agentsync.journal.JournalName;
+import io.agentsync.journal.JournalStore;
+import io.agentsync.journal.Space;
+import io.agentsync.model.Cause;
+import io.agentsync.model.Problem;
+import io.agentsync.model.TimeSource;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+
+/**
+ * Reads spaces and finds their causes. If one is an alarm, reads the sync points and the agents
+ * again. An alarm counts only if its waits were there both before and after that read (SP-22). The
+ * runs of a remote store go through each of these steps together.
+ */
+final class Examination {
+
+  /** How often to read again before leaving out an alarm whose waits keep changing. */
+  private static final int MOST_CONFIRMATIONS = 3;
+
+  /** Bounds the number of runs whose sync points are in memory at the same time. */
+  private static final int RUNS_AT_ONCE = 4096;
+
+  private final JournalStore store;
+  private final TimeSource time;
+  private final SpaceReader reader;
+  private final AgentFacts agents;
+  private final Surroundings runs;
+
+  /** Reads the sync points of some spaces from the given view of the store. */
+  interface SpaceReader {
+    List<InSpace> read(JournalStore view, List<Space> spaces);
+  }
+
+  /** The sync points of a space with their causes, and the reasons why some are not among them. */
+  record Examined(
+      List<Subject> subjects, List<Problem> problems, Diagnoser diagnoser, List<Cause> causes) {
+
+    private List<Cause> alarms() {
+      return causes.stream().filter(WaitEvidence::needsConfirmation).toList();
+    }
+
+    private Examined without(List<Cause> doubtful) {
+      List<Cause> confirmed = new ArrayList<>(causes);
+      confirmed.removeAll(doubtful);
+      return new Examined(subjects, problems, diagnoser, confirmed);
+    }
+  }
+
+  Examination(JournalStore store, TimeSource time, SpaceReader reader) {
+    this.store = BatchedStore.ofAll(store);
+    this.time = time;
+    this.reader = reader;
+    this.agents = AgentFacts.ofAll(this.store, time);
+    this.runs = new Surroundings(this.store, time);
+  }
+
+  /** Passes on the result for each space, in the given order. */
+  void examine(List<Space> spaces, Consumer<Examined> each) {
+    for (List<Space> group : Groups.of(store, spaces, RUNS_AT_ONCE)) {
+      examineTogether(group).values().forEach(each);
+    }
+  }
+
+  Examined examine(Space space) {
+    return examineTogether(List.of(space)).values().iterator().next();
+  }
+
+  private Map<Space, Examined> examineTogether(List<Space> spaces) {
+    Map<Space, Examined> found = explain(reader.read(store, spaces), agents);
+    Map<Space, List<Cause>> doubtful = new LinkedHashMap<>();
+    found.forEach((space, read) -> doubtful.put(space, read.alarms()));
+    doubtful.values().removeIf(List::isEmpty);
+    for (int i = 0; i < MOST_CONFIRMATIONS && !doubtful.isEmpty(); i++) {
+      Map<Space, Examined> again = examineAgain(List.copyOf(doubtful.keySet()));
+      JournalStore afterwards = BatchedStore.fresh(store, alarmingSyncPoints(again));
+      again.forEach(
+          (space, read) -> {
+            Examined earlier = Objects.requireNonNull(found.put(space, read));
+            doubtful.put(space, unconfirmed(earlier, read, WaitEvidence.fresh(afterwards, space)));
+          });
+      doubtful.values().removeIf(List::isEmpty);
+    }
+    found.replaceAll((space, read) -> read.without(doubtful.getOrDefault(space, List.of())));
+    return found;
+  }
+
+  private Map<Space, Examined> examineAgain(List<Space> spaces) {
+    BatchedStore.refresh(store);
+    runs.refresh(agent -> true);
+    List<InSpace> read = reader.read(store, spaces);
+    // From a remote store, all agents together take fewer requests than a few, one at a time.
+    return explain(
+        read, BatchedStore.paysOff(store) ? AgentFacts.ofAll(store, time) : agents.again());
+  }
+
+  private Map<Space, Examined> explain(List<InSpace> spaces, AgentFacts facts) {
+    Map<Space, Examined> found = new LinkedHashMap<>();
+    for (InSpace read : spaces) {
+      Diagnoser diagnoser =
+          new Diagnoser(read.subjects(), facts, runs.otherRuns(read.space()), time.now());
+      found.put(
+          read.space(),
+          new Examined(read.subjects(), read.problems(), diagnoser, diagnoser.causes()));
+    }
+    return found;
+  }
+
+  private static List<JournalName> alarmingSyncPoints(Map<Space, Examined> spaces) {
+    List<JournalName> names = new ArrayList<>();
+    spaces.forEach(
+        (space, read) ->
+            read.alarms().stream()
+                .flatMap(alarm -> alarm.syncIds().stream())
+                .forEach(id -> names.add(space.journal(id))));
+    return names;
+  }
+
+  private static List<Cause> unconfirmed(Examined earlier, Examined read, WaitEvidence after) {
+    WaitEvidence before = WaitEvidence.of(earlier.subjects());
+    WaitEvidence during = WaitEvidence.of(read.subjects());
+    return read.alarms().stream()
+        .filter(cause -> !during.confirms(cause, before) || !during.confirms(cause, after))
+        .toList();
+  }
+}

@@ -1,0 +1,123 @@
+package io.agentsync.internal.session;
+
+import io.agentsync.internal.follow.AgentJournals;
+import io.agentsync.internal.follow.JournalFollower;
+import io.agentsync.internal.follow.JournalKind;
+import io.agentsync.internal.follow.RemovableJournal;
+import io.agentsync.internal.follow.SyncPointJournals;
+import io.agentsync.internal.registry.AgentState;
+import io.agentsync.internal.state.JournalState;
+import io.agentsync.internal.syncpoint.Generation;
+import io.agentsync.journal.JournalName;
+import io.agentsync.journal.JournalStore;
+import io.agentsync.journal.JournalStore.StoreLock;
+import io.agentsync.model.Moment;
+import io.agentsync.internal.registry.AgentRecord;
+import io.agentsync.model.StoreException;
+import io.agentsync.model.TimeSource;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BiPredicate;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Removes a few journals of a remote store under one lock, with four requests each (J-7). It
+ * removes only journals that are still as a cleanup has read them. The caller removes the others
+ * one by one, which checks them again and reports their problems.
+ */
+public final class GroupRemoval {
+
+  /** Spreads the two requests for the lock, and still leaves the lock free half of the time. */
+  public static final int SIZE = 4;
+
+  private static final Logger LOG = LoggerFactory.getLogger(GroupRemoval.class);
+
+  private final JournalStore store;
+  private final OperationIds ids;
+  private final TimeSource time;
+
+  /** Makes the record that closes a journal. */
+  private interface Closing<R, S> {
+    Optional<? extends R> of(S state, String op, Moment at);
+  }
+
+  public GroupRemoval(JournalStore store, StoreSession session) {
+    this.store = store;
+    this.ids = session.ids;
+    this.time = session.time;
+  }
+
+  public GroupRemoval(JournalStore store, RegisteredAgents agents) {
+    this.store = store;
+    this.ids = agents.ids;
+    this.time = agents.time;
+  }
+
+  /**
+   * Removes the sync points whose newest generation is still the given one, which has ended.
+   *
+   * @return the names that this call has removed
+   */
+  public Set<JournalName> removeSyncPoints(Map<JournalName, Generation> ended) {
+    return remove(
+        SyncPointJournals.KIND,
+        ended,
+        (seen, point) -> point.newest().filter(it -> it.nonce().equals(seen.nonce())).isPresent(),
+        (point, op, at) -> point.closing(false, any -> true, op, at));
+  }
+
+  /**
+   * Removes the agents for which no record has counted since the given state (R-4).
+   *
+   * @return the names that this call has removed
+   */
+  public Set<JournalName> removeAgents(Map<JournalName, AgentState> stale) {
+    Moment now = time.now();
+    Closing<AgentRecord, AgentState> closing =
+        (agent, op, at) -> agent.closing(false, any -> true, op, at);
+    // A closing record names the last record that has counted.
+    return remove(
+        AgentJournals.KIND,
+        stale,
+        (seen, agent) ->
+            agent.epoch() == seen.epoch()
+                && closing.of(agent, "", now).equals(closing.of(seen, "", now)),
+        closing);
+  }
+
+  private <R, S extends JournalState<R>, T> Set<JournalName> remove(
+      JournalKind<R, S> kind,
+      Map<JournalName, T> seen,
+      BiPredicate<T, S> same,
+      Closing<R, S> closing) {
+    Map<JournalName, RemovableJournal<R, S>> opened = new LinkedHashMap<>();
+    Set<JournalName> removed = new HashSet<>();
+    try {
+      seen.forEach(
+          (name, before) ->
+              RemovableJournal.open(kind, store, name, state -> same.test(before, state))
+                  .ifPresent(journal -> opened.put(name, journal)));
+      if (!opened.isEmpty()) {
+        try (StoreLock lock = store.lock(JournalFollower.REMOVAL, JournalFollower.LOCK_TIMEOUT)) {
+          opened.forEach(
+              (name, journal) -> {
+                String op = ids.next();
+                Optional<? extends R> record = closing.of(journal.state(), op, time.now());
+                if (record.isPresent() && journal.remove(record.get(), op)) {
+                  removed.add(name);
+                }
+              });
+        }
+      }
+    } catch (StoreException e) {
+      LOG.debug("{} cannot be removed together, so each is removed alone.", seen.keySet(), e);
+    } finally {
+      opened.values().forEach(RemovableJournal::close);
+    }
+    return removed;
+  }
+}
