@@ -12,6 +12,7 @@ import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -22,6 +23,7 @@ import org.apache.zookeeper.KeeperException.BadVersionException;
 import org.apache.zookeeper.KeeperException.NoNodeException;
 import org.apache.zookeeper.KeeperException.NodeExistsException;
 import org.apache.zookeeper.Op;
+import org.apache.zookeeper.data.Stat;
 
 /**
  * The archived journals of a store. Their records stay where they are: a removal only deletes the
@@ -57,7 +59,7 @@ final class ArchivedJournals {
       return (token + " " + bytes).getBytes(StandardCharsets.UTF_8);
     }
 
-    private static Removal of(Znode znode) {
+    static Removal of(Znode znode) {
       String[] words = new String(znode.data(), StandardCharsets.UTF_8).strip().split(" ", 2);
       boolean hasLength = words.length == 2 && words[1].matches("[0-9]{1,18}");
       return new Removal(
@@ -69,29 +71,67 @@ final class ArchivedJournals {
 
   /** Removes a journal and leaves a tombstone, in one transaction. */
   void remove(Journal journal, byte[] tombstone) {
-    if (journal instanceof ZooKeeperJournal current) {
-      while (current.isCurrent() && !tryRemove(current, tombstone)) {
-        // A parent was missing, or the tombstone was created or deleted concurrently. Retry.
-      }
-      deleteOverLimit(current.name());
+    if (!(journal instanceof ZooKeeperJournal removed)) {
+      return;
+    }
+    JournalName name = removed.name();
+    ReadBatch before = readName(name);
+    while (before.data(paths.currentJournal(name)).filter(removed::isNamedBy).isPresent()
+        && !tryRemove(removed, tombstone, before)) {
+      // A parent was missing, or the tombstone was created or deleted concurrently.
+      before = readName(name);
+    }
+    if (before.data(paths.history(name)).isPresent()) {
+      deleteOverLimit(name);
     }
   }
 
-  private boolean tryRemove(ZooKeeperJournal journal, byte[] tombstone) {
+  private ReadBatch readName(JournalName name) {
+    return new ReadBatch(client)
+        .addData(paths.currentJournal(name))
+        .addData(paths.tombstone(name))
+        .addData(paths.history(name))
+        .addData(paths.histories(name.space()))
+        .addData(paths.tombstones(name.space()))
+        .send();
+  }
+
+  /** Returns the creation of the parents that a removal needs, which goes ahead of the removal. */
+  private ZnodeRequest<?> missingParents(JournalName name, ReadBatch before) {
+    List<String> missing = new ArrayList<>();
+    for (String kind : List.of(paths.tombstones(name.space()), paths.histories(name.space()))) {
+      if (before.data(kind).isEmpty()) {
+        missing.addAll(List.of(kind.substring(0, kind.lastIndexOf('/')), kind));
+      }
+    }
+    if (before.data(paths.history(name)).isEmpty()) {
+      missing.add(paths.history(name));
+    }
+    return client.pipeline(
+        missing.stream()
+            .map(
+                path -> ZnodeRequest.create(path, new byte[0], client.acl(), CreateMode.PERSISTENT))
+            .map(creation -> creation.orElse(KeeperException.Code.NODEEXISTS, new Stat()))
+            .toList());
+  }
+
+  private boolean tryRemove(ZooKeeperJournal journal, byte[] tombstone, ReadBatch before) {
     JournalName name = journal.name();
     String tombstonePath = paths.tombstone(name);
     Op leaveTombstone =
-        znodes.read(tombstonePath).isPresent()
+        before.data(tombstonePath).isPresent()
             ? Op.setData(tombstonePath, tombstone, -1)
             : znodes.creation(tombstonePath, tombstone, CreateMode.PERSISTENT);
     byte[] removal = new Removal(journal.token(), journal.bytes(), Instant.EPOCH).data();
+    List<Op> changes =
+        List.of(
+            // Only the znode of a current journal has version 0.
+            Op.setData(journal.path(), State.ARCHIVED.data(), 0),
+            leaveTombstone,
+            znodes.creation(paths.history(name) + "/", removal, CreateMode.PERSISTENT_SEQUENTIAL),
+            Op.delete(paths.currentJournal(name), -1));
     try {
-      znodes.change(
-          // Only the znode of a current journal has version 0.
-          Op.setData(journal.path(), State.ARCHIVED.data(), 0),
-          leaveTombstone,
-          znodes.creation(paths.history(name) + "/", removal, CreateMode.PERSISTENT_SEQUENTIAL),
-          Op.delete(paths.currentJournal(name), -1));
+      client.call(ZnodeRequest.transaction(changes).after(missingParents(name, before)));
       return true;
     } catch (BadVersionException | NodeExistsException e) {
       return false;
@@ -106,14 +146,14 @@ final class ArchivedJournals {
 
   /**
    * Passes the newest archived journals of a name to the reader in order, skipping any that are
-   * being deleted.
+   * being deleted. Only the beginning of each journal is fetched before the reader asks for it.
    */
   void history(JournalName name, int newest, Consumer<Journal> reader) {
     List<Removal> all = List.copyOf(removals(name).values());
     for (Removal removal : OldJournal.newest(newest, all)) {
       ZooKeeperJournal journal = journals.archived(name, removal.token());
-      List<Entry> beginning = readBeginning(journal);
-      if (state(journal) != State.PRUNED) {
+      List<Entry> beginning = journal.read();
+      if (!beginning.isEmpty() || !journal.isPruned()) {
         reader.accept(new ArchivedJournal(journal, beginning));
       }
     }
@@ -121,22 +161,32 @@ final class ArchivedJournals {
 
   /** Returns the names in a space that have a history. */
   List<JournalName> names(Space space) {
-    String histories = paths.histories(space);
-    return znodes.childrenOfAll(znodes.childPaths(histories)).entrySet().stream()
-        .filter(history -> !history.getValue().isEmpty())
-        .map(history -> history.getKey().substring(histories.length() + 1))
-        .flatMap(name -> ZnodePaths.decode(name).stream())
-        .map(space::journal)
-        .sorted()
-        .toList();
+    List<JournalName> names = ZnodePaths.names(space, znodes.children(paths.histories(space)));
+    ReadBatch histories = znodes.childrenOfAll(names.stream().map(paths::history).toList());
+    return names.stream().filter(it -> !histories.children(paths.history(it)).isEmpty()).toList();
   }
 
   /** Returns the removals of one name by the paths of their znodes, the oldest first. */
   Map<String, Removal> removals(JournalName name) {
-    List<String> history = znodes.childPaths(paths.history(name)).stream().sorted().toList();
-    Map<String, Removal> removals = new TreeMap<>();
-    znodes.readAll(history).forEach((path, znode) -> removals.put(path, Removal.of(znode)));
-    return removals;
+    return removals(List.of(name)).getOrDefault(name, Map.of());
+  }
+
+  /** Returns the removals of each of the given names, in the order of the names. */
+  Map<JournalName, Map<String, Removal>> removals(List<JournalName> names) {
+    ReadBatch batch = new ReadBatch(client);
+    names.forEach(name -> batch.addChildren(paths.history(name)));
+    batch.send();
+    names.forEach(name -> batch.childPaths(paths.history(name)).forEach(batch::addData));
+    batch.send();
+    Map<JournalName, Map<String, Removal>> all = new LinkedHashMap<>();
+    for (JournalName name : names) {
+      Map<String, Removal> removals = new TreeMap<>();
+      for (String path : batch.childPaths(paths.history(name))) {
+        batch.data(path).ifPresent(znode -> removals.put(path, Removal.of(znode)));
+      }
+      all.put(name, removals);
+    }
+    return all;
   }
 
   /**
@@ -145,10 +195,24 @@ final class ArchivedJournals {
    */
   void delete(JournalName name, String historyPath, Removal removal) {
     String journal = paths.journals(name) + "/" + removal.token();
-    if (znodes.write(journal, State.PRUNED.data())) {
+    List<String> all = new ArrayList<>(markAsPruned(journal));
+    all.addAll(List.of(journal, historyPath));
+    if (!znodes.deleteAtomically(all)) {
       znodes.deleteRecursively(journal);
+      znodes.delete(historyPath);
     }
-    znodes.delete(historyPath);
+  }
+
+  /** Returns the paths of the journal's records. */
+  private List<String> markAsPruned(String journal) {
+    ZnodeRequest<Stat> mark = ZnodeRequest.write(journal, State.PRUNED.data());
+    try {
+      return Znodes.pathsBelow(journal, client.call(ZnodeRequest.children(journal).after(mark)));
+    } catch (NoNodeException e) {
+      return List.of();
+    } catch (KeeperException e) {
+      throw client.failure(journal, e);
+    }
   }
 
   private void deleteOverLimit(JournalName name) {
@@ -161,25 +225,8 @@ final class ArchivedJournals {
     }
   }
 
-  private State state(ZooKeeperJournal journal) {
-    return znodes.read(journal.path()).map(State::of).orElse(State.PRUNED);
-  }
-
-  /** Reads an archived journal, usually all of it. */
-  private static List<Entry> readBeginning(ZooKeeperJournal journal) {
-    List<Entry> beginning = new ArrayList<>();
-    List<Entry> some = journal.read();
-    while (!some.isEmpty()) {
-      beginning.addAll(some);
-      some = journal.bytes() < ArchivedJournal.MAX_BYTES ? journal.read() : List.of();
-    }
-    return beginning;
-  }
-
   /** An archived journal with its beginning in memory, where a deletion cannot cut it. */
   private static final class ArchivedJournal implements Journal {
-
-    private static final long MAX_BYTES = 8L * 1024 * 1024;
 
     private final ZooKeeperJournal journal;
     private List<Entry> beginning;
@@ -204,6 +251,11 @@ final class ArchivedJournals {
       List<Entry> read = beginning.isEmpty() ? journal.read() : beginning;
       beginning = List.of();
       return read;
+    }
+
+    @Override
+    public boolean reachedEnd() {
+      return beginning.isEmpty() && journal.reachedEnd();
     }
 
     @Override

@@ -2,6 +2,7 @@ package io.agentsync.zookeeper;
 
 import io.agentsync.journal.JournalName;
 import io.agentsync.model.StoreUnreachableException;
+import io.agentsync.zookeeper.ZnodeRequest.Znode;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.Optional;
@@ -78,15 +79,14 @@ final class CurrentJournals {
     return journal(name, token, 0);
   }
 
+  /** Returns the journal that was current when the znode that names it was read. */
+  ZooKeeperJournal named(JournalName name, Znode current) {
+    String token = new String(current.data(), StandardCharsets.UTF_8).strip();
+    return journal(name, token, current.stat().getCzxid());
+  }
+
   private Optional<ZooKeeperJournal> find(JournalName name) {
-    return znodes
-        .read(paths.currentJournal(name))
-        .map(
-            found ->
-                journal(
-                    name,
-                    new String(found.data(), StandardCharsets.UTF_8).strip(),
-                    found.stat().getCzxid()));
+    return znodes.read(paths.currentJournal(name)).map(found -> named(name, found));
   }
 
   private void createUnlessExists(JournalName name) {

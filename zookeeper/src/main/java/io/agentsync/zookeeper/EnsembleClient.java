@@ -23,25 +23,23 @@ final class EnsembleClient implements AutoCloseable {
   private final ClientSettings settings;
   private final EnsembleConnection connection;
   private final AnswerTimeout timeout;
+  private final ClockReadings readings;
 
   EnsembleClient(EnsembleLocation location, ClientSettings settings) {
-    this(
-        location,
-        settings,
-        new EnsembleConnection(location, settings),
-        new AnswerTimeout(location.connectTimeout()));
+    this.location = location;
+    this.settings = settings;
+    this.connection = new EnsembleConnection(location, settings);
+    this.timeout = new AnswerTimeout(location.connectTimeout());
+    this.readings = new ClockReadings(connection::stateChanges);
     connection.addListener(timeout::answered);
   }
 
-  private EnsembleClient(
-      EnsembleLocation location,
-      ClientSettings settings,
-      EnsembleConnection connection,
-      AnswerTimeout timeout) {
-    this.location = location;
-    this.settings = settings;
-    this.connection = connection;
+  private EnsembleClient(EnsembleClient other, AnswerTimeout timeout) {
+    this.location = other.location;
+    this.settings = other.settings;
+    this.connection = other.connection;
     this.timeout = timeout;
+    this.readings = other.readings;
   }
 
   /**
@@ -58,7 +56,38 @@ final class EnsembleClient implements AutoCloseable {
 
   /** Returns a client on the same connection with a limit of one second for each request. */
   EnsembleClient withShortTimeout() {
-    return new EnsembleClient(location, settings, connection, timeout.shortened());
+    return new EnsembleClient(this, timeout.shortened());
+  }
+
+  /**
+   * Returns a client on the same connection whose timeout runs from the start of an outage. It is
+   * for background work and for tidying up after a failure, which must not prolong a failed call.
+   */
+  EnsembleClient withSharedTimeout() {
+    return new EnsembleClient(this, timeout.shared());
+  }
+
+  ClockReadings readings() {
+    return readings;
+  }
+
+  /** Returns a request that sends several others without waiting for the responses in between. */
+  <T> ZnodeRequest<List<T>> pipeline(List<ZnodeRequest<T>> requests) {
+    return client -> {
+      List<CompletableFuture<T>> answers =
+          requests.stream().map(each -> each.send(client).thenApply(this::answered)).toList();
+      return CompletableFuture.allOf(answers.toArray(CompletableFuture<?>[]::new))
+          .thenApply(done -> answers.stream().map(CompletableFuture::join).toList());
+    };
+  }
+
+  /** Marks a request that may move large znodes. While it is under way, all get more time. */
+  <T> ZnodeRequest<T> transfer(ZnodeRequest<T> request) {
+    return client -> {
+      CompletableFuture<T> answer = request.send(client);
+      timeout.transferBegan();
+      return answer.thenApply(this::answered).whenComplete((done, e) -> timeout.transferEnded());
+    };
   }
 
   /** Adds a listener that runs on every connection and reconnection. */
@@ -96,6 +125,16 @@ final class EnsembleClient implements AutoCloseable {
   /** Returns the session timeout that the ensemble has granted. */
   Duration sessionTimeout() {
     return Duration.ofMillis(connected(System.nanoTime()).getSessionTimeout());
+  }
+
+  /** Returns whether a server responds now. In an outage, this takes almost no time. */
+  boolean isAnswering() {
+    try {
+      withSharedTimeout().call(ZnodeRequest.sync());
+      return true;
+    } catch (KeeperException | StoreUnreachableException e) {
+      return false;
+    }
   }
 
   /** Returns whether the ensemble has refused the credentials of this client. */
@@ -138,7 +177,12 @@ final class EnsembleClient implements AutoCloseable {
     ZooKeeper client = connected(start);
     try {
       // A response ends the outage even if it comes too late for its caller.
-      return await(request.send(client).thenApply(this::answered), () -> timeout.nanosLeft(start));
+      CompletableFuture<T> answer = request.send(client).thenApply(this::answered);
+      long nanos = timeout.nanosLeft(start);
+      while (nanos > 0 && !Threads.await(nanos, answer)) {
+        nanos = timeout.nanosLeftForAnswer(start);
+      }
+      return outcome(answer);
     } catch (KeeperException e) {
       connection.dropIfDisconnected(client);
       if (isAboutConnection(e)) {
@@ -172,7 +216,13 @@ final class EnsembleClient implements AutoCloseable {
   /** Waits for an answer or event. An interrupt does not end the wait, and stays set. */
   static <T> T await(CompletableFuture<T> answer, LongSupplier nanosLeft)
       throws KeeperException, TimeoutException {
-    if (!Threads.await(nanosLeft.getAsLong(), answer)) {
+    Threads.await(nanosLeft.getAsLong(), answer);
+    return outcome(answer);
+  }
+
+  private static <T> T outcome(CompletableFuture<T> answer)
+      throws KeeperException, TimeoutException {
+    if (!answer.isDone()) {
       throw new TimeoutException();
     }
     try {

@@ -5,6 +5,7 @@ import io.agentsync.model.StoreException;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.LongSupplier;
@@ -50,6 +51,8 @@ final class EnsembleConnection implements AutoCloseable {
 
   private Duration pause = Duration.ZERO;
 
+  private final AtomicInteger stateChanges = new AtomicInteger();
+
   /** The connected client; null while there is no connection. */
   private volatile @Nullable ZooKeeper client;
 
@@ -65,6 +68,11 @@ final class EnsembleConnection implements AutoCloseable {
 
   void removeListener(Runnable listener) {
     listeners.remove(listener);
+  }
+
+  /** Returns a number that changes whenever a connection is made or lost. */
+  int stateChanges() {
+    return stateChanges.get();
   }
 
   boolean closed() {
@@ -201,6 +209,7 @@ final class EnsembleConnection implements AutoCloseable {
     lock.lock();
     try {
       if (from.equals(curator)) {
+        stateChanges.incrementAndGet();
         ZooKeeper present = state.isConnected() && !closed ? clientOf(from) : null;
         connected = present != null && present.getState().isConnected();
         client = connected ? present : null;

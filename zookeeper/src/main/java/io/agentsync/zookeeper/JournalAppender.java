@@ -3,6 +3,7 @@ package io.agentsync.zookeeper;
 import io.agentsync.model.StoreException;
 import io.agentsync.model.StoreUnreachableException;
 import io.agentsync.zookeeper.EnsembleClient.UnansweredException;
+import io.agentsync.zookeeper.ZnodeRequest.Znode;
 import java.util.List;
 import java.util.Optional;
 import org.apache.zookeeper.CreateMode;
@@ -57,9 +58,11 @@ record JournalAppender(
       // Only a sync shows what the server of a lost connection has created.
       ZnodeRequest<T> read = attempt == 1 ? behind : behind.after(ZnodeRequest.sync());
       ZnodeRequest<T> request =
-          missing.map(each -> read.after(creation(client, journal, each))).orElse(read);
+          missing
+              .map(each -> read.after(client.readings().change(creation(client, journal, each))))
+              .orElse(read);
       try {
-        return client.callOnce(request, System.nanoTime());
+        return send(attempt == 1 ? client : client.withSharedTimeout(), request, missing);
       } catch (UnansweredException e) {
         if (attempt == MAX_ATTEMPTS) {
           throw unanswered(e);
@@ -69,8 +72,15 @@ record JournalAppender(
     }
   }
 
+  private static <T> T send(
+      EnsembleClient sender, ZnodeRequest<T> request, Optional<RecordZnode> znode)
+      throws KeeperException, UnansweredException {
+    boolean large = znode.isPresent() && RecordFetcher.isLarge(znode.get().data());
+    return sender.callOnce(large ? sender.transfer(request) : request, System.nanoTime());
+  }
+
   /** Returns the creation of a sequential znode at the end of a journal. */
-  static ZnodeRequest<String> creation(EnsembleClient client, String journal, RecordZnode znode) {
+  static ZnodeRequest<Stat> creation(EnsembleClient client, String journal, RecordZnode znode) {
     return ZnodeRequest.create(
         journal + "/" + ZnodePaths.RECORDS,
         znode.data(),
@@ -81,12 +91,17 @@ record JournalAppender(
   /** Returns whether a znode is in the journal after the connection was lost. */
   private boolean exists(RecordZnode znode, int known, UnansweredException loss) {
     try {
-      Stat stat = client.readLatest(ZnodeRequest.exists(journal));
+      EnsembleClient searching = client.withSharedTimeout();
+      int end = searching.readLatest(ZnodeRequest.exists(journal)).getCversion();
+      RecordFetcher fetcher = new RecordFetcher(searching, RecordFetcher.isLarge(znode.data()));
+      fetcher.add(journal, known, end);
       boolean found = false;
-      for (int from = known; from < stat.getCversion() && !found; from += Znodes.MAX_READS) {
-        int to = Math.min(stat.getCversion(), from + Znodes.MAX_READS);
+      int searched = 0;
+      while (known + searched < end && !found) {
+        List<Optional<Znode>> some = fetcher.take(searched, end - known);
+        searched += some.size();
         found =
-            client.call(JournalSnapshot.records(journal, from, to)).stream()
+            some.stream()
                 .flatMap(Optional::stream)
                 .anyMatch(each -> RecordZnode.tokenIn(each.data()).equals(znode.token()));
       }

@@ -40,11 +40,6 @@ record JournalSnapshot(long current, int end, List<Optional<Znode>> znodes) {
     return ZnodeRequest.reads(reads).map(JournalSnapshot::of);
   }
 
-  /** Returns the request for the record znodes with numbers in a range. */
-  static ZnodeRequest<List<Optional<Znode>>> records(String journal, int from, int to) {
-    return ZnodeRequest.reads(readsOf(journal, from, to)).map(JournalSnapshot::znodesIn);
-  }
-
   private static List<Op> readsOf(String journal, int from, int to) {
     List<Op> reads = new ArrayList<>(to - from);
     for (int number = from; number < to; number++) {

@@ -59,6 +59,10 @@ final class NotePages {
     writePages(parent, pages.keySet());
   }
 
+  static String path(String parent, int page) {
+    return "%s/%06d".formatted(parent, page);
+  }
+
   /** Returns the notes on pages by slot, with empty ones where there is none. */
   static List<byte[]> notesOn(SortedMap<Integer, byte[]> pages) {
     List<byte[]> notes = new ArrayList<>();
@@ -108,11 +112,11 @@ final class NotePages {
   }
 
   private void write(List<Op> changes) throws KeeperException {
-    client.call(ZnodeRequest.transaction(changes));
+    client.call(client.readings().transaction(changes));
   }
 
   private Op change(String parent, int page, boolean exists) {
-    String path = "%s/%06d".formatted(parent, page);
+    String path = path(parent, page);
     return exists
         ? Op.setData(path, data(page), -1)
         : Op.create(path, data(page), client.acl(), CreateMode.PERSISTENT);

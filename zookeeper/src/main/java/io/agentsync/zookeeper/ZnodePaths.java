@@ -4,6 +4,8 @@ import io.agentsync.internal.engine.SessionDescription;
 import io.agentsync.journal.JournalName;
 import io.agentsync.journal.Space;
 import io.agentsync.model.Names;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
@@ -30,6 +32,11 @@ record ZnodePaths(String root) {
   /** Returns the znode with the format of the store. The store exists if this znode does. */
   String settings() {
     return root + "/settings";
+  }
+
+  /** Returns a znode that exists only inside the transaction that reads the ensemble's clock. */
+  String clock() {
+    return settings() + "/clock";
   }
 
   String sessions() {
@@ -74,6 +81,27 @@ record ZnodePaths(String root) {
 
   String runs() {
     return root + "/runs";
+  }
+
+  /** Returns the spaces of a kind outside any run, and in the runs with the given znode names. */
+  List<Space> spaces(String kind, List<String> runs) {
+    List<Space> all = new ArrayList<>(List.of(Space.of(kind)));
+    runs.forEach(run -> decode(run).ifPresent(id -> all.add(new Space(kind, Optional.of(id)))));
+    return all;
+  }
+
+  /** Returns the znodes whose children are the names in a space, in the order to read them. */
+  List<String> parentsOfNames(Space space) {
+    return List.of(currentJournals(space), tombstones(space), histories(space));
+  }
+
+  /** Returns the sorted journal names that the given znode names stand for. */
+  static List<JournalName> names(Space space, List<String> znodes) {
+    return znodes.stream()
+        .flatMap(name -> decode(name).stream())
+        .map(space::journal)
+        .sorted()
+        .toList();
   }
 
   String currentJournals(Space space) {

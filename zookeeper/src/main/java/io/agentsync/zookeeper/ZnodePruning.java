@@ -13,7 +13,6 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -40,12 +39,11 @@ final class ZnodePruning {
 
   /** Deletes journals that were removed at least {@code age} ago, by the clock of the ensemble. */
   PrunedHistory pruneHistory(Duration age, Predicate<Space> where, boolean dryRun) {
-    List<JournalName> names =
-        spacesWithHistory().stream().flatMap(space -> archive.names(space).stream()).toList();
+    List<JournalName> names = namesWithHistory();
     List<OldJournal> all = new ArrayList<>();
-    for (JournalName name : names) {
-      archive.removals(name).forEach((path, removal) -> all.add(old(name, path, removal)));
-    }
+    archive
+        .removals(names)
+        .forEach((name, removals) -> removals.forEach((path, it) -> all.add(old(name, path, it))));
     if (all.isEmpty()) {
       return new PrunedHistory(List.of(), List.of());
     }
@@ -55,7 +53,7 @@ final class ZnodePruning {
     PrunedHistory pruned = OldJournal.prune(all, retention, where, dryRun);
     if (!dryRun) {
       notePruning(now);
-      names.forEach(this::deleteEmptyParents);
+      deleteEmptyParents(names);
     }
     return pruned;
   }
@@ -70,20 +68,36 @@ final class ZnodePruning {
         () -> znodes.write(path, removal.data()));
   }
 
-  private void deleteEmptyParents(JournalName name) {
-    znodes.delete(paths.history(name));
-    znodes.delete(paths.journals(name));
+  private void deleteEmptyParents(List<JournalName> names) {
+    List<String> parents =
+        names.stream().flatMap(it -> Stream.of(paths.history(it), paths.journals(it))).toList();
+    ReadBatch found = znodes.readAll(parents);
+    znodes.deleteEach(
+        parents.stream()
+            .filter(
+                path -> found.data(path).filter(it -> it.stat().getNumChildren() == 0).isPresent())
+            .toList());
   }
 
-  private List<Space> spacesWithHistory() {
-    Stream<Optional<String>> runs =
+  private List<JournalName> namesWithHistory() {
+    List<Optional<String>> runs =
         Stream.concat(
-            Stream.of(Optional.<String>empty()),
-            znodes.children(paths.runs()).stream()
-                .map(ZnodePaths::decode)
-                .filter(Optional::isPresent));
-    return runs.flatMap(
-            run -> znodes.children(paths.histories(run)).stream().map(kind -> new Space(kind, run)))
+                Stream.of(Optional.<String>empty()),
+                znodes.children(paths.runs()).stream()
+                    .map(ZnodePaths::decode)
+                    .filter(Optional::isPresent))
+            .toList();
+    ReadBatch batch = new ReadBatch(client);
+    runs.forEach(run -> batch.addChildren(paths.histories(run)));
+    batch.send();
+    List<Space> spaces = new ArrayList<>();
+    for (Optional<String> run : runs) {
+      batch.children(paths.histories(run)).forEach(kind -> spaces.add(new Space(kind, run)));
+    }
+    spaces.forEach(space -> batch.addChildren(paths.histories(space)));
+    batch.send();
+    return spaces.stream()
+        .flatMap(space -> ZnodePaths.names(space, batch.children(paths.histories(space))).stream())
         .toList();
   }
 
@@ -123,31 +137,29 @@ final class ZnodePruning {
     List<String> runs = znodes.childPaths(paths.runs());
     Set<String> used = runsWith("/journals", runs);
     used.addAll(runsWith("/tombstones", runs));
-    runs.stream().filter(run -> !used.contains(run)).forEach(this::deleteRun);
+    deleteRuns(runs.stream().filter(run -> !used.contains(run)).toList());
   }
 
   private Set<String> runsWith(String part, List<String> runs) {
-    List<String> kinds = new ArrayList<>();
-    znodes
-        .childrenOfAll(runs.stream().map(run -> run + part).toList())
-        .forEach((path, names) -> kinds.addAll(Znodes.pathsBelow(path, names)));
+    List<String> kinds = znodes.childPathsOfAll(runs.stream().map(run -> run + part).toList());
+    ReadBatch names = znodes.childrenOfAll(kinds);
     Set<String> used = new HashSet<>();
-    for (Map.Entry<String, List<String>> kind : znodes.childrenOfAll(kinds).entrySet()) {
-      if (!kind.getValue().isEmpty()) {
-        used.add(kind.getKey().substring(0, kind.getKey().lastIndexOf(part + "/")));
+    for (String kind : kinds) {
+      if (!names.children(kind).isEmpty()) {
+        used.add(kind.substring(0, kind.lastIndexOf(part + "/")));
       }
     }
     return used;
   }
 
-  private void deleteRun(String run) {
-    for (String part : znodes.children(run)) {
-      String path = run + "/" + part;
-      if (DIVIDED_BY_KIND.contains(part)) {
-        znodes.childPaths(path).forEach(znodes::delete);
-      }
-      znodes.delete(path);
-    }
-    znodes.delete(run);
+  private void deleteRuns(List<String> runs) {
+    List<String> parts = znodes.childPathsOfAll(runs);
+    List<String> divided =
+        parts.stream()
+            .filter(part -> DIVIDED_BY_KIND.contains(part.substring(part.lastIndexOf('/') + 1)))
+            .toList();
+    znodes.deleteEach(znodes.childPathsOfAll(divided));
+    znodes.deleteEach(parts);
+    znodes.deleteEach(runs);
   }
 }

@@ -2,6 +2,7 @@ package io.agentsync.zookeeper;
 
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import org.apache.zookeeper.AddWatchMode;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.KeeperException;
@@ -74,6 +75,20 @@ interface ZnodeRequest<T> {
                 });
   }
 
+  /** Returns the same request with an answer in place of one error. */
+  default ZnodeRequest<T> orElse(KeeperException.Code error, T answer) {
+    return client ->
+        send(client)
+            .exceptionallyCompose(
+                failure -> {
+                  Throwable cause =
+                      failure instanceof CompletionException ? failure.getCause() : failure;
+                  return cause instanceof KeeperException refusal && refusal.code() == error
+                      ? CompletableFuture.completedFuture(answer)
+                      : CompletableFuture.failedFuture(failure);
+                });
+  }
+
   /** Lets the requests behind it see all that the ensemble has committed so far. */
   static ZnodeRequest<String> sync() {
     return client -> {
@@ -99,6 +114,11 @@ interface ZnodeRequest<T> {
           path, watcher, (code, node, context, stat) -> answer.complete(code, node, stat), null);
       return answer;
     };
+  }
+
+  /** Reads the length of a znode's data, which is 0 if the znode does not exist. */
+  static ZnodeRequest<Integer> size(String path) {
+    return exists(path).map(Stat::getDataLength).orElse(KeeperException.Code.NONODE, 0);
   }
 
   /** Sets a persistent watch on a znode and all below it. */
@@ -159,15 +179,15 @@ interface ZnodeRequest<T> {
     };
   }
 
-  static ZnodeRequest<String> create(String path, byte[] data, List<ACL> acl, CreateMode mode) {
+  static ZnodeRequest<Stat> create(String path, byte[] data, List<ACL> acl, CreateMode mode) {
     return client -> {
-      Answer<String> answer = new Answer<>();
+      Answer<Stat> answer = new Answer<>();
       client.create(
           path,
           data,
           acl,
           mode,
-          (code, node, context, name) -> answer.complete(code, node, name),
+          (code, node, context, name, stat) -> answer.complete(code, node, stat),
           null);
       return answer;
     };

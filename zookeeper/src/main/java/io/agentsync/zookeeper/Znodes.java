@@ -4,13 +4,9 @@ import io.agentsync.zookeeper.ZnodeRequest.Znode;
 import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.BiConsumer;
-import java.util.function.Function;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.KeeperException.NoNodeException;
@@ -18,8 +14,6 @@ import org.apache.zookeeper.KeeperException.NodeExistsException;
 import org.apache.zookeeper.KeeperException.NotEmptyException;
 import org.apache.zookeeper.Op;
 import org.apache.zookeeper.OpResult;
-import org.apache.zookeeper.OpResult.GetChildrenResult;
-import org.apache.zookeeper.OpResult.GetDataResult;
 
 /**
  * Reads, creates and deletes znodes. Every operation is idempotent, so it can be retried after a
@@ -27,7 +21,7 @@ import org.apache.zookeeper.OpResult.GetDataResult;
  */
 record Znodes(EnsembleClient client) {
 
-  /** How many znodes one request reads at most. */
+  /** How many record znodes one request reads at most. */
   static final int MAX_READS = 128;
 
   private static final int MAX_DELETES = 200;
@@ -41,6 +35,11 @@ record Znodes(EnsembleClient client) {
   /** Returns a text that is unique among all processes. */
   static String newToken() {
     return PROCESS + Long.toString(TOKENS.incrementAndGet(), 36);
+  }
+
+  /** See {@link EnsembleClient#withSharedTimeout}. */
+  Znodes withSharedTimeout() {
+    return new Znodes(client.withSharedTimeout());
   }
 
   /** Returns a znode; empty if it does not exist. */
@@ -74,47 +73,24 @@ record Znodes(EnsembleClient client) {
     return names.stream().map(name -> path + "/" + name).toList();
   }
 
-  /** Returns the names of the children of several znodes, without those that do not exist. */
-  Map<String, List<String>> childrenOfAll(Collection<String> paths) {
-    Map<String, List<String>> found = new LinkedHashMap<>();
-    readAll(
-        paths,
-        Op::getChildren,
-        (path, result) -> {
-          if (result instanceof GetChildrenResult children) {
-            found.put(path, children.getChildren());
-          }
-        });
-    return found;
+  /** Returns a batch that has read the children of several znodes. */
+  ReadBatch childrenOfAll(Collection<String> paths) {
+    ReadBatch batch = new ReadBatch(client);
+    paths.forEach(batch::addChildren);
+    return batch.sendIgnoringRefusals();
   }
 
-  /** Returns several znodes by their paths, without those that do not exist. */
-  Map<String, Znode> readAll(Collection<String> paths) {
-    Map<String, Znode> found = new LinkedHashMap<>();
-    readAll(
-        paths,
-        Op::getData,
-        (path, result) -> {
-          if (result instanceof GetDataResult data) {
-            found.put(path, new Znode(data.getData(), data.getStat()));
-          }
-        });
-    return found;
+  /** Returns the paths of the children of several znodes. */
+  List<String> childPathsOfAll(Collection<String> paths) {
+    ReadBatch batch = childrenOfAll(paths);
+    return paths.stream().flatMap(path -> batch.childPaths(path).stream()).toList();
   }
 
-  private void readAll(
-      Collection<String> paths, Function<String, Op> read, BiConsumer<String, OpResult> taker) {
-    for (List<String> some : portions(List.copyOf(paths), MAX_READS)) {
-      try {
-        List<OpResult> results =
-            client.readLatest(ZnodeRequest.reads(some.stream().map(read).toList()));
-        for (int i = 0; i < some.size(); i++) {
-          taker.accept(some.get(i), results.get(i));
-        }
-      } catch (KeeperException e) {
-        throw client.failure(some.get(0), e);
-      }
-    }
+  /** Returns a batch that has read several znodes. */
+  ReadBatch readAll(Collection<String> paths) {
+    ReadBatch batch = new ReadBatch(client);
+    paths.forEach(batch::addData);
+    return batch.sendIgnoringRefusals();
   }
 
   /** Splits a list into portions that fit into one request. */
@@ -142,7 +118,7 @@ record Znodes(EnsembleClient client) {
 
   /** Does all changes in one transaction, or none. */
   List<OpResult> change(Op... changes) throws KeeperException {
-    return client.call(ZnodeRequest.transaction(List.of(changes)));
+    return client.call(client.readings().transaction(List.of(changes)));
   }
 
   /** Returns the creation of a znode in the namespace, for {@link #change}. */
@@ -176,23 +152,39 @@ record Znodes(EnsembleClient client) {
     }
   }
 
-  /** Deletes a znode and all below it, also what is created there meanwhile. */
-  void deleteRecursively(String path) {
-    while (!delete(path)) {
-      for (List<String> some : portions(childPaths(path), MAX_DELETES)) {
-        deleteAll(path, some);
+  /** Deletes znodes in the given order, except those that have children. */
+  void deleteEach(List<String> paths) {
+    for (List<String> some : portions(paths, MAX_DELETES)) {
+      if (!deleteAtomically(some)) {
+        some.forEach(this::delete);
       }
     }
   }
 
-  private void deleteAll(String parent, List<String> paths) {
+  /** Deletes a znode and all below it, also what is created there meanwhile. */
+  void deleteRecursively(String path) {
+    while (!delete(path)) {
+      for (List<String> some : portions(childPaths(path), MAX_DELETES)) {
+        if (!deleteAtomically(some)) {
+          some.forEach(this::deleteRecursively);
+        }
+      }
+    }
+  }
+
+  /** Deletes a few znodes in one transaction. Returns false if that is not possible. */
+  boolean deleteAtomically(List<String> paths) {
+    if (paths.size() > MAX_DELETES) {
+      return false;
+    }
     try {
       client.call(
           ZnodeRequest.transaction(paths.stream().map(path -> Op.delete(path, -1)).toList()));
+      return true;
     } catch (NoNodeException | NotEmptyException e) {
-      paths.forEach(this::deleteRecursively);
+      return false;
     } catch (KeeperException e) {
-      throw client.failure(parent, e);
+      throw client.failure(paths.get(0), e);
     }
   }
 }

@@ -7,6 +7,7 @@ import io.agentsync.model.StoreException;
 import io.agentsync.zookeeper.EnsembleClient.UnansweredException;
 import io.agentsync.zookeeper.ZnodeRequest.Znode;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -29,14 +30,14 @@ final class ZooKeeperJournal implements Journal {
   /** A longer list of children would exceed the default buffer of other ZooKeeper clients. */
   private static final int MAX_ZNODES = 60_000;
 
-  /** How many znodes are requested at most before they are known to exist. */
-  private static final int MAX_READ_AHEAD = 64;
-
-  /** How slowly the read-ahead shrinks when fewer znodes are found. */
-  private static final double READ_AHEAD_DECAY = 15.0 / 16;
-
-  /** One call stops reading after this many bytes. */
+  /** Limits the memory that one read takes. */
   private static final long MAX_BYTES_AT_ONCE = 8L * 1024 * 1024;
+
+  /** On a slow link, a long read returns early so that its caller can check its deadline. */
+  private static final long MAX_NANOS_AT_ONCE = Duration.ofMillis(250).toNanos();
+
+  /** A read never returns early with less than this, however busy the machine is. */
+  private static final long MIN_BYTES_AT_ONCE = 128 * 1024;
 
   private final EnsembleClient client;
   private final JournalName name;
@@ -48,7 +49,7 @@ final class ZooKeeperJournal implements Journal {
   /** The number of the next record znode to read. */
   private int next;
 
-  private double readAhead = 4;
+  private final ReadAhead readAhead = new ReadAhead();
   private boolean reachedEnd;
   private boolean wasCurrentWhenRead = true;
   private long position;
@@ -116,6 +117,11 @@ final class ZooKeeperJournal implements Journal {
     return path.substring(path.lastIndexOf('/') + 1);
   }
 
+  /** Returns whether the znode that names the current journal names this one. */
+  boolean isNamedBy(Znode current) {
+    return current.stat().getCzxid() == identity;
+  }
+
   /** Returns the length of all records read so far. */
   long bytes() {
     return bytes;
@@ -133,8 +139,9 @@ final class ZooKeeperJournal implements Journal {
 
   @Override
   public List<Entry> read() {
+    long start = System.nanoTime();
     try {
-      return take(client.readLatest(snapshot((int) readAhead)));
+      return take(client.readLatest(snapshot(readAhead.next())), start);
     } catch (KeeperException e) {
       throw client.failure(path, e);
     }
@@ -142,11 +149,12 @@ final class ZooKeeperJournal implements Journal {
 
   @Override
   public List<Entry> readAfterNotification() {
-    ZnodeRequest<JournalSnapshot> request = snapshot((int) readAhead);
+    long start = System.nanoTime();
+    ZnodeRequest<JournalSnapshot> request = snapshot(readAhead.next());
     try {
       // The server that sent the watch event has all records written before it, so there is no
       // sync. After a change of servers they may be missing; the next read finds them in a second.
-      return take(client.callOnce(request, System.nanoTime()));
+      return take(client.callOnce(request, start), start);
     } catch (UnansweredException e) {
       return read();
     } catch (KeeperException e) {
@@ -166,13 +174,9 @@ final class ZooKeeperJournal implements Journal {
 
   @Override
   public AppendResult appendAndRead(List<byte[]> records) {
-    JournalSnapshot snapshot = append(records, (int) readAhead);
-    try {
-      List<Entry> entries = take(snapshot);
-      return new AppendResult(wasCurrentWhenRead, entries);
-    } catch (KeeperException e) {
-      throw client.failure(path, e);
-    }
+    long start = System.nanoTime();
+    List<Entry> entries = take(append(records, readAhead.next()), start);
+    return new AppendResult(wasCurrentWhenRead, entries);
   }
 
   @Override
@@ -239,61 +243,71 @@ final class ZooKeeperJournal implements Journal {
     return JournalSnapshot.request(currentPath, path, next, next + ahead);
   }
 
-  /** Returns the new records up to the end in a snapshot. If that fails, they stay unread. */
-  private List<Entry> take(JournalSnapshot snapshot) throws KeeperException {
-    List<Optional<Znode>> znodes = readToEnd(snapshot);
-    int existing = Math.min(znodes.size(), Math.max(0, snapshot.end() - next));
-    boolean gap = znodes.subList(0, existing).contains(Optional.<Znode>empty());
-    boolean incomplete = gap && isPruned();
-    wasCurrentWhenRead = snapshot.current() == identity;
-    int first = next;
-    List<Entry> entries = new ArrayList<>();
-    for (Optional<Znode> znode : znodes) {
-      if (znode.isEmpty() && next >= snapshot.end()) {
-        break;
-      }
-      next++;
-      znode.ifPresent(found -> addRecords(found, entries));
+  /**
+   * Returns the new records in a snapshot and behind it. If that fails, they stay unread.
+   *
+   * @param start when the read began, by {@link System#nanoTime}
+   */
+  private List<Entry> take(JournalSnapshot snapshot, long start) {
+    List<Optional<Znode>> znodes = readOn(snapshot, start);
+    int count = Math.min(znodes.size(), Math.max(0, snapshot.end() - next));
+    boolean incomplete = znodes.subList(0, count).contains(Optional.<Znode>empty()) && isPruned();
+    while (count < znodes.size() && znodes.get(count).isPresent()) {
+      count++;
     }
+    List<Optional<Znode>> found = znodes.subList(0, count);
+    wasCurrentWhenRead = snapshot.current() == identity;
+    next += count;
     reachedEnd = next >= snapshot.end();
-    int found = next - first;
-    // Requesting a missing znode is cheap, but requesting one too few costs a round trip.
-    readAhead =
-        Math.min(MAX_READ_AHEAD, Math.max(found + 1 + found / 4, readAhead * READ_AHEAD_DECAY));
+    readAhead.found(found);
+    List<Entry> entries = entriesIn(found);
     return incomplete ? List.of() : entries;
   }
 
-  /** Returns the znodes of a snapshot and those behind them, up to its end or a limit in bytes. */
-  private List<Optional<Znode>> readToEnd(JournalSnapshot snapshot) throws KeeperException {
+  /** Returns the znodes of a snapshot and those behind them, up to its end or a limit. */
+  private List<Optional<Znode>> readOn(JournalSnapshot snapshot, long start) {
+    int ahead = snapshot.znodes().size();
+    int missing = snapshot.end() - next - ahead;
+    if (missing <= 0) {
+      return snapshot.znodes();
+    }
     List<Optional<Znode>> znodes = new ArrayList<>(snapshot.znodes());
     long size = size(znodes);
-    int from = next + znodes.size();
-    while (from < snapshot.end() && size < MAX_BYTES_AT_ONCE) {
-      int to = Math.min(snapshot.end(), from + Znodes.MAX_READS);
-      List<Optional<Znode>> more = client.call(JournalSnapshot.records(path, from, to));
+    RecordFetcher fetcher = new RecordFetcher(client, ahead == 0 || size > MIN_BYTES_AT_ONCE);
+    fetcher.add(path, next + ahead, snapshot.end());
+    while (znodes.size() - ahead < missing && !isEnough(size, start)) {
+      List<Optional<Znode>> more = fetcher.take(znodes.size() - ahead, missing);
       znodes.addAll(more);
       size += size(more);
-      from = to;
     }
     return znodes;
+  }
+
+  private static boolean isEnough(long size, long start) {
+    return size >= MAX_BYTES_AT_ONCE
+        || (size >= MIN_BYTES_AT_ONCE && System.nanoTime() - start >= MAX_NANOS_AT_ONCE);
   }
 
   private static long size(List<Optional<Znode>> znodes) {
     return znodes.stream().flatMap(Optional::stream).mapToLong(znode -> znode.data().length).sum();
   }
 
-  private void addRecords(Znode znode, List<Entry> entries) {
-    for (byte[] record : RecordZnode.recordsIn(znode.data())) {
-      entries.add(new Entry(record, position++));
-      bytes += record.length;
+  /** Returns the records in the next znodes of this journal, and counts them as read. */
+  List<Entry> entriesIn(List<Optional<Znode>> znodes) {
+    List<Entry> entries = new ArrayList<>();
+    for (Optional<Znode> znode : znodes) {
+      if (znode.isPresent()) {
+        for (byte[] record : RecordZnode.recordsIn(znode.get().data())) {
+          entries.add(new Entry(record, position++));
+          bytes += record.length;
+        }
+      }
     }
+    return entries;
   }
 
-  private boolean isPruned() throws KeeperException {
-    try {
-      return State.of(client.call(ZnodeRequest.read(path))) == State.PRUNED;
-    } catch (NoNodeException e) {
-      return true;
-    }
+  /** Returns whether the records have been deleted, or are being deleted. */
+  boolean isPruned() {
+    return new Znodes(client).read(path).map(State::of).orElse(State.PRUNED) == State.PRUNED;
   }
 }

@@ -151,9 +151,10 @@ final class ZooKeeperLocks {
     String lock = paths.lock(purpose);
     unreleased.put(token, purpose);
     try {
-      for (String znode : queue(lock)) {
+      Znodes tidying = znodes.withSharedTimeout();
+      for (String znode : tidying.children(lock)) {
         if (tokenIn(znode).equals(token)) {
-          znodes.delete(lock + "/" + znode);
+          tidying.delete(lock + "/" + znode);
         }
       }
       unreleased.remove(token);

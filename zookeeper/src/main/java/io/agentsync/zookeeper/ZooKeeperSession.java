@@ -148,7 +148,9 @@ final class ZooKeeperSession implements Session {
             znodes.creation(paths.session(newId), description.bytes(), CreateMode.PERSISTENT),
             znodes.creation(paths.sessionAlive(newId), new byte[0], CreateMode.EPHEMERAL),
             znodes.creation(paths.sessionNotifications(newId), new byte[0], CreateMode.PERSISTENT),
-            znodes.creation(paths.sessionNotes(newId), new byte[0], CreateMode.PERSISTENT));
+            znodes.creation(paths.sessionNotes(newId), new byte[0], CreateMode.PERSISTENT),
+            // Changes nothing, but its result reveals the ensemble's time.
+            Op.setData(paths.sessionNotes(newId), new byte[0], -1));
       } catch (NodeExistsException e) {
         LOG.debug("Session {} was already created by a request whose response was lost.", newId, e);
       } catch (NoNodeException e) {

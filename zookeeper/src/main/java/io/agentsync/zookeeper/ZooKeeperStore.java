@@ -1,10 +1,14 @@
 package io.agentsync.zookeeper;
 
+import io.agentsync.journal.Contents;
 import io.agentsync.journal.Journal;
 import io.agentsync.journal.JournalName;
 import io.agentsync.journal.JournalStore;
+import io.agentsync.journal.Listing;
 import io.agentsync.journal.Notifier;
 import io.agentsync.journal.PrunedHistory;
+import io.agentsync.journal.ServerClock;
+import io.agentsync.journal.SessionState;
 import io.agentsync.journal.Space;
 import io.agentsync.journal.StoreCheckup;
 import io.agentsync.model.Check;
@@ -12,14 +16,14 @@ import io.agentsync.model.Durability;
 import io.agentsync.model.Moment;
 import io.agentsync.zookeeper.ZnodeRequest.Znode;
 import java.time.Duration;
-import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 
 /**
  * A store in one namespace of a ZooKeeper ensemble. It delegates each call to the class responsible
@@ -35,9 +39,11 @@ final class ZooKeeperStore implements JournalStore, StoreCheckup {
   private final StoreFormat format;
   private final CurrentJournals journals;
   private final ArchivedJournals archive;
+  private final ManyJournals many;
   private final ZnodePruning pruning;
   private final ZooKeeperLocks locks;
   private final ZooKeeperSessions sessions;
+  private final SessionReader sessionReader;
 
   private ZooKeeperStore(
       EnsembleLocation location,
@@ -52,9 +58,11 @@ final class ZooKeeperStore implements JournalStore, StoreCheckup {
     this.format = new StoreFormat(znodes, paths);
     this.journals = new CurrentJournals(znodes, paths, this::renewExpiredSessions);
     this.archive = new ArchivedJournals(znodes, paths, journals);
+    this.many = new ManyJournals(znodes, paths, journals);
     this.pruning = new ZnodePruning(znodes, paths, archive);
     this.locks = new ZooKeeperLocks(znodes, paths);
     this.sessions = sessions;
+    this.sessionReader = new SessionReader(znodes, paths);
     client.addConnectionListener(locks::releaseLeftovers);
   }
 
@@ -105,6 +113,26 @@ final class ZooKeeperStore implements JournalStore, StoreCheckup {
   }
 
   @Override
+  public Optional<ServerClock> serverClock() {
+    return Optional.of(new EnsembleClock(client, paths));
+  }
+
+  @Override
+  public Optional<List<Listing>> listAll(String kind) {
+    return Optional.of(many.listAll(kind));
+  }
+
+  @Override
+  public void readAll(List<JournalName> names, boolean withHistory, Consumer<Contents> reader) {
+    many.readAll(names, withHistory, reader);
+  }
+
+  @Override
+  public Map<JournalName, Long> versionsOf(Collection<JournalName> names) {
+    return many.versionsOf(names);
+  }
+
+  @Override
   public Journal create(JournalName name) {
     format.create();
     return journals.create(name);
@@ -117,22 +145,16 @@ final class ZooKeeperStore implements JournalStore, StoreCheckup {
 
   @Override
   public List<Space> spaces(String kind) {
-    List<Space> all = new ArrayList<>(List.of(Space.of(kind)));
-    for (String run : znodes.children(paths.runs())) {
-      ZnodePaths.decode(run).ifPresent(id -> all.add(new Space(kind, Optional.of(id))));
-    }
-    Map<String, List<String>> found =
-        znodes.childrenOfAll(all.stream().flatMap(this::contentsOf).toList());
+    List<Space> all = paths.spaces(kind, znodes.children(paths.runs()));
+    ReadBatch found =
+        znodes.childrenOfAll(
+            all.stream().flatMap(it -> paths.parentsOfNames(it).stream()).toList());
     return all.stream()
         .filter(
             space ->
-                contentsOf(space).anyMatch(path -> !found.getOrDefault(path, List.of()).isEmpty()))
+                paths.parentsOfNames(space).stream().anyMatch(it -> !found.children(it).isEmpty()))
         .sorted()
         .toList();
-  }
-
-  private Stream<String> contentsOf(Space space) {
-    return Stream.of(paths.currentJournals(space), paths.histories(space), paths.tombstones(space));
   }
 
   @Override
@@ -167,13 +189,10 @@ final class ZooKeeperStore implements JournalStore, StoreCheckup {
 
   @Override
   public Map<JournalName, byte[]> readTombstones(Space space, List<JournalName> names) {
-    Map<String, Znode> read = znodes.readAll(names.stream().map(paths::tombstone).toList());
+    ReadBatch read = znodes.readAll(names.stream().map(paths::tombstone).toList());
     Map<JournalName, byte[]> found = new HashMap<>();
     for (JournalName name : names) {
-      Znode tombstone = read.get(paths.tombstone(name));
-      if (tombstone != null) {
-        found.put(name, tombstone.data());
-      }
+      read.data(paths.tombstone(name)).ifPresent(tombstone -> found.put(name, tombstone.data()));
     }
     return found;
   }
@@ -184,11 +203,7 @@ final class ZooKeeperStore implements JournalStore, StoreCheckup {
   }
 
   private List<JournalName> names(Space space, String path) {
-    return znodes.children(path).stream()
-        .flatMap(name -> ZnodePaths.decode(name).stream())
-        .map(space::journal)
-        .sorted()
-        .toList();
+    return ZnodePaths.names(space, znodes.children(path));
   }
 
   @Override
@@ -205,22 +220,29 @@ final class ZooKeeperStore implements JournalStore, StoreCheckup {
 
   @Override
   public List<SessionInfo> sessions() {
-    return sessions.list();
+    return sessionReader.list();
   }
 
   @Override
   public Life probe(String session) {
-    return sessions.probe(session);
+    return sessionReader.probe(session);
   }
 
   @Override
   public List<byte[]> notes(String session) {
-    return sessions.notes(session);
+    return sessionReader.notes(session);
+  }
+
+  @Override
+  public Map<String, SessionState> readSessions(Set<String> ids) {
+    return sessionReader.read(ids);
   }
 
   @Override
   public void deleteSession(String session) {
-    sessions.delete(session);
+    if (probe(session) == Life.DEAD) {
+      znodes.deleteRecursively(paths.session(session));
+    }
   }
 
   @Override

@@ -23,8 +23,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class FaultyProxy implements Closeable {
 
-  /** The type of a request that creates a znode. */
-  static final int CREATE = 1;
+  /** The type of a request that creates a znode and returns its metadata. */
+  static final int CREATE = 15;
 
   /** The type of a request that reads several znodes. */
   static final int READ_SEVERAL = 22;
