@@ -63,7 +63,8 @@ record CauseText(
       case SILENT -> RunningAgentText.silent(this);
       case BUSY -> RunningAgentText.busy(this);
       case DEADLINE_NEAR -> RunningAgentText.deadlineNear(this);
-      case DEADLINE_PASSED -> RunningAgentText.deadlinePassed(this);
+      case DEADLINE_PASSED ->
+          has(Fact.OUTAGE) ? InterruptedStore.wording(this) : RunningAgentText.deadlinePassed(this);
       case FAILS_REPEATEDLY -> RunningAgentText.failsRepeatedly(this);
       case TIMEOUT_TOO_SHORT -> RunningAgentText.timeoutTooShort(this);
       case DEADLOCK -> SyncPointText.deadlock(this);

@@ -52,8 +52,10 @@ public final class FailedWaits {
           facts.agents().size() + text.number(Fact.MORE) == point.missing().size()
               && point.missing().containsAll(facts.agents());
       Set<String> agents =
-          LatecomerRules.responsible(text, point)
-              .orElse(allMissing ? point.missing() : facts.agents());
+          text.has(Fact.OUTAGE)
+              ? Set.of()
+              : LatecomerRules.responsible(text, point)
+                  .orElse(allMissing ? point.missing() : facts.agents());
       Set<String> blocked = new TreeSet<>(point.arrived());
       blocked.removeAll(agents);
       return FailedWaits.cause(text, agents, blocked, point.syncId(), point.endedAt());

@@ -14,6 +14,8 @@ import java.util.Arrays;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.LongConsumer;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -58,6 +60,32 @@ public final class FoldedJournal<R, S extends JournalState<R>> {
     folded.transcriber = transcriber;
     folded.readOn();
     return folded.state;
+  }
+
+  /**
+   * Reads a whole journal, unless its beginning shows that it is not wanted.
+   *
+   * @param wanted is asked once, as soon as the head has been read
+   * @param progress receives the length of each piece that has been read
+   * @return the state; empty if the journal is not wanted, or has no head
+   */
+  public static <R, S extends JournalState<R>> Optional<S> readIf(
+      JournalKind<R, S> kind, Journal journal, Predicate<S> wanted, LongConsumer progress) {
+    FoldedJournal<R, S> folded = new FoldedJournal<>(kind, journal);
+    List<Entry> piece = journal.read();
+    while (!piece.isEmpty()) {
+      long before = folded.bytes;
+      for (Entry entry : piece) {
+        boolean wasBlank = folded.blank();
+        folded.accept(entry);
+        if (wasBlank && !folded.blank() && !wanted.test(folded.state)) {
+          return Optional.empty();
+        }
+      }
+      progress.accept(folded.bytes - before);
+      piece = journal.reachedEnd() ? List.of() : journal.read();
+    }
+    return folded.blank() ? Optional.empty() : Optional.of(folded.state);
   }
 
   Journal journal() {

@@ -44,6 +44,7 @@ public final class JournalFollower<R, S extends JournalState<R>> {
   private R expected;
   private @Nullable R salvaged;
   private @Nullable FoldedJournal<R, S> current;
+  private volatile @Nullable FoldedJournal<R, S> opening;
   private int openings;
   private boolean currentWhenRead = true;
   private Duration maxWait = LOCK_TIMEOUT;
@@ -90,6 +91,13 @@ public final class JournalFollower<R, S extends JournalState<R>> {
   /** Returns the length of the journal's records. */
   public long bytes() {
     return current == null ? 0 : current.bytes();
+  }
+
+  /** Returns roughly how much has been read, for messages. Any thread may ask during a read. */
+  public long bytesSoFar() {
+    FoldedJournal<R, S> first = opening;
+    FoldedJournal<R, S> journal = first == null ? current : first;
+    return journal == null ? 0 : journal.bytes();
   }
 
   /** Reads new records; if no journal is open, looks for one. */
@@ -319,6 +327,7 @@ public final class JournalFollower<R, S extends JournalState<R>> {
       boolean kept = false;
       try {
         FoldedJournal<R, S> next = new FoldedJournal<>(kind, journal);
+        opening = next;
         next.readOn();
         expected = expectedHead();
         if (next.blank()) {
@@ -331,6 +340,7 @@ public final class JournalFollower<R, S extends JournalState<R>> {
         }
         finishRemoval(journal, next.closed() ? next.state().successor() : expected);
       } finally {
+        opening = null;
         if (!kept) {
           journal.close();
         }

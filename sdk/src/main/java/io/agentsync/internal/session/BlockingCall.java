@@ -67,7 +67,7 @@ final class BlockingCall<T> implements Withdrawable, PendingOperation.Sink<T> {
       Thread.currentThread().interrupt();
       return outcome();
     } catch (TimeoutException e) {
-      withdraw();
+      worker.endWait(operation);
       return outcome();
     } catch (ExecutionException e) {
       return outcome();

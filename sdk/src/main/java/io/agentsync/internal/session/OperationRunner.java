@@ -47,7 +47,7 @@ final class OperationRunner {
   /** Unlike an ArrayDeque, it loses nothing if there is no memory for one more. */
   private final List<PendingOperation<?>> active = new ArrayList<>();
 
-  /** By the generation that they wait for; no list is empty. */
+  /** By the generation that they wait for, or 0 to try again in each turn. No list is empty. */
   private final Map<Long, List<PendingOperation<?>>> waiting = new HashMap<>();
 
   /** Saves each arrival a scan of all waiting operations, since few callers use failFast. */
@@ -124,7 +124,19 @@ final class OperationRunner {
   }
 
   boolean anyWaiting() {
-    return !waiting.isEmpty();
+    return waiting.size() > (waiting.containsKey(0L) ? 1 : 0);
+  }
+
+  /** Returns whether an operation waits for the history, or for the next journal. */
+  boolean anyReading() {
+    return waiting.containsKey(0L);
+  }
+
+  /** Returns the active and the waiting operations. */
+  List<PendingOperation<?>> all() {
+    List<PendingOperation<?>> all = new ArrayList<>(active);
+    waiting.values().forEach(all::addAll);
+    return all;
   }
 
   private List<PendingOperation<?>> waitingFor(long generation) {
@@ -162,7 +174,8 @@ final class OperationRunner {
 
   private <T> boolean opensGeneration(PendingOperation<T> operation, SyncPoint point, Moment now) {
     try {
-      return next(operation, point, now) instanceof Step.Append<T> append
+      return past.next(operation.operation(), point, now, unusedId())
+              instanceof Step.Append<T> append
           && (append.record() instanceof Arrive || append.record() instanceof Declare);
     } catch (StoreUnreachableException e) {
       throw e;
@@ -231,20 +244,22 @@ final class OperationRunner {
   private <T> @Nullable SyncRecord step(
       PendingOperation<T> operation, SyncPoint point, Moment now) {
     try {
-      Step<T> step = next(operation, point, now);
+      if (operation.isAbandoned()) {
+        return null;
+      }
+      Step<T> step = past.next(operation.operation(), point, now, unusedId());
       if (step instanceof Step.Append<T> append) {
         unusedId = null;
         prepareAppend(operation, append.record());
-        operation.continueWith(append.then());
-        return append.record();
+        return operation.append(append, point);
       }
-      if (step instanceof Step.Wait<T> wait) {
-        operation.waitWith(wait.then());
+      if (step instanceof Step.Done<T> done) {
+        complete(operation, done.result(), now);
+      } else {
+        operation.waitAt(step);
         waiting.putIfAbsent(operation.waitsFor(), new ArrayList<>());
         waitingFor(operation.waitsFor()).add(operation);
         failFastUsed |= operation.failFast();
-      } else if (step instanceof Step.Done<T> done) {
-        complete(operation, done.result(), now);
       }
     } catch (StoreUnreachableException e) {
       throw e;
@@ -254,20 +269,6 @@ final class OperationRunner {
       outcomes.fail(operation, e);
     }
     return null;
-  }
-
-  /** Returns the next step after reading the earlier generations that the operation asks for. */
-  private <T> Step<T> next(PendingOperation<T> operation, SyncPoint point, Moment now) {
-    Step<T> step = operation.operation().next(point, now, unusedId());
-    while (step instanceof Step.Recall<T> recall) {
-      past.recall(point, journal.openings());
-      step = recall.then().next(point, now, unusedId());
-    }
-    if (step instanceof Step.ReadAgain<T> again) {
-      past.readAgain(point, again.generation());
-      step = again.then().next(point, now, unusedId());
-    }
-    return step;
   }
 
   @SuppressWarnings("unchecked") // A result is replaced by one of its own type.
@@ -357,6 +358,14 @@ final class OperationRunner {
     active.clear();
   }
 
+  void fail(PendingOperation<?> operation, AgentSyncException failure) {
+    outcomes.fail(operation, failure);
+    if (!active.remove(operation)) {
+      waitingFor(operation.waitsFor()).remove(operation);
+      waiting.remove(operation.waitsFor(), List.of());
+    }
+  }
+
   void failWaiting(LongPredicate generations, AgentSyncException failure) {
     for (long generation : List.copyOf(waiting.keySet())) {
       if (generations.test(generation)) {
@@ -369,72 +378,5 @@ final class OperationRunner {
   boolean isOpen(long number) {
     Generation generation = journal.state().generation(number).orElse(null);
     return generation != null && generation.open();
-  }
-
-  /** Frees what was read of earlier generations. */
-  void forgetPast() {
-    past.forget();
-  }
-
-  /** The records of one append, with the operation that each of them belongs to. */
-  static final class RecordBatch {
-
-    static final RecordBatch NONE = new RecordBatch(0);
-
-    /** Bounds the size of one append when very many agents in this process arrive together. */
-    private static final int MOST_RECORDS = 512;
-
-    private final List<SyncRecord> records = new ArrayList<>();
-    private final List<PendingOperation<?>> writers = new ArrayList<>();
-    private final long nextGeneration;
-    private boolean hasSpec;
-
-    RecordBatch(SyncPoint point) {
-      this(point.nextNumber());
-    }
-
-    private RecordBatch(long nextGeneration) {
-      this.nextGeneration = nextGeneration;
-    }
-
-    void add(SyncRecord record, PendingOperation<?> writer) {
-      records.add(record);
-      writers.add(writer);
-      hasSpec |= record instanceof Declare || (record instanceof Arrive arrive && opens(arrive));
-    }
-
-    boolean isEmpty() {
-      return records.isEmpty();
-    }
-
-    /**
-     * A spec is the last record of its batch: later arrivals refer to it instead of repeating it.
-     */
-    boolean isFull() {
-      return hasSpec || records.size() == MOST_RECORDS;
-    }
-
-    List<SyncRecord> records() {
-      return records;
-    }
-
-    List<PendingOperation<?>> writers() {
-      return writers;
-    }
-
-    /** Returns a batch for each record. */
-    List<RecordBatch> oneByOne() {
-      List<RecordBatch> each = new ArrayList<>(records.size());
-      for (int i = 0; i < records.size(); i++) {
-        RecordBatch single = new RecordBatch(nextGeneration);
-        single.add(records.get(i), writers.get(i));
-        each.add(single);
-      }
-      return each;
-    }
-
-    private boolean opens(Arrive arrive) {
-      return arrive.generation() == nextGeneration && arrive.view().spec().isPresent();
-    }
   }
 }

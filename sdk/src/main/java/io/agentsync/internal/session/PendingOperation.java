@@ -1,6 +1,8 @@
 package io.agentsync.internal.session;
 
 import io.agentsync.internal.follow.JournalFollower;
+import io.agentsync.internal.syncpoint.ArriveOperation;
+import io.agentsync.internal.syncpoint.JoinOperation;
 import io.agentsync.internal.syncpoint.JoinOperation.FindGeneration;
 import io.agentsync.internal.syncpoint.Operation;
 import io.agentsync.internal.syncpoint.Operation.Step;
@@ -12,6 +14,7 @@ import io.agentsync.model.AgentSyncException;
 import io.agentsync.model.Moment;
 import java.time.Duration;
 import java.util.Objects;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -38,6 +41,8 @@ final class PendingOperation<T> implements Runnable {
   private final boolean failFast;
   private Operation<T> operation;
   private @Nullable AgentSyncException appendFailure;
+  private volatile @Nullable CallLimit limit;
+  private boolean readsHistory;
   private int appends;
   private @Nullable T result;
   private @Nullable AgentSyncException failure;
@@ -82,14 +87,70 @@ final class PendingOperation<T> implements Runnable {
     failure = reason;
   }
 
-  /** Passes the result or the failure on. */
+  boolean isDone() {
+    return result != null || failure != null;
+  }
+
+  /** Passes the result or the failure on, unless the call has expired. */
   @Override
   public void run() {
-    if (failure != null) {
-      sink.failed(failure);
-    } else {
-      sink.done(Objects.requireNonNull(result));
+    CallLimit time = limit;
+    if (time == null || time.answer()) {
+      pass(result, failure);
     }
+  }
+
+  /** Passes on the failure or the result of a call that has expired. Any thread may call this. */
+  @SuppressWarnings("unchecked") // The kind of operation determines the kind of result.
+  void expire(Object answer) {
+    if (answer instanceof AgentSyncException reason) {
+      pass(null, reason);
+    } else {
+      pass((T) answer, null);
+    }
+  }
+
+  private void pass(@Nullable T value, @Nullable AgentSyncException reason) {
+    try {
+      if (reason != null) {
+        sink.failed(reason);
+      } else {
+        sink.done(Objects.requireNonNull(value));
+      }
+    } finally {
+      CallLimit time = limit;
+      if (time != null) {
+        time.underway.countDown();
+      }
+    }
+  }
+
+  /** Gives the operation a time limit, before it is submitted. */
+  CallLimit startLimit() {
+    CallLimit started = new CallLimit(operation, System.nanoTime());
+    limit = started;
+    return started;
+  }
+
+  /** Returns the time limit; null if the store is on this machine. */
+  @Nullable CallLimit limit() {
+    return limit;
+  }
+
+  /** Returns whether the call has expired, and has left nothing to withdraw. */
+  boolean isAbandoned() {
+    CallLimit time = limit;
+    return time != null && time.isAbandoned();
+  }
+
+  /** Returns the agent that is trying to arrive, if there is one. */
+  Optional<String> arriving() {
+    if (operation instanceof ArriveOperation arrive) {
+      return Optional.of(arrive.request().agent());
+    }
+    return operation instanceof JoinOperation join && waitsFor() == 0
+        ? Optional.of(join.request().agent())
+        : Optional.empty();
   }
 
   Operation<T> operation() {
@@ -107,8 +168,7 @@ final class PendingOperation<T> implements Runnable {
     try {
       if (operation.next(point, now, id) instanceof Step.Append<T> append
           && append.record() instanceof Arrive) {
-        operation = append.then();
-        return append.record();
+        return append(append, point);
       }
     } catch (AgentSyncException refused) {
       // The journal is read first.
@@ -116,14 +176,39 @@ final class PendingOperation<T> implements Runnable {
     return null;
   }
 
-  void continueWith(Operation<T> next) {
-    operation = next;
+  /** Takes a step that appends, and returns its record; null if the call has expired. */
+  @Nullable SyncRecord append(Step.Append<T> step, SyncPoint point) {
+    CallLimit time = limit;
+    Step.Append<T> admitted = time == null ? step : time.admit(step, point, System.nanoTime());
+    if (admitted == null) {
+      return null;
+    }
+    continueWith(admitted.then(), false);
+    return admitted.record();
   }
 
-  /** Waits for the end of a generation. The record that it appended last is in the journal. */
-  void waitWith(Operation<T> next) {
-    operation = next;
+  /**
+   * Waits for the end of a generation, or for the history. The record that it appended last is in
+   * the journal.
+   */
+  void waitAt(Step<T> step) {
+    if (step instanceof Step.Wait<T> wait) {
+      continueWith(wait.then(), false);
+    } else if (step instanceof Step.Recall<T> recall) {
+      continueWith(recall.then(), true);
+    } else if (step instanceof Step.ReadAgain<T> again) {
+      continueWith(again.then(), true);
+    }
     appendFailure = null;
+  }
+
+  private void continueWith(Operation<T> next, boolean history) {
+    operation = next;
+    readsHistory = history;
+    CallLimit time = limit;
+    if (time != null) {
+      time.readsHistory(history);
+    }
   }
 
   /** Starts over in another journal. */
@@ -158,6 +243,8 @@ final class PendingOperation<T> implements Runnable {
 
   /** Returns the generation that the operation waits for; 0 if it has steps to take. */
   long waitsFor() {
-    return operation instanceof WaitingOperation<T> waiting ? waiting.waitsFor() : 0;
+    return !readsHistory && operation instanceof WaitingOperation<T> waiting
+        ? waiting.waitsFor()
+        : 0;
   }
 }

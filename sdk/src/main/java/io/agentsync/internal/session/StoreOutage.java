@@ -1,5 +1,7 @@
 package io.agentsync.internal.session;
 
+import static java.util.stream.Collectors.toSet;
+
 import io.agentsync.internal.follow.JournalFollower;
 import io.agentsync.internal.syncpoint.DeadlineClock;
 import io.agentsync.internal.syncpoint.Generation;
@@ -13,6 +15,8 @@ import io.agentsync.model.StoreBusyException;
 import io.agentsync.model.StoreException;
 import io.agentsync.model.StoreUnreachableException;
 import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -26,7 +30,7 @@ import org.jspecify.annotations.Nullable;
  *       to take fail immediately. Agents that have already arrived keep waiting until a second
  *       after their deadline.
  *   <li>If the store does not respond, agents wait for it until a second after their deadline. All
- *       other operations wait for ten seconds.
+ *       other operations wait for ten seconds each.
  * </ul>
  */
 final class StoreOutage {
@@ -42,11 +46,12 @@ final class StoreOutage {
   private final JournalFollower<SyncRecord, SyncPoint> journal;
   private final OperationRunner operations;
   private final DeadlineClock deadlines;
+  private final Map<PendingOperation<?>, Moment> cutOffSince = new HashMap<>();
+  private final LastOutage last = new LastOutage();
   private @Nullable Moment lastGood;
   private @Nullable Moment busySince;
-  private @Nullable Moment cutOffSince;
   private @Nullable Duration untilDeadlineWhenGood;
-  private boolean failing;
+  private @Nullable Throwable lastFailure;
 
   StoreOutage(
       JournalFollower<SyncRecord, SyncPoint> journal,
@@ -60,9 +65,10 @@ final class StoreOutage {
   /** Notes that the store works. */
   void good(SyncPoint point, Moment now) {
     lastGood = now;
-    failing = false;
+    lastFailure = null;
     busySince = null;
-    cutOffSince = null;
+    cutOffSince.clear();
+    last.good(now);
     untilDeadlineWhenGood = untilDeadline(point, now);
   }
 
@@ -80,13 +86,16 @@ final class StoreOutage {
       journal.abandon(journal.state().salvaged());
       return;
     }
-    failing = true;
+    lastFailure = error;
     if (error instanceof StoreBusyException busy && !longWait) {
       busySince = busySince == null ? now : busySince;
       if (busySince.elapsedUntil(now).compareTo(JournalFollower.LOCK_TIMEOUT) >= 0) {
         refused(busy, now);
       }
     } else if (error instanceof StoreUnreachableException unreachable) {
+      last.failed(
+          operations.all().stream().flatMap(call -> call.arriving().stream()).collect(toSet()),
+          now);
       notAnswered(unreachable, now);
     } else if (error instanceof AgentSyncException refusal) {
       refused(refusal, now);
@@ -109,17 +118,32 @@ final class StoreOutage {
   }
 
   private void notAnswered(StoreException failure, Moment now) {
-    cutOffSince = cutOffSince == null ? now : cutOffSince;
     SyncPoint point = journal.state();
     boolean hasDeadline = untilDeadline(point, now) != null || untilDeadlineWhenGood != null;
+    Duration left = untilGivenUp(point, now);
     boolean overdue = hasDeadline && isGivenUp(point, now);
-    boolean tooLong = cutOffSince.elapsedUntil(now).compareTo(LONGEST_OUTAGE) >= 0;
-    if (overdue || tooLong) {
-      operations.failActive(failure);
+    for (PendingOperation<?> operation : operations.all()) {
+      Duration cutOff = cutOffSince.computeIfAbsent(operation, first -> now).elapsedUntil(now);
+      boolean waits = operation.waitsFor() > 0;
+      // A deadline that had passed before a call began is not that call's deadline.
+      boolean itsDeadline = waits || cutOff.plus(left).compareTo(GRACE) > 0;
+      boolean tooLong = cutOff.compareTo(LONGEST_OUTAGE) >= 0 && !(waits && hasDeadline);
+      if ((overdue && itsDeadline) || tooLong) {
+        operations.fail(operation, failure);
+        cutOffSince.remove(operation);
+      }
     }
-    if (overdue || (tooLong && !hasDeadline)) {
-      operations.failWaiting(any -> true, failure);
-    }
+  }
+
+  /** Returns why the last turn failed; null if it did not. */
+  @Nullable Throwable failure() {
+    return lastFailure;
+  }
+
+  /** Returns the record that ends a generation, with an outage as its cause if it is one. */
+  SyncRecord explain(SyncRecord end, Generation open, Moment now) {
+    return last.explain(
+        end, open, deadlines.untilNext(open, now).orElse(Duration.ZERO).negated(), now);
   }
 
   /** Returns whether the agents stop waiting for a failing store: a second after their deadline. */
@@ -133,7 +157,7 @@ final class StoreOutage {
    * for it. Empty if that has passed, or there is no deadline.
    */
   Optional<Duration> untilDue(SyncPoint point, Moment now) {
-    if (!failing) {
+    if (lastFailure == null) {
       // No process sends a notification when a closed journal has been removed.
       boolean closed = untilDeadlineWhenGood == null && point.removed().isPresent();
       return closed ? Optional.of(Duration.ZERO) : Optional.ofNullable(untilDeadlineWhenGood);
@@ -151,7 +175,8 @@ final class StoreOutage {
     return left.plus(GRACE);
   }
 
-  private @Nullable Duration untilDeadline(SyncPoint point, Moment now) {
+  /** Returns the time until the next deadline; null if none runs. */
+  @Nullable Duration untilDeadline(SyncPoint point, Moment now) {
     Generation open = point.open().orElse(null);
     return open == null ? null : deadlines.untilNext(open, now).orElse(null);
   }

@@ -37,6 +37,9 @@ import org.jspecify.annotations.Nullable;
 public final class SyncFuture extends AwaitedFuture<SyncResult>
     implements PendingOperation.Sink<SyncResult>, Withdrawable {
 
+  /** If an arrival takes longer, the caller gets the future first, and so is able to cancel it. */
+  private static final long ARRIVAL_SECONDS = 2;
+
   private final StoreSession session;
   private final StoreHandle owner;
   private final String agent;
@@ -105,6 +108,7 @@ public final class SyncFuture extends AwaitedFuture<SyncResult>
       } else {
         worker.submit(operation);
         session.notifications.ensureLeader();
+        awaitArrival();
       }
     } catch (RuntimeException | Error e) {
       // Closing must not wait for a call that has never begun.
@@ -112,6 +116,18 @@ public final class SyncFuture extends AwaitedFuture<SyncResult>
       throw e;
     }
     session.work.withdrawIfOver(this, owner);
+  }
+
+  /** Waits for the background thread that writes the arrival, if the store is on a server. */
+  private void awaitArrival() {
+    CallLimit limit = operation.limit();
+    try {
+      if (limit != null) {
+        boolean unused = limit.underway.await(ARRIVAL_SECONDS, TimeUnit.SECONDS);
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
   }
 
   private void stopWaiting() {

@@ -1,32 +1,28 @@
 package io.agentsync.internal.session;
 
+import static io.agentsync.internal.session.Turns.LONG_LOCK_WAIT;
+import static io.agentsync.internal.session.Turns.SHORT_LOCK_WAIT;
+
 import io.agentsync.internal.follow.JournalFollower;
 import io.agentsync.internal.follow.SyncPointJournals;
 import io.agentsync.internal.follow.SyncPointReader;
-import io.agentsync.internal.session.OperationRunner.RecordBatch;
 import io.agentsync.internal.session.SyncPointWorkers.Release;
 import io.agentsync.internal.syncpoint.Generation;
 import io.agentsync.internal.syncpoint.SyncPoint;
 import io.agentsync.internal.syncpoint.SyncRecord;
-import io.agentsync.internal.thread.BestEffort;
 import io.agentsync.journal.JournalName;
 import io.agentsync.journal.JournalStore;
-import io.agentsync.model.AgentSyncException;
-import io.agentsync.model.InvalidRequestException;
 import io.agentsync.model.Moment;
 import io.agentsync.model.NotDurableException;
-import io.agentsync.model.StoreUnreachableException;
 import io.agentsync.model.TimeSource;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.ObjLongConsumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Does all of this process's work at one sync point. The worker has no thread of its own. Callers
@@ -43,7 +39,8 @@ import org.slf4j.LoggerFactory;
  * </ol>
  *
  * <p>Futures are completed after the lock is released, so user code never runs under it. {@link
- * Notifications} triggers the next turn.
+ * Notifications} triggers the next turn, and {@link Turns} chooses its thread. If the store is on a
+ * server, {@link CallLimits} ends calls on time even if a turn is slow.
  *
  * <p>If the disk is full, a call that cannot append its record fails with the engine's {@code
  * StoreException}. Agents that have already arrived keep waiting. If the end of the generation
@@ -52,20 +49,10 @@ import org.slf4j.LoggerFactory;
  */
 final class SyncPointWorker {
 
-  private static final Logger LOG = LoggerFactory.getLogger(SyncPointWorker.class);
-  private static final String UNEXPECTED =
-      "An unexpected error occurred at a sync point. Its journal will be read again.";
   private static final int RETIRED = Integer.MIN_VALUE;
 
   /** Keeps the listening thread from spinning when a poll is already overdue. */
   private static final long SHORTEST_PAUSE_NANOS = 1_000_000;
-
-  private static final Duration LONG_LOCK_WAIT = JournalFollower.LOCK_TIMEOUT;
-
-  /**
-   * Keeps another process's lock from stalling the listening thread, which serves every sync point.
-   */
-  private static final Duration SHORT_LOCK_WAIT = Duration.ofMillis(10);
 
   /** A read this recent is fresh enough to append an arrival without reading again first. */
   private static final Duration JUST_NOW = Duration.ofMillis(10);
@@ -79,11 +66,13 @@ final class SyncPointWorker {
   private final TimeSource time;
   final StoreSession session;
   final JournalName point;
-  private final ReentrantLock lock = new ReentrantLock();
+  final Turns turns;
+  private final BatchAppender appender;
+  private final PastGenerations past;
+  private final @Nullable CallLimits limits;
   private final GroupCommit groupCommit = new GroupCommit(System.nanoTime());
   private final AtomicInteger users = new AtomicInteger();
   private volatile long nextPoll;
-  private volatile boolean requested;
   private volatile boolean awaited;
   private volatile boolean notified;
   private volatile boolean checkCurrent;
@@ -106,27 +95,37 @@ final class SyncPointWorker {
     this.monitor = new GenerationMonitor(session, point, causes);
     this.outcomes = new OutcomePublisher(session, point, journal);
     this.rotation = new JournalRotation(journal, time, session.ids, session.longestJournal);
-    PastGenerations past = new PastGenerations(store, point);
+    this.appender = new BatchAppender(journal, monitor);
+    BackgroundThreads threads = session.workers.backgroundThreads();
+    this.turns = new Turns(this, threads);
+    this.past =
+        new PastGenerations(
+            store, point, threads == null ? Runnable::run : read -> readAside(threads, read));
+    this.limits = threads == null ? null : new CallLimits(this, journal, past, threads);
     this.operations = new OperationRunner(journal, outcomes, rotation, past, causes, session.ids);
     this.outage = new StoreOutage(journal, operations, monitor.deadlines());
     this.now = time.now();
   }
 
+  private void readAside(BackgroundThreads threads, Runnable read) {
+    threads.execute(
+        () -> {
+          read.run();
+          turns.requestAndTake();
+        });
+  }
+
   /** Runs an operation until it is done or waits; this or another thread passes its result on. */
   void submit(PendingOperation<?> operation) {
-    operations.submit(operation);
-    requested = true;
-    lock.lock();
-    if (requested) {
-      takeTurnAndUnlock(LONG_LOCK_WAIT);
-      takeTurns(LONG_LOCK_WAIT);
-    } else {
-      unlockAndCatchUp();
-    }
+    enqueue(operation);
+    turns.requestAndTake();
   }
 
   /** Queues an operation, so that one append can hold the records of several agents. */
   void enqueue(PendingOperation<?> operation) {
+    if (limits != null) {
+      limits.add(operation);
+    }
     // Requests no turn: the thread that has just woken this agent would take it immediately.
     operations.submit(operation);
   }
@@ -145,23 +144,37 @@ final class SyncPointWorker {
   /** Runs all queued operations, unless another thread does that. */
   void runQueued() {
     if (operations.anySubmitted()) {
-      requested = true;
+      turns.request();
     }
-    takeTurns(LONG_LOCK_WAIT);
+    turns.take(LONG_LOCK_WAIT);
   }
 
   /** Gives an operation up; its sink receives the result. */
   void cancel(PendingOperation<?> operation) {
+    giveUp(operation, CallLimit::cancel);
+  }
+
+  /** As {@link #cancel}, for an observer that still wants to know if the generation has ended. */
+  void endWait(PendingOperation<?> operation) {
+    giveUp(operation, CallLimit::endOfWait);
+  }
+
+  private void giveUp(PendingOperation<?> operation, ObjLongConsumer<CallLimit> how) {
+    CallLimit limit = operation.limit();
+    if (limits != null && limit != null && !limit.isOver()) {
+      how.accept(limit, System.nanoTime());
+      limits.changed(limit);
+    }
     operations.cancel(operation);
-    requested = true;
-    takeTurns(LONG_LOCK_WAIT);
+    turns.request();
+    turns.take(LONG_LOCK_WAIT);
   }
 
   /** Reads what another process has notified this one of. */
   void notified() {
     notified = true;
-    requested = true;
-    takeTurns(SHORT_LOCK_WAIT);
+    turns.request();
+    turns.take(SHORT_LOCK_WAIT);
   }
 
   /** Reads the journal, and checks whether it is still the current one. */
@@ -175,8 +188,8 @@ final class SyncPointWorker {
 
   /** Polls a journal that is known to be unchanged, and reads it only if that is needed anyway. */
   void pollUnchanged() {
-    requested = true;
-    takeTurns(SHORT_LOCK_WAIT);
+    turns.request();
+    turns.take(SHORT_LOCK_WAIT);
   }
 
   /**
@@ -185,16 +198,16 @@ final class SyncPointWorker {
    * @return whether this call removed it
    */
   boolean remove(Predicate<Generation> wanted, Duration maxWait) {
-    lock.lock();
+    turns.lock.lock();
     try {
       holdJournal();
       journal.waitAtMost(LONG_LOCK_WAIT);
       journal.readOn();
-      requested = true;
+      turns.request();
       moveToNextJournal();
       return rotation.remove(wanted, this::readNewest, maxWait);
     } finally {
-      unlockAndCatchUp();
+      turns.unlockAndCatchUp();
     }
   }
 
@@ -204,65 +217,16 @@ final class SyncPointWorker {
         .flatMap(reading -> reading.state().newest());
   }
 
-  /** Releases the lock, and does what other threads have left to this one meanwhile. */
-  private void unlockAndCatchUp() {
-    lock.unlock();
-    session.notifications.schedule(this);
-    takeTurns(LONG_LOCK_WAIT);
-  }
-
-  /**
-   * Takes turns until none is requested, unless another thread does that already.
-   *
-   * @param maxWait how long the thread may wait for other processes
-   */
-  private void takeTurns(Duration maxWait) {
-    boolean good = true;
-    while (good && requested && lock.tryLock()) {
-      good = takeTurnAndUnlock(maxWait);
+  /** Takes one turn, under the lock. Returns what to do once the lock is released. */
+  @Nullable Runnable turn(Duration maxWait) {
+    holdJournal();
+    journal.waitAtMost(maxWait);
+    operations.takeRequests();
+    work(maxWait.compareTo(SHORT_LOCK_WAIT) > 0);
+    if (outcomes.returning() > 0) {
+      groupCommit.met(outcomes.returning(), System.nanoTime());
     }
-  }
-
-  /** Logs an unexpected error and returns false: it may belong to the request of another thread. */
-  private boolean takeTurnAndUnlock(Duration maxWait) {
-    try {
-      try {
-        Runnable completions = workAndUnlock(maxWait);
-        if (completions != null) {
-          completions.run();
-        }
-        return true;
-      } finally {
-        session.notifications.schedule(this);
-      }
-    } catch (RuntimeException | Error e) {
-      BestEffort.log(LOG, UNEXPECTED, e);
-      return false;
-    }
-  }
-
-  private @Nullable Runnable workAndUnlock(Duration maxWait) {
-    requested = false;
-    try {
-      holdJournal();
-      journal.waitAtMost(maxWait);
-      operations.takeRequests();
-      work(maxWait.compareTo(SHORT_LOCK_WAIT) > 0);
-      if (outcomes.returning() > 0) {
-        groupCommit.met(outcomes.returning(), System.nanoTime());
-      }
-      return outcomes.takePublication();
-    } catch (RuntimeException | Error e) {
-      // The next turn finds what is left.
-      requested = true;
-      throw e;
-    } finally {
-      try {
-        planNextPoll();
-      } finally {
-        lock.unlock();
-      }
-    }
+    return outcomes.takePublication();
   }
 
   /**
@@ -294,7 +258,8 @@ final class SyncPointWorker {
       justRead = mustRead;
       do {
         if (!batch.isEmpty()) {
-          append(batch);
+          appender.append(batch);
+          now = time.now();
         }
         moveToNextJournal();
         endGenerationIfDue();
@@ -307,8 +272,9 @@ final class SyncPointWorker {
         }
         batch = operations.step(time.now());
       } while (!batch.isEmpty());
-      if (!operations.anyActive()) {
+      if (!operations.anyActive() && !operations.anyReading()) {
         journal.state().outline(outcomes.settled());
+        past.dropUnclaimed();
       }
       outage.good(journal.state(), now);
     } catch (RuntimeException | Error e) {
@@ -355,42 +321,6 @@ final class SyncPointWorker {
     now = time.now();
   }
 
-  /** Appends records and reads the journal up to them. */
-  private void append(RecordBatch batch) {
-    for (PendingOperation<?> writer : batch.writers()) {
-      if (writer.lossGrace() != null) {
-        monitor.beforeAppending(batch.records(), journal.state());
-        break;
-      }
-    }
-    try {
-      journal.appendAndRead(batch.records());
-      now = time.now();
-    } catch (StoreUnreachableException e) {
-      // Once the store is back, the operations check for their records, and append them again.
-      throw e;
-    } catch (AgentSyncException e) {
-      if (e instanceof InvalidRequestException && batch.records().size() > 1) {
-        appendOneByOne(batch);
-      } else {
-        // Such as a full disk. A record may have been written anyway: if not, its operation fails.
-        batch.writers().forEach(operation -> operation.appendFailed(e));
-        journal.readOn();
-      }
-    }
-  }
-
-  /** One record is too long, and nothing was written: the others need not fail for it. */
-  private void appendOneByOne(RecordBatch batch) {
-    int before = journal.openings();
-    for (RecordBatch single : batch.oneByOne()) {
-      // In another journal, the operations that are left start over.
-      if (journal.openings() == before) {
-        append(single);
-      }
-    }
-  }
-
   /** Leaves a journal that was closed or removed, and starts over in the next one. */
   private void moveToNextJournal() {
     while (journal.over()) {
@@ -413,8 +343,8 @@ final class SyncPointWorker {
   private void endGenerationIfDue() {
     Generation open = isIdle() ? null : journal.state().open().orElse(null);
     SyncRecord end = open == null ? null : monitor.endingRecord(open, operations, now).orElse(null);
-    if (end != null) {
-      journal.appendAndRead(List.of(end));
+    if (open != null && end != null) {
+      journal.appendAndRead(List.of(outage.explain(end, open, now)));
       now = time.now();
     }
   }
@@ -437,17 +367,18 @@ final class SyncPointWorker {
     return operations.isEmpty() && outcomes.nothingToPublish();
   }
 
-  private void planNextPoll() {
+  /** Ends every turn, even one that has failed. */
+  void planNextPoll() {
     awaited = !isIdle();
     nextPoll = Notifications.nextTick();
-    try {
-      Duration due = awaited ? outage.untilDue(journal.state(), time.now()).orElse(null) : null;
-      if (due != null && due.toSeconds() <= 0) {
-        long pause = Math.max(SHORTEST_PAUSE_NANOS, due.toNanos());
-        nextPoll = Math.min(System.nanoTime() + pause, nextPoll);
-      }
-    } catch (RuntimeException | Error e) {
-      BestEffort.log(LOG, UNEXPECTED, e);
+    Duration due = awaited ? outage.untilDue(journal.state(), time.now()).orElse(null) : null;
+    if (due != null && due.toSeconds() <= 0) {
+      long pause = Math.max(SHORTEST_PAUSE_NANOS, due.toNanos());
+      nextPoll = Math.min(System.nanoTime() + pause, nextPoll);
+    }
+    if (limits != null) {
+      SyncPoint state = journal.state();
+      limits.afterTurn(state, outage.untilDeadline(state, time.now()), outage.failure());
     }
   }
 
@@ -457,10 +388,10 @@ final class SyncPointWorker {
    */
   OptionalLong nextPollAt() {
     boolean queued = operations.anySubmitted();
-    if (!queued && !awaited && !requested) {
+    if (!queued && !awaited && !turns.requested()) {
       return OptionalLong.empty();
     }
-    if (lock.isLocked()) {
+    if (turns.inProgress()) {
       return OptionalLong.of(Notifications.nextTick());
     }
     return OptionalLong.of(queued ? groupCommit.until() : nextPoll);
@@ -487,19 +418,19 @@ final class SyncPointWorker {
 
   /** Closes the journal if it is not needed. */
   Release release() {
-    if (!lock.tryLock()) {
+    if (!turns.lock.tryLock()) {
       return Release.IN_USE;
     }
     try {
-      if (!isIdle() || requested) {
+      if (!isIdle() || turns.requested()) {
         return Release.IN_USE;
       }
-      operations.forgetPast();
+      past.forget();
       journal.close();
       journalClosed = true;
       return journal.remembersNothing() ? Release.FORGETTABLE : Release.CLOSED;
     } finally {
-      unlockAndCatchUp();
+      turns.unlockAndCatchUp();
     }
   }
 }

@@ -8,6 +8,7 @@ import java.util.Queue;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -34,6 +35,8 @@ final class SyncPointWorkers {
   private final Map<JournalName, SyncPointWorker> all = new ConcurrentHashMap<>();
   private final Queue<JournalName> opened = new LinkedBlockingQueue<>();
   private final AtomicInteger openJournals = new AtomicInteger();
+  private @Nullable BackgroundThreads threads;
+  private boolean chosen;
 
   SyncPointWorkers(StoreSession session) {
     this.session = session;
@@ -71,9 +74,27 @@ final class SyncPointWorkers {
     openJournals.incrementAndGet();
   }
 
-  /** Closes all journals that are not needed. */
+  /** Returns the threads that take the workers' turns; null if the callers' threads do. */
+  synchronized @Nullable BackgroundThreads backgroundThreads() {
+    if (!chosen) {
+      threads = session.shortTimeoutStore.onOneMachine() ? null : new BackgroundThreads();
+      chosen = true;
+    }
+    return threads;
+  }
+
+  /** Treats any store like one on this machine, so that a test can control each turn. */
+  synchronized void stayOnCallersThreads() {
+    chosen = true;
+  }
+
+  /** Closes all journals that are not needed, and lets the background threads end. */
   void releaseAll() {
     all.values().forEach(SyncPointWorker::release);
+    BackgroundThreads background = backgroundThreads();
+    if (background != null) {
+      background.close();
+    }
   }
 
   private void releaseOldest() {

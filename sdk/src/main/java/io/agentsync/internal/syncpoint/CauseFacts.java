@@ -74,7 +74,8 @@ public record CauseFacts(
     EXITS,
     RESTARTED,
     FOREIGN,
-    PAUSED
+    PAUSED,
+    OUTAGE
   }
 
   /** The agents that wait at a sync point, and those that they wait for. */

@@ -327,8 +327,7 @@ class JournalRotationTest {
     forcedAndArchived();
 
     assertThat(late.call("a", "b").result().generation()).isEqualTo(21);
-    // Once to find its generation, and once for the records of that.
-    assertThat(store.archivedRead()).isEqualTo(2);
+    assertThat(store.archivedRead()).isEqualTo(1);
   }
 
   @ParameterizedTest

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.agentsync.internal.syncpoint.IsOpenOperation;
 import io.agentsync.internal.syncpoint.SyncRecord.Arrive;
 import io.agentsync.internal.syncpoint.SyncRecord.Timeout;
+import io.agentsync.model.Cause;
 import io.agentsync.model.StoreUnreachableException;
 import io.agentsync.model.SyncOutcome;
 import io.agentsync.model.SyncResult;
@@ -44,7 +45,7 @@ class OutageTest {
   }
 
   @Test
-  void sp12_callsFailAfterALongOutage_andLaterOnesAtOnce() {
+  void sp12_callsFailAfterALongOutage_andLaterOnesGetTheirOwnTime() {
     store.cutOff();
     RecordingSink<SyncResult> a = mine.call("a", "b");
     time.advance(OUTAGE);
@@ -53,7 +54,72 @@ class OutageTest {
         .isInstanceOf(StoreUnreachableException.class)
         .hasMessageContaining("host:1");
 
-    assertThat(mine.call("b", "a").failure()).isInstanceOf(StoreUnreachableException.class);
+    assertGetsItsOwnTime(mine.call("b", "a"));
+  }
+
+  @Test
+  void sp12_aCallGetsItsOwnTimeAfterAWaitHasFailedAtItsDeadline() {
+    RecordingSink<SyncResult> a = mine.call("a", "b");
+    store.cutOff();
+    time.advance(TestProcess.TIMEOUT.plus(GRACE));
+    mine.poll();
+    assertThat(a.failure()).isInstanceOf(StoreUnreachableException.class);
+
+    assertGetsItsOwnTime(mine.call("a", "b"));
+  }
+
+  private void assertGetsItsOwnTime(RecordingSink<SyncResult> call) {
+    time.advance(OUTAGE.minus(MOMENT));
+    mine.poll();
+    assertThat(call.waits()).isTrue();
+    time.advance(MOMENT);
+    mine.poll();
+    assertThat(call.failure()).isInstanceOf(StoreUnreachableException.class);
+  }
+
+  @Test
+  void sp21_aWaiterThatWasCutOffAtTheDeadlineNamesTheOutage() {
+    RecordingSink<SyncResult> a = mine.call("a", "b");
+    time.advance(TestProcess.TIMEOUT.minusSeconds(5));
+    store.cutOff();
+    mine.poll();
+    time.advance(Duration.ofSeconds(5));
+    mine.poll();
+    store.heal();
+    mine.poll();
+
+    Cause cause = a.result().cause().orElseThrow();
+    assertThat(cause.message()).isEqualTo("an outage made the store unreachable for at least 5s");
+    assertThat(cause.agents()).isEmpty();
+  }
+
+  @Test
+  void sp21_anAgentThatWasCallingDuringAnOutageIsNotBlamed() {
+    RecordingSink<SyncResult> a = other.call("a", "b");
+    time.advance(TestProcess.TIMEOUT.minusSeconds(5));
+    store.cutOff();
+    mine.call("b", "a");
+    time.advance(OUTAGE);
+    mine.poll();
+    store.heal();
+    mine.call("b", "a");
+    other.poll();
+
+    assertThat(a.result().cause().orElseThrow().evidence())
+        .endsWith("tried to arrive during the outage: b");
+  }
+
+  @Test
+  void sp21_anOutageThatEndedLongBeforeTheDeadlineIsNotTheCause() {
+    RecordingSink<SyncResult> a = mine.call("a", "b");
+    store.cutOff();
+    mine.poll();
+    store.heal();
+    mine.poll();
+    time.advance(TestProcess.TIMEOUT);
+    mine.poll();
+
+    assertThat(a.result().cause().orElseThrow().agents()).containsExactly("b");
   }
 
   @Test

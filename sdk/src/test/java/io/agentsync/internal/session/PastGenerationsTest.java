@@ -17,7 +17,8 @@ class PastGenerationsTest {
   private final ScriptedStore store = new ScriptedStore();
   private final StoreContent content = new StoreContent(store.plain());
   private final TestProcess process = new TestProcess("mine", store.plain(), time);
-  private final PastGenerations past = new PastGenerations(store.scripted(), TestProcess.POINT);
+  private final PastGenerations past =
+      new PastGenerations(store.scripted(), TestProcess.POINT, Runnable::run);
 
   @Test
   void severalGenerationsOfAJournalAreReadAtOnce() {
@@ -55,7 +56,8 @@ class PastGenerationsTest {
   void aGenerationThatWasDeletedIsAnError() {
     process.call("a").result();
     EndedGeneration ended = content.fold().ended(1).orElseThrow();
-    PastGenerations elsewhere = new PastGenerations(new ScriptedStore().plain(), TestProcess.POINT);
+    PastGenerations elsewhere =
+        new PastGenerations(new ScriptedStore().plain(), TestProcess.POINT, Runnable::run);
 
     assertThatThrownBy(() -> elsewhere.readAgain(new SyncPoint(), ended))
         .isInstanceOf(StoreException.class)

@@ -179,7 +179,8 @@ public final class ScriptedStore {
     if (call.equals("history")) {
       Object[] counting = arguments.clone();
       Consumer<Journal> reader = (Consumer<Journal>) arguments[arguments.length - 1];
-      counting[arguments.length - 1] = reader.andThen(journal -> archivedRead++);
+      counting[arguments.length - 1] =
+          ((Consumer<Journal>) journal -> archivedRead++).andThen(reader);
       return counting;
     }
     return arguments == null

@@ -68,6 +68,7 @@ public final class TestProcess {
             time.now(),
             longestJournal,
             new WaitExplainer(empty, time));
+    real.workers.stayOnCallersThreads();
     this.worker = real.workers.enter(POINT);
   }
 
