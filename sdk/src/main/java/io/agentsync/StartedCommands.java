@@ -92,6 +92,9 @@ final class StartedCommands {
   /** See {@link SynchronizedAgentRegistry#handOver}. */
   boolean handOver(Process process) {
     Command command = process.isAlive() ? null : commands.remove(process);
+    if (command != null && process.exitValue() != 0 && !store.onOneMachine()) {
+      handle.session().agents().recordEndOfProcess(command.agent());
+    }
     ProcessUsage survivor = command == null ? null : command.survivor().orElse(null);
     if (command == null || survivor == null) {
       return false;

@@ -106,7 +106,10 @@ public final class AgentRecordCodec {
       FieldReader in = FieldReader.of(Json.read(cell));
       long count = in.number("n");
       Optional<Domain> own =
-          domain.map(in.hasServerTime() ? Domain::withServerTime : Domain::withLocalTime);
+          domain.map(
+              in.optionalFlag(FieldWriter.SERVER_TIME)
+                  ? Domain::withServerTime
+                  : Domain::withLocalTime);
       Moment at = new Moment(Timestamps.parse(in.text("at")), own, in.number("mono"));
       CellHeartbeat heartbeat =
           new CellHeartbeat(count, in.agent("agent"), at, in.optionalText("waitsAt"));
@@ -150,7 +153,8 @@ public final class AgentRecordCodec {
               in.optionalText("needs"),
               proposal(in),
               in.moment(),
-              expected(in));
+              expected(in),
+              in.optionalFlag("processEnded"));
       case "beat" -> new Heartbeat(in.id("op"), in.id("registration"), in.moment());
       case "deregister" -> new Deregister(in.id("op"), in.id("registration"), in.moment());
       case "removed" ->
@@ -172,6 +176,7 @@ public final class AgentRecordCodec {
       out.put("status", it.status().name()).put("action", it.action()).put("needs", it.needs());
       proposal(out, it.proposal());
       out.at(it.at()).put("expectedMillis", it.expected().map(Duration::toMillis));
+      out.putIfTrue("processEnded", it.processEnded());
     } else if (record instanceof Heartbeat it) {
       out.put("kind", "beat").put("op", it.op()).put("registration", it.registration()).at(it.at());
     } else if (record instanceof Deregister it) {
@@ -285,7 +290,8 @@ public final class AgentRecordCodec {
             new Domain(process.id("boot"), process.optionalId("timens")),
             process.id("pidns"),
             process.id("host"),
-            process.flag("starter")));
+            process.flag("starter"),
+            process.optionalFlag("ended")));
   }
 
   private static void process(FieldWriter out, Optional<AgentProcess> process) {
@@ -294,7 +300,7 @@ public final class AgentRecordCodec {
       out.begin("process").put("pid", it.pid()).put("started", it.started());
       out.put("boot", it.domain().boot()).put("timens", it.domain().timeNamespace());
       out.put("pidns", it.pidNamespace()).put("host", it.host());
-      out.putIfTrue("starter", it.starter()).end();
+      out.putIfTrue("starter", it.starter()).putIfTrue("ended", it.ended()).end();
     }
   }
 

@@ -121,6 +121,11 @@ abstract class FieldReader {
     return value != null && value;
   }
 
+  /** Accepts any value, because a record must also count for versions that skip the field. */
+  boolean optionalFlag(String name) throws DamagedRecordException {
+    return find(name) instanceof Boolean flag && flag;
+  }
+
   /** Returns the ID of an operation or a session, or a nonce: 1 to 128 characters. */
   String id(String name) throws DamagedRecordException {
     return requireId(name, text(name));
@@ -359,7 +364,7 @@ abstract class FieldReader {
 
   /** Returns the domain of a moment. */
   Optional<Domain> domain() throws DamagedRecordException {
-    boolean serverTime = hasServerTime();
+    boolean serverTime = optionalFlag(FieldWriter.SERVER_TIME);
     Optional<String> boot = optionalId("boot");
     Optional<String> namespace = optionalId("timens");
     if (boot.isEmpty()) {
@@ -367,10 +372,5 @@ abstract class FieldReader {
     }
     Domain domain = new Domain(boot.get(), namespace);
     return Optional.of(serverTime ? domain.withServerTime() : domain);
-  }
-
-  /** Accepts any value, because a record must also count for readers that skip this field. */
-  boolean hasServerTime() throws DamagedRecordException {
-    return find(FieldWriter.SERVER_TIME) instanceof Boolean flag && flag;
   }
 }

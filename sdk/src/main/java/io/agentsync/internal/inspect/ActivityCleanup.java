@@ -1,20 +1,20 @@
 package io.agentsync.internal.inspect;
 
-import io.agentsync.internal.follow.BatchedStore;
-import io.agentsync.internal.session.GroupRemoval;
-import java.util.Collection;
-import io.agentsync.model.StoreException;
 import io.agentsync.internal.codec.ActivityRecordCodec;
 import io.agentsync.internal.follow.ActivityJournals;
 import io.agentsync.internal.follow.AgentJournals;
+import io.agentsync.internal.follow.BatchedStore;
 import io.agentsync.internal.follow.JournalFollower;
 import io.agentsync.internal.follow.JournalReader;
+import io.agentsync.internal.session.GroupRemoval;
 import io.agentsync.journal.Journal;
 import io.agentsync.journal.JournalName;
 import io.agentsync.journal.JournalStore;
 import io.agentsync.journal.JournalStore.StoreLock;
 import io.agentsync.model.AgentSyncException;
+import io.agentsync.model.StoreException;
 import java.time.Duration;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import org.slf4j.Logger;

@@ -1,12 +1,7 @@
 package io.agentsync.internal.inspect;
 
-import io.agentsync.internal.follow.BatchedStore;
-import io.agentsync.internal.session.GroupRemoval;
-import java.util.List;
-import java.util.Map;
-import java.util.Set;
-import java.util.LinkedHashMap;
 import io.agentsync.internal.follow.AgentJournals;
+import io.agentsync.internal.follow.BatchedStore;
 import io.agentsync.internal.follow.JournalReader;
 import io.agentsync.internal.follow.SignsOfLifeReader;
 import io.agentsync.internal.inspect.StoreCleanup.CleanupLog;
@@ -16,6 +11,7 @@ import io.agentsync.internal.registry.AgentState;
 import io.agentsync.internal.registry.Registration;
 import io.agentsync.internal.registry.SignsOfLife;
 import io.agentsync.internal.registry.SignsOfLife.SessionLife;
+import io.agentsync.internal.session.GroupRemoval;
 import io.agentsync.internal.session.RegisteredAgents;
 import io.agentsync.journal.JournalName;
 import io.agentsync.journal.JournalStore;
@@ -24,7 +20,11 @@ import io.agentsync.model.CleanupReport.Kind;
 import io.agentsync.model.Moment;
 import io.agentsync.model.StoreException;
 import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Supplier;
 
 /**
@@ -89,7 +89,8 @@ public final class AgentCleanup {
 
   void clean() {
     JournalStore view = BatchedStore.ofAll(store);
-    for (List<JournalName> names : Groups.of(store, AgentJournals.all(view, stray -> {}), AT_ONCE)) {
+    for (List<JournalName> names :
+        Groups.of(store, AgentJournals.all(view, stray -> {}), AT_ONCE)) {
       Map<JournalName, AgentState> stale = findStale(read(BatchedStore.of(view, names), names));
       for (List<JournalName> group : Groups.of(store, stale.keySet(), GroupRemoval.SIZE)) {
         Map<JournalName, AgentState> states = new LinkedHashMap<>();

@@ -1,6 +1,5 @@
 package io.agentsync.internal.inspect;
 
-import java.util.Objects;
 import io.agentsync.internal.evidence.AgentFacts;
 import io.agentsync.internal.evidence.Diagnoser;
 import io.agentsync.internal.evidence.Subject;
@@ -18,6 +17,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Consumer;
 
 /**

@@ -1,8 +1,7 @@
 package io.agentsync.internal.inspect;
 
-import io.agentsync.internal.follow.BatchedStore;
-import java.util.function.BiFunction;
 import io.agentsync.internal.evidence.Subject;
+import io.agentsync.internal.follow.BatchedStore;
 import io.agentsync.internal.follow.SyncPointReader;
 import io.agentsync.journal.JournalName;
 import io.agentsync.journal.JournalStore;
@@ -17,8 +16,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.function.Consumer;
-import java.util.function.Function;
+import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
 /**

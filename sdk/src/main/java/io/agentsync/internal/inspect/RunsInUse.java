@@ -1,107 +1,75 @@
 package io.agentsync.internal.inspect;
 
-import io.agentsync.internal.follow.BatchedStore;
-import io.agentsync.internal.session.GroupRemoval;
-import io.agentsync.internal.follow.AgentJournals;
-import io.agentsync.internal.follow.JournalFollower;
-import io.agentsync.internal.follow.JournalKind;
-import io.agentsync.internal.follow.JournalReader.Reading;
 import io.agentsync.internal.follow.SyncPointJournals;
 import io.agentsync.internal.follow.SyncPointReader;
-import io.agentsync.internal.session.EarlierBoots;
-import io.agentsync.internal.session.StoreSession;
-import io.agentsync.internal.state.JournalState;
-import io.agentsync.internal.syncpoint.DeadlineClock;
 import io.agentsync.internal.syncpoint.Generation;
-import io.agentsync.internal.syncpoint.IsOpenOperation;
-import io.agentsync.internal.syncpoint.SyncPoint;
 import io.agentsync.journal.JournalName;
 import io.agentsync.journal.JournalStore;
-import io.agentsync.journal.JournalStore.Life;
-import io.agentsync.journal.JournalStore.SessionInfo;
-import io.agentsync.journal.JournalStore.StoreLock;
-import io.agentsync.journal.PrunedHistory;
 import io.agentsync.journal.Space;
-import io.agentsync.model.CleanupOptions;
-import io.agentsync.model.CleanupReport;
-import io.agentsync.model.CleanupReport.Item;
-import io.agentsync.model.CleanupReport.Kind;
-import io.agentsync.model.Durations;
 import io.agentsync.model.Moment;
-import io.agentsync.model.Problem;
-import io.agentsync.model.StoreBusyException;
 import io.agentsync.model.StoreException;
-import io.agentsync.model.SyncOutcome;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
-import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.function.Predicate;
-import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
+/**
+ * Finds the runs with agents that may still need the history: a sync point is open there, or one
+ * has ended or was removed not long ago (SP-4).
+ */
+final class RunsInUse {
+
+  private static final Logger LOG = LoggerFactory.getLogger(RunsInUse.class);
+
+  private final JournalStore store;
+  private final SyncPointReader reader;
+  private final Duration quiet;
+  private final Moment now;
+  private final Map<Space, Boolean> known = new HashMap<>();
+
   /**
-   * Finds the runs with agents that may still need the history: a sync point is open there, or one
-   * has ended or was removed not long ago (SP-4).
+   * Creates a finder that reads each run once.
+   *
+   * @param quiet how long a run must have been idle before it no longer counts as in use
    */
-  final class RunsInUse {
+  RunsInUse(JournalStore store, Duration quiet, Moment now) {
+    this.store = store;
+    this.reader = new SyncPointReader(store);
+    this.quiet = quiet;
+    this.now = now;
+  }
 
-    private static final Logger LOG = LoggerFactory.getLogger(RunsInUse.class);
+  /** Returns whether a space belongs to a run in use; true if it cannot be read. */
+  boolean contains(Space space) {
+    return space.run().isPresent() && known.computeIfAbsent(space, this::read);
+  }
 
-    private final JournalStore store;
-    private final SyncPointReader reader;
-    private final Duration quiet;
-    private final Moment now;
-    private final Map<Space, Boolean> known = new HashMap<>();
-
-    /**
-     * Creates a finder that reads each run once.
-     *
-     * @param quiet how long a run must have been idle before it no longer counts as in use
-     */
-    RunsInUse(JournalStore store, Duration quiet, Moment now) {
-      this.store = store;
-      this.reader = new SyncPointReader(store);
-      this.quiet = quiet;
-      this.now = now;
-    }
-
-    /** Returns whether a space belongs to a run in use; true if it cannot be read. */
-    boolean contains(Space space) {
-      return space.run().isPresent() && known.computeIfAbsent(space, this::read);
-    }
-
-    private boolean read(Space space) {
-      try {
-        return store.list(space).stream().anyMatch(this::openOrRecent)
-            || store.tombstones(space).stream().anyMatch(this::recentlyRemoved);
-      } catch (StoreException e) {
-        LOG.debug("Cannot tell whether {} is still in use. Keeping its history.", space, e);
-        return true;
-      }
-    }
-
-    private boolean openOrRecent(JournalName name) {
-      Optional<Generation> newest = reader.read(name).flatMap(reading -> reading.state().newest());
-      return newest.isPresent() && newest.get().end().map(end -> recent(end.at())).orElse(true);
-    }
-
-    private boolean recentlyRemoved(JournalName name) {
-      return SyncPointJournals.KIND
-          .head(SyncPointJournals.KIND.expectedHead(store, name))
-          .at()
-          .map(this::recent)
-          .orElse(true);
-    }
-
-    private boolean recent(Moment moment) {
-      return moment.elapsedUntil(now).compareTo(quiet) < 0;
+  private boolean read(Space space) {
+    try {
+      return store.list(space).stream().anyMatch(this::openOrRecent)
+          || store.tombstones(space).stream().anyMatch(this::recentlyRemoved);
+    } catch (StoreException e) {
+      LOG.debug("Cannot tell whether {} is still in use. Keeping its history.", space, e);
+      return true;
     }
   }
+
+  private boolean openOrRecent(JournalName name) {
+    Optional<Generation> newest = reader.read(name).flatMap(reading -> reading.state().newest());
+    return newest.isPresent() && newest.get().end().map(end -> recent(end.at())).orElse(true);
+  }
+
+  private boolean recentlyRemoved(JournalName name) {
+    return SyncPointJournals.KIND
+        .head(SyncPointJournals.KIND.expectedHead(store, name))
+        .at()
+        .map(this::recent)
+        .orElse(true);
+  }
+
+  private boolean recent(Moment moment) {
+    return moment.elapsedUntil(now).compareTo(quiet) < 0;
+  }
+}

@@ -1,7 +1,7 @@
 package io.agentsync.internal.inspect;
 
-import io.agentsync.internal.follow.BatchedStore;
 import io.agentsync.internal.diagnosis.Statistics;
+import io.agentsync.internal.follow.BatchedStore;
 import io.agentsync.internal.follow.JournalReader.Reading;
 import io.agentsync.internal.follow.SyncPointReader;
 import io.agentsync.internal.syncpoint.End;
@@ -90,7 +90,8 @@ public final class StatisticsCollector {
     return statistics.result(health, problems, failures.result());
   }
 
-  private void count(SyncPointReader reader, JournalName name, BiConsumer<JournalName, SyncPoint> each) {
+  private void count(
+      SyncPointReader reader, JournalName name, BiConsumer<JournalName, SyncPoint> each) {
     long archivedBefore = archivedJournals;
     try {
       reader

@@ -1,14 +1,14 @@
 package io.agentsync.internal.inspect;
 
-import io.agentsync.internal.follow.BatchedStore;
-import io.agentsync.internal.session.GroupRemoval;
 import io.agentsync.internal.follow.AgentJournals;
+import io.agentsync.internal.follow.BatchedStore;
 import io.agentsync.internal.follow.JournalFollower;
 import io.agentsync.internal.follow.JournalKind;
 import io.agentsync.internal.follow.JournalReader.Reading;
 import io.agentsync.internal.follow.SyncPointJournals;
 import io.agentsync.internal.follow.SyncPointReader;
 import io.agentsync.internal.session.EarlierBoots;
+import io.agentsync.internal.session.GroupRemoval;
 import io.agentsync.internal.session.StoreSession;
 import io.agentsync.internal.state.JournalState;
 import io.agentsync.internal.syncpoint.DeadlineClock;
@@ -34,7 +34,6 @@ import io.agentsync.model.StoreException;
 import io.agentsync.model.SyncOutcome;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -44,8 +43,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Implements {@code sync-diag cleanup}: removes sync points that have ended, stale agents, old
@@ -355,5 +352,4 @@ public final class StoreCleanup {
       problem(e);
     }
   }
-
 }

@@ -1,17 +1,14 @@
 package io.agentsync.internal.inspect;
 
+import io.agentsync.internal.diagnosis.RootCauses;
+import io.agentsync.internal.evidence.AgentFacts;
+import io.agentsync.internal.evidence.Subject;
 import io.agentsync.internal.follow.BatchedStore;
+import io.agentsync.internal.follow.JournalReader.Reading;
+import io.agentsync.internal.follow.SyncPointReader;
 import io.agentsync.internal.inspect.Examination.Examined;
 import io.agentsync.internal.inspect.Examination.SpaceReader;
 import io.agentsync.internal.inspect.SubjectReader.InSpace;
-import io.agentsync.internal.diagnosis.RootCauses;
-import io.agentsync.internal.evidence.AgentFacts;
-import io.agentsync.internal.evidence.Diagnoser;
-import io.agentsync.internal.evidence.Subject;
-import io.agentsync.internal.evidence.Surroundings;
-import io.agentsync.internal.evidence.WaitEvidence;
-import io.agentsync.internal.follow.JournalReader.Reading;
-import io.agentsync.internal.follow.SyncPointReader;
 import io.agentsync.internal.syncpoint.SyncPoint;
 import io.agentsync.internal.syncpoint.SyncStatuses;
 import io.agentsync.journal.JournalName;
@@ -22,7 +19,6 @@ import io.agentsync.model.Blocker;
 import io.agentsync.model.Cause;
 import io.agentsync.model.Problem;
 import io.agentsync.model.StoreDiagnosis;
-import io.agentsync.model.StoreException;
 import io.agentsync.model.StoreSurvey;
 import io.agentsync.model.SyncDiagnosis;
 import io.agentsync.model.SyncStatus;
@@ -104,8 +100,7 @@ public final class StoreInspector {
     List<JournalName> names = store.spaces(kind).stream().map(space -> space.journal(id)).toList();
     SyncPointReader batch = new SyncPointReader(BatchedStore.of(store, names));
     return names.stream()
-        .flatMap(
-            name -> batch.read(name).flatMap(reading -> statusIfKnown(name, reading)).stream())
+        .flatMap(name -> batch.read(name).flatMap(reading -> statusIfKnown(name, reading)).stream())
         .toList();
   }
 

@@ -101,6 +101,9 @@ public final class ProcessTable {
 
   /** Returns whether a process is running. */
   public static ProcessLife life(AgentProcess process) {
+    if (process.ended()) {
+      return ProcessLife.GONE;
+    }
     Space its = new Space(process.domain(), process.pidNamespace());
     return SPACE.filter(its::equals).isEmpty()
         ? ProcessLife.UNKNOWN

@@ -100,6 +100,7 @@ public sealed interface AgentRecord {
    * @param needs what the agent needs from a person; empty if nothing
    * @param proposal its proposal to people; empty if it has none
    * @param expected how long the action should take, if the agent has said so
+   * @param processEnded whether the writer has proof that the agent's process has ended
    */
   record StatusChange(
       String op,
@@ -109,8 +110,22 @@ public sealed interface AgentRecord {
       Optional<String> needs,
       Optional<Proposal> proposal,
       Moment at,
-      Optional<Duration> expected)
+      Optional<Duration> expected,
+      boolean processEnded)
       implements Dated {
+
+    /** Creates a record that says nothing about the agent's process. */
+    public StatusChange(
+        String op,
+        String registration,
+        AgentStatus status,
+        Optional<String> action,
+        Optional<String> needs,
+        Optional<Proposal> proposal,
+        Moment at,
+        Optional<Duration> expected) {
+      this(op, registration, status, action, needs, proposal, at, expected, false);
+    }
 
     /** Creates a record without an expected duration. */
     public StatusChange(

@@ -93,7 +93,7 @@ public record Registration(
         number,
         session,
         slot,
-        process,
+        change.processEnded() ? process.map(AgentProcess::asEnded) : process,
         profile,
         since,
         change.status(),

@@ -63,6 +63,22 @@ public record UpdateAgent(
                 expected));
   }
 
+  /** Records that a process has ended, if the agent still is that process. */
+  public static UpdateAgent processEnded(AgentProcess process) {
+    return of(
+        (op, current, at) ->
+            new StatusChange(
+                op,
+                current.op(),
+                current.status(),
+                Optional.empty(),
+                current.need().map(Registration.Need::what),
+                current.proposal(),
+                at,
+                Optional.empty(),
+                current.process().equals(Optional.of(process))));
+  }
+
   public static UpdateAgent propose(Proposal proposal) {
     Optional<Proposal> next = Optional.of(proposal);
     return of(

@@ -17,6 +17,7 @@ import io.agentsync.internal.registry.Profile;
 import io.agentsync.internal.registry.RegisterAgent;
 import io.agentsync.internal.registry.RegisterAgent.Holder;
 import io.agentsync.internal.registry.Registration;
+import io.agentsync.internal.registry.SignsOfLife.ProcessLife;
 import io.agentsync.internal.registry.UpdateAgent;
 import io.agentsync.internal.sampling.SampledAgents;
 import io.agentsync.internal.thread.Threads;
@@ -284,6 +285,14 @@ public final class RegisteredAgents {
       arrivals.beginStep(agent, expected.isPresent());
     }
     return before.isPresent();
+  }
+
+  /** Records for other machines that an agent's process has ended, if this one can prove it. */
+  public void recordEndOfProcess(String agent) {
+    registration(agent)
+        .flatMap(Registration::process)
+        .filter(process -> !process.ended() && ProcessTable.life(process) == ProcessLife.GONE)
+        .ifPresent(process -> update(agent, UpdateAgent.processEnded(process)));
   }
 
   /** Records the proposal of an agent; returns whether it is registered. */
