@@ -6,34 +6,28 @@ import io.agentsync.internal.diagnosis.Facts.AgentEnd;
 import io.agentsync.internal.follow.ActivityReader;
 import io.agentsync.internal.follow.AgentJournals;
 import io.agentsync.internal.follow.AgentReader;
-import io.agentsync.internal.follow.JournalReader;
+import io.agentsync.internal.follow.BatchedStore;
 import io.agentsync.internal.follow.SignsOfLifeReader;
 import io.agentsync.internal.machine.ProcessTable;
-import io.agentsync.internal.registry.AgentLiveness;
-import io.agentsync.internal.registry.AgentProcess;
-import io.agentsync.internal.registry.AgentState;
 import io.agentsync.internal.registry.Registration;
-import io.agentsync.internal.registry.Registration.Need;
 import io.agentsync.internal.syncpoint.Generation;
 import io.agentsync.internal.syncpoint.SyncRecord.Arrive;
 import io.agentsync.journal.JournalName;
 import io.agentsync.journal.JournalStore;
 import io.agentsync.model.AgentActivity;
 import io.agentsync.model.AgentInfo;
-import io.agentsync.model.AgentStatus;
-import io.agentsync.model.Liveness;
 import io.agentsync.model.Problem;
 import io.agentsync.model.RegistrySurvey;
 import io.agentsync.model.StoreException;
 import io.agentsync.model.TimeSource;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Comparator;
+import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
@@ -46,9 +40,16 @@ import org.jspecify.annotations.Nullable;
 /**
  * Reads what a diagnosis asks about agents, each thing once. To be created after the sync points
  * were read. This class is not thread-safe.
+ *
+ * <p>In a remote store, agents are read in groups, so the number of requests does not depend on the
+ * number of agents.
  */
 public final class AgentFacts implements Facts.Registry {
 
+  /** After this many groups, reading the whole registry is likely to take fewer requests. */
+  private static final int MOST_GROUPS = 3;
+
+  private final JournalStore source;
   private final JournalStore store;
   private final TimeSource time;
   private final AgentReader reader;
@@ -61,13 +62,31 @@ public final class AgentFacts implements Facts.Registry {
   private final List<AgentInfo> proposing = new ArrayList<>();
   private final Map<String, Optional<Registration>> registrations = new HashMap<>();
   private final Map<String, List<?>> states = new HashMap<>();
+  private final AgentMemory memory;
+
+  /** The agents that were read in groups, whether or not a diagnosis has asked about them. */
+  private final Map<String, Optional<AgentInfo>> fetched = new HashMap<>();
+
+  /** The agents whose histories and activities are read together, when the first is needed. */
+  private final Set<String> expected = new HashSet<>();
+
+  private final Map<JournalName, Long> versions = new HashMap<>();
+  private int groups;
+  private boolean activitiesRead;
   private OptionalLong version = OptionalLong.empty();
   private @Nullable Set<String> names;
+  private @Nullable Set<String> listed;
   private boolean namesAreOld;
 
   /** Creates a reader that reads only the agents that it is asked about. */
   public AgentFacts(JournalStore store, TimeSource time) {
-    this.store = store;
+    this(store, time, AgentMemory.of(store, time));
+  }
+
+  AgentFacts(JournalStore source, TimeSource time, AgentMemory memory) {
+    this.source = source;
+    this.store = BatchedStore.ofAll(source);
+    this.memory = memory;
     this.time = time;
     this.reader = new AgentReader(store, time);
     this.statuses = new SignsOfLifeReader(store);
@@ -91,10 +110,12 @@ public final class AgentFacts implements Facts.Registry {
 
   /**
    * Returns a reader that reads agents again when it is asked about them. It keeps what is known of
-   * the registry as a whole: names, proposals and problems.
+   * the registry as a whole: names, proposals and problems. If this reader was given a {@link
+   * BatchedStore}, refresh that first.
    */
   public AgentFacts again() {
-    AgentFacts again = new AgentFacts(store, time);
+    AgentFacts again = new AgentFacts(source, time, memory);
+    again.groups = MOST_GROUPS;
     again.names = names;
     again.namesAreOld = true;
     again.proposing.addAll(proposing);
@@ -106,7 +127,49 @@ public final class AgentFacts implements Facts.Registry {
   public Optional<AgentInfo> agent(String id) {
     return names != null && !namesAreOld && !names.contains(id)
         ? Optional.empty()
-        : agents.computeIfAbsent(id, any -> info(id, statuses));
+        : agents.computeIfAbsent(
+            id, any -> BatchedStore.paysOff(store) ? fromGroup(id) : info(id, statuses));
+  }
+
+  /** Reads the agents that a diagnosis of a remote store is likely to ask about, all at once. */
+  void readTogether(Collection<String> ids) {
+    expected.addAll(ids);
+    readGroup(ids);
+  }
+
+  private Optional<AgentInfo> fromGroup(String id) {
+    if (!fetched.containsKey(id)) {
+      Set<String> group = groups < MOST_GROUPS ? Set.of(id) : read(this::listNames, Set.of());
+      if (group.contains(id)) {
+        readGroup(group);
+      }
+    }
+    return fetched.getOrDefault(id, Optional.empty());
+  }
+
+  private void readGroup(Collection<String> ids) {
+    List<JournalName> unread =
+        ids.stream().filter(id -> !fetched.containsKey(id)).map(AgentJournals::of).toList();
+    if (!unread.isEmpty()) {
+      groups++;
+      Map<String, AgentInfo> found = read(() -> infos(unread), Map.of());
+      unread.forEach(name -> fetched.put(name.id(), Optional.ofNullable(found.get(name.id()))));
+    }
+  }
+
+  private Map<String, AgentInfo> infos(List<JournalName> journals) {
+    versions.putAll(source.versionsOf(journals));
+    Map<String, Registration> standing = new HashMap<>();
+    memory
+        .registrations()
+        .read(journals, versions)
+        .forEach(
+            (name, result) -> {
+              Optional<Registration> held = read(result, Optional.empty());
+              registrations.put(name.id(), held);
+              held.ifPresent(it -> standing.put(name.id(), it));
+            });
+    return reader.infos(standing, statuses);
   }
 
   @Override
@@ -120,7 +183,15 @@ public final class AgentFacts implements Facts.Registry {
   @Override
   public Optional<AgentActivity> activity(String id) {
     return agent(id)
-        .flatMap(it -> activities.of(it, registrations.getOrDefault(id, Optional.empty())));
+        .flatMap(it -> activities().of(it, registrations.getOrDefault(id, Optional.empty())));
+  }
+
+  private ActivityReader activities() {
+    if (!activitiesRead) {
+      activitiesRead = true;
+      activities.prefetch(expected);
+    }
+    return activities;
   }
 
   @Override
@@ -137,12 +208,19 @@ public final class AgentFacts implements Facts.Registry {
   @Override
   public Set<String> names() {
     if (names == null) {
-      names =
+      names = listNames();
+    }
+    return names;
+  }
+
+  private Set<String> listNames() {
+    if (listed == null) {
+      listed =
           AgentJournals.all(store, stray -> {}).stream()
               .map(JournalName::id)
               .collect(Collectors.toSet());
     }
-    return names;
+    return listed;
   }
 
   @Override
@@ -188,6 +266,11 @@ public final class AgentFacts implements Facts.Registry {
     return agents.containsKey(id);
   }
 
+  /** Returns the agents that a diagnosis has asked about. */
+  Set<String> asked() {
+    return agents.keySet();
+  }
+
   /** Notes the states of the agents that were asked about, for {@link #areUnchanged}. */
   public void remember() {
     agents.forEach((id, agent) -> states.put(id, state(agent)));
@@ -223,7 +306,7 @@ public final class AgentFacts implements Facts.Registry {
       @Override
       public Optional<AgentActivity> activity(String id) {
         Optional<Registration> held = history(id).registration(then);
-        return agent(id).flatMap(agent -> held.map(it -> activities.asOf(then, agent, it)));
+        return agent(id).flatMap(agent -> held.map(it -> activities().asOf(then, agent, it)));
       }
 
       @Override
@@ -291,10 +374,17 @@ public final class AgentFacts implements Facts.Registry {
 
   @Override
   public List<AgentExit> exits(String id) {
-    return read(() -> exits.in(history(id).changes.values()), List.of());
+    return read(() -> exits.in(history(id).changes()), List.of());
   }
 
   private AgentHistory history(String id) {
+    if (expected.contains(id) && !histories.containsKey(id)) {
+      List<JournalName> journals = expected.stream().map(AgentJournals::of).toList();
+      read(
+              () -> memory.histories().read(journals, versions),
+              Map.<JournalName, Supplier<AgentHistory>>of())
+          .forEach((name, result) -> histories.put(name.id(), read(result, new AgentHistory())));
+    }
     return histories.computeIfAbsent(
         id, any -> read(() -> AgentHistory.read(store, id), new AgentHistory()));
   }
@@ -305,120 +395,6 @@ public final class AgentFacts implements Facts.Registry {
     } catch (StoreException e) {
       problems.add(new Problem(e.place(), e.reason()));
       return unreadable;
-    }
-  }
-
-  /** What the journals of one agent, the archived ones too, say about it at any time. */
-  private static final class AgentHistory {
-
-    private final NavigableMap<Instant, AgentState.Change> changes = new TreeMap<>();
-
-    /**
-     * Reads the history of an agent.
-     *
-     * @throws StoreException if it cannot be read
-     */
-    static AgentHistory read(JournalStore store, String agent) {
-      List<AgentState> journals = new ArrayList<>();
-      new JournalReader<>(AgentJournals.KIND, store)
-          .readAll(AgentJournals.of(agent), past -> journals.add(past.state()))
-          .ifPresent(present -> journals.add(present.state()));
-      journals.sort(Comparator.comparingLong(AgentState::epoch));
-      AgentHistory history = new AgentHistory();
-      journals.forEach(journal -> journal.changes().forEach(history::add));
-      return history;
-    }
-
-    /** Keeps the order of the journal, whatever the clocks of its writers say. */
-    private void add(AgentState.Change change) {
-      Instant time = change.at().wall();
-      boolean inOrder = changes.isEmpty() || time.isAfter(changes.lastKey());
-      changes.put(inOrder ? time : changes.lastKey().plusNanos(1), change);
-    }
-
-    /** Returns the time of the last change that may have ended a registration. */
-    Instant lastDeparture() {
-      return changes.descendingMap().entrySet().stream()
-          .filter(it -> it.getValue().registration().map(Registration::endsWithClient).orElse(true))
-          .map(Map.Entry::getKey)
-          .findFirst()
-          .orElse(Instant.MIN);
-    }
-
-    /** Returns when the agent was last registered; {@link Instant#MAX} if it never was. */
-    Instant lastRegistration() {
-      return changes.descendingMap().values().stream()
-          .flatMap(change -> change.registration().stream())
-          .map(held -> held.since().wall())
-          .findFirst()
-          .orElse(Instant.MAX);
-    }
-
-    /**
-     * Returns how the agent had ended by a time.
-     *
-     * @param registered whether it still counted as registered
-     */
-    AgentEnd end(Instant then, boolean registered) {
-      NavigableMap<Instant, AgentState.Change> known = changes.headMap(then, true).descendingMap();
-      if (known.isEmpty()) {
-        return AgentEnd.NONE;
-      }
-      Optional<Instant> departed =
-          Optional.of(known.firstEntry().getValue().at().wall()).filter(time -> !registered);
-      Optional<Instant> failed = Optional.empty();
-      for (AgentState.Change change : known.values()) {
-        Registration agent = change.registration().orElse(null);
-        if (agent != null && agent.status() != AgentStatus.ERROR) {
-          return new AgentEnd(departed, failed, agent.action());
-        }
-        failed = agent == null ? failed : Optional.of(change.at().wall());
-      }
-      return new AgentEnd(departed, failed, Optional.empty());
-    }
-
-    Optional<Registration> registration(Instant then) {
-      return Optional.ofNullable(changes.floorEntry(then))
-          .flatMap(entry -> entry.getValue().registration());
-    }
-
-    /**
-     * Returns the agent as it was. A death has no time, so it shows only as a silence that had
-     * begun.
-     *
-     * @param present the agent as it is now
-     */
-    Optional<AgentInfo> agent(String id, Instant then, Optional<AgentInfo> present) {
-      return registration(then)
-          .map(
-              held -> {
-                Optional<AgentInfo> same =
-                    present.filter(it -> it.registeredAt().equals(held.since().wall()));
-                Instant seen = held.lastSeen().wall();
-                if (held.session().isPresent()) {
-                  // A session keeps only its last heartbeat.
-                  seen = same.map(AgentInfo::lastSeen).filter(then::isAfter).orElse(then);
-                }
-                boolean sendsHeartbeats =
-                    held.process().isEmpty() || seen.isAfter(held.since().wall());
-                boolean silent = sendsHeartbeats && seen.plus(AgentLiveness.SUSPECT).isBefore(then);
-                return new AgentInfo(
-                    id,
-                    held.profile().role(),
-                    held.status(),
-                    silent ? Liveness.SUSPECT : Liveness.UNKNOWN,
-                    "",
-                    held.since().wall(),
-                    seen,
-                    held.action(),
-                    Optional.empty(),
-                    held.process().map(AgentProcess::label),
-                    Set.of(),
-                    Map.of(),
-                    held.need().map(Need::what),
-                    held.need().map(need -> need.since().wall()),
-                    Optional.empty());
-              });
     }
   }
 }

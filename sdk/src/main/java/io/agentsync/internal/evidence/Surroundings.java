@@ -1,5 +1,6 @@
 package io.agentsync.internal.evidence;
 
+import io.agentsync.internal.follow.BatchedStore;
 import io.agentsync.internal.follow.JournalReader.Reading;
 import io.agentsync.internal.follow.SyncPointReader;
 import io.agentsync.internal.syncpoint.SyncPoint;
@@ -7,25 +8,29 @@ import io.agentsync.journal.JournalName;
 import io.agentsync.journal.JournalStore;
 import io.agentsync.journal.Space;
 import io.agentsync.model.StoreException;
+import io.agentsync.model.StoreUnreachableException;
 import io.agentsync.model.TimeSource;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Reads the part of a store that may explain a wait, however large the store is: the most recently
  * changed sync points, and the sync points with the same ID in other runs. Each is cached until it
- * changes. This class is not thread-safe.
+ * changes. A remote store is listed once for each refresh, and read in batches across runs. This
+ * class is not thread-safe.
  */
 public final class Surroundings {
 
@@ -48,22 +53,29 @@ public final class Surroundings {
   private static final int READ = 10;
   private static final int BYTES_PER_COST_UNIT = 500;
 
+  /** After this many batches, letting the view read ahead is likely to take fewer requests. */
+  private static final int MOST_BATCHES = 4;
+
   private final JournalStore store;
+  private final boolean ownsView;
   private final SyncPointReader reader;
   private final TimeSource time;
   private final Map<Space, Set<JournalName>> listed = new HashMap<>();
-  private final Map<Space, List<JournalName>> recent = new HashMap<>();
+  private final Set<Space> recent = new HashSet<>();
   private Map<JournalName, Known> known = new HashMap<>();
   private Map<JournalName, Known> earlier = Map.of();
   private @Nullable List<Space> spaces;
   private long bytes;
   private long cost;
+  private int batches;
   private Predicate<String> ofInterest = agent -> true;
 
-  private record Known(OptionalLong version, Optional<Subject> subject, long bytes) {}
+  private record Known(@Nullable Long version, Optional<Subject> subject, long bytes) {}
 
-  public Surroundings(JournalStore store, TimeSource time) {
-    this.store = store;
+  /** Creates an empty view. If the source is a {@link BatchedStore}, its owner refreshes it. */
+  public Surroundings(JournalStore source, TimeSource time) {
+    this.store = BatchedStore.ofAll(source);
+    this.ownsView = !store.equals(source);
     this.reader = new SyncPointReader(store);
     this.time = time;
   }
@@ -83,6 +95,10 @@ public final class Surroundings {
     spaces = null;
     bytes = 0;
     cost = 0;
+    batches = 0;
+    if (ownsView) {
+      BatchedStore.refresh(store);
+    }
   }
 
   /** Returns what the same queries would cost after a refresh, in units of one file check. */
@@ -96,18 +112,31 @@ public final class Surroundings {
         + listed.values().stream().mapToLong(names -> READ + names.size()).sum();
   }
 
-  /** Returns a sync point; rereads it unless it is known and fits. */
-  public Optional<Subject> get(JournalName name, Predicate<Subject> fits) {
-    if (known.containsKey(name) && subject(name).filter(fits).isEmpty()) {
-      known.remove(name);
+  /**
+   * Reads sync points, except those that are known and fit. This does not list the store, which may
+   * take long.
+   */
+  void readUnlessFitting(Map<JournalName, Predicate<Subject>> wanted) {
+    List<JournalName> names = new ArrayList<>(wanted.keySet());
+    names.removeIf(
+        name -> subject(name).filter(wanted.getOrDefault(name, any -> true)).isPresent());
+    if (!BatchedStore.paysOff(store)) {
+      names.forEach(known::remove);
+      read(names, Long.MAX_VALUE);
+    } else if (!names.isEmpty()) {
+      Map<JournalName, Long> versions = BatchedStore.source(store).versionsOf(names);
+      List<JournalName> changed = keepUnchanged(names, versions, false);
+      read(
+          new SyncPointReader(BatchedStore.fresh(store, changed)),
+          changed,
+          versions,
+          Long.MAX_VALUE);
     }
-    read(name.space(), List.of(name), Long.MAX_VALUE);
-    return subject(name);
   }
 
   /** Returns the sync points of a space that have changed last, were open, or were asked for. */
   public List<Subject> in(Space space) {
-    recent.computeIfAbsent(space, this::readRecent);
+    readRecent(Set.of(space));
     return known.keySet().stream()
         .filter(name -> name.space().equals(space))
         .flatMap(name -> subject(name).stream())
@@ -126,11 +155,18 @@ public final class Surroundings {
    */
   public boolean readRest(Space space) {
     List<JournalName> all = List.copyOf(list(space));
-    read(space, all, MOST_SEARCHED_BYTES);
+    read(all, MOST_SEARCHED_BYTES);
     return known.keySet().containsAll(all);
   }
 
-  private List<JournalName> readRecent(Space space) {
+  /** Reads what {@link #in} returns, for many spaces at once. */
+  void readRecent(Collection<Space> wanted) {
+    List<Space> unread = wanted.stream().filter(space -> !recent.contains(space)).toList();
+    read(unread.stream().flatMap(this::recentIn).toList(), MOST_BYTES);
+    recent.addAll(unread);
+  }
+
+  private Stream<JournalName> recentIn(Space space) {
     List<JournalName> all = List.copyOf(list(space));
     Stream<JournalName> newest =
         (all.size() > MOST_SYNC_POINTS ? store.newestFirst(space, all) : all).stream();
@@ -139,12 +175,7 @@ public final class Surroundings {
             .flatMap(each -> each.subject().stream())
             .filter(subject -> subject.name().space().equals(space) && subject.status().open())
             .map(Subject::name);
-    List<JournalName> names =
-        Stream.concat(open.limit(MOST_SYNC_POINTS), newest.limit(MOST_SYNC_POINTS))
-            .distinct()
-            .toList();
-    read(space, names, MOST_BYTES);
-    return names;
+    return Stream.concat(open.limit(MOST_SYNC_POINTS), newest.limit(MOST_SYNC_POINTS)).distinct();
   }
 
   /** Returns a view of the runs other than one. */
@@ -154,26 +185,27 @@ public final class Surroundings {
 
   /** Returns the sync points of an ID outside of runs, and in the runs with the nearest names. */
   public List<Subject> inOtherRuns(Space own, String syncId) {
-    return nearest(own, MOST_RUNS).stream()
-        .map(space -> space.journal(syncId))
-        .filter(name -> list(name.space()).contains(name))
-        .flatMap(name -> get(name, any -> true).stream())
-        .toList();
+    List<JournalName> names =
+        nearest(own, MOST_RUNS).stream()
+            .map(space -> space.journal(syncId))
+            .filter(name -> list(name.space()).contains(name))
+            .toList();
+    read(names, Long.MAX_VALUE);
+    return subjects(names);
   }
 
   /** Returns the sync points that have changed last outside of runs, and in a few runs. */
   private List<Subject> inNearestRuns(Space own) {
-    List<Subject> found = new ArrayList<>();
+    List<JournalName> names = new ArrayList<>();
     for (Space space : nearest(own, MOST_FOLLOWED_RUNS)) {
       List<JournalName> all = List.copyOf(list(space));
-      List<JournalName> names =
+      names.addAll(
           all.size() > MOST_IN_FOLLOWED_RUN
               ? store.newestFirst(space, all).stream().limit(MOST_IN_FOLLOWED_RUN).toList()
-              : all;
-      read(space, names, MOST_BYTES);
-      names.forEach(name -> subject(name).ifPresent(found::add));
+              : all);
     }
-    return found;
+    read(names, MOST_BYTES);
+    return subjects(names);
   }
 
   private Set<Space> nearest(Space own, int most) {
@@ -194,6 +226,9 @@ public final class Surroundings {
       listed.put(space, names);
       try {
         names.addAll(reader.list(space, MOST_SYNC_POINTS));
+      } catch (StoreUnreachableException e) {
+        listed.remove(space);
+        throw e;
       } catch (StoreException unreadable) {
         // It explains nothing then. Commands that list it say why.
       }
@@ -202,21 +237,59 @@ public final class Surroundings {
     return listed.getOrDefault(space, Set.of());
   }
 
-  private void read(Space space, List<JournalName> wanted, long mostBytes) {
+  private void read(List<JournalName> wanted, long mostBytes) {
     List<JournalName> names = wanted.stream().filter(name -> !known.containsKey(name)).toList();
-    long[] versions = names.isEmpty() ? new long[0] : store.versions(space, names);
-    for (int i = 0; i < names.size(); i++) {
-      OptionalLong version =
-          versions.length == 0 ? OptionalLong.empty() : OptionalLong.of(versions[i]);
-      Known before = earlier.get(names.get(i));
+    Map<JournalName, Long> versions = versions(names);
+    List<JournalName> changed = keepUnchanged(names, versions, mostBytes == MOST_BYTES);
+    boolean announce = !changed.isEmpty() && bytes < mostBytes && batches++ < MOST_BATCHES;
+    read(
+        announce ? new SyncPointReader(BatchedStore.of(store, changed)) : reader,
+        changed,
+        versions,
+        mostBytes);
+  }
+
+  private Map<JournalName, Long> versions(List<JournalName> names) {
+    Map<JournalName, Long> versions = new HashMap<>();
+    names.stream()
+        .collect(Collectors.groupingBy(JournalName::space))
+        .forEach(
+            (space, its) -> {
+              long[] found = store.versions(space, its);
+              for (int i = 0; i < found.length; i++) {
+                versions.put(its.get(i), found[i]);
+              }
+            });
+    return versions;
+  }
+
+  /** Takes over what is known of the names that need not be read again, and returns the others. */
+  private List<JournalName> keepUnchanged(
+      List<JournalName> names, Map<JournalName, Long> versions, boolean skipForeign) {
+    List<JournalName> changed = new ArrayList<>();
+    for (JournalName name : names) {
+      Known before = known.getOrDefault(name, earlier.get(name));
       if (before != null
-          && ((version.isPresent() && before.version().equals(version))
-              || (mostBytes == MOST_BYTES && isLongAndForeign(before)))) {
-        known.put(names.get(i), before);
-      } else if (bytes < mostBytes) {
+          && ((before.version() != null && before.version().equals(versions.get(name)))
+              || (skipForeign && isLongAndForeign(before)))) {
+        known.put(name, before);
+      } else {
+        changed.add(name);
+      }
+    }
+    return changed;
+  }
+
+  private void read(
+      SyncPointReader from,
+      List<JournalName> names,
+      Map<JournalName, Long> versions,
+      long mostBytes) {
+    for (JournalName name : names) {
+      if (bytes < mostBytes) {
         long others = bytes;
-        Optional<Subject> subject = read(names.get(i), before != null);
-        known.put(names.get(i), new Known(version, subject, bytes - others));
+        Optional<Subject> subject = read(from, name);
+        known.put(name, new Known(versions.get(name), subject, bytes - others));
       }
     }
   }
@@ -232,19 +305,27 @@ public final class Surroundings {
             .isPresent();
   }
 
-  private Optional<Subject> read(JournalName name, boolean again) {
+  private Optional<Subject> read(SyncPointReader from, JournalName name) {
     try {
-      Optional<Reading<SyncPoint>> reading = reader.read(name);
+      Optional<Reading<SyncPoint>> reading = from.read(name);
       long length = reading.map(Reading::bytes).orElse(0L);
       bytes += length;
-      cost += again ? READ + length / BYTES_PER_COST_UNIT : 0;
+      cost += earlier.containsKey(name) ? READ + length / BYTES_PER_COST_UNIT : 0;
       return reading.flatMap(read -> Subject.of(name, read, time.now()));
+    } catch (StoreUnreachableException e) {
+      // Otherwise the sync point would count as empty for as long as it stays the same.
+      throw e;
     } catch (StoreException unreadable) {
       return Optional.empty();
     }
   }
 
-  private Optional<Subject> subject(JournalName name) {
+  private List<Subject> subjects(List<JournalName> names) {
+    return names.stream().flatMap(name -> subject(name).stream()).toList();
+  }
+
+  /** Returns a sync point if it has been read. */
+  Optional<Subject> subject(JournalName name) {
     return Optional.ofNullable(known.get(name)).flatMap(Known::subject);
   }
 }

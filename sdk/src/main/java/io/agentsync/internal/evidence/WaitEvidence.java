@@ -1,5 +1,6 @@
 package io.agentsync.internal.evidence;
 
+import io.agentsync.internal.follow.BatchedStore;
 import io.agentsync.internal.follow.JournalReader;
 import io.agentsync.internal.follow.SyncPointJournals;
 import io.agentsync.internal.syncpoint.Generation;
@@ -12,6 +13,7 @@ import io.agentsync.journal.Space;
 import io.agentsync.model.Cause;
 import io.agentsync.model.CauseKind;
 import io.agentsync.model.StoreException;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -54,6 +56,21 @@ public final class WaitEvidence {
     Map<JournalName, Optional<Generation>> read = new HashMap<>();
     return new WaitEvidence(
         id -> read.computeIfAbsent(space.journal(id), name -> openGeneration(reader, name)));
+  }
+
+  /**
+   * Returns the waits of each space as they are from now on. In a remote store, the sync points of
+   * all the given causes are read together.
+   */
+  public static Function<Space, WaitEvidence> fresh(
+      JournalStore store, Map<Space, List<Cause>> toConfirm) {
+    List<JournalName> names = new ArrayList<>();
+    toConfirm.forEach(
+        (space, causes) ->
+            causes.forEach(cause -> cause.syncIds().forEach(id -> names.add(space.journal(id)))));
+    JournalStore batch = BatchedStore.fresh(store, names);
+    Map<Space, WaitEvidence> spaces = new HashMap<>();
+    return space -> spaces.computeIfAbsent(space, any -> fresh(batch, space));
   }
 
   private static Optional<Generation> openGeneration(

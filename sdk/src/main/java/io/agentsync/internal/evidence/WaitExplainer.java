@@ -3,6 +3,7 @@ package io.agentsync.internal.evidence;
 import io.agentsync.internal.diagnosis.Facts;
 import io.agentsync.internal.diagnosis.FailedWaits.Failure;
 import io.agentsync.internal.diagnosis.RootCauses;
+import io.agentsync.internal.follow.BatchedStore;
 import io.agentsync.internal.syncpoint.CauseFacts;
 import io.agentsync.internal.syncpoint.Generation;
 import io.agentsync.internal.thread.Threads;
@@ -21,6 +22,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -32,6 +34,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -46,6 +49,9 @@ import org.slf4j.LoggerFactory;
  * <p>To save CPU time, its view of the other sync points may be stale or incomplete. Such a view
  * may make a cause late or vague, but never false (SP-22). Cost is measured in file checks, each of
  * which takes about 10 µs.
+ *
+ * <p>In a remote store, it reads the awaited sync points, then all missing agents, and only then
+ * the other sync points, each in batches. {@link ExplainerPace} limits the number of requests.
  */
 public final class WaitExplainer {
 
@@ -78,11 +84,15 @@ public final class WaitExplainer {
   private final TimeSource time;
   private final ScheduledThreadPoolExecutor thread = Threads.scheduler("agent-sync-causes");
   private final Queue<Question> questions = new ConcurrentLinkedQueue<>();
+  private final boolean remote;
+  private final ExplainerPace pace;
+  private volatile Map<Wait, Answer> early = Map.of();
   private volatile long cost = -1;
   private volatile long mayBlockFrom = System.nanoTime();
 
   // The rest belongs to the thread.
   private final Surroundings surroundings;
+  private final AgentMemory memory;
   private final PauseLog pauses = new PauseLog();
   private long listed;
   private long refreshed;
@@ -125,43 +135,12 @@ public final class WaitExplainer {
     }
   }
 
-  /**
-   * A question about a wait.
-   *
-   * @param end the end of the wait, if that has come or is near
-   * @param told the causes that its agents know already
-   */
-  private record Question(
-      Wait about, Optional<Instant> end, List<Cause> told, CompletableFuture<Answer> answer) {
-
-    /** A known deadlock is confirmed again, since it may be stored with the end. */
-    boolean isToConfirm(Cause cause) {
-      return isNew(cause) || cause.circular();
-    }
-
-    boolean isNew(Cause cause) {
-      return told.stream().noneMatch(it -> it.message().equals(cause.message()));
-    }
-  }
-
-  /** An answer that is not confirmed yet, with the generation and the waits that it came from. */
-  private record Draft(
-      Question question, Generation generation, WaitEvidence waits, Answer answer) {
-
-    boolean hasNews() {
-      return question.end().isEmpty() && answer.news().stream().anyMatch(question::isNew);
-    }
-
-    boolean claimsNeverSeen() {
-      return question.end().isPresent()
-          ? answer.ofFailure().filter(it -> isNeverSeen(it.kind())).isPresent()
-          : answer.news().stream().anyMatch(it -> isNeverSeen(it.kind()));
-    }
-  }
-
   public WaitExplainer(JournalStore store, TimeSource time) {
     this.store = store;
     this.time = time;
+    this.remote = BatchedStore.paysOff(store);
+    this.pace = new ExplainerPace(remote);
+    this.memory = AgentMemory.of(store, time);
     this.surroundings = new Surroundings(store, time);
   }
 
@@ -172,7 +151,7 @@ public final class WaitExplainer {
    */
   public CompletableFuture<Answer> askForNews(Wait wait, List<Cause> told) {
     return ask(
-        new Question(wait, Optional.empty(), told, new CompletableFuture<>()), Duration.ZERO);
+        new Question(wait, Optional.empty(), told, new CompletableFuture<>()), pace.untilNews());
   }
 
   /** Asks after a delay why a wait ends. Cancelling the answer withdraws the question. */
@@ -186,7 +165,8 @@ public final class WaitExplainer {
           if (!question.answer().isDone()) {
             // All questions that are due share one scan.
             questions.add(question);
-            thread.execute(this::answerAll);
+            Future<?> unused =
+                thread.schedule(this::answerAll, pace.gathering().toNanos(), TimeUnit.NANOSECONDS);
           }
         };
     try {
@@ -215,6 +195,14 @@ public final class WaitExplainer {
     return answer.isCompletedExceptionally() ? Optional.empty() : Optional.of(answer.join());
   }
 
+  /**
+   * Returns what the missing agents alone prove about a wait. In a remote store, this is known
+   * before the other sync points have been read, and even if they cannot be read in time.
+   */
+  public Optional<Answer> earlyAnswer(Wait wait) {
+    return Optional.ofNullable(early.get(wait));
+  }
+
   /** Returns whether the next answer will be slow, since it has to load the code for it. */
   public boolean isCold() {
     return cost < 0;
@@ -225,7 +213,7 @@ public final class WaitExplainer {
    * for each file, which is 2.5 times the usual cost of checking one.
    */
   public Duration lead() {
-    return LEAD.plusNanos(Math.max(0, cost) * SHORT_REST_NANOS / 4);
+    return LEAD.plusNanos(Math.max(0, cost) * SHORT_REST_NANOS / 4).plus(pace.lead());
   }
 
   /** Does not interrupt the thread: that would close the lock files that it probes. */
@@ -241,6 +229,8 @@ public final class WaitExplainer {
     if (due.isEmpty()) {
       return;
     }
+    long start = System.nanoTime();
+    boolean wasCold = isCold();
     try {
       if (repeatAnswers(due)) {
         return;
@@ -253,12 +243,15 @@ public final class WaitExplainer {
         refresh(agent -> true);
         drafts = drafts(due, current);
       }
-      Map<Space, WaitEvidence> afterwards = new HashMap<>();
+      Map<Space, List<Cause>> toConfirm = new HashMap<>();
       for (Draft draft : drafts) {
-        WaitEvidence after =
-            afterwards.computeIfAbsent(
-                draft.answer().about().point().space(), space -> WaitEvidence.fresh(store, space));
-        deliver(draft, after, current);
+        toConfirm
+            .computeIfAbsent(draft.space(), any -> new ArrayList<>())
+            .addAll(draft.toConfirm());
+      }
+      Function<Space, WaitEvidence> afterwards = WaitEvidence.fresh(store, toConfirm);
+      for (Draft draft : drafts) {
+        deliver(draft, afterwards.apply(draft.space()), current);
       }
       cost = surroundings.cost();
       listed = surroundings.listed();
@@ -267,14 +260,22 @@ public final class WaitExplainer {
     } finally {
       // Their waits end without a cause, and readers explain them.
       due.forEach(each -> each.answer().cancel(false));
+      // The first round may only have loaded the code, and must not delay the first news.
+      boolean warmUp = wasCold && !isCold();
+      pace.roundEnded(start, !warmUp && due.stream().anyMatch(each -> each.end().isEmpty()));
     }
   }
 
-  /** Repeats the last answers if they still hold, which costs a tenth of new ones. */
+  /**
+   * Repeats the last answers if they still hold, which costs a tenth of new ones. In a remote
+   * store, it would take as many requests.
+   */
   private boolean repeatAnswers(List<Question> due) {
     Moment now = time.now();
     boolean hold =
-        due.stream().allMatch(each -> each.end().isEmpty() && holds(answers.get(each.about()), now))
+        !remote
+            && due.stream()
+                .allMatch(each -> each.end().isEmpty() && holds(answers.get(each.about()), now))
             && !isWorthChecking()
             && agents != null
             && agents.areUnchanged();
@@ -321,14 +322,73 @@ public final class WaitExplainer {
   }
 
   private List<Draft> drafts(List<Question> due, boolean current) {
-    AgentFacts read = new AgentFacts(store, time);
+    Map<JournalName, Predicate<Subject>> awaited = new HashMap<>();
+    due.forEach(each -> awaited.merge(each.about().point(), each.about()::is, Predicate::and));
+    surroundings.readUnlessFitting(awaited);
+    AgentFacts read = new AgentFacts(store, time, memory);
+    if (remote) {
+      read.readTogether(likelyAgents(due));
+      early = earlyAnswers(due, read);
+    }
     agents = read;
+    surroundings.readUnlessFitting(waitsOfMissingAgents(due, read));
+    surroundings.readRecent(awaited.keySet().stream().map(JournalName::space).distinct().toList());
     List<Draft> drafts = new ArrayList<>();
     due.stream()
         .collect(Collectors.groupingBy(each -> each.about().point().space()))
         .forEach((space, its) -> drafts.addAll(searchedDrafts(space, its, read, current)));
     read.remember();
     return drafts;
+  }
+
+  /** Returns the agents of the waits, and those that the last diagnosis needed. */
+  private Set<String> likelyAgents(List<Question> due) {
+    Set<String> likely = new HashSet<>(agents == null ? Set.of() : agents.asked());
+    for (Question question : due) {
+      surroundings
+          .subject(question.about().point())
+          .ifPresent(point -> likely.addAll(point.status().required()));
+    }
+    return likely;
+  }
+
+  /** The worker confirms these answers, by checking that its wait is still the same (SP-22). */
+  private Map<Wait, Answer> earlyAnswers(List<Question> due, AgentFacts agents) {
+    Map<Wait, Answer> found = new HashMap<>();
+    Moment now = time.now();
+    for (Question question : due) {
+      Wait wait = question.about();
+      Subject point = surroundings.subject(wait.point()).filter(wait::is).orElse(null);
+      // Later on, the wait has the news of an earlier round to fall back on.
+      boolean needed = question.end().isPresent() ? !isPast(question.end(), now) : isCold();
+      if (needed && point != null && point.status().open()) {
+        Optional<CauseFacts> cause =
+            new Diagnoser(List.of(point), agents, id -> List.of(), now)
+                .around(point.name(), point.newest().orElseThrow(), point.past(), Optional.empty())
+                .ofFailure(point.name().id())
+                .filter(WaitExplainer::isProven);
+        found.put(wait, new Answer(wait, now, now.wall(), List.of(), cause));
+      }
+    }
+    return found;
+  }
+
+  /** Returns the sync points at which the heartbeats of missing agents say that they wait. */
+  private static Map<JournalName, Predicate<Subject>> waitsOfMissingAgents(
+      List<Question> due, AgentFacts agents) {
+    Map<JournalName, Predicate<Subject>> points = new HashMap<>();
+    for (Question question : due) {
+      Space space = question.about().point().space();
+      for (String missing : question.about().missing()) {
+        Predicate<Subject> waitsThere =
+            it -> it.status().open() && it.status().arrived().contains(missing);
+        agents
+            .agent(missing)
+            .flatMap(AgentInfo::waitingAt)
+            .ifPresent(id -> points.merge(space.journal(id), waitsThere, Predicate::and));
+      }
+    }
+    return points;
   }
 
   /** Only a view of all sync points of a space can show that an agent was never seen. */
@@ -339,50 +399,19 @@ public final class WaitExplainer {
       return drafts;
     }
     if (surroundings.isTooLargeToSearch(space) || (current && !surroundings.readRest(space))) {
-      return drafts.stream().map(WaitExplainer::withoutNeverSeen).toList();
+      return drafts.stream().map(Draft::withoutNeverSeen).toList();
     }
     return current ? drafts(space, due, agents) : drafts;
   }
 
-  private static boolean isNeverSeen(CauseKind kind) {
-    return CauseTraits.of(kind).is(Trait.NEVER_SEEN);
-  }
-
-  private static Draft withoutNeverSeen(Draft draft) {
-    Answer answer = draft.answer();
-    return new Draft(
-        draft.question(),
-        draft.generation(),
-        draft.waits(),
-        answer.with(
-            answer.news().stream().filter(it -> !isNeverSeen(it.kind())).toList(),
-            answer.ofFailure().filter(it -> !isNeverSeen(it.kind()))));
-  }
-
   private List<Draft> drafts(Space space, List<Question> due, AgentFacts agents) {
-    List<Optional<Subject>> points = new ArrayList<>();
-    for (Question question : due) {
-      Wait wait = question.about();
-      points.add(surroundings.get(wait.point(), wait::is));
-      for (String missing : wait.missing()) {
-        agents
-            .agent(missing)
-            .flatMap(AgentInfo::waitingAt)
-            .ifPresent(
-                id ->
-                    surroundings.get(
-                        space.journal(id),
-                        it -> it.status().open() && it.status().arrived().contains(missing)));
-      }
-    }
     Moment now = time.now();
     List<Subject> subjects = surroundings.in(space);
     WaitEvidence waits = WaitEvidence.of(subjects);
     Diagnoser diagnoser = new Diagnoser(subjects, agents, surroundings.otherRuns(space), now);
     List<Draft> drafts = new ArrayList<>();
-    for (int i = 0; i < due.size(); i++) {
-      Question question = due.get(i);
-      Subject point = points.get(i).orElse(null);
+    for (Question question : due) {
+      Subject point = surroundings.subject(question.about().point()).orElse(null);
       Generation newest = point == null ? null : point.newest().orElse(null);
       if (point != null && newest != null && newest.nonce().equals(question.about().nonce())) {
         drafts.add(

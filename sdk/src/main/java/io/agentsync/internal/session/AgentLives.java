@@ -4,10 +4,10 @@ import io.agentsync.internal.follow.AgentJournals;
 import io.agentsync.internal.follow.JournalReader;
 import io.agentsync.internal.follow.SignsOfLifeReader;
 import io.agentsync.internal.registry.AgentLiveness;
-import io.agentsync.internal.registry.AgentRecord;
 import io.agentsync.internal.registry.AgentState;
 import io.agentsync.internal.registry.Registration;
 import io.agentsync.internal.registry.SignsOfLife;
+import io.agentsync.journal.JournalName;
 import io.agentsync.journal.JournalStore;
 import io.agentsync.model.Liveness;
 import io.agentsync.model.Moment;
@@ -15,6 +15,7 @@ import io.agentsync.model.TimeSource;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -25,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Determines whether agents are alive, from the registry and from what this process has observed
- * earlier.
+ * earlier. In a remote store, {@link WatchedAgents} does the reading.
  */
 final class AgentLives {
 
@@ -41,9 +42,10 @@ final class AgentLives {
   /** Bounds the memory of a process whose jobs keep using new agent names. */
   private static final int MOST_AGENTS = 10_000;
 
+  final WatchedAgents watched;
+
   private final JournalStore store;
   private final TimeSource time;
-  private final JournalReader<AgentRecord, AgentState> reader;
   private final Map<String, Observation> observations = recentlyUsed();
 
   /** For each agent, the monotonic time by which its probes so far are paid for. */
@@ -54,7 +56,48 @@ final class AgentLives {
   AgentLives(JournalStore store, TimeSource time) {
     this.store = store;
     this.time = time;
-    this.reader = new JournalReader<>(AgentJournals.KIND, store);
+    this.watched = new WatchedAgents(store, time, this);
+  }
+
+  /** An agent's newest registration, and when it was ended. */
+  record LastRegistration(Registration registration, Optional<Moment> deregistered) {
+
+    /** Returns empty if the agent was never registered. */
+    static Optional<LastRegistration> read(JournalStore store, JournalName agent) {
+      AgentState state =
+          new JournalReader<>(AgentJournals.KIND, store)
+              .read(agent)
+              .map(JournalReader.Reading::state)
+              .orElseGet(AgentState::new);
+      return state
+          .newest()
+          .map(newest -> new LastRegistration(newest, state.deregistered().map(it -> it.at())));
+    }
+
+    /** Returns the session that holds the agent. */
+    Optional<String> holder() {
+      return registration.session().filter(any -> deregistered.isEmpty());
+    }
+  }
+
+  /**
+   * What one read has shown of an agent, whichever wait it is needed for.
+   *
+   * @param life the agent's life, apart from whether it has lived during a wait
+   * @param lived moments at which the agent is known to have been alive
+   * @param at when the agent was read
+   */
+  record Finding(AgentLife life, List<Moment> lived, Moment at) {
+
+    /**
+     * Returns the agent's life with respect to a wait.
+     *
+     * @param since when the wait began, by one or more clocks
+     */
+    AgentLife during(Moment... since) {
+      boolean livedAfter = lived.stream().anyMatch(moment -> after(since, moment));
+      return new AgentLife(life.state(), life.goneSince(), livedAfter, life.evidence());
+    }
   }
 
   /** The agents that were found to be unregistered since a moment. */
@@ -87,16 +130,33 @@ final class AgentLives {
    * @throws io.agentsync.model.StoreException if the registry cannot be read
    */
   void noteAlive(String agent, SignsOfLifeReader sessions, Moment now) {
-    if (!mayProbe(agent, now)) {
-      observations.computeIfPresent(
-          agent, (id, seen) -> seen.gone().isEmpty() ? seen.alive(now) : seen);
+    if (!needsProbe(agent, now)) {
       return;
     }
-    Registration held = read(agent).registration().orElse(null);
+    Registration held =
+        read(agent)
+            .filter(last -> last.deregistered().isEmpty())
+            .map(LastRegistration::registration)
+            .orElse(null);
     if (held != null) {
       SignsOfLife signs = sessions.probe(held);
       observe(agent, held, signs, AgentLiveness.of(held, signs, now), now);
     }
+  }
+
+  /** Does what {@link #noteAlive} does for many agents of a remote store at once. */
+  void noteAllAlive(Set<String> agents, Moment now) {
+    watched.probe(agents.stream().filter(agent -> needsProbe(agent, now)).toList());
+  }
+
+  /** Returns whether to read an agent. Otherwise, counts it as alive unless it was found dead. */
+  private boolean needsProbe(String agent, Moment now) {
+    if (mayProbe(agent, now)) {
+      return true;
+    }
+    observations.computeIfPresent(
+        agent, (id, seen) -> seen.gone().isEmpty() ? seen.alive(now) : seen);
+    return false;
   }
 
   /** Returns a reader for {@link #noteAlive}. */
@@ -125,38 +185,49 @@ final class AgentLives {
     if (unknown.contains(agent)) {
       return AgentLife.UNREGISTERED;
     }
-    AgentState state = read(agent);
-    Registration newest = state.newest().orElse(null);
-    if (newest == null) {
-      observations.remove(agent);
+    Optional<LastRegistration> last = read(agent);
+    if (last.isEmpty()) {
       unknown.add(agent);
-      return AgentLife.UNREGISTERED;
     }
-    Moment now = time.now();
-    if (state.deregistered().isPresent()) {
-      Observation observed = see(agent, newest, seen -> seen.gone(now));
-      boolean lived =
-          livedAfter(since, newest, newest.lastSeen(), observed)
-              || after(since, state.deregistered().get().at());
-      return AgentLife.deregistered(observed.gone().orElse(now), lived);
-    }
-    SignsOfLife session = new SignsOfLifeReader(store).of(agent, newest);
-    AgentLiveness liveness = AgentLiveness.of(newest, session, now);
-    Observation observed = observe(agent, newest, session, liveness, now);
-    boolean lived = livedAfter(since, newest, session.lastSeen(newest), observed);
-    if (newest.profile().isDetached() && newest.endedWithClient(session)) {
-      return AgentLife.deregistered(observed.gone().orElse(now), lived);
-    }
-    return liveness.liveness() == Liveness.DEAD
-        ? AgentLife.dead(observed.gone().orElse(now), lived, liveness.evidence())
-        : AgentLife.alive(lived, liveness.evidence());
+    return judge(agent, last, sessions(), time.now()).during(since);
   }
 
-  private AgentState read(String agent) {
-    return reader
-        .read(AgentJournals.of(agent))
-        .map(JournalReader.Reading::state)
-        .orElseGet(AgentState::new);
+  /**
+   * Judges an agent whose journal has been read, and remembers what that shows.
+   *
+   * @param now a moment before any session is read
+   */
+  Finding judge(
+      String agent, Optional<LastRegistration> last, SignsOfLifeReader sessions, Moment now) {
+    if (last.isEmpty()) {
+      observations.remove(agent);
+      return new Finding(AgentLife.UNREGISTERED, List.of(), now);
+    }
+    Registration newest = last.get().registration();
+    Moment deregistered = last.get().deregistered().orElse(null);
+    if (deregistered != null) {
+      Observation observed = see(agent, newest, seen -> seen.gone(now));
+      return new Finding(
+          AgentLife.deregistered(observed.gone().orElse(now), false),
+          lived(observed, newest.since(), newest.lastSeen(), deregistered),
+          now);
+    }
+    SignsOfLife session = sessions.of(agent, newest);
+    AgentLiveness liveness = AgentLiveness.of(newest, session, now);
+    Observation observed = observe(agent, newest, session, liveness, now);
+    AgentLife life;
+    if (newest.profile().isDetached() && newest.endedWithClient(session)) {
+      life = AgentLife.deregistered(observed.gone().orElse(now), false);
+    } else if (liveness.liveness() == Liveness.DEAD) {
+      life = AgentLife.dead(observed.gone().orElse(now), false, liveness.evidence());
+    } else {
+      life = AgentLife.alive(false, liveness.evidence());
+    }
+    return new Finding(life, lived(observed, newest.since(), session.lastSeen(newest)), now);
+  }
+
+  private Optional<LastRegistration> read(String agent) {
+    return LastRegistration.read(store, AgentJournals.of(agent));
   }
 
   private Observation observe(
@@ -196,10 +267,8 @@ final class AgentLives {
                     : new Observation(newest.op(), Optional.empty(), Optional.empty())));
   }
 
-  private static boolean livedAfter(
-      Moment[] since, Registration newest, Moment lastSeen, Observation observed) {
-    return Stream.concat(Stream.of(newest.since(), lastSeen), observed.alive().stream())
-        .anyMatch(moment -> after(since, moment));
+  private static List<Moment> lived(Observation observed, Moment... recorded) {
+    return Stream.concat(Stream.of(recorded), observed.alive().stream()).toList();
   }
 
   private static boolean after(Moment[] since, Moment moment) {

@@ -2,13 +2,16 @@ package io.agentsync.internal.session;
 
 import io.agentsync.internal.deadlock.WaitGraphSnapshot;
 import io.agentsync.internal.deadlock.WaitingAgents;
+import io.agentsync.internal.follow.BatchedStore;
 import io.agentsync.internal.follow.WaitingAgentsReader;
+import io.agentsync.internal.follow.WaitsAcrossRuns;
 import io.agentsync.internal.thread.Threads;
 import io.agentsync.journal.JournalStore;
 import io.agentsync.journal.Space;
 import io.agentsync.model.Moment;
 import io.agentsync.model.TimeSource;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -17,6 +20,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -24,7 +28,8 @@ import org.slf4j.LoggerFactory;
  * Reads all sync points in a space to find out which agents are waiting for each other.
  *
  * <p>It runs only while an agent is waiting with {@code failFast}. It scans at most once a second,
- * uses at most a tenth of the time, and has its own thread so that it never delays an agent.
+ * uses at most a tenth of the time, and has its own thread so that it never delays an agent. In a
+ * remote store, one scan covers all the spaces that were asked about.
  */
 final class DeadlockScanner {
 
@@ -40,6 +45,7 @@ final class DeadlockScanner {
   private static final Duration FORGOTTEN_AFTER = Duration.ofMinutes(10);
 
   private final WaitingAgentsReader reader;
+  private final @Nullable WaitsAcrossRuns remote;
   private final TimeSource time;
   private final Map<Space, WaitGraphSnapshot> newest = new ConcurrentHashMap<>();
   final Set<Space> asked = ConcurrentHashMap.newKeySet();
@@ -49,6 +55,7 @@ final class DeadlockScanner {
 
   DeadlockScanner(JournalStore store, TimeSource time) {
     this.reader = new WaitingAgentsReader(store);
+    this.remote = BatchedStore.paysOff(store) ? new WaitsAcrossRuns(store) : null;
     this.time = time;
   }
 
@@ -70,6 +77,10 @@ final class DeadlockScanner {
   }
 
   private void runScan(Space space) {
+    if (!asked.contains(space)) {
+      // The scan of another space has covered it.
+      return;
+    }
     if (notBefore - System.nanoTime() > 0) {
       // Another space was scanned in between.
       scheduleScan(space);
@@ -81,14 +92,18 @@ final class DeadlockScanner {
   /** Takes a snapshot now. */
   void scan(Space space) {
     long start = System.nanoTime();
+    Set<Space> spaces = new HashSet<>(remote == null ? Set.of() : asked);
+    spaces.add(space);
     try {
       Moment began = time.now();
-      List<WaitingAgents> groups = reader.read(space);
+      Map<Space, List<WaitingAgents>> found =
+          remote == null ? Map.of(space, reader.read(space)) : remote.read(spaces);
+      Moment ended = time.now();
       newest.values().removeIf(snapshot -> isOld(snapshot, began));
-      newest.put(space, new WaitGraphSnapshot(began, time.now(), groups));
+      found.forEach((its, groups) -> newest.put(its, new WaitGraphSnapshot(began, ended, groups)));
       unreadable = false;
     } catch (RuntimeException e) {
-      newest.remove(space);
+      newest.keySet().removeAll(spaces);
       if (!unreadable) {
         LOG.warn("The deadlock check could not read the store. Retrying.", e);
       }
@@ -96,7 +111,7 @@ final class DeadlockScanner {
     } finally {
       long took = System.nanoTime() - start;
       notBefore = System.nanoTime() + Math.max(PAUSE_NANOS, REST * took);
-      asked.remove(space);
+      asked.removeAll(spaces);
     }
   }
 

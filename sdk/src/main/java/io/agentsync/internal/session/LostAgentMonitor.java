@@ -2,6 +2,7 @@ package io.agentsync.internal.session;
 
 import io.agentsync.internal.follow.SignsOfLifeReader;
 import io.agentsync.internal.session.AgentLives.AgentLife;
+import io.agentsync.internal.session.AgentLives.Finding;
 import io.agentsync.internal.syncpoint.Generation;
 import io.agentsync.internal.syncpoint.Spec;
 import io.agentsync.internal.syncpoint.SyncPoint;
@@ -106,6 +107,10 @@ final class LostAgentMonitor {
   }
 
   private void noteAlive(Set<String> agents, Moment now) {
+    if (lives.watched.isActive()) {
+      lives.noteAllAlive(agents, now);
+      return;
+    }
     long end = System.nanoTime() + LONGEST_DELAY.toNanos();
     SignsOfLifeReader sessions = lives.sessions();
     int read = 0;
@@ -136,7 +141,8 @@ final class LostAgentMonitor {
    * second check is enough, or every fourth if no agent is registered.
    */
   boolean rests(Duration grace) {
-    boolean calm = !anyGone && grace.compareTo(LONG_GRACE) >= 0;
+    // The check of a watched agent reads nothing, so skipping it would save nothing.
+    boolean calm = !lives.watched.isActive() && !anyGone && grace.compareTo(LONG_GRACE) >= 0;
     rested = calm ? (rested + 1) % (anyRegistered ? 2 : 4) : 0;
     return rested > 0;
   }
@@ -157,7 +163,7 @@ final class LostAgentMonitor {
     try {
       anyGone = false;
       anyRegistered = false;
-      Set<String> next = nextMissing(open);
+      Set<String> next = lives.watched.isActive() ? open.missing() : nextMissing(open);
       suspects.removeAll(next);
       suspects.addAll(gone(open, next, grace, failFast, now).keySet());
       suspects.retainAll(open.missing());
@@ -203,11 +209,23 @@ final class LostAgentMonitor {
             ? beginning.at()
             : open.openedAt();
     for (String agent : agents) {
-      AgentLife life = lives.of(agent, open.openedAt(), own);
+      AgentLife life;
+      // The grace period has to be over when the agent was read: it may have come back since.
+      Moment asOf = now;
+      if (lives.watched.isActive()) {
+        Finding finding = lives.watched.find(agent).orElse(null);
+        if (finding == null) {
+          continue;
+        }
+        life = finding.during(open.openedAt(), own);
+        asOf = finding.at();
+      } else {
+        life = lives.of(agent, open.openedAt(), own);
+      }
       anyRegistered |= life.state() != AgentLife.State.UNREGISTERED;
       anyGone |= life.goneSince().isPresent();
       if ((life.livedAfter() || (failFast && life.state() == AgentLife.State.DEAD))
-          && goneFor(life, open.left(agent), now).compareTo(grace) >= 0) {
+          && goneFor(life, open.left(agent), asOf).compareTo(grace) >= 0) {
         Moment since = life.goneSince().orElse(now);
         gone.put(agent, "%s, as detected at %s".formatted(life.evidence(), since.wall()));
       }
@@ -224,14 +242,14 @@ final class LostAgentMonitor {
   }
 
   private static boolean isLongAgo(Moment then, Moment now) {
-    return then.until(now).orElse(PAUSE).compareTo(PAUSE) >= 0;
+    return then.ageAt(now).orElse(PAUSE).compareTo(PAUSE) >= 0;
   }
 
   /** An agent that has arrived and withdrawn gets a new grace period. */
   private static Duration goneFor(AgentLife life, Optional<Moment> left, Moment now) {
     Duration gone =
         life.goneSince().flatMap(since -> since.until(now)).orElse(Duration.ofSeconds(-1));
-    Duration away = left.flatMap(at -> at.until(now)).orElse(gone);
+    Duration away = left.flatMap(at -> at.ageAt(now)).orElse(gone);
     return away.compareTo(gone) < 0 ? away : gone;
   }
 }

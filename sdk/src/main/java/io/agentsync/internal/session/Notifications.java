@@ -25,7 +25,8 @@ import org.slf4j.LoggerFactory;
  * Sends notifications to other processes and listens for theirs, using the leader/follower pattern.
  * The one thread that is listening is the <em>leader</em>. It runs a sync point's {@link
  * SyncPointWorker} when a notification arrives, when a deadline passes, when a queued arrival has
- * waited long enough ({@link GroupCommit}), and once a second while an agent is waiting there.
+ * waited long enough ({@link GroupCommit}), and once a second while an agent is waiting there. In a
+ * remote store, the worker then reads only if {@link VersionPoller} has found a change.
  *
  * <p>A blocked agent becomes the leader if there is none. A notification then wakes the agent's own
  * thread, which saves a handoff between threads. For all other calls, this class has a background
@@ -48,6 +49,7 @@ final class Notifications implements Runnable {
   private final Map<JournalName, SyncPointWorker> workers;
   private final Set<Space> spaces = ConcurrentHashMap.newKeySet();
   private final Map<JournalName, Runnable> signals = new ConcurrentHashMap<>();
+  private final VersionPoller versions;
   private final Thread thread = Threads.daemon("agent-sync-notifications", this);
   private final AtomicReference<@Nullable Thread> leader = new AtomicReference<>(thread);
   private final AtomicInteger waits = new AtomicInteger();
@@ -70,6 +72,7 @@ final class Notifications implements Runnable {
     this.store = store;
     this.session = session;
     this.workers = workers;
+    this.versions = new VersionPoller(store, workers);
     this.wakesAt = System.nanoTime();
   }
 
@@ -130,7 +133,9 @@ final class Notifications implements Runnable {
     LockSupport.unpark(thread);
   }
 
-  /** Runs a listener, which must not block, for each notification with a name that no journal has. */
+  /**
+   * Runs a listener, which must not block, for each notification with a name that no journal has.
+   */
   void listenFor(JournalName signal, Runnable listener) {
     signals.put(signal, listener);
   }
@@ -246,6 +251,7 @@ final class Notifications implements Runnable {
 
   void stop() {
     stopped = true;
+    versions.close();
     wakeLeader();
     LockSupport.unpark(thread);
     Threads.join(thread);
@@ -340,9 +346,17 @@ final class Notifications implements Runnable {
     if (now - wakesAt >= 0) {
       for (SyncPointWorker worker : workers.values()) {
         if (isDue(worker, now)) {
-          worker.poll();
+          poll(worker);
         }
       }
+    }
+  }
+
+  private void poll(SyncPointWorker worker) {
+    if (versions.hasChanged(worker.point)) {
+      worker.poll();
+    } else {
+      worker.pollUnchanged();
     }
   }
 
@@ -367,8 +381,12 @@ final class Notifications implements Runnable {
    * Returns the next full second by {@link System#nanoTime}, so that all workers share a wake-up.
    */
   static long nextTick() {
+    return tickAfter(System.nanoTime());
+  }
+
+  static long tickAfter(long nanos) {
     long tick = PAUSE.toNanos();
-    return (Math.floorDiv(System.nanoTime(), tick) + 1) * tick;
+    return (Math.floorDiv(nanos, tick) + 1) * tick;
   }
 
   private long nextPoll() {

@@ -215,17 +215,23 @@ final class WaitCauses {
    */
   Optional<CauseFacts> ofEnd(Generation generation, Instant end, Predicate<CauseFacts> fits) {
     Wait wait = Wait.of(point, generation);
+    return ready(wait, end, fits)
+        .or(() -> explainer.askNow(wait, end).flatMap(Answer::ofFailure).filter(fits))
+        // An earlier question may have been answered meanwhile.
+        .or(() -> ready(wait, end, fits));
+  }
+
+  private Optional<CauseFacts> ready(Wait wait, Instant end, Predicate<CauseFacts> fits) {
     Answer prepared =
         beforeDeadline == null || beforeDeadline.isCompletedExceptionally()
             ? null
             : beforeDeadline.getNow(null);
-    return Stream.of(prepared, newest)
+    return Stream.of(prepared, newest, explainer.earlyAnswer(wait).orElse(null))
         .filter(Objects::nonNull)
         .filter(answer -> answer.about().equals(wait) && answer.at().wallAfter(FRESH).isAfter(end))
         .flatMap(answer -> answer.ofFailure().stream())
         .filter(fits)
-        .findFirst()
-        .or(() -> explainer.askNow(wait, end).flatMap(Answer::ofFailure).filter(fits));
+        .findFirst();
   }
 
   /**

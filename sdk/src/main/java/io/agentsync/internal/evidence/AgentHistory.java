@@ -1,0 +1,142 @@
+package io.agentsync.internal.evidence;
+
+import io.agentsync.internal.diagnosis.Facts.AgentEnd;
+import io.agentsync.internal.follow.AgentJournals;
+import io.agentsync.internal.follow.JournalReader;
+import io.agentsync.internal.registry.AgentLiveness;
+import io.agentsync.internal.registry.AgentProcess;
+import io.agentsync.internal.registry.AgentState;
+import io.agentsync.internal.registry.Registration;
+import io.agentsync.internal.registry.Registration.Need;
+import io.agentsync.journal.JournalStore;
+import io.agentsync.model.AgentInfo;
+import io.agentsync.model.AgentStatus;
+import io.agentsync.model.Liveness;
+import io.agentsync.model.StoreException;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+
+/** What the journals of one agent, the archived ones too, say about it at any time. */
+final class AgentHistory {
+
+  private final NavigableMap<Instant, AgentState.Change> changes = new TreeMap<>();
+
+  /**
+   * Reads the history of an agent.
+   *
+   * @throws StoreException if it cannot be read
+   */
+  static AgentHistory read(JournalStore store, String agent) {
+    List<AgentState> journals = new ArrayList<>();
+    new JournalReader<>(AgentJournals.KIND, store)
+        .readAll(AgentJournals.of(agent), past -> journals.add(past.state()))
+        .ifPresent(present -> journals.add(present.state()));
+    journals.sort(Comparator.comparingLong(AgentState::epoch));
+    AgentHistory history = new AgentHistory();
+    journals.forEach(journal -> journal.changes().forEach(history::add));
+    return history;
+  }
+
+  Collection<AgentState.Change> changes() {
+    return changes.values();
+  }
+
+  /** Keeps the order of the journal, whatever the clocks of its writers say. */
+  private void add(AgentState.Change change) {
+    Instant time = change.at().wall();
+    boolean inOrder = changes.isEmpty() || time.isAfter(changes.lastKey());
+    changes.put(inOrder ? time : changes.lastKey().plusNanos(1), change);
+  }
+
+  /** Returns the time of the last change that may have ended a registration. */
+  Instant lastDeparture() {
+    return changes.descendingMap().entrySet().stream()
+        .filter(it -> it.getValue().registration().map(Registration::endsWithClient).orElse(true))
+        .map(Map.Entry::getKey)
+        .findFirst()
+        .orElse(Instant.MIN);
+  }
+
+  /** Returns when the agent was last registered; {@link Instant#MAX} if it never was. */
+  Instant lastRegistration() {
+    return changes.descendingMap().values().stream()
+        .flatMap(change -> change.registration().stream())
+        .map(held -> held.since().wall())
+        .findFirst()
+        .orElse(Instant.MAX);
+  }
+
+  /**
+   * Returns how the agent had ended by a time.
+   *
+   * @param registered whether it still counted as registered
+   */
+  AgentEnd end(Instant then, boolean registered) {
+    NavigableMap<Instant, AgentState.Change> known = changes.headMap(then, true).descendingMap();
+    if (known.isEmpty()) {
+      return AgentEnd.NONE;
+    }
+    Optional<Instant> departed =
+        Optional.of(known.firstEntry().getValue().at().wall()).filter(time -> !registered);
+    Optional<Instant> failed = Optional.empty();
+    for (AgentState.Change change : known.values()) {
+      Registration agent = change.registration().orElse(null);
+      if (agent != null && agent.status() != AgentStatus.ERROR) {
+        return new AgentEnd(departed, failed, agent.action());
+      }
+      failed = agent == null ? failed : Optional.of(change.at().wall());
+    }
+    return new AgentEnd(departed, failed, Optional.empty());
+  }
+
+  Optional<Registration> registration(Instant then) {
+    return Optional.ofNullable(changes.floorEntry(then))
+        .flatMap(entry -> entry.getValue().registration());
+  }
+
+  /**
+   * Returns the agent as it was. A death has no time, so it shows only as a silence that had begun.
+   *
+   * @param present the agent as it is now
+   */
+  Optional<AgentInfo> agent(String id, Instant then, Optional<AgentInfo> present) {
+    return registration(then)
+        .map(
+            held -> {
+              Optional<AgentInfo> same =
+                  present.filter(it -> it.registeredAt().equals(held.since().wall()));
+              Instant seen = held.lastSeen().wall();
+              if (held.session().isPresent()) {
+                // A session keeps only its last heartbeat.
+                seen = same.map(AgentInfo::lastSeen).filter(then::isAfter).orElse(then);
+              }
+              boolean sendsHeartbeats =
+                  held.process().isEmpty() || seen.isAfter(held.since().wall());
+              boolean silent = sendsHeartbeats && seen.plus(AgentLiveness.SUSPECT).isBefore(then);
+              return new AgentInfo(
+                  id,
+                  held.profile().role(),
+                  held.status(),
+                  silent ? Liveness.SUSPECT : Liveness.UNKNOWN,
+                  "",
+                  held.since().wall(),
+                  seen,
+                  held.action(),
+                  Optional.empty(),
+                  held.process().map(AgentProcess::label),
+                  Set.of(),
+                  Map.of(),
+                  held.need().map(Need::what),
+                  held.need().map(need -> need.since().wall()),
+                  Optional.empty());
+            });
+  }
+}

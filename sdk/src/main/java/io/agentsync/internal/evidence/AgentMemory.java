@@ -1,0 +1,26 @@
+package io.agentsync.internal.evidence;
+
+import io.agentsync.internal.follow.AgentReader;
+import io.agentsync.internal.follow.BatchedStore;
+import io.agentsync.internal.follow.VersionCache;
+import io.agentsync.internal.registry.Registration;
+import io.agentsync.journal.JournalStore;
+import io.agentsync.model.TimeSource;
+import java.util.Optional;
+
+/**
+ * What the diagnoses of a remote store have read from the journals of agents that stay the same.
+ */
+record AgentMemory(
+    VersionCache<Optional<Registration>> registrations, VersionCache<AgentHistory> histories) {
+
+  static AgentMemory of(JournalStore store, TimeSource time) {
+    return new AgentMemory(
+        new VersionCache<>(
+            names -> BatchedStore.fresh(store, names),
+            (from, name) -> new AgentReader(from, time).registration(name.id())),
+        new VersionCache<>(
+            names -> BatchedStore.withHistory(store, names),
+            (from, name) -> AgentHistory.read(from, name.id())));
+  }
+}

@@ -1,0 +1,48 @@
+package io.agentsync.internal.evidence;
+
+import io.agentsync.internal.evidence.WaitExplainer.Answer;
+import io.agentsync.internal.syncpoint.Generation;
+import io.agentsync.journal.Space;
+import io.agentsync.model.Cause;
+import io.agentsync.model.CauseKind;
+import io.agentsync.model.text.CauseTraits;
+import io.agentsync.model.text.CauseTraits.Trait;
+import java.util.List;
+
+/** An answer that is not confirmed yet, with the generation and the waits that it came from. */
+record Draft(Question question, Generation generation, WaitEvidence waits, Answer answer) {
+
+  Space space() {
+    return answer.about().point().space();
+  }
+
+  boolean hasNews() {
+    return question.end().isEmpty() && answer.news().stream().anyMatch(question::isNew);
+  }
+
+  boolean claimsNeverSeen() {
+    return question.end().isPresent()
+        ? answer.ofFailure().filter(it -> isNeverSeen(it.kind())).isPresent()
+        : answer.news().stream().anyMatch(it -> isNeverSeen(it.kind()));
+  }
+
+  /** Returns the draft without the causes that only a view of all sync points can support. */
+  Draft withoutNeverSeen() {
+    return new Draft(
+        question,
+        generation,
+        waits,
+        answer.with(
+            answer.news().stream().filter(it -> !isNeverSeen(it.kind())).toList(),
+            answer.ofFailure().filter(it -> !isNeverSeen(it.kind()))));
+  }
+
+  /** Returns the causes that a second read has to confirm (SP-22). */
+  List<Cause> toConfirm() {
+    return answer.news().stream().filter(question::isToConfirm).toList();
+  }
+
+  private static boolean isNeverSeen(CauseKind kind) {
+    return CauseTraits.of(kind).is(Trait.NEVER_SEEN);
+  }
+}

@@ -1,0 +1,62 @@
+package io.agentsync.internal.follow;
+
+import io.agentsync.internal.deadlock.WaitingAgents;
+import io.agentsync.journal.JournalName;
+import io.agentsync.journal.JournalStore;
+import io.agentsync.journal.Space;
+import io.agentsync.model.StoreException;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Does what {@link WaitingAgentsReader} does for many runs of a remote store at once. Reading them
+ * again takes one listing, and one more request if any sync point has changed.
+ */
+public final class WaitsAcrossRuns {
+
+  private static final Logger LOG = LoggerFactory.getLogger(WaitsAcrossRuns.class);
+
+  private final JournalStore store;
+  private final VersionCache<Optional<WaitingAgents>> cache;
+
+  public WaitsAcrossRuns(JournalStore store) {
+    this.store = store;
+    this.cache =
+        new VersionCache<>(names -> BatchedStore.fresh(store, names), WaitsAcrossRuns::waitingAt);
+  }
+
+  /** Returns the waiting agents of each space, without sync points that cannot be read. */
+  public Map<Space, List<WaitingAgents>> read(Collection<Space> spaces) {
+    JournalStore listing = BatchedStore.ofAll(store);
+    List<JournalName> names = spaces.stream().flatMap(it -> listing.list(it).stream()).toList();
+    Map<JournalName, Supplier<Optional<WaitingAgents>>> results =
+        cache.read(names, listing.versionsOf(names));
+    Map<Space, List<WaitingAgents>> found = new HashMap<>();
+    spaces.forEach(space -> found.put(space, new ArrayList<>()));
+    for (JournalName name : names) {
+      try {
+        results
+            .getOrDefault(name, Optional::empty)
+            .get()
+            .ifPresent(found.computeIfAbsent(name.space(), any -> new ArrayList<>())::add);
+      } catch (StoreException e) {
+        LOG.debug("Cannot read which agents are waiting at {}.", name, e);
+      }
+    }
+    return found;
+  }
+
+  private static Optional<WaitingAgents> waitingAt(JournalStore from, JournalName name) {
+    return new JournalReader<>(SyncPointJournals.KIND, from)
+        .read(name)
+        .flatMap(reading -> reading.state().newest())
+        .flatMap(newest -> WaitingAgents.of(name.id(), newest));
+  }
+}

@@ -1,0 +1,137 @@
+package io.agentsync.internal.session;
+
+import io.agentsync.internal.thread.Threads;
+import io.agentsync.journal.JournalName;
+import io.agentsync.journal.JournalStore;
+import io.agentsync.model.StoreException;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Future;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Finds out with one request a second which of the awaited sync points and agents have changed, so
+ * that the cost of waiting in a remote store does not grow with their number (W-1).
+ *
+ * <p>The request is made on a thread of its own, shortly before the workers poll, so that a slow
+ * response delays no deadline. Without a recent response, every journal counts as changed. Each
+ * worker then reads for itself, and so learns of an outage.
+ */
+final class VersionPoller {
+
+  private static final Logger LOG = LoggerFactory.getLogger(VersionPoller.class);
+
+  /** Tolerates one late response before all workers fall back to reading. */
+  private static final long RECENT_NANOS = Duration.ofMillis(2_500).toNanos();
+
+  /** Leaves time for scheduling, so that the response is there when the workers poll. */
+  private static final long SHORTEST_LEAD_NANOS = Duration.ofMillis(100).toNanos();
+
+  /** Keeps one slow round from making the following response needlessly old. */
+  private static final long LONGEST_LEAD_NANOS = Duration.ofMillis(700).toNanos();
+
+  private record Response(long askedAt, Map<JournalName, Long> versions) {}
+
+  private final JournalStore store;
+  private final Map<JournalName, SyncPointWorker> workers;
+  private final ScheduledExecutorService thread = Threads.scheduler("agent-sync-versions");
+  private final AtomicBoolean running = new AtomicBoolean();
+
+  /** The version that each journal had before its worker was last told to read. */
+  private final Map<JournalName, Long> read = new ConcurrentHashMap<>();
+
+  private volatile Response newest = new Response(0, Map.of());
+  private volatile boolean useful;
+
+  // The rest belongs to the thread.
+  private long lead = SHORTEST_LEAD_NANOS;
+
+  /**
+   * Creates a poller, which starts with the first call of {@link #hasChanged}.
+   *
+   * @param workers a live view of all workers
+   */
+  VersionPoller(JournalStore store, Map<JournalName, SyncPointWorker> workers) {
+    this.store = store.withShortTimeout();
+    this.workers = workers;
+    this.useful = !store.onOneMachine();
+  }
+
+  /**
+   * Returns whether a sync point may have changed since this method last returned true for it. The
+   * caller then has its worker read. Never waits for the store.
+   */
+  boolean hasChanged(JournalName point) {
+    if (!useful) {
+      return true;
+    }
+    start();
+    Response last = newest;
+    Long version =
+        System.nanoTime() - last.askedAt() < RECENT_NANOS ? last.versions().get(point) : null;
+    return version == null || !version.equals(read.put(point, version));
+  }
+
+  /** Polls from the next tick on, for as long as any worker waits. */
+  private void start() {
+    if (!running.get() && running.compareAndSet(false, true)) {
+      planRound(Notifications.nextTick());
+    }
+  }
+
+  void close() {
+    thread.shutdown();
+  }
+
+  private void planRound(long tick) {
+    long delay = tick - lead - System.nanoTime();
+    Future<?> unused = thread.schedule(() -> round(tick), delay, TimeUnit.NANOSECONDS);
+  }
+
+  private void round(long tick) {
+    long start = System.nanoTime();
+    boolean again = true;
+    try {
+      List<SyncPointWorker> waiting =
+          workers.values().stream().filter(worker -> worker.nextPollAt().isPresent()).toList();
+      again = !waiting.isEmpty() && poll(waiting, start);
+    } finally {
+      if (again) {
+        long took = System.nanoTime() - start;
+        lead = Math.min(SHORTEST_LEAD_NANOS + took, LONGEST_LEAD_NANOS);
+        planRound(Notifications.tickAfter(tick - System.nanoTime() > 0 ? tick : System.nanoTime()));
+      } else {
+        newest = new Response(start, Map.of());
+        running.set(false);
+      }
+    }
+  }
+
+  /** Returns false if the engine has no versions. */
+  private boolean poll(List<SyncPointWorker> waiting, long start) {
+    WatchedAgents agents = waiting.get(0).session.lives.watched;
+    Set<JournalName> names = new HashSet<>(agents.journals());
+    waiting.forEach(worker -> names.add(worker.point));
+    Map<JournalName, Long> versions;
+    try {
+      versions = store.versionsOf(names);
+    } catch (StoreException e) {
+      LOG.debug("The versions of the awaited sync points could not be read.", e);
+      newest = new Response(start, Map.of());
+      return true;
+    }
+    newest = new Response(start, versions);
+    read.keySet().retainAll(versions.keySet());
+    useful = !versions.isEmpty();
+    agents.update(versions);
+    return useful;
+  }
+}
