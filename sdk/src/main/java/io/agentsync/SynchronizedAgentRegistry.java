@@ -1,6 +1,7 @@
 package io.agentsync;
 
 import io.agentsync.admin.StoreAdmin;
+import io.agentsync.internal.clock.StoreClock;
 import io.agentsync.internal.follow.ActivityReader;
 import io.agentsync.internal.follow.AgentReader;
 import io.agentsync.internal.inspect.AgentCleanup;
@@ -11,7 +12,6 @@ import io.agentsync.internal.registry.Profile;
 import io.agentsync.internal.session.AgentLease;
 import io.agentsync.internal.session.RegisteredAgents;
 import io.agentsync.internal.session.StoreHandle;
-import io.agentsync.journal.Engines;
 import io.agentsync.journal.JournalStore;
 import io.agentsync.journal.Location;
 import io.agentsync.model.AgentActivity;
@@ -39,6 +39,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -75,8 +76,8 @@ public final class SynchronizedAgentRegistry implements AutoCloseable {
   SynchronizedAgentRegistry(
       JournalStore store, TimeSource time, StoreHandle sessionHandle, boolean ownsSession) {
     this.store = store;
-    this.time = time;
-    this.reader = new AgentReader(store, time);
+    this.time = StoreClock.forReaders(time);
+    this.reader = new AgentReader(store, this.time);
     this.sessionHandle = sessionHandle;
     this.ownsSession = ownsSession;
     this.commands = new StartedCommands(store, sessionHandle, time);
@@ -86,7 +87,7 @@ public final class SynchronizedAgentRegistry implements AutoCloseable {
    * Opens the registry of the default store, which is chosen as described in {@link StoreLocation}.
    */
   public static SynchronizedAgentRegistry open() {
-    return open(Optional.empty());
+    return find(Optional.empty(), Optional.empty());
   }
 
   /** Opens the registry of the store in a directory. */
@@ -96,13 +97,26 @@ public final class SynchronizedAgentRegistry implements AutoCloseable {
 
   /** Opens the registry of the store at a path or URI. */
   public static SynchronizedAgentRegistry open(String store) {
-    return open(Optional.of(Arguments.require("store", store)));
+    return find(Optional.of(Arguments.require("store", store)), Optional.empty());
   }
 
-  private static SynchronizedAgentRegistry open(Optional<String> given) {
-    String location = StoreLocation.find(given, System.getenv(), Path.of("")).location();
-    JournalStore store = Engines.open(location, Durability.POWER);
-    TimeSource time = SystemTime.INSTANCE;
+  /**
+   * Opens the registry of the store at a URI, with a password as described in {@link
+   * SynchronizerBuilder#password}.
+   *
+   * @throws InvalidRequestException if the location is invalid, or the store takes no password
+   */
+  public static SynchronizedAgentRegistry open(String store, Supplier<String> password) {
+    return find(
+        Optional.of(Arguments.require("store", store)),
+        Optional.of(Arguments.require("password", password)));
+  }
+
+  private static SynchronizedAgentRegistry find(
+      Optional<String> given, Optional<Supplier<String>> password) {
+    StoreLocation location = StoreLocation.find(given, System.getenv());
+    JournalStore store = location.open(Durability.POWER, password, System.getenv());
+    TimeSource time = StoreClock.of(store, SystemTime.INSTANCE);
     boolean sampling = SynchronizerBuilder.samplingIn(System.getenv());
     StoreHandle handle = new StoreHandle(store, time, Duration.ZERO, Optional.empty(), sampling);
     return new SynchronizedAgentRegistry(store, time, handle, true);
