@@ -107,10 +107,10 @@ class ClockJumpTest {
   void sp11_anExtensionAfterAJumpCountsFromTheRealDeadline() throws Exception {
     CompletableFuture<SyncResult> a = join(first, "a");
     machines.jump(HOUR);
-    second.process().extendSync("p", minutes(1), null);
+    AgentSynchronizer others = second.process();
+    others.extendSync("p", minutes(1), null);
     machines.pass(minutes(5));
 
-    AgentSynchronizer others = first.process();
     others.arrive("p", "b", TEAM, TEN_MINUTES);
     others.arrive("p", "c", TEAM, TEN_MINUTES);
 

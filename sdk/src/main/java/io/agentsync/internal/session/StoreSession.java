@@ -1,5 +1,7 @@
 package io.agentsync.internal.session;
 
+import io.agentsync.internal.syncpoint.RepairOperation;
+import io.agentsync.model.RepairReport;
 import io.agentsync.internal.clock.StoreClock;
 import io.agentsync.internal.codec.SyncRecordCodec;
 import io.agentsync.internal.evidence.WaitExplainer;
@@ -298,6 +300,17 @@ public final class StoreSession {
     SyncPointWorker worker = enter(point);
     try {
       return BlockingCall.run(worker, operation, notifications);
+    } finally {
+      worker.leave();
+    }
+  }
+
+  /** Runs a repair, and waits until it is done. */
+  public RepairReport run(JournalName point, RepairOperation repair) {
+    SyncPointWorker worker = enter(point);
+    try {
+      RepairOperation timed = clock == null ? repair : repair.timedBy(worker.deadlines());
+      return BlockingCall.run(worker, timed, notifications);
     } finally {
       worker.leave();
     }

@@ -25,6 +25,7 @@ import java.util.Optional;
  * @param target the generation to repair; 0 for the open one
  * @param actor the operator
  * @param written the record that was appended; empty before that
+ * @param deadlines what this process knows about the deadlines; empty to go by the records alone
  */
 public record RepairOperation(
     String syncId,
@@ -32,18 +33,24 @@ public record RepairOperation(
     SyncRepair repair,
     long target,
     String actor,
-    Optional<Written> written)
+    Optional<Written> written,
+    Optional<DeadlineClock> deadlines)
     implements Operation<RepairReport> {
 
   record Written(SyncRecord record, String op, long generation, SyncStatus before) {}
 
   public static RepairOperation of(String syncId, String store, SyncRepair repair, String actor) {
-    return new RepairOperation(syncId, store, repair, 0, actor, Optional.empty());
+    return new RepairOperation(syncId, store, repair, 0, actor, Optional.empty(), Optional.empty());
   }
 
   /** Returns the same repair for that generation only. */
   public RepairOperation only(long generation) {
-    return new RepairOperation(syncId, store, repair, generation, actor, written);
+    return new RepairOperation(syncId, store, repair, generation, actor, written, deadlines);
+  }
+
+  /** Returns the same repair, with a clock that knows about jumps of the server's clock. */
+  public RepairOperation timedBy(DeadlineClock clock) {
+    return new RepairOperation(syncId, store, repair, target, actor, written, Optional.of(clock));
   }
 
   @Override
@@ -84,7 +91,7 @@ public record RepairOperation(
 
   @Override
   public RepairOperation restarted() {
-    return of(syncId, store, repair, actor).only(target);
+    return new RepairOperation(syncId, store, repair, target, actor, Optional.empty(), deadlines);
   }
 
   private void requireNewest(long newest) {
@@ -123,7 +130,7 @@ public record RepairOperation(
   }
 
   private Optional<SyncRecord> extend(Generation open, Duration by, Moment now, String op) {
-    Due due = new DeadlineClock().next(open, now);
+    Due due = deadlines.orElseGet(DeadlineClock::new).next(open, now);
     if (due == null) {
       return Optional.empty();
     }
@@ -136,7 +143,7 @@ public record RepairOperation(
   private Step<RepairReport> append(Written mine) {
     return new Step.Append<>(
         mine.record(),
-        new RepairOperation(syncId, store, repair, target, actor, Optional.of(mine)));
+        new RepairOperation(syncId, store, repair, target, actor, Optional.of(mine), deadlines));
   }
 
   private Step<RepairReport> confirm(SyncPoint point, Written mine, Moment now) {
