@@ -22,6 +22,9 @@ import org.slf4j.LoggerFactory;
  * <p>The dedicated thread lets callers time out, and keeps their interrupts from closing the
  * socket. It also orders each read after all earlier appends, including those that never got a
  * response.
+ *
+ * <p>A timeout measures how long the server has been silent. A caller therefore keeps waiting while
+ * the server is responding, whether to its own work or to the work ahead of it.
  */
 final class Database {
 
@@ -52,6 +55,10 @@ final class Database {
   private record Outage(long since, StoreUnreachableException reason) {}
 
   final DatabaseLocation location;
+  final PostgresClock clock = new PostgresClock();
+  final PieceSize download = new PieceSize();
+  final PieceSize upload = new PieceSize();
+  private final Traffic traffic = new Traffic();
   private final long key = newKey();
   private final ScheduledThreadPoolExecutor thread = Threads.scheduler("agent-sync-database");
   private volatile @Nullable Thread working;
@@ -75,16 +82,26 @@ final class Database {
 
   /** Runs the work, retrying while the server is unreachable, for up to {@code maxWait}. */
   <T> T call(Duration maxWait, Work<T> work) {
+    return call(maxWait, false, work);
+  }
+
+  /** Runs the work with the timeout {@link #SHORT}. */
+  <T> T callBriefly(Work<T> work) {
+    return call(SHORT, true, work);
+  }
+
+  private <T> T call(Duration maxWait, boolean brief, Work<T> work) {
     long start = System.nanoTime();
-    Outage known = maxWait.equals(SHORT) ? outage : null;
+    Outage known = brief ? outage : null;
     long left = maxWait.toNanos() - (known == null ? 0 : start - known.since());
     if (known != null && left <= 0) {
       reconnect();
       throw known.reason();
     }
     StoreUnreachableException reason = null;
+    long heard = traffic.count();
     CompletableFuture<T> answer = submit(work);
-    long forItself = maxWait.equals(SHORT) ? 0 : LONGEST_START;
+    long forItself = brief ? 0 : LONGEST_START;
     // Count steps rather than elapsed time, so that the server is not blamed for time during which
     // this process was suspended or busy.
     while (left > 0) {
@@ -100,7 +117,12 @@ final class Database {
         reason = lost;
         answer = submit(work);
       }
-      if (reason == null && forItself > 0 && isBusy()) {
+      if (reason == null && heard != traffic.count()) {
+        heard = traffic.count();
+        left = maxWait.toNanos();
+        start = System.nanoTime();
+        known = null;
+      } else if (reason == null && forItself > 0 && isBusy()) {
         forItself -= STEP;
       } else {
         left -= STEP;
@@ -132,12 +154,19 @@ final class Database {
 
   /** Runs work once, without waiting for it. */
   void send(Work<?> work) {
+    send(work, () -> {});
+  }
+
+  /** Runs work like {@link #send(Work)}, and then a task, even if there was no connection. */
+  void send(Work<?> work, Runnable afterward) {
     thread.execute(
         () -> {
           try {
             run(work);
           } catch (StoreException e) {
             LOG.debug("A background statement failed.", e);
+          } finally {
+            afterward.run();
           }
         });
   }
@@ -154,6 +183,15 @@ final class Database {
     if (thread.getQueue().isEmpty()) {
       send(work);
     }
+  }
+
+  /** Adapts a piece size to a transfer that began at the given time and has just ended. */
+  void observe(PieceSize size, long bytes, long startNanos) {
+    size.observe(bytes, System.nanoTime() - startNanos - clock.latencyNanos());
+  }
+
+  boolean isConnectionLoss(SQLException error) {
+    return DatabaseConnection.explain(location, error) instanceof StoreUnreachableException;
   }
 
   void noteFailure() {
@@ -189,8 +227,12 @@ final class Database {
       if (open == null) {
         open = DatabaseConnection.open(location, key, location.connectTimeout());
         connection = open;
+        // After a failover, this is another server's clock.
+        clock.read(open);
       }
+      traffic.start();
       T result = work.run(open);
+      Traffic.received();
       outage = null;
       return result;
     } catch (SQLException e) {
@@ -203,6 +245,7 @@ final class Database {
       }
       throw failure;
     } finally {
+      traffic.stop();
       working = null;
     }
   }

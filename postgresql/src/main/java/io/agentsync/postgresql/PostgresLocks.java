@@ -31,7 +31,7 @@ final class PostgresLocks {
     this.store = ("agent-sync " + database.location.schema()).hashCode();
   }
 
-  StoreLock take(PostgresStore caller, String purpose, Duration maxWait) {
+  StoreLock take(Tables caller, String purpose, Duration maxWait) {
     long start = System.nanoTime();
     Object owner = new Object();
     try {

@@ -2,17 +2,12 @@ package io.agentsync.postgresql;
 
 import io.agentsync.internal.engine.SessionDescription;
 import io.agentsync.internal.machine.ProcessTable;
-import io.agentsync.journal.JournalStore.Life;
 import io.agentsync.journal.JournalStore.Session;
-import io.agentsync.journal.JournalStore.SessionInfo;
 import io.agentsync.journal.NoteRules;
 import io.agentsync.model.Moment;
 import io.agentsync.model.StoreUnreachableException;
 import java.sql.SQLException;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -21,28 +16,18 @@ import java.util.concurrent.ConcurrentSkipListMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Maintains the sessions of this process, and decides whether the sessions of other processes are
- * alive. This is how the engine proves that a process has died.
- *
- * <p>A session is ALIVE while its process's {@link ReconnectingLivenessConnection} is connected. A
- * lost connection alone proves nothing, because a server restart drops every connection, so the
- * session is UNKNOWN at first. It becomes DEAD when an observer on the same machine sees that the
- * process is gone, or when the process has sent no sign of life for the session timeout (see {@code
- * expire} in {@code schema.sql}).
+ * Maintains the sessions of this process, so that a {@link SessionObserver} finds them alive.
  *
  * <p>DEAD is final. A process that reconnects after being declared dead continues in a new session.
  */
 final class PostgresSessions {
 
-  private static final String PROCESS = "process";
-  private static final String READ =
-      "SELECT id, description, dead, is_connected(process) FROM session";
-
   private static final String SIGN =
       """
       INSERT INTO sign_of_life VALUES (?) ON CONFLICT (process) DO UPDATE SET seen = now()
-      RETURNING pg_sequence_last_value('notifications')
-      """;
+      RETURNING %s, pg_sequence_last_value('notifications')
+      """
+          .formatted(PostgresClock.NOW);
 
   private static final String NOTE =
       """
@@ -50,10 +35,9 @@ final class PostgresSessions {
       ON CONFLICT (session, slot) DO UPDATE SET bytes = excluded.bytes
       """;
 
-  private record Found(String id, SessionDescription description, Life life) {}
-
   final ReconnectingLivenessConnection liveness;
   private final Database database;
+  private final SessionObserver observer;
   private final Duration timeout;
   private final Set<Own> own = ConcurrentHashMap.newKeySet();
 
@@ -66,7 +50,8 @@ final class PostgresSessions {
   /** Until this time, no observer can declare a session of this process dead. */
   private volatile long safeUntil = System.nanoTime();
 
-  PostgresSessions(Database database) {
+  PostgresSessions(Database database, SessionObserver observer) {
+    this.observer = observer;
     this.database = database;
     this.timeout = database.location.sessionTimeout();
     this.liveness = new ReconnectingLivenessConnection(database, this::keepAlive);
@@ -74,7 +59,9 @@ final class PostgresSessions {
 
   private long keepAlive(DatabaseConnection connection) throws SQLException {
     long start = System.nanoTime();
-    long notifications = connection.query(SIGN, row -> row.getLong(1), liveness.process).get(0);
+    long notifications =
+        database.clock.query(connection, SIGN, row -> row.getLong(2), liveness.process).get(0);
+    observer.handleJump(connection);
     if (connection == signedOn && start - safeUntil < 0) {
       safeUntil = start + timeout.toNanos();
     } else {
@@ -114,54 +101,19 @@ final class PostgresSessions {
     return true;
   }
 
-  Session open(PostgresStore store, Moment began) {
+  Session open(Tables tables, Moment began) {
     Own session =
-        new Own(SessionDescription.ofThisProcess(began).with(PROCESS, ProcessTable.identity()));
+        new Own(
+            SessionDescription.ofThisProcess(began)
+                .with(SessionObserver.PROCESS, ProcessTable.identity()));
     try {
-      store.write(session::begin);
+      tables.write(session::begin);
     } catch (StoreUnreachableException e) {
       unfinished.add(session::delete);
       throw e;
     }
     own.add(session);
     return session;
-  }
-
-  /**
-   * Returns the given session, or all sessions. Any death that can be proven is recorded
-   * permanently.
-   */
-  List<SessionInfo> read(DatabaseConnection connection, Optional<String> only) throws SQLException {
-    List<SessionInfo> all = new ArrayList<>();
-    for (Found found : find(connection, only)) {
-      boolean judged = found.life() == Life.UNKNOWN && judge(connection, found);
-      for (Found now : judged ? find(connection, Optional.of(found.id())) : List.of(found)) {
-        all.add(now.description().info(now.id(), now.life()));
-      }
-    }
-    return all;
-  }
-
-  private static List<Found> find(DatabaseConnection connection, Optional<String> only)
-      throws SQLException {
-    return connection.query(
-        READ + (only.isPresent() ? " WHERE id = ?" : " ORDER BY id"),
-        row ->
-            new Found(
-                row.getString(1),
-                SessionDescription.read(row.getBytes(2)),
-                row.getBoolean(3) ? Life.DEAD : row.getBoolean(4) ? Life.ALIVE : Life.UNKNOWN),
-        only.stream().toArray());
-  }
-
-  private boolean judge(DatabaseConnection connection, Found found) throws SQLException {
-    if (!connection.is("SELECT has_table_privilege('session', 'UPDATE')")) {
-      return false;
-    }
-    if (found.description().get(PROCESS).filter(ProcessTable::isGone).isPresent()) {
-      return connection.run("UPDATE session SET dead = true WHERE id = ? RETURNING id", found.id());
-    }
-    return !database.hasJustFailed() && connection.run("SELECT expire(?)", found.id());
   }
 
   /** A session of this process. Only the database thread changes its ID. */
@@ -254,7 +206,7 @@ final class PostgresSessions {
      */
     private void nowOrLater(Database.Work<?> now, Database.Work<?> later) {
       try {
-        database.call(Database.SHORT, now);
+        database.callBriefly(now);
       } catch (StoreUnreachableException e) {
         unfinished.add(later);
         database.sendIfIdle(later);

@@ -244,6 +244,11 @@ public interface JournalStore extends AutoCloseable {
    */
   void deleteTombstone(JournalName name);
 
+  /** Calls {@link #deleteTombstone} for each name. A remote engine does this in a few requests. */
+  default void deleteTombstones(Collection<JournalName> names) {
+    names.forEach(this::deleteTombstone);
+  }
+
   /**
    * Acquires a lock that only one thread, across all processes, can hold at a time. The lock is
    * released automatically if its process exits.
@@ -302,6 +307,11 @@ public interface JournalStore extends AutoCloseable {
    * Life#DEAD}.
    */
   void deleteSession(String session);
+
+  /** Calls {@link #deleteSession} for each session. A remote engine does this in a few requests. */
+  default void deleteSessions(Collection<String> sessions) {
+    sessions.forEach(this::deleteSession);
+  }
 
   /** Opens a notifier for one of this process's sessions. The caller must close it. */
   Notifier notifier(Session session);

@@ -21,6 +21,7 @@ package io.agentsync.testkit;
 public interface JournalStoreContract
     extends AppendContract,
         ReadContract,
+        BatchContract,
         NamingContract,
         RemovalContract,
         TombstoneContract,

@@ -1,0 +1,41 @@
+package io.agentsync.postgresql;
+
+import java.time.Duration;
+
+/**
+ * How many bytes to transfer with one request, in one direction. All threads share a connection, so
+ * the size adapts to the bandwidth: a piece should not keep the others waiting for long.
+ */
+final class PieceSize {
+
+  /** Below this size, the time of a request says nothing about the bandwidth. */
+  static final int SMALLEST = 4 << 10;
+
+  /** Safe on a slow link, whose bandwidth is not known yet. */
+  static final int FIRST = 16 << 10;
+
+  /** Bounds the delay if the bandwidth suddenly drops. */
+  static final int LARGEST = 256 << 10;
+
+  /** The time that a piece may take on top of the latency: a third of {@link Database#SHORT}. */
+  private static final long TARGET_NANOS = Duration.ofMillis(300).toNanos();
+
+  /** Reaches the largest size with the third piece. */
+  private static final int GROWTH = 4;
+
+  private volatile int bytes = FIRST;
+
+  int bytes() {
+    return bytes;
+  }
+
+  /** Adapts the size to a transfer that took the given time, not counting the latency. */
+  void observe(long transferred, long nanos) {
+    boolean slow = nanos > TARGET_NANOS;
+    if (transferred >= (slow ? SMALLEST : bytes / 2)) {
+      long affordable = transferred * TARGET_NANOS / Math.max(1, nanos);
+      long most = Math.min(LARGEST, (long) GROWTH * bytes);
+      bytes = (int) Math.max(SMALLEST, Math.min(affordable, most));
+    }
+  }
+}

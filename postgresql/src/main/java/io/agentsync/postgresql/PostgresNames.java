@@ -1,0 +1,156 @@
+package io.agentsync.postgresql;
+
+import io.agentsync.journal.JournalName;
+import io.agentsync.journal.Listing;
+import io.agentsync.journal.Space;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** Lists the names in a store, and finds out which of them have changed. */
+final class PostgresNames {
+
+  /** About 80 KB, which keeps other threads waiting for less than a second even at 1 Mbit/s. */
+  private static final int ROWS_PER_PAGE = 1_000;
+
+  private static final String IN_SPACE = " WHERE kind = ? AND run = ?";
+  private static final String CURRENT = " AND archived IS NULL";
+  private static final String ARCHIVED = " AND archived IS NOT NULL";
+
+  // The version of a name is the exclusive or of these two numbers.
+  private static final String OF_JOURNAL = "id # length";
+  private static final String OF_TOMBSTONE = "hashtextextended(encode(bytes, 'hex'), 0)";
+
+  private static final String VERSIONS =
+      """
+      SELECT %1$s, array_agg(coalesce((SELECT %2$s FROM journal%4$s AND archived IS NULL), 0)
+        # coalesce((SELECT %3$s FROM tombstone%4$s), 0) ORDER BY place) FROM %5$s
+      """
+          .formatted(
+              PostgresClock.NOW, OF_JOURNAL, OF_TOMBSTONE, Holdings.OF_ASKED, Holdings.ASKED);
+
+  /** The page of names that follows a given run and name. Each branch has its own index. */
+  private static final String PAGE =
+      """
+      SELECT run, name, bool_or(source = 1), bool_or(source = 2), bool_or(source = 3),
+        bit_xor(version), coalesce((extract(epoch FROM max(at)) * 1000000)::bigint, 0)
+      FROM (
+        (SELECT run, name, 1, %1$s, changed FROM journal%3$s AND archived IS NULL%4$s)
+        UNION ALL (SELECT run, name, 2, %2$s, NULL FROM tombstone%3$s%4$s)
+        UNION ALL (SELECT run, name, 3, 0, max(archived) FROM journal%3$s AND archived IS NOT NULL
+          GROUP BY run, name%4$s)
+      ) found (run, name, source, version, at) GROUP BY run, name%4$s
+      """
+          .formatted(
+              OF_JOURNAL,
+              OF_TOMBSTONE,
+              " WHERE kind = ? AND (run, name) > (?, ?)",
+              " ORDER BY run, name LIMIT " + ROWS_PER_PAGE);
+
+  private record Dated(Listing listing, long changed) {}
+
+  private final Tables tables;
+
+  PostgresNames(Tables tables) {
+    this.tables = tables;
+  }
+
+  List<Listing> listAll(String kind) {
+    List<Dated> all = new ArrayList<>();
+    List<Dated> page = page(kind, "", "");
+    all.addAll(page);
+    while (page.size() == ROWS_PER_PAGE) {
+      JournalName last = page.get(ROWS_PER_PAGE - 1).listing().name();
+      page = page(kind, last.space().run().orElse(""), last.id());
+      all.addAll(page);
+    }
+    all.sort(Comparator.comparingLong(Dated::changed).reversed());
+    return all.stream().map(Dated::listing).toList();
+  }
+
+  private List<Dated> page(String kind, String run, String name) {
+    DatabaseConnection.Row<Dated> reader =
+        row ->
+            new Dated(
+                new Listing(
+                    Tables.space(kind, row.getString(1)).journal(row.getString(2)),
+                    row.getBoolean(3),
+                    row.getBoolean(4),
+                    row.getBoolean(5),
+                    row.getLong(6)),
+                row.getLong(7));
+    return tables.query(PAGE, reader, kind, run, name, kind, run, name, kind, run, name);
+  }
+
+  /** Returns the version of each name. It is 0 if the name has no journal and no tombstone. */
+  long[] versions(List<JournalName> names) {
+    if (names.isEmpty()) {
+      return new long[0];
+    }
+    Object[] values = Holdings.parameters(names);
+    DatabaseConnection.Row<Long[]> reader = row -> (Long[]) row.getArray(2).getArray();
+    PostgresClock clock = tables.shared.database.clock;
+    List<Long[]> found =
+        tables.find(connection -> clock.query(connection, VERSIONS, reader, values));
+    return found.isEmpty()
+        ? new long[names.size()]
+        : Stream.of(found.get(0)).mapToLong(it -> it).toArray();
+  }
+
+  OptionalLong version(String kind) {
+    String sql = "SELECT sum(hashint8(id # length)) FROM journal WHERE kind = ?" + CURRENT;
+    return tables.query(sql, row -> row.getLong(1), kind).stream().mapToLong(it -> it).findFirst();
+  }
+
+  List<JournalName> newestFirst(Space space, List<JournalName> names) {
+    return names("SELECT name FROM journal" + IN_SPACE + CURRENT + " ORDER BY changed DESC", space)
+        .filter(Set.copyOf(names)::contains)
+        .toList();
+  }
+
+  List<JournalName> current(Space space) {
+    return names("SELECT name FROM journal" + IN_SPACE + CURRENT, space).sorted().toList();
+  }
+
+  List<JournalName> archived(Space space) {
+    return names("SELECT DISTINCT name FROM journal" + IN_SPACE + ARCHIVED, space)
+        .sorted()
+        .toList();
+  }
+
+  List<JournalName> tombstones(Space space) {
+    return names("SELECT name FROM tombstone" + IN_SPACE, space).sorted().toList();
+  }
+
+  List<Space> spaces(String kind) {
+    String sql =
+        "SELECT run FROM journal WHERE kind = ? UNION SELECT run FROM tombstone WHERE kind = ?";
+    return tables.query(sql, row -> Tables.space(kind, row.getString(1)), kind, kind).stream()
+        .sorted()
+        .toList();
+  }
+
+  Map<JournalName, byte[]> readTombstones(Space space, List<JournalName> names) {
+    Map<JournalName, byte[]> found = new HashMap<>();
+    tables
+        .query(
+            "SELECT name, bytes FROM tombstone" + IN_SPACE,
+            row -> Map.entry(space.journal(row.getString(1)), row.getBytes(2)),
+            space.kind(),
+            space.run().orElse(""))
+        .forEach(row -> found.put(row.getKey(), row.getValue()));
+    found.keySet().retainAll(new HashSet<>(names));
+    return found;
+  }
+
+  private Stream<JournalName> names(String sql, Space space) {
+    String run = space.run().orElse("");
+    return tables.query(sql, row -> space.journal(row.getString(1)), space.kind(), run).stream();
+  }
+}

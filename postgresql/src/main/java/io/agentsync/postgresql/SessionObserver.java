@@ -1,0 +1,244 @@
+package io.agentsync.postgresql;
+
+import io.agentsync.internal.engine.SessionDescription;
+import io.agentsync.internal.machine.ProcessTable;
+import io.agentsync.internal.thread.Threads;
+import io.agentsync.journal.JournalStore.Life;
+import io.agentsync.journal.JournalStore.SessionInfo;
+import io.agentsync.journal.SessionState;
+import java.sql.Array;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Decides whether sessions are alive. This is how the engine proves that a process has died.
+ *
+ * <p>A session is ALIVE while its process's {@link ReconnectingLivenessConnection} is connected. A
+ * lost connection alone proves nothing, because a server restart drops every connection, so the
+ * session is UNKNOWN at first. It becomes DEAD when an observer on the same machine sees that the
+ * process is gone, or when the process has sent no sign of life for the session timeout.
+ *
+ * <p>That silence is measured with the server's clock, which may jump. A process that notices a
+ * jump therefore restarts every timeout. A command that has only just connected cannot notice one,
+ * so it gives a silent process a moment to reconnect before it records the death.
+ */
+final class SessionObserver {
+
+  /** The property of a session that identifies its process on its own machine. */
+  static final String PROCESS = "process";
+
+  /** Twice the pause between a process's attempts to reconnect. */
+  private static final Duration TO_RECONNECT = Duration.ofSeconds(1);
+
+  private static final String STATE = "id, dead, NOT dead AND is_connected(process)";
+
+  private static final String READ =
+      """
+      SELECT %s, %s, description,
+        has_table_privilege('session', 'UPDATE') AND current_setting('transaction_read_only') = 'off',
+        (SELECT (extract(epoch FROM seen) * 1000000)::bigint FROM sign_of_life sign
+          WHERE sign.process = session.process AND seen + timeout < now()
+            AND seen >= pg_postmaster_start_time()),
+        (extract(epoch FROM timeout) * 1000)::bigint,
+      """
+          .formatted(PostgresClock.NOW, STATE);
+
+  private static final String NOTES =
+      """
+      ARRAY(SELECT coalesce((SELECT bytes FROM note WHERE note.session = id AND slot = place), '')
+        FROM generate_series(0, (SELECT max(slot) FROM note WHERE note.session = id)) place
+        ORDER BY place)
+      """;
+
+  /** Serializes the statements that lock the rows of many processes, which could deadlock. */
+  private static final String LOCK =
+      "SELECT pg_advisory_xact_lock(hashtext('agent-sync sessions'), hashtext(current_schema));";
+
+  /**
+   * Does for many sessions what {@code expire} in {@code schema.sql} does for one, and also copes
+   * with a clock that has been set back. The silence must have been long enough at the time of the
+   * preceding read too, because the clock may have jumped since then.
+   */
+  private static final String JUDGE =
+      LOCK
+          + """
+          INSERT INTO sign_of_life AS sign
+          SELECT DISTINCT process, now() + interval '30 s' FROM session WHERE id = ANY (?)
+          ON CONFLICT (process) DO UPDATE SET seen = CASE
+            WHEN sign.seen < pg_postmaster_start_time() AND pg_postmaster_start_time() <= now()
+              THEN excluded.seen
+            WHEN sign.seen > clock_timestamp() + interval '30 s' THEN now()
+            ELSE sign.seen END;
+          UPDATE session SET dead = true WHERE id = ANY (?) AND NOT dead AND NOT is_connected(process)
+            AND (SELECT seen FROM sign_of_life sign WHERE sign.process = session.process) + timeout
+              < least(now(), ?::timestamptz);
+          UPDATE session SET dead = true WHERE id = ANY (?) AND NOT dead;
+          SELECT %s FROM session WHERE id = ANY (?)
+          """
+              .formatted(STATE);
+
+  /** Leaves alone the rows that get extra time after a restart. */
+  private static final String RESTART_TIMEOUTS =
+      LOCK
+          + """
+          UPDATE sign_of_life SET seen = now()
+          WHERE process IN (SELECT process FROM session WHERE NOT dead)
+            AND (seen BETWEEN pg_postmaster_start_time() AND now() OR seen > now() + interval '30 s'
+              OR seen < now() AND now() < pg_postmaster_start_time())
+          """;
+
+  /**
+   * A session as it was read.
+   *
+   * @param doubt how long to wait for its process to reconnect before recording its death
+   */
+  private record Found(
+      String id,
+      Life life,
+      SessionDescription description,
+      List<byte[]> notes,
+      boolean mayJudge,
+      Instant readAt,
+      Duration doubt) {}
+
+  private final Database database;
+  private volatile long jumpsHandled;
+
+  SessionObserver(Database database) {
+    this.database = database;
+  }
+
+  /** Returns all sessions, in the order of their IDs. Deaths are recorded as in {@link #read}. */
+  List<SessionInfo> readAll(Tables tables) {
+    return observe(tables, READ + "NULL FROM session ORDER BY id").stream()
+        .map(SessionState::info)
+        .toList();
+  }
+
+  /**
+   * Returns those of the given sessions that exist, with at most two requests. Any death that can
+   * be proven is recorded permanently, unless this process may not write.
+   */
+  List<SessionState> read(Tables tables, Collection<String> ids, boolean withNotes) {
+    String[] valid =
+        ids.stream().filter(ReconnectingLivenessConnection::isSession).toArray(String[]::new);
+    String sql = READ + (withNotes ? NOTES : "NULL") + " FROM session WHERE id = ANY (?)";
+    return valid.length == 0 ? List.of() : observe(tables, sql, (Object) valid);
+  }
+
+  /** Returns the notes of a session without judging it. */
+  List<byte[]> notes(Tables tables, String id) {
+    String sql = "SELECT " + NOTES + " FROM session WHERE id = ?";
+    return ReconnectingLivenessConnection.isSession(id)
+        ? tables.query(sql, row -> notes(row.getArray(1)), id).stream()
+            .findFirst()
+            .orElse(List.of())
+        : List.of();
+  }
+
+  private List<SessionState> observe(Tables tables, String sql, Object... values) {
+    List<Found> all =
+        tables.find(connection -> database.clock.query(connection, sql, this::found, values));
+    Map<String, Life> judged =
+        judge(tables, all.stream().filter(it -> it.life == Life.UNKNOWN && it.mayJudge).toList());
+    List<SessionState> states = new ArrayList<>();
+    for (Found found : all) {
+      Life life = judged.getOrDefault(found.id, found.life);
+      states.add(new SessionState(found.description.info(found.id, life), found.notes));
+    }
+    return states;
+  }
+
+  private Map<String, Life> judge(Tables tables, List<Found> disconnected) {
+    List<String> gone = new ArrayList<>();
+    List<String> silent = new ArrayList<>();
+    long doubt = 0;
+    for (Found found : disconnected) {
+      if (found.description.get(PROCESS).filter(ProcessTable::isGone).isPresent()) {
+        gone.add(found.id);
+      } else if (!database.hasJustFailed()) {
+        silent.add(found.id);
+        doubt = Math.max(doubt, found.doubt.toNanos());
+      }
+    }
+    Map<String, Life> lives = new HashMap<>();
+    if (gone.isEmpty() && silent.isEmpty()) {
+      return lives;
+    }
+    // A caller with the short timeout is on its way to a wait, which must not be delayed.
+    Threads.pause(tables.brief ? 0 : doubt);
+    String readAt = disconnected.get(0).readAt.toString();
+    String[] all = disconnected.stream().map(Found::id).toArray(String[]::new);
+    Database.Work<List<Map.Entry<String, Life>>> work =
+        connection -> {
+          handleJump(connection);
+          String[] timed = database.hasJustFailed() ? new String[0] : silent.toArray(String[]::new);
+          return connection.query(
+              JUDGE,
+              row -> Map.entry(row.getString(1), life(row, 2)),
+              timed,
+              timed,
+              readAt,
+              gone.toArray(String[]::new),
+              all);
+        };
+    tables.find(work).forEach(entry -> lives.put(entry.getKey(), entry.getValue()));
+    return lives;
+  }
+
+  /** Restarts every session's timeout if the clock has jumped since the last call. */
+  void handleJump(DatabaseConnection connection) throws SQLException {
+    long jumps = database.clock.jumps();
+    if (jumps != jumpsHandled) {
+      connection.run(RESTART_TIMEOUTS);
+      jumpsHandled = jumps;
+    }
+  }
+
+  /** Deletes those of the given sessions that are dead. */
+  void delete(Tables tables, Collection<String> ids) {
+    String sql = "DELETE FROM session WHERE id = ANY (?) AND dead RETURNING id";
+    for (List<String> page : Tables.pages(ids)) {
+      Set<String> left = new HashSet<>(page);
+      left.removeIf(id -> !ReconnectingLivenessConnection.isSession(id));
+      Object asked = left.toArray(String[]::new);
+      tables.query(sql, row -> row.getString(1), asked).forEach(left::remove);
+      if (read(tables, left, false).stream().anyMatch(it -> it.info().life() == Life.DEAD)) {
+        tables.query(sql, row -> true, asked);
+      }
+    }
+  }
+
+  private Found found(ResultSet row) throws SQLException {
+    Instant silentSince = PostgresClock.instant(row.getLong(7));
+    boolean doubtful = !row.wasNull() && !database.clock.steadySince(silentSince);
+    return new Found(
+        row.getString(2),
+        life(row, 3),
+        SessionDescription.read(row.getBytes(5)),
+        notes(row.getArray(9)),
+        row.getBoolean(6),
+        PostgresClock.instant(row.getLong(1)),
+        Duration.ofMillis(doubtful ? Math.min(TO_RECONNECT.toMillis(), row.getLong(8)) : 0));
+  }
+
+  private static Life life(ResultSet row, int column) throws SQLException {
+    return row.getBoolean(column)
+        ? Life.DEAD
+        : row.getBoolean(column + 1) ? Life.ALIVE : Life.UNKNOWN;
+  }
+
+  private static List<byte[]> notes(@Nullable Array notes) throws SQLException {
+    return notes == null ? List.of() : List.of((byte[][]) notes.getArray());
+  }
+}
