@@ -1,5 +1,6 @@
 package io.agentsync;
 
+import io.agentsync.internal.session.GroupRemoval;
 import io.agentsync.admin.StoreAdmin;
 import io.agentsync.internal.clock.StoreClock;
 import io.agentsync.internal.follow.ActivityReader;
@@ -433,8 +434,9 @@ public final class SynchronizedAgentRegistry implements AutoCloseable {
    */
   public int cleanupStaleAgents(Duration maxAge) {
     Duration age = CleanupOptions.requireAge(maxAge);
+    GroupRemoval together = new GroupRemoval(store, sessionHandle::session);
     return storeExists()
-        ? new AgentCleanup(store, this::agentsOfSession, age, time.now()).run()
+        ? new AgentCleanup(store, this::agentsOfSession, together, age, time.now()).run()
         : 0;
   }
 

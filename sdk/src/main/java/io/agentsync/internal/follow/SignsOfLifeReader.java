@@ -88,7 +88,7 @@ public final class SignsOfLifeReader {
                     probed.life(),
                     process(session),
                     heartbeat(agent, registration, session),
-                    probed.named()))
+                    probed.named(), probed.oneMachine()))
         .orElse(probed);
   }
 
@@ -104,7 +104,8 @@ public final class SignsOfLifeReader {
                     Optional.empty(),
                     ProcessLife.UNKNOWN))
         .or(() -> registration.process().map(it -> SignsOfLife.of(it, ProcessTable.life(it))))
-        .orElse(SignsOfLife.NO_SESSION);
+        .orElse(SignsOfLife.NO_SESSION)
+        .onOneMachine(store.onOneMachine());
   }
 
   private Optional<CellHeartbeat> heartbeat(

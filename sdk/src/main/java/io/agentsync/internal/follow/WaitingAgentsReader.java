@@ -18,12 +18,9 @@ public final class WaitingAgentsReader {
   private static final Logger LOG = LoggerFactory.getLogger(WaitingAgentsReader.class);
 
   private final JournalStore store;
-  private final JournalReader<SyncRecord, SyncPoint> reader;
 
   public WaitingAgentsReader(JournalStore store) {
     this.store = store;
-    // Open generations are never in rotated journals.
-    this.reader = new JournalReader<>(SyncPointJournals.KIND, store);
   }
 
   /**
@@ -32,7 +29,11 @@ public final class WaitingAgentsReader {
    */
   public List<WaitingAgents> read(Space space) {
     List<WaitingAgents> found = new ArrayList<>();
-    for (JournalName name : store.list(space)) {
+    List<JournalName> names = store.list(space);
+    // Open generations are never in rotated journals.
+    JournalReader<SyncRecord, SyncPoint> reader =
+        new JournalReader<>(SyncPointJournals.KIND, BatchedStore.fresh(store, names));
+    for (JournalName name : names) {
       try {
         reader
             .read(name)

@@ -38,6 +38,7 @@ public final class AgentCleanup {
 
   private final JournalStore store;
   private final Supplier<RegisteredAgents> agents;
+  private final GroupRemoval together;
   private final Optional<Duration> maxAge;
   private final boolean dryRun;
   private final Moment now;
@@ -50,8 +51,8 @@ public final class AgentCleanup {
    * @param maxAge the time since an agent was last seen, from which on it is removed
    */
   public AgentCleanup(
-      JournalStore store, Supplier<RegisteredAgents> agents, Duration maxAge, Moment now) {
-    this(store, agents, Optional.of(maxAge), false, now, new CleanupLog());
+      JournalStore store, Supplier<RegisteredAgents> agents, GroupRemoval together, Duration maxAge, Moment now) {
+    this(store, agents, together, Optional.of(maxAge), false, now, new CleanupLog());
   }
 
   /**
@@ -61,13 +62,14 @@ public final class AgentCleanup {
    */
   AgentCleanup(
       JournalStore store,
-      Supplier<RegisteredAgents> agents,
+      Supplier<RegisteredAgents> agents, GroupRemoval together,
       Optional<Duration> maxAge,
       boolean dryRun,
       Moment now,
       CleanupLog log) {
     this.store = store;
     this.agents = agents;
+    this.together = together;
     this.maxAge = maxAge;
     this.dryRun = dryRun;
     this.now = now;
@@ -144,9 +146,7 @@ public final class AgentCleanup {
 
   private void remove(Map<JournalName, AgentState> stale) {
     Set<JournalName> removed =
-        dryRun || !BatchedStore.paysOff(store)
-            ? Set.of()
-            : agents.get().groupRemoval().removeAgents(stale);
+dryRun ? Set.of() : together.removeAgents(stale);
     stale.forEach(
         (name, agent) -> {
           try {

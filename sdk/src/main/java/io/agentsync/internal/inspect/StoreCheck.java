@@ -1,5 +1,7 @@
 package io.agentsync.internal.inspect;
 
+import io.agentsync.internal.follow.BatchedStore;
+import java.util.stream.Collectors;
 import io.agentsync.internal.clock.StoreClock;
 import io.agentsync.internal.follow.SyncPointJournals;
 import io.agentsync.internal.syncpoint.SyncPoint;
@@ -98,14 +100,15 @@ public record StoreCheck(JournalStore store, String kind, TimeSource time) {
   }
 
   private Check journals() {
-    JournalHistory history = new JournalHistory(store);
+    JournalStore view = BatchedStore.ofAllWithHistory(store);
+    JournalHistory history = new JournalHistory(view);
     List<Problem> problems = new ArrayList<>();
     List<String> empty = new ArrayList<>();
     int names = 0;
     try {
-      for (Space space : store.spaces(kind)) {
-        Set<JournalName> known = new TreeSet<>(store.list(space, problems::add));
-        known.addAll(store.archived(space));
+      for (Space space : view.spaces(kind)) {
+        Set<JournalName> known = new TreeSet<>(view.list(space, problems::add));
+        known.addAll(view.archived(space));
         for (JournalName name : known) {
           JournalHistory.Found found = history.read(name);
           problems.addAll(found.unreadable());
@@ -133,14 +136,15 @@ public record StoreCheck(JournalStore store, String kind, TimeSource time) {
   }
 
   private Check tombstones() {
+    JournalStore view = BatchedStore.ofAll(store);
     List<Problem> problems = new ArrayList<>();
     int known = 0;
     try {
-      for (Space space : store.spaces(kind)) {
-        for (JournalName name : store.tombstones(space)) {
+      for (Space space : view.spaces(kind)) {
+        for (JournalName name : view.tombstones(space)) {
           try {
             SyncPoint next =
-                SyncPointJournals.KIND.startingAt(SyncPointJournals.KIND.expectedHead(store, name));
+                SyncPointJournals.KIND.startingAt(SyncPointJournals.KIND.expectedHead(view, name));
             known += next.blank() ? 0 : 1;
           } catch (StoreException e) {
             problems.add(new Problem(e.place(), e.reason()));
@@ -160,7 +164,7 @@ public record StoreCheck(JournalStore store, String kind, TimeSource time) {
   private Check sessions() {
     try {
       List<SessionInfo> traces = store.sessions();
-      traces.forEach(trace -> store.notes(trace.id()));
+      store.readSessions(traces.stream().map(SessionInfo::id).collect(Collectors.toSet()));
       long dead = count(traces, Life.DEAD);
       String found =
           "%d alive, %d dead, %d unknown"

@@ -70,6 +70,7 @@ public final class StoreCleanup {
   private final Set<Space> spaces;
   private final CleanupOptions options;
   private final Supplier<StoreSession> session;
+  private final GroupRemoval together;
   private final Moment now;
   private final Map<JournalName, Generation> ended = new LinkedHashMap<>();
   private final CleanupLog log = new CleanupLog();
@@ -91,6 +92,7 @@ public final class StoreCleanup {
     this.spaces = new LinkedHashSet<>(spaces);
     this.options = options;
     this.session = session;
+    this.together = new GroupRemoval(store, session);
     this.now = now;
   }
 
@@ -171,7 +173,7 @@ public final class StoreCleanup {
     }
     removeEnded();
     new AgentCleanup(
-            store, () -> session.get().agents(), options.staleAgents(), options.dryRun(), now, log)
+            store, () -> session.get().agents(), together, options.staleAgents(), options.dryRun(), now, log)
         .clean();
   }
 
@@ -217,9 +219,7 @@ public final class StoreCleanup {
     Map<JournalName, Generation> group = new LinkedHashMap<>(ended);
     ended.clear();
     Set<JournalName> removed =
-        options.dryRun() || group.isEmpty() || !BatchedStore.paysOff(store)
-            ? Set.of()
-            : new GroupRemoval(store, session.get()).removeSyncPoints(group);
+options.dryRun() ? Set.of() : together.removeSyncPoints(group);
     group.forEach(
         (name, newest) -> {
           try {

@@ -1,5 +1,7 @@
 package io.agentsync.internal.session;
 
+import io.agentsync.internal.follow.BatchedStore;
+import java.util.function.Supplier;
 import io.agentsync.internal.follow.AgentJournals;
 import io.agentsync.internal.follow.JournalFollower;
 import io.agentsync.internal.follow.JournalKind;
@@ -37,24 +39,21 @@ public final class GroupRemoval {
   private static final Logger LOG = LoggerFactory.getLogger(GroupRemoval.class);
 
   private final JournalStore store;
-  private final OperationIds ids;
-  private final TimeSource time;
+  private final Supplier<StoreSession> session;
 
   /** Makes the record that closes a journal. */
   private interface Closing<R, S> {
     Optional<? extends R> of(S state, String op, Moment at);
   }
 
-  public GroupRemoval(JournalStore store, StoreSession session) {
+  /**
+   * Prepares removals. They do nothing in a store on one machine, where requests are cheap.
+   *
+   * @param session gives the session of this process, once something has to be written
+   */
+  public GroupRemoval(JournalStore store, Supplier<StoreSession> session) {
     this.store = store;
-    this.ids = session.ids;
-    this.time = session.time;
-  }
-
-  public GroupRemoval(JournalStore store, RegisteredAgents agents) {
-    this.store = store;
-    this.ids = agents.ids;
-    this.time = agents.time;
+    this.session = session;
   }
 
   /**
@@ -76,17 +75,11 @@ public final class GroupRemoval {
    * @return the names that this call has removed
    */
   public Set<JournalName> removeAgents(Map<JournalName, AgentState> stale) {
-    Moment now = time.now();
-    Closing<AgentRecord, AgentState> closing =
-        (agent, op, at) -> agent.closing(false, any -> true, op, at);
-    // A closing record names the last record that has counted.
     return remove(
         AgentJournals.KIND,
         stale,
-        (seen, agent) ->
-            agent.epoch() == seen.epoch()
-                && closing.of(agent, "", now).equals(closing.of(seen, "", now)),
-        closing);
+        (seen, agent) -> agent.epoch() == seen.epoch() && agent.last().equals(seen.last()),
+        (agent, op, at) -> agent.closing(false, any -> true, op, at));
   }
 
   private <R, S extends JournalState<R>, T> Set<JournalName> remove(
@@ -94,9 +87,13 @@ public final class GroupRemoval {
       Map<JournalName, T> seen,
       BiPredicate<T, S> same,
       Closing<R, S> closing) {
+    if (seen.isEmpty() || !BatchedStore.paysOff(store)) {
+      return Set.of();
+    }
     Map<JournalName, RemovableJournal<R, S>> opened = new LinkedHashMap<>();
     Set<JournalName> removed = new HashSet<>();
     try {
+      StoreSession own = session.get();
       seen.forEach(
           (name, before) ->
               RemovableJournal.open(kind, store, name, state -> same.test(before, state))
@@ -105,8 +102,8 @@ public final class GroupRemoval {
         try (StoreLock lock = store.lock(JournalFollower.REMOVAL, JournalFollower.LOCK_TIMEOUT)) {
           opened.forEach(
               (name, journal) -> {
-                String op = ids.next();
-                Optional<? extends R> record = closing.of(journal.state(), op, time.now());
+                String op = own.ids.next();
+                Optional<? extends R> record = closing.of(journal.state(), op, own.time.now());
                 if (record.isPresent() && journal.remove(record.get(), op)) {
                   removed.add(name);
                 }

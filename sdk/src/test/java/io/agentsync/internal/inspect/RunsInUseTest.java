@@ -3,7 +3,6 @@ package io.agentsync.internal.inspect;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.agentsync.AgentSynchronizer;
-import io.agentsync.internal.inspect.StoreCleanup.RunsInUse;
 import io.agentsync.internal.session.ManualClock;
 import io.agentsync.journal.Engines;
 import io.agentsync.journal.Journal;

@@ -1,5 +1,6 @@
 package io.agentsync.internal.session;
 
+import org.junit.jupiter.api.Assertions;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -161,7 +162,8 @@ class AgentStartTest {
   }
 
   private int stale() {
-    return new AgentCleanup(store.plain(), () -> registry.agents, DAY, time.now()).run();
+    GroupRemoval unused = new GroupRemoval(store.plain(), Assertions::fail);
+    return new AgentCleanup(store.plain(), () -> registry.agents, unused, DAY, time.now()).run();
   }
 
   private AgentInfo info() {

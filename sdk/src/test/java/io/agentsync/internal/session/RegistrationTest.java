@@ -1,5 +1,6 @@
 package io.agentsync.internal.session;
 
+import org.junit.jupiter.api.Assertions;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -408,7 +409,8 @@ class RegistrationTest {
   }
 
   private int stale(Duration age, TestRegistry by) {
-    return new AgentCleanup(store.plain(), () -> by.agents, age, time.now()).run();
+    GroupRemoval unused = new GroupRemoval(store.plain(), Assertions::fail);
+    return new AgentCleanup(store.plain(), () -> by.agents, unused, age, time.now()).run();
   }
 
   /** Removes agents, and no sync points. */

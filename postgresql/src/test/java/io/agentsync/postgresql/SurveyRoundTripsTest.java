@@ -1,0 +1,171 @@
+package io.agentsync.postgresql;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.agentsync.AgentSynchronizer;
+import io.agentsync.model.AgentInfo;
+import io.agentsync.model.Cause;
+import io.agentsync.model.Check;
+import io.agentsync.model.Liveness;
+import io.agentsync.model.StoreSurvey;
+import io.agentsync.model.SyncStatistics;
+import io.agentsync.postgresql.LargeStore.Layout;
+import java.util.EnumMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** Reading a store takes few round trips, however many sync points, runs and agents it has. */
+@Timeout(120)
+class SurveyRoundTripsTest {
+
+  private static final int MANY = 150;
+  private static final int SYNC_POINTS = 3 * MANY + 2;
+  private static final Map<Layout, LargeStore> TROUBLED = new EnumMap<>(Layout.class);
+
+  /** Returns a store with completed, failed and blocked sync points, which no test changes. */
+  private static synchronized LargeStore troubled(Layout layout) {
+    Set<String> missing = new HashSet<>(names("dead-"));
+    missing.addAll(names("unknown-"));
+    return TROUBLED.computeIfAbsent(
+        layout,
+        any ->
+            new LargeStore(layout)
+                .withDeadAgents(MANY)
+                .withCompleted(MANY)
+                .withFailed(MANY)
+                .withOpen(MANY, "dead-1")
+                .withCrowd(missing));
+  }
+
+  private static Set<String> names(String prefix) {
+    return IntStream.range(0, MANY).mapToObj(i -> prefix + i).collect(Collectors.toSet());
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void list(Layout layout) {
+    StoreSurvey survey = troubled(layout).within(50, AgentSynchronizer::survey);
+
+    assertThat(survey.syncPoints()).hasSize(SYNC_POINTS);
+    assertThat(survey.causes()).anyMatch(cause -> isAlarmAbout(cause, "dead-1"));
+  }
+
+  private static boolean isAlarmAbout(Cause cause, String agent) {
+    return cause.urgent() && !cause.over() && cause.agents().contains(agent);
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void theCheckOfCron(Layout layout) {
+    troubled(layout)
+        .within(
+            50,
+            sync -> {
+              assertThat(sync.diagnoseAll().syncPoints()).hasSize(SYNC_POINTS);
+              return sync.admin().agents();
+            });
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void diagnoseOneSyncPoint(Layout layout) {
+    LargeStore store = troubled(layout);
+
+    assertThat(store.within(50, store.firstRun(), it -> it.diagnoseSyncIssues("crowd")).causes())
+        .anyMatch(cause -> isAlarmAbout(cause, "dead-7"));
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void stats(Layout layout) {
+    SyncStatistics statistics = troubled(layout).within(100, SurveyRoundTripsTest::stats);
+
+    assertThat(statistics.total()).isEqualTo(SYNC_POINTS);
+  }
+
+  private static SyncStatistics stats(AgentSynchronizer sync) {
+    sync.admin().agents();
+    sync.survey();
+    return sync.statistics();
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void timeline(Layout layout) {
+    assertThat(troubled(layout).within(50, it -> it.admin().timeline(Optional.empty())).generations())
+        .isNotEmpty();
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void doctor(Layout layout) {
+    assertThat(troubled(layout).within(50, AgentSynchronizer::checkUp))
+        .filteredOn(check -> check.name().equals("journals"))
+        .extracting(Check::grade)
+        .containsExactly(Check.Grade.OK);
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void waitingAgents(Layout layout) {
+    troubled(layout).within(50, sync -> sync.admin().waitingAgents());
+  }
+
+  @Test
+  void findInAllRuns() {
+    assertThat(troubled(Layout.A_RUN_EACH).within(50, sync -> sync.findInAllRuns("open-0")))
+        .hasSize(MANY);
+  }
+
+  @Test
+  void registry() {
+    assertThat(troubled(Layout.ONE_SPACE).within(50, sync -> sync.admin().agents()).agents())
+        .extracting(AgentInfo::liveness)
+        .hasSize(MANY)
+        .containsOnly(Liveness.DEAD);
+  }
+
+  @Test
+  void activities() {
+    assertThat(troubled(Layout.ONE_SPACE).within(50, it -> it.admin().activities(names("dead-"))))
+        .hasSize(MANY);
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void listAfterACleanup(Layout layout) {
+    LargeStore store = new LargeStore(layout).withCompleted(MANY).cleanedUp();
+
+    assertThat(store.within(50, AgentSynchronizer::survey).syncPoints()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void statsAfterACleanup(Layout layout) {
+    LargeStore store = new LargeStore(layout).withCompleted(MANY).cleanedUp();
+
+    assertThat(store.within(100, SurveyRoundTripsTest::stats).health().tombstones())
+        .isEqualTo(MANY);
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void anUnreadableJournalIsAProblemOfThatJournalOnly(Layout layout) {
+    LargeStore store = new LargeStore(layout).withCompleted(MANY);
+    store.sql(
+        "DELETE FROM records WHERE journal IN (SELECT id FROM journal WHERE 'done-7' IN (name, run))");
+
+    StoreSurvey survey = store.within(50, AgentSynchronizer::survey);
+
+    assertThat(survey.syncPoints()).hasSize(MANY - 1);
+    assertThat(survey.problems()).singleElement().matches(it -> it.path().contains("done-7"));
+  }
+}
