@@ -93,7 +93,7 @@ class AnotherMachineTest {
     start(tool(location), "exec", "exec-hung", "--", "sleep", "600");
     start(tool(location), "exec", "exec-healthy", "--", "sh", "-c", "while :; do :; done");
     // Its machine can see the process, so only an agent without one is graded by its heartbeats.
-    here.run("register", "exec-late", "--no-process");
+    here.run("register", "exec-late");
 
     Map<String, String> own;
     Map<String, String> other;
