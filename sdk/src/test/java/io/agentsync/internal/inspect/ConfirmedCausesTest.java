@@ -1,5 +1,7 @@
 package io.agentsync.internal.inspect;
 
+import io.agentsync.internal.follow.RemoteStore;
+import io.agentsync.journal.JournalStore;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.agentsync.Agent;
@@ -38,7 +40,9 @@ class ConfirmedCausesTest {
   enum Read {
     SURVEY,
     DIAGNOSE,
-    DIAGNOSE_ALL
+    DIAGNOSE_ALL,
+    SURVEY_IN_BATCHES,
+    DIAGNOSE_IN_BATCHES
   }
 
   @AfterEach
@@ -173,7 +177,7 @@ class ConfirmedCausesTest {
    * @param prepare sets the store up, and returns the move
    */
   private void assertNoAlarmAtAnyMoment(Read read, Function<AgentSynchronizer, Runnable> prepare) {
-    for (String call : List.of("list", "open", "probe", "history")) {
+    for (String call : List.of("list", "open", "probe", "sessions", "history")) {
       boolean moved = true;
       for (int number = 1; moved; number++) {
         sync.close();
@@ -188,11 +192,13 @@ class ConfirmedCausesTest {
   }
 
   private List<Cause> alarms(Read read) {
-    StoreInspector inspector = new StoreInspector(store.scripted(), SystemTime.INSTANCE);
+    boolean remote = read == Read.SURVEY_IN_BATCHES || read == Read.DIAGNOSE_IN_BATCHES;
+    JournalStore seen = remote ? new RemoteStore(store.scripted()).store() : store.scripted();
+    StoreInspector inspector = new StoreInspector(seen, SystemTime.INSTANCE);
     List<Cause> causes =
         switch (read) {
-          case SURVEY -> inspector.survey(Optional.empty(), List.of(SPACE)).causes();
-          case DIAGNOSE -> inspector.diagnose(SPACE.journal("p")).causes();
+          case SURVEY, SURVEY_IN_BATCHES -> inspector.survey(Optional.empty(), List.of(SPACE)).causes();
+          case DIAGNOSE, DIAGNOSE_IN_BATCHES -> inspector.diagnose(SPACE.journal("p")).causes();
           case DIAGNOSE_ALL -> inspector.diagnoseAll(List.of(SPACE)).causes();
         };
     return causes.stream().filter(Cause::urgent).toList();
