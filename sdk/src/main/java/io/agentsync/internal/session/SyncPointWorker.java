@@ -1,5 +1,6 @@
 package io.agentsync.internal.session;
 
+import io.agentsync.internal.syncpoint.DeadlineClock;
 import static io.agentsync.internal.session.Turns.LONG_LOCK_WAIT;
 import static io.agentsync.internal.session.Turns.SHORT_LOCK_WAIT;
 
@@ -395,6 +396,11 @@ final class SyncPointWorker {
       return OptionalLong.of(Notifications.nextTick());
     }
     return OptionalLong.of(queued ? groupCommit.until() : nextPoll);
+  }
+
+  /** Returns how this process times the deadlines. Only operations may use it, in their steps. */
+  DeadlineClock deadlines() {
+    return monitor.deadlines();
   }
 
   /** Keeps the worker in use until {@link #leave}; returns false if it has retired. */
