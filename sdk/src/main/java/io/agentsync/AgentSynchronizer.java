@@ -3,6 +3,7 @@ package io.agentsync;
 import io.agentsync.admin.RemedyCommands;
 import io.agentsync.admin.StoreAdmin;
 import io.agentsync.internal.clock.StoreClock;
+import io.agentsync.internal.follow.ReadOnlyWatch;
 import io.agentsync.internal.session.ArrivalLog;
 import io.agentsync.internal.session.StoreHandle;
 import io.agentsync.internal.session.StoreSession;
@@ -21,6 +22,7 @@ import io.agentsync.model.CleanupReport;
 import io.agentsync.model.InvalidRequestException;
 import io.agentsync.model.Moment;
 import io.agentsync.model.Names;
+import io.agentsync.model.ReadOnlyStoreException;
 import io.agentsync.model.RepairReport;
 import io.agentsync.model.StoreDiagnosis;
 import io.agentsync.model.StoreException;
@@ -42,6 +44,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -113,6 +116,7 @@ public final class AgentSynchronizer implements AutoCloseable {
   private final Supplier<RemedyCommands> remedies;
   private final String operator;
   private final Optional<ListenerThread> listener;
+  private final CountDownLatch closed = new CountDownLatch(1);
 
   // Created lazily, because most agents never need them.
   private @Nullable SynchronizedAgentRegistry registry;
@@ -461,6 +465,9 @@ public final class AgentSynchronizer implements AutoCloseable {
    * Waits for the newest generation to end, without participating in it. Returns immediately if it
    * has already ended.
    *
+   * <p>A read-only database role can wait, too. It cannot end an overdue generation, so it gets a
+   * {@link ReadOnlyStoreException} if no other process does.
+   *
    * @return the result, or empty if {@code maxWait} elapses or the synchronizer is closed first
    * @throws UnknownSyncPointException if there is no such sync point
    */
@@ -501,7 +508,12 @@ public final class AgentSynchronizer implements AutoCloseable {
       throws InterruptedException {
     Moment start = time.now();
     WatchOperation watch = WatchOperation.of(point.id(), point.space().in(location), generation);
-    Optional<SyncResult> seen = session().watch(handle, point, watch, maxWait);
+    Optional<SyncResult> seen;
+    try {
+      seen = session().watch(handle, point, watch, maxWait);
+    } catch (ReadOnlyStoreException e) {
+      seen = new ReadOnlyWatch(store, point, watch, time).await(start, maxWait, closed);
+    }
     if (seen.isEmpty() && Thread.interrupted()) {
       throw new InterruptedException("Interrupted while waiting at \"" + point.id() + "\".");
     }
@@ -698,6 +710,7 @@ public final class AgentSynchronizer implements AutoCloseable {
    */
   @Override
   public void close() {
+    closed.countDown();
     try {
       handle.close();
     } finally {

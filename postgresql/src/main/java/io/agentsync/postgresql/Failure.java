@@ -1,6 +1,6 @@
 package io.agentsync.postgresql;
 
-import io.agentsync.internal.engine.ReadOnlyStoreException;
+import io.agentsync.model.ReadOnlyStoreException;
 import io.agentsync.model.StoreException;
 import io.agentsync.model.StoreUnreachableException;
 import java.net.SocketTimeoutException;

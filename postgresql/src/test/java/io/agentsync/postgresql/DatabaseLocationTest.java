@@ -33,6 +33,8 @@ class DatabaseLocationTest {
           me@db:6543/agents/         | db:6543/agents            | me
           me%40org@[::1]/my%20db     | [::1]:5432/my+db          | me@org
           one:1,two/agents?user=a@b  | two:5432/agents           | a@b
+          me@db/x?dbname=y&user=you  | db:5432/y                 | you
+          ?host=db&port=7&dbname=y   | db:7/y                    | usual
           [::1]/agents?user=a@b      | [::1]:5432/agents         | a@b
           """)
   void serversDatabaseAndUserAreRead(String rest, String url, String user) {
@@ -43,6 +45,30 @@ class DatabaseLocationTest {
 
   private static String lastUrl(DatabaseLocation location) {
     return location.url(location.servers().get(location.servers().size() - 1));
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "sslmode=require&channel_binding=require&options=endpoint%3Dep-1",
+        "sslmode=require&supa=base-pooler.x",
+        "pgbouncer=true&connection_limit=1",
+        "sslmode=verify-full&sslrootcert=system&sslnegotiation=direct",
+        "application_name=web&target_session_attrs=read-write&keepalives=1"
+      })
+  void theSettingsOfHostedServicesAreAccepted(String settings) {
+    assertThat(parse("db/agents?" + settings).database()).isEqualTo("agents");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "db/a?connect_timeout=10,10",
+    "db/a?connect_timeout=0,5",
+    "'one,two/a?connect_timeout=10',30",
+    "db/a?connect_timeout=10&connect-timeout=1h,3600"
+  })
+  void connectTimeoutIsInSecondsForEachServer(String rest, long seconds) {
+    assertThat(parse(rest).connectTimeout()).hasSeconds(seconds);
   }
 
   private DatabaseLocation withService(String lines) throws IOException {
@@ -79,6 +105,17 @@ class DatabaseLocationTest {
     "db/agents?shema=team,shema",
     "db/agents?session-timeout=soon,duration",
     "db/agents?session-timeout=1s,shorter",
+    "db/agents?sslmode=required,'sslmode is \"required\", but must be one of'",
+    "db/agents?channel_binding=on,channel_binding",
+    "db/agents?require_auth=scram,require_auth",
+    "db/agents?connect_timeout=10s,number of seconds",
+    "db/agents?target_session_attrs=standby,only with the primary",
+    "db/agents?sslrootcert=system&sslmode=require,needs verify-full",
+    "db/agents?sslnegotiation=direct,needs sslmode=require",
+    "db/agents?sslcrl=revoked.pem,revoked certificates",
+    "db/agents?sslcertmode=require,sslcertmode",
+    "/agents?host=/cloudsql/project:region:db,Unix socket",
+    "db/agents?passfile=x,PGPASSFILE",
     "db/agents?service=unheard,unheard"
   })
   void aMistakeIsNamed(String rest, String named) {

@@ -2,6 +2,7 @@ package io.agentsync.cli.command;
 
 import io.agentsync.AgentSynchronizer;
 import io.agentsync.cli.render.SyncReport;
+import io.agentsync.model.ReadOnlyStoreException;
 import io.agentsync.model.SyncDiagnosis;
 import io.agentsync.model.SyncResult;
 import io.agentsync.model.SyncStatus;
@@ -61,11 +62,18 @@ final class WaitCommand extends Subcommand<ExitCode> {
     Supplier<Duration> rest = () -> maxWait.minusNanos(System.nanoTime() - began);
     try (AgentSynchronizer synchronizer = call.open();
         ExitDelay unused = new ExitDelay()) {
-      Optional<SyncResult> result =
-          call.ask(
-              synchronizer,
-              id.syncId(),
-              () -> awaitOutcome(synchronizer, awaitFirstArrival(synchronizer, rest), rest.get()));
+      Optional<SyncResult> result;
+      try {
+        result =
+            call.ask(
+                synchronizer,
+                id.syncId(),
+                () ->
+                    awaitOutcome(synchronizer, awaitFirstArrival(synchronizer, rest), rest.get()));
+      } catch (ReadOnlyStoreException overdue) {
+        call.printError(overdue.reason() + ".");
+        return reportOpen(synchronizer, maxWait.minus(rest.get()));
+      }
       Duration waited = maxWait.minus(rest.get());
       if (result.isPresent()) {
         return call.printOutcome(
@@ -75,13 +83,17 @@ final class WaitCommand extends Subcommand<ExitCode> {
       if (waited.compareTo(maxWait) < 0) {
         throw interrupted(id);
       }
-      SyncDiagnosis diagnosis = synchronizer.diagnoseSyncIssues(id.syncId());
-      return call.printOutcome(
-          id.named() && id.generation() > diagnosis.status().generation()
-              ? SyncReport.notBegun(
-                  synchronizer.location(), diagnosis.status(), id.generation(), waited)
-              : SyncReport.stillOpen(synchronizer.location(), diagnosis, waited));
+      return reportOpen(synchronizer, waited);
     }
+  }
+
+  private ExitCode reportOpen(AgentSynchronizer synchronizer, Duration waited) {
+    SyncDiagnosis diagnosis = synchronizer.diagnoseSyncIssues(id.syncId());
+    return call.printOutcome(
+        id.named() && id.generation() > diagnosis.status().generation()
+            ? SyncReport.notBegun(
+                synchronizer.location(), diagnosis.status(), id.generation(), waited)
+            : SyncReport.stillOpen(synchronizer.location(), diagnosis, waited));
   }
 
   /** Returns the latest generation. With {@code --timeout}, waits for the sync point to exist. */

@@ -1,6 +1,5 @@
-package io.agentsync.internal.engine;
+package io.agentsync.model;
 
-import io.agentsync.model.StoreException;
 import org.jspecify.annotations.Nullable;
 
 /** The server does not allow this client to write. Reading may still work. */
@@ -8,6 +7,7 @@ public final class ReadOnlyStoreException extends StoreException {
 
   private static final long serialVersionUID = 1L;
 
+  /** Creates the exception, with the same parameters as a {@link StoreException}. */
   public ReadOnlyStoreException(String place, String reason, @Nullable Throwable cause) {
     super(place, reason, cause);
   }
