@@ -309,7 +309,7 @@ public final class StoreSession {
   public RepairReport run(JournalName point, RepairOperation repair) {
     SyncPointWorker worker = enter(point);
     try {
-      RepairOperation timed = repair;
+      RepairOperation timed = clock == null ? repair : repair.timedBy(worker.deadlines());
       return BlockingCall.run(worker, timed, notifications);
     } finally {
       worker.leave();
