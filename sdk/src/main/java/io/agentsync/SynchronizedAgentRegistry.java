@@ -1,6 +1,5 @@
 package io.agentsync;
 
-import io.agentsync.internal.session.GroupRemoval;
 import io.agentsync.admin.StoreAdmin;
 import io.agentsync.internal.clock.StoreClock;
 import io.agentsync.internal.follow.ActivityReader;
@@ -11,6 +10,7 @@ import io.agentsync.internal.machine.ProcessTable;
 import io.agentsync.internal.machine.SystemTime;
 import io.agentsync.internal.registry.Profile;
 import io.agentsync.internal.session.AgentLease;
+import io.agentsync.internal.session.GroupRemoval;
 import io.agentsync.internal.session.RegisteredAgents;
 import io.agentsync.internal.session.StoreHandle;
 import io.agentsync.journal.JournalStore;

@@ -160,7 +160,17 @@ final class LargeStore {
       try (AgentSynchronizer sync = open(link.through(location), run)) {
         result = command.apply(sync);
       }
-      System.out.println("TRIPS " + layout + " " + new Throwable().getStackTrace()[run.isEmpty() ? 2 : 1] + " " + link.roundTrips() + " of " + roundTrips + " + " + link.bytesReceived() / BYTES_PER_ROUND_TRIP);
+      System.out.println(
+          "TRIPS "
+              + layout
+              + " "
+              + new Throwable().getStackTrace()[run.isEmpty() ? 2 : 1]
+              + " "
+              + link.roundTrips()
+              + " of "
+              + roundTrips
+              + " + "
+              + link.bytesReceived() / BYTES_PER_ROUND_TRIP);
       assertThat(link.roundTrips())
           .as("round trips")
           .isLessThanOrEqualTo(roundTrips + link.bytesReceived() / BYTES_PER_ROUND_TRIP);

@@ -100,7 +100,8 @@ class SurveyRoundTripsTest {
   @ParameterizedTest
   @EnumSource
   void timeline(Layout layout) {
-    assertThat(troubled(layout).within(50, it -> it.admin().timeline(Optional.empty())).generations())
+    assertThat(
+            troubled(layout).within(50, it -> it.admin().timeline(Optional.empty())).generations())
         .isNotEmpty();
   }
 

@@ -88,7 +88,8 @@ public final class SignsOfLifeReader {
                     probed.life(),
                     process(session),
                     heartbeat(agent, registration, session),
-                    probed.named(), probed.oneMachine()))
+                    probed.named(),
+                    probed.oneMachine()))
         .orElse(probed);
   }
 

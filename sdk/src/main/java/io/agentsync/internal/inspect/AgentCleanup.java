@@ -51,7 +51,11 @@ public final class AgentCleanup {
    * @param maxAge the time since an agent was last seen, from which on it is removed
    */
   public AgentCleanup(
-      JournalStore store, Supplier<RegisteredAgents> agents, GroupRemoval together, Duration maxAge, Moment now) {
+      JournalStore store,
+      Supplier<RegisteredAgents> agents,
+      GroupRemoval together,
+      Duration maxAge,
+      Moment now) {
     this(store, agents, together, Optional.of(maxAge), false, now, new CleanupLog());
   }
 
@@ -62,7 +66,8 @@ public final class AgentCleanup {
    */
   AgentCleanup(
       JournalStore store,
-      Supplier<RegisteredAgents> agents, GroupRemoval together,
+      Supplier<RegisteredAgents> agents,
+      GroupRemoval together,
       Optional<Duration> maxAge,
       boolean dryRun,
       Moment now,
@@ -146,8 +151,7 @@ public final class AgentCleanup {
   }
 
   private void remove(Map<JournalName, AgentState> stale) {
-    Set<JournalName> removed =
-dryRun ? Set.of() : together.removeAgents(stale);
+    Set<JournalName> removed = dryRun ? Set.of() : together.removeAgents(stale);
     stale.forEach(
         (name, agent) -> {
           try {

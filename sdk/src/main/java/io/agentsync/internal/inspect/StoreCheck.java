@@ -1,8 +1,7 @@
 package io.agentsync.internal.inspect;
 
-import io.agentsync.internal.follow.BatchedStore;
-import java.util.stream.Collectors;
 import io.agentsync.internal.clock.StoreClock;
+import io.agentsync.internal.follow.BatchedStore;
 import io.agentsync.internal.follow.SyncPointJournals;
 import io.agentsync.internal.syncpoint.SyncPoint;
 import io.agentsync.journal.JournalName;
@@ -25,6 +24,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 
 /**
  * Checks whether a store is fit to be shared: its place, the clock, and whether all that it holds

@@ -170,7 +170,13 @@ public final class StoreCleanup {
     }
     removeEnded();
     new AgentCleanup(
-            store, () -> session.get().agents(), together, options.staleAgents(), options.dryRun(), now, log)
+            store,
+            () -> session.get().agents(),
+            together,
+            options.staleAgents(),
+            options.dryRun(),
+            now,
+            log)
         .clean();
   }
 
@@ -215,8 +221,7 @@ public final class StoreCleanup {
   private void removeEnded() {
     Map<JournalName, Generation> group = new LinkedHashMap<>(ended);
     ended.clear();
-    Set<JournalName> removed =
-options.dryRun() ? Set.of() : together.removeSyncPoints(group);
+    Set<JournalName> removed = options.dryRun() ? Set.of() : together.removeSyncPoints(group);
     group.forEach(
         (name, newest) -> {
           try {

@@ -1,13 +1,11 @@
 package io.agentsync.internal.session;
 
-import io.agentsync.internal.follow.BatchedStore;
-import java.util.function.Supplier;
 import io.agentsync.internal.follow.AgentJournals;
+import io.agentsync.internal.follow.BatchedStore;
 import io.agentsync.internal.follow.JournalFollower;
 import io.agentsync.internal.follow.JournalKind;
 import io.agentsync.internal.follow.RemovableJournal;
 import io.agentsync.internal.follow.SyncPointJournals;
-import io.agentsync.internal.registry.AgentRecord;
 import io.agentsync.internal.registry.AgentState;
 import io.agentsync.internal.state.JournalState;
 import io.agentsync.internal.syncpoint.Generation;
@@ -16,13 +14,13 @@ import io.agentsync.journal.JournalStore;
 import io.agentsync.journal.JournalStore.StoreLock;
 import io.agentsync.model.Moment;
 import io.agentsync.model.StoreException;
-import io.agentsync.model.TimeSource;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiPredicate;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

@@ -1,14 +1,14 @@
 package io.agentsync.internal.inspect;
 
-import io.agentsync.internal.follow.RemoteStore;
-import io.agentsync.journal.JournalStore;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.agentsync.Agent;
 import io.agentsync.AgentSynchronizer;
 import io.agentsync.internal.follow.AgentReader;
+import io.agentsync.internal.follow.RemoteStore;
 import io.agentsync.internal.machine.SystemTime;
 import io.agentsync.internal.session.ScriptedStore;
+import io.agentsync.journal.JournalStore;
 import io.agentsync.journal.Space;
 import io.agentsync.model.AgentInfo;
 import io.agentsync.model.Cause;
@@ -197,7 +197,8 @@ class ConfirmedCausesTest {
     StoreInspector inspector = new StoreInspector(seen, SystemTime.INSTANCE);
     List<Cause> causes =
         switch (read) {
-          case SURVEY, SURVEY_IN_BATCHES -> inspector.survey(Optional.empty(), List.of(SPACE)).causes();
+          case SURVEY, SURVEY_IN_BATCHES ->
+              inspector.survey(Optional.empty(), List.of(SPACE)).causes();
           case DIAGNOSE, DIAGNOSE_IN_BATCHES -> inspector.diagnose(SPACE.journal("p")).causes();
           case DIAGNOSE_ALL -> inspector.diagnoseAll(List.of(SPACE)).causes();
         };
