@@ -78,7 +78,7 @@ final class LargeStore {
             SELECT substring(encode(lines, 'escape') FROM '"session":"([^"]+)"')
             FROM records JOIN journal ON id = journal WHERE kind = 'agents' ORDER BY start
             """);
-    String renamed = "left('%s', -4) || lpad(i::text, 4, '0')".formatted(session);
+    String renamed = "lpad(i::text, 4, '0') || substr('%s', 5)".formatted(session);
     sql(
         """
         INSERT INTO session

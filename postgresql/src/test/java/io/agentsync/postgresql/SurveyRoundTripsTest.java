@@ -88,7 +88,7 @@ class SurveyRoundTripsTest {
   void stats(Layout layout) {
     SyncStatistics statistics = troubled(layout).within(100, SurveyRoundTripsTest::stats);
 
-    assertThat(statistics.total()).isEqualTo(SYNC_POINTS);
+    assertThat(statistics.store().journals()).isEqualTo(SYNC_POINTS);
   }
 
   private static SyncStatistics stats(AgentSynchronizer sync) {
@@ -122,8 +122,9 @@ class SurveyRoundTripsTest {
 
   @Test
   void findInAllRuns() {
-    assertThat(troubled(Layout.A_RUN_EACH).within(50, sync -> sync.findInAllRuns("open-0")))
-        .hasSize(MANY);
+    int found = troubled(Layout.A_RUN_EACH).within(50, sync -> sync.findInAllRuns("open-0")).size();
+
+    assertThat(found).isEqualTo(MANY);
   }
 
   @Test
@@ -136,7 +137,9 @@ class SurveyRoundTripsTest {
 
   @Test
   void activities() {
-    assertThat(troubled(Layout.ONE_SPACE).within(50, it -> it.admin().activities(names("dead-"))))
+    LargeStore store = troubled(Layout.ONE_SPACE);
+
+    assertThat(store.within(50, it -> it.admin().activities(names("dead-"))).keySet())
         .hasSize(MANY);
   }
 
@@ -153,7 +156,7 @@ class SurveyRoundTripsTest {
   void statsAfterACleanup(Layout layout) {
     LargeStore store = new LargeStore(layout).withCompleted(MANY).cleanedUp();
 
-    assertThat(store.within(100, SurveyRoundTripsTest::stats).health().tombstones())
+    assertThat(store.within(100, SurveyRoundTripsTest::stats).store().tombstones())
         .isEqualTo(MANY);
   }
 

@@ -95,7 +95,7 @@ class StoreCleanupTest {
     completeAndRemove();
     other.call("z").result();
     store.before(
-        "deleteTombstone",
+        "deleteTombstones",
         () -> assertThatThrownBy(other::remove).isInstanceOf(StoreBusyException.class));
 
     assertThat(ids(clean())).containsExactly("tombstone p");
