@@ -78,7 +78,7 @@ final class LargeStore {
             SELECT substring(encode(lines, 'escape') FROM '"session":"([^"]+)"')
             FROM records JOIN journal ON id = journal WHERE kind = 'agents' ORDER BY start
             """);
-    String renamed = "left('%s', -4) || lpad(i::text, 4, '0')".formatted(session);
+    String renamed = "lpad(i::text, 4, '0') || substr('%s', 5)".formatted(session);
     sql(
         """
         INSERT INTO session
@@ -160,7 +160,17 @@ final class LargeStore {
       try (AgentSynchronizer sync = open(link.through(location), run)) {
         result = command.apply(sync);
       }
-      System.out.println("TRIPS " + layout + " " + new Throwable().getStackTrace()[run.isEmpty() ? 2 : 1] + " " + link.roundTrips() + " of " + roundTrips + " + " + link.bytesReceived() / BYTES_PER_ROUND_TRIP);
+      System.out.println(
+          "TRIPS "
+              + layout
+              + " "
+              + new Throwable().getStackTrace()[run.isEmpty() ? 2 : 1]
+              + " "
+              + link.roundTrips()
+              + " of "
+              + roundTrips
+              + " + "
+              + link.bytesReceived() / BYTES_PER_ROUND_TRIP);
       assertThat(link.roundTrips())
           .as("round trips")
           .isLessThanOrEqualTo(roundTrips + link.bytesReceived() / BYTES_PER_ROUND_TRIP);
