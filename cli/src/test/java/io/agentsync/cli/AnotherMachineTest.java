@@ -91,23 +91,28 @@ class AnotherMachineTest {
     start(java, "java-dead");
     start(tool(location), "exec", "exec-dead", "--", "sh", "-c", "kill -9 $$");
     start(tool(location), "exec", "exec-hung", "--", "sleep", "600");
-    start(tool(location), "exec", "exec-healthy", "--", "sh", "-c", "while :; do :; done");
+    start(tool(location), "exec", "exec-healthy", "--", "sh", "-c", "while :; do echo working; sleep 1; done");
     // Its machine can see the process, so only an agent without one is graded by its heartbeats.
     here.run("register", "exec-late");
 
     Map<String, String> own;
-    Map<String, String> other;
+    Map<String, String> other = Map.of();
     long end = System.nanoTime() + Duration.ofMinutes(3).toNanos();
-    boolean settled;
     do {
-      own = verdicts(List.of(), location);
-      other = verdicts(APART, location);
-      settled = own.equals(other) && isSettled(own);
-    } while (!settled && System.nanoTime() < end);
+      Thread.sleep(2000);
+      own = verdicts(subcommand -> here.run(subcommand, "--json").json());
+      if (isSettled(own)) {
+        other = verdicts(subcommand -> elsewhere(location, subcommand));
+      }
+      System.out.println("OWN " + own + " OTHER " + other);
+    } while (!(isSettled(own) && own.equals(other)) && System.nanoTime() < end);
 
-    assertThat(other).isEqualTo(own);
     assertThat(isSettled(own)).as(own.toString()).isTrue();
-    System.out.println(own);
+    assertThat(other).isEqualTo(own);
+  }
+
+  private interface Observer {
+    JsonNode run(String subcommand) throws Exception;
   }
 
   private static boolean isSettled(Map<String, String> verdicts) {
@@ -126,13 +131,12 @@ class AnotherMachineTest {
   }
 
   /** Returns the liveness of each agent, followed by the causes that name it. */
-  private static Map<String, String> verdicts(List<String> prefix, String location)
-      throws Exception {
+  private static Map<String, String> verdicts(Observer observer) throws Exception {
     Map<String, String> verdicts = new TreeMap<>();
-    for (JsonNode agent : json(prefix, location, "registry").path("agents")) {
-      verdicts.put(agent.path("agentId").asString(), agent.path("liveness").asString());
+    for (JsonNode agent : observer.run("registry").path("agents")) {
+      verdicts.put(agent.path("id").asString(), agent.path("liveness").asString());
     }
-    for (JsonNode cause : json(prefix, location, "diagnose").path("causes")) {
+    for (JsonNode cause : observer.run("diagnose").path("causes")) {
       String verdict =
           " " + cause.path("kind").asString() + " " + cause.path("severity").asString();
       cause
@@ -142,9 +146,8 @@ class AnotherMachineTest {
     return verdicts;
   }
 
-  private static JsonNode json(List<String> prefix, String location, String subcommand)
-      throws Exception {
-    List<String> command = new ArrayList<>(prefix);
+  private static JsonNode elsewhere(String location, String subcommand) throws Exception {
+    List<String> command = new ArrayList<>(APART);
     command.addAll(tool(location));
     command.addAll(List.of(subcommand, "--json"));
     Process process =
