@@ -35,6 +35,17 @@ class AnotherMachineTest {
 
   private static final List<String> KINDS = List.of("dead", "hung", "late", "healthy");
 
+  private static final Map<String, String> EXPECTED =
+      Map.of(
+          "java-dead", "DEAD DIED",
+          "exec-dead", "DEAD DIED",
+          "java-hung", "ALIVE ",
+          "exec-hung", "ALIVE ",
+          "java-late", "ALIVE SILENT",
+          "exec-late", "(LATE|SUSPECT) SILENT",
+          "java-healthy", "ALIVE BUSY",
+          "exec-healthy", "ALIVE BUSY");
+
   private final List<Process> started = new ArrayList<>();
 
   @AfterEach
@@ -91,7 +102,14 @@ class AnotherMachineTest {
     start(java, "java-dead");
     start(tool(location), "exec", "exec-dead", "--", "sh", "-c", "kill -9 $$");
     start(tool(location), "exec", "exec-hung", "--", "sleep", "600");
-    start(tool(location), "exec", "exec-healthy", "--", "sh", "-c", "while :; do echo working; sleep 1; done");
+    start(
+        tool(location),
+        "exec",
+        "exec-healthy",
+        "--",
+        "sh",
+        "-c",
+        "while :; do echo working; sleep 1; done");
     // Its machine can see the process, so only an agent without one is graded by its heartbeats.
     here.run("register", "exec-late");
 
@@ -104,7 +122,6 @@ class AnotherMachineTest {
       if (isSettled(own)) {
         other = verdicts(subcommand -> elsewhere(location, subcommand));
       }
-      System.out.println("OWN " + own + " OTHER " + other);
     } while (!(isSettled(own) && own.equals(other)) && System.nanoTime() < end);
 
     assertThat(isSettled(own)).as(own.toString()).isTrue();
@@ -116,17 +133,7 @@ class AnotherMachineTest {
   }
 
   private static boolean isSettled(Map<String, String> verdicts) {
-    return Map.of(
-            "java-dead", "DEAD",
-            "exec-dead", "DEAD",
-            "java-hung", "ALIVE.*",
-            "exec-hung", "ALIVE.*",
-            "java-late", "ALIVE.*",
-            "exec-late", "(LATE|SUSPECT)",
-            "java-healthy", "ALIVE",
-            "exec-healthy", "ALIVE")
-        .entrySet()
-        .stream()
+    return EXPECTED.entrySet().stream()
         .allMatch(it -> verdicts.getOrDefault(it.getKey(), "").matches(it.getValue() + ".*"));
   }
 

@@ -41,9 +41,13 @@ class SeparateClocksTest {
   @Test
   void sp12_anArrivalDoesNotCompleteAnOverdueGeneration() {
     fast.arrive("p", "a", TEAM, within(Duration.ofMillis(100)));
-    soon(() -> assertThat(slow.getSyncStatus("p").deadline().orElseThrow().plusMillis(500)).isInThePast());
+    soon(
+        () ->
+            assertThat(slow.getSyncStatus("p").deadline().orElseThrow().plusMillis(500))
+                .isInThePast());
 
-    assertThat(slow.arrive("p", "b", TEAM, within(Duration.ofMinutes(1))).generation()).isEqualTo(2);
+    assertThat(slow.arrive("p", "b", TEAM, within(Duration.ofMinutes(1))).generation())
+        .isEqualTo(2);
   }
 
   @Test
@@ -60,7 +64,10 @@ class SeparateClocksTest {
     CompletableFuture<SyncResult> a =
         fast.joinOrCreateSyncPoint("p", "a", TEAM, within(Duration.ofSeconds(3)));
     asleep.set(System.nanoTime());
-    soon(() -> assertThat(slow.getSyncStatus("p").deadline().orElseThrow().plusMillis(500)).isInThePast());
+    soon(
+        () ->
+            assertThat(slow.getSyncStatus("p").deadline().orElseThrow().plusMillis(500))
+                .isInThePast());
 
     slow.arrive("p", "b", TEAM, SyncOptions.none());
 
@@ -71,7 +78,9 @@ class SeparateClocksTest {
     return SyncOptions.builder().timeout(timeout).build();
   }
 
-  /** Returns a machine whose monotonic clock stands still at {@code stoppedAt}, unless that is 0. */
+  /**
+   * Returns a machine whose monotonic clock stands still at {@code stoppedAt}, unless that is 0.
+   */
   private AgentSynchronizer machine(int hoursAhead, AtomicLong stoppedAt) {
     Optional<Domain> boot = Optional.of(new Domain(UUID.randomUUID().toString(), Optional.of("1")));
     Duration error = Duration.ofHours(hoursAhead);

@@ -1,7 +1,5 @@
 package io.agentsync.internal.session;
 
-import io.agentsync.internal.syncpoint.RepairOperation;
-import io.agentsync.model.RepairReport;
 import io.agentsync.internal.clock.StoreClock;
 import io.agentsync.internal.codec.SyncRecordCodec;
 import io.agentsync.internal.evidence.WaitExplainer;
@@ -16,6 +14,7 @@ import io.agentsync.internal.syncpoint.Lookback;
 import io.agentsync.internal.syncpoint.NamedRound;
 import io.agentsync.internal.syncpoint.Operation;
 import io.agentsync.internal.syncpoint.Operation.WaitingOperation;
+import io.agentsync.internal.syncpoint.RepairOperation;
 import io.agentsync.internal.syncpoint.Spec;
 import io.agentsync.internal.thread.BestEffort;
 import io.agentsync.internal.thread.Threads;
@@ -27,6 +26,7 @@ import io.agentsync.model.AgentSyncException;
 import io.agentsync.model.ArrivalStatus;
 import io.agentsync.model.Durability;
 import io.agentsync.model.Moment;
+import io.agentsync.model.RepairReport;
 import io.agentsync.model.SyncOptions;
 import io.agentsync.model.SyncResult;
 import io.agentsync.model.SyncStatus;
