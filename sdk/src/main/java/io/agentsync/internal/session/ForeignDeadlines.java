@@ -65,7 +65,7 @@ final class ForeignDeadlines {
     while (passed != null
         && !checked.contains(passed.id())
         && deadlines.restsOnServerClock(open, passed, now)) {
-      if (!decide(open, passed, urgent, now)) {
+      if (!decide(open, passed, urgent)) {
         deadlines.postpone(PAUSE, now);
         return;
       }
@@ -78,7 +78,7 @@ final class ForeignDeadlines {
   }
 
   /** Returns false if the answer is still to come. */
-  private boolean decide(Generation open, Deadline passed, boolean urgent, Moment now) {
+  private boolean decide(Generation open, Deadline passed, boolean urgent) {
     Check check = pending;
     if (check == null || !check.deadline().equals(passed.id())) {
       List<Arrive> witnesses = witnesses(open);
