@@ -10,6 +10,7 @@ import io.agentsync.internal.machine.ProcessTable;
 import io.agentsync.internal.machine.SystemTime;
 import io.agentsync.internal.registry.Profile;
 import io.agentsync.internal.session.AgentLease;
+import io.agentsync.internal.session.GroupRemoval;
 import io.agentsync.internal.session.RegisteredAgents;
 import io.agentsync.internal.session.StoreHandle;
 import io.agentsync.journal.JournalStore;
@@ -433,8 +434,9 @@ public final class SynchronizedAgentRegistry implements AutoCloseable {
    */
   public int cleanupStaleAgents(Duration maxAge) {
     Duration age = CleanupOptions.requireAge(maxAge);
+    GroupRemoval together = new GroupRemoval(store, sessionHandle::session);
     return storeExists()
-        ? new AgentCleanup(store, this::agentsOfSession, age, time.now()).run()
+        ? new AgentCleanup(store, this::agentsOfSession, together, age, time.now()).run()
         : 0;
   }
 

@@ -14,6 +14,7 @@ import io.agentsync.internal.syncpoint.Lookback;
 import io.agentsync.internal.syncpoint.NamedRound;
 import io.agentsync.internal.syncpoint.Operation;
 import io.agentsync.internal.syncpoint.Operation.WaitingOperation;
+import io.agentsync.internal.syncpoint.RepairOperation;
 import io.agentsync.internal.syncpoint.Spec;
 import io.agentsync.internal.thread.BestEffort;
 import io.agentsync.internal.thread.Threads;
@@ -25,6 +26,7 @@ import io.agentsync.model.AgentSyncException;
 import io.agentsync.model.ArrivalStatus;
 import io.agentsync.model.Durability;
 import io.agentsync.model.Moment;
+import io.agentsync.model.RepairReport;
 import io.agentsync.model.SyncOptions;
 import io.agentsync.model.SyncResult;
 import io.agentsync.model.SyncStatus;
@@ -298,6 +300,17 @@ public final class StoreSession {
     SyncPointWorker worker = enter(point);
     try {
       return BlockingCall.run(worker, operation, notifications);
+    } finally {
+      worker.leave();
+    }
+  }
+
+  /** Runs a repair, and waits until it is done. */
+  public RepairReport run(JournalName point, RepairOperation repair) {
+    SyncPointWorker worker = enter(point);
+    try {
+      RepairOperation timed = clock == null ? repair : repair.timedBy(worker.deadlines());
+      return BlockingCall.run(worker, timed, notifications);
     } finally {
       worker.leave();
     }

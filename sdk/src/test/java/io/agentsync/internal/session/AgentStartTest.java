@@ -22,6 +22,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Assertions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -161,7 +162,8 @@ class AgentStartTest {
   }
 
   private int stale() {
-    return new AgentCleanup(store.plain(), () -> registry.agents, DAY, time.now()).run();
+    GroupRemoval unused = new GroupRemoval(store.plain(), Assertions::fail);
+    return new AgentCleanup(store.plain(), () -> registry.agents, unused, DAY, time.now()).run();
   }
 
   private AgentInfo info() {

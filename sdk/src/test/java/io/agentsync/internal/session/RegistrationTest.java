@@ -37,6 +37,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Assertions;
 import org.junit.jupiter.api.Test;
 
 /** Which process holds an agent, when another one takes it over, and when it is removed. */
@@ -408,7 +409,8 @@ class RegistrationTest {
   }
 
   private int stale(Duration age, TestRegistry by) {
-    return new AgentCleanup(store.plain(), () -> by.agents, age, time.now()).run();
+    GroupRemoval unused = new GroupRemoval(store.plain(), Assertions::fail);
+    return new AgentCleanup(store.plain(), () -> by.agents, unused, age, time.now()).run();
   }
 
   /** Removes agents, and no sync points. */
