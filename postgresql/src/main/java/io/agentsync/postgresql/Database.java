@@ -55,6 +55,7 @@ final class Database {
   private record Outage(long since, StoreUnreachableException reason) {}
 
   final DatabaseLocation location;
+  final Connector connector;
   final PostgresClock clock = new PostgresClock();
   final PieceSize download = new PieceSize();
   final PieceSize upload = new PieceSize();
@@ -69,6 +70,7 @@ final class Database {
 
   Database(DatabaseLocation location) {
     this.location = location;
+    this.connector = new Connector(location);
     this.failedAt = System.nanoTime() - location.sessionTimeout().toNanos();
   }
 
@@ -225,10 +227,10 @@ final class Database {
     working = Thread.currentThread();
     try {
       if (open == null) {
-        open = DatabaseConnection.open(location, key, location.connectTimeout());
+        open = connector.open(key, location.connectTimeout());
         connection = open;
         // After a failover, this is another server's clock.
-        clock.read(open);
+        clock.note(open.clockAtConnect());
       }
       traffic.start();
       T result = work.run(open);

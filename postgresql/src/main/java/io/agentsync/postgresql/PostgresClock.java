@@ -26,10 +26,6 @@ final class PostgresClock {
   private long fastestNanos = Long.MAX_VALUE;
   private long jumps;
 
-  static ServerClock.Reading reading(long micros, long sentNanos, long receivedNanos) {
-    return new ServerClock.Reading(instant(micros), sentNanos, receivedNanos);
-  }
-
   static Instant instant(long micros) {
     return Instant.EPOCH.plus(micros, ChronoUnit.MICROS);
   }
@@ -49,7 +45,7 @@ final class PostgresClock {
         row -> {
           if (row.isFirst()) {
             long received = System.nanoTime();
-            note(reading(row.getLong(1), sent, received));
+            note(new ServerClock.Reading(instant(row.getLong(1)), sent, received));
           }
           return reader.read(row);
         };

@@ -51,8 +51,8 @@ final class PostgresSessions {
   private volatile long safeUntil = System.nanoTime();
 
   PostgresSessions(Database database, SessionObserver observer) {
-    this.observer = observer;
     this.database = database;
+    this.observer = observer;
     this.timeout = database.location.sessionTimeout();
     this.liveness = new ReconnectingLivenessConnection(database, this::keepAlive);
   }

@@ -37,12 +37,6 @@ final class PostgresStore implements JournalStore, StoreCheckup {
   /** The stores that keep their connections open. Guarded by {@link #OPEN}. */
   private static final Set<PostgresStore> USERS = new HashSet<>();
 
-  private static final String CREATE =
-      """
-      INSERT INTO journal (id, kind, run, name) VALUES (?, ?, ?, ?)
-      ON CONFLICT (kind, run, name) WHERE archived IS NULL DO UPDATE SET changed = now() RETURNING id
-      """;
-
   private final Shared shared;
   private final Tables tables;
   private final PostgresNames names;
@@ -80,7 +74,7 @@ final class PostgresStore implements JournalStore, StoreCheckup {
 
   @Override
   public boolean locationExists() {
-    return tables.call(connection -> true);
+    return tables.call(shared.schema::placeExists);
   }
 
   @Override
@@ -107,11 +101,11 @@ final class PostgresStore implements JournalStore, StoreCheckup {
 
   @Override
   public Journal create(JournalName name) {
-    Space space = name.space();
-    Object[] values = {Database.newKey(), space.kind(), space.run().orElse(""), name.id()};
-    long id =
-        tables.write(connection -> connection.query(CREATE, row -> row.getLong(1), values)).get(0);
-    return new PostgresJournal(tables, name, id);
+    Optional<Long> id = Optional.empty();
+    while (id.isEmpty()) {
+      id = shared.creations.call(tables, name);
+    }
+    return new PostgresJournal(tables, name, id.get());
   }
 
   @Override

@@ -38,7 +38,9 @@ public final class QuickSockets extends SocketFactory {
             if (getSoTimeout() == 1 && available() == 0) {
               throw new SocketTimeoutException();
             }
-            return super.read(bytes, from, length);
+            int count = super.read(bytes, from, length);
+            Traffic.received();
+            return count;
           }
         };
       }

@@ -5,6 +5,7 @@ import java.sql.SQLException;
 import java.util.BitSet;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 
 /** The connections and the state that all stores of a process share for one location. */
 final class Shared {
@@ -16,6 +17,7 @@ final class Shared {
   final PostgresLocks locks;
   final Combiner<Exchange.Request, Piece> exchange;
   final Combiner<JournalName, Holdings> lookups;
+  final Combiner<JournalName, Optional<Long>> creations;
 
   /** The settings in use by a {@link LargeAppend}. Accessed only on the database thread. */
   final BitSet stagedParts = new BitSet();
@@ -28,6 +30,7 @@ final class Shared {
     locks = new PostgresLocks(database);
     exchange = new Combiner<>(database, new Exchange(database, this::prepareToWrite));
     lookups = new Combiner<>(database, (connection, names) -> lookUp(connection, names, false));
+    creations = new Combiner<>(database, new Creation(this::prepareToWrite));
   }
 
   /** Creates the tables and replaces expired sessions, if necessary. */
