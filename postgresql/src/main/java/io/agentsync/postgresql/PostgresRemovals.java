@@ -18,8 +18,8 @@ import java.util.function.Predicate;
 /** Moves journals to the history, and deletes old history and tombstones. */
 final class PostgresRemovals {
 
-  /** Keeps a page of the history at about 100 KB, and a deletion short. */
-  private static final int JOURNALS_PER_REQUEST = 1_000;
+  /** Keeps a page of the history at about 500 KB, and a deletion short. */
+  private static final int JOURNALS_PER_REQUEST = 5_000;
 
   /** The server deletes this much well within the connect timeout. */
   private static final long BYTES_PER_DELETION = 64 << 20;

@@ -1,0 +1,96 @@
+package io.agentsync.postgresql;
+
+import io.agentsync.journal.Entry;
+import io.agentsync.journal.JournalName;
+import io.agentsync.journal.Space;
+import java.sql.Connection;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import static io.agentsync.postgresql.TestServer.apart;
+import static io.agentsync.postgresql.TestServer.open;
+import static io.agentsync.postgresql.TestServer.soon;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+/** Requests of many threads share a round trip, but not their results or their failures. */
+@Timeout(60)
+class CombinerTest {
+
+  private final Shared shared =
+      new Shared(DatabaseLocation.parse(apart(TestServer.shared().newLocation()), Map.of()));
+  private final Tables tables = new Tables(shared, false);
+
+  @AfterEach
+  void close() {
+    shared.close();
+  }
+
+  /** Runs tasks on threads of their own, after all of them have queued their first request. */
+  private <T> List<CompletableFuture<T>> together(List<Supplier<T>> tasks) {
+    CompletableFuture<Boolean> gate = new CompletableFuture<>();
+    shared.database.send(connection -> gate.join());
+    List<Thread> threads = new ArrayList<>();
+    List<CompletableFuture<T>> results = new ArrayList<>();
+    tasks.forEach(
+        task -> results.add(CompletableFuture.supplyAsync(task, it -> threads.add(new Thread(it)))));
+    threads.forEach(Thread::start);
+    soon(() -> assertThat(threads).allMatch(it -> it.getState() == Thread.State.TIMED_WAITING));
+    gate.complete(true);
+    return results;
+  }
+
+  @Test
+  void eachThreadReadsItsOwnJournal() {
+    List<Supplier<String>> tasks = new ArrayList<>();
+    for (int i = 0; i < 20; i++) {
+      JournalName name = Space.of("syncpoints").journal("p" + i);
+      tasks.add(
+          () -> {
+            long id = shared.creations.call(tables, name).orElseThrow();
+            List<Entry> read =
+                new PostgresJournal(tables, name, id)
+                    .appendAndRead(List.of(name.id().getBytes(UTF_8)))
+                    .entries();
+            return read.size() + " " + new String(read.get(0).bytes(), UTF_8);
+          });
+    }
+
+    assertThat(together(tasks))
+        .map(CompletableFuture::join)
+        .isEqualTo(IntStream.range(0, 20).mapToObj(i -> "1 p" + i).toList());
+  }
+
+  @Test
+  void threadsThatCreateOneNameGetOneJournal() {
+    Supplier<Optional<Long>> create =
+        () -> shared.creations.call(tables, Space.of("syncpoints").journal("p"));
+
+    List<CompletableFuture<Optional<Long>>> ids = together(List.of(create, create));
+
+    assertThat(ids.get(0).join()).isPresent().isEqualTo(ids.get(1).join());
+  }
+
+  @Test
+  void aRejectedAppendDoesNotFailTheReadsBesideIt() {
+    JournalName name = Space.of("syncpoints").journal("p");
+    long id = shared.creations.call(tables, name).orElseThrow();
+    new PostgresJournal(tables, name, id).append(List.of(new byte[1]));
+    tables.change("REVOKE INSERT ON records FROM agents");
+    Supplier<Object> append = () -> new PostgresJournal(tables, name, id).append(List.of(new byte[1]));
+    Supplier<Object> read = () -> new PostgresJournal(tables, name, id).read().size();
+
+    List<CompletableFuture<Object>> results = together(List.of(append, read));
+
+    assertThatThrownBy(results.get(0)::join).hasMessageContaining("permission denied");
+    assertThat(results.get(1).join()).isEqualTo(1);
+  }
+}
