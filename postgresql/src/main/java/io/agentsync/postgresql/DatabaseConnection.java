@@ -115,11 +115,6 @@ final class DatabaseConnection implements AutoCloseable {
     this.access = access;
   }
 
-  static DatabaseConnection open(DatabaseLocation location, long key, Duration silence)
-      throws SQLException {
-    return new Connector(location).open(key, silence);
-  }
-
   /** Takes over a new connection, and finds out what is at its other end. */
   static DatabaseConnection of(Connection jdbc) throws SQLException {
     try (Statement statement = jdbc.createStatement();

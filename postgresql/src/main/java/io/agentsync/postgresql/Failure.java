@@ -125,6 +125,14 @@ final class Failure extends SQLException {
     return new Failure(kind, said, remedy, error);
   }
 
+  /** Translates the error of a read, where a missing privilege does not mean read-only access. */
+  static Failure ofRead(SQLException error) {
+    Failure failure = of(error);
+    return failure.kind == Kind.READ_ONLY
+        ? new Failure(Kind.REJECTED, said(error), failure.remedy, error)
+        : failure;
+  }
+
   static boolean isAboutTls(SQLException error) {
     return String.valueOf(error.getSQLState()).startsWith("08")
         && String.valueOf(error.getMessage()).matches("(?s).*(SSL|hostnameverifier).*");

@@ -72,7 +72,7 @@ final class ReconnectingLivenessConnection implements Runnable {
    */
   String newSession() throws SQLException {
     if (connection == null) {
-      DatabaseConnection first = DatabaseConnection.open(database.location, process, interval);
+      DatabaseConnection first = database.connector.open(process, interval);
       try {
         // Fail now for a role that may not write, rather than forever in the background.
         first.run("UPDATE sign_of_life SET seen = now() WHERE false");
@@ -91,7 +91,7 @@ final class ReconnectingLivenessConnection implements Runnable {
   }
 
   private DatabaseConnection connect() throws SQLException {
-    DatabaseConnection open = DatabaseConnection.open(database.location, process, interval);
+    DatabaseConnection open = database.connector.open(process, interval);
     connection = open;
     return open;
   }

@@ -46,11 +46,16 @@ final class Schema {
       return false;
     }
     // New tables are in the catalog a moment before they can be used.
-    int version =
-        connection
-            .query(
-                LOCK + "SELECT max(version) FROM " + name + ".store_format", row -> row.getInt(1))
-            .get(0);
+    int version;
+    try {
+      version =
+          connection
+              .query(
+                  LOCK + "SELECT max(version) FROM " + name + ".store_format", row -> row.getInt(1))
+              .get(0);
+    } catch (SQLException e) {
+      throw Failure.ofRead(e);
+    }
     if (version != VERSION) {
       throw new StoreException(
           location.text(),

@@ -1,9 +1,14 @@
 package io.agentsync.postgresql;
 
+import static io.agentsync.postgresql.TestServer.apart;
+import static io.agentsync.postgresql.TestServer.soon;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
 import io.agentsync.journal.Entry;
 import io.agentsync.journal.JournalName;
 import io.agentsync.journal.Space;
-import java.sql.Connection;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -14,12 +19,6 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import static io.agentsync.postgresql.TestServer.apart;
-import static io.agentsync.postgresql.TestServer.open;
-import static io.agentsync.postgresql.TestServer.soon;
-import static java.nio.charset.StandardCharsets.UTF_8;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 /** Requests of many threads share a round trip, but not their results or their failures. */
 @Timeout(60)
@@ -41,7 +40,8 @@ class CombinerTest {
     List<Thread> threads = new ArrayList<>();
     List<CompletableFuture<T>> results = new ArrayList<>();
     tasks.forEach(
-        task -> results.add(CompletableFuture.supplyAsync(task, it -> threads.add(new Thread(it)))));
+        task ->
+            results.add(CompletableFuture.supplyAsync(task, it -> threads.add(new Thread(it)))));
     threads.forEach(Thread::start);
     soon(() -> assertThat(threads).allMatch(it -> it.getState() == Thread.State.TIMED_WAITING));
     gate.complete(true);
@@ -85,7 +85,8 @@ class CombinerTest {
     long id = shared.creations.call(tables, name).orElseThrow();
     new PostgresJournal(tables, name, id).append(List.of(new byte[1]));
     tables.change("REVOKE INSERT ON records FROM agents");
-    Supplier<Object> append = () -> new PostgresJournal(tables, name, id).append(List.of(new byte[1]));
+    Supplier<Object> append =
+        () -> new PostgresJournal(tables, name, id).append(List.of(new byte[1]));
     Supplier<Object> read = () -> new PostgresJournal(tables, name, id).read().size();
 
     List<CompletableFuture<Object>> results = together(List.of(append, read));

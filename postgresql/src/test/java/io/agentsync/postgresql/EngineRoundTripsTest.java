@@ -1,10 +1,15 @@
 package io.agentsync.postgresql;
 
+import static io.agentsync.postgresql.TestServer.apart;
+import static io.agentsync.postgresql.TestServer.open;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.agentsync.journal.Entry;
 import io.agentsync.journal.Journal;
 import io.agentsync.journal.JournalName;
-import io.agentsync.journal.JournalStore.Life;
 import io.agentsync.journal.JournalStore;
+import io.agentsync.journal.JournalStore.Life;
 import io.agentsync.journal.Listing;
 import io.agentsync.journal.SessionState;
 import io.agentsync.journal.Space;
@@ -21,12 +26,6 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import static io.agentsync.postgresql.TestServer.apart;
-import static io.agentsync.postgresql.TestServer.open;
-import static io.agentsync.postgresql.TestServer.soon;
-import static java.nio.charset.StandardCharsets.UTF_8;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 /** Counts the round trips of the engine's methods. */
 @Timeout(120)
@@ -183,7 +182,9 @@ class EngineRoundTripsTest {
   @Test
   void queuedAppendsShareOne() throws SQLException {
     List<Journal> journals =
-        IntStream.range(0, 50).mapToObj(i -> store.create(Space.of(KIND).journal("p" + i))).toList();
+        IntStream.range(0, 50)
+            .mapToObj(i -> store.create(Space.of(KIND).journal("p" + i)))
+            .toList();
     long before = link.roundTrips();
     try (Connection blocker = server.connect()) {
       blocker.setAutoCommit(false);
@@ -197,6 +198,7 @@ class EngineRoundTripsTest {
     // The first append may go alone, and so may the read.
     assertThat(link.roundTrips() - before).isLessThanOrEqualTo(3);
     assertThat(journals)
-        .allSatisfy(it -> assertThat(it.read().get(0).bytes()).asString(UTF_8).isEqualTo(it.name().id()));
+        .allSatisfy(
+            it -> assertThat(it.read().get(0).bytes()).asString(UTF_8).isEqualTo(it.name().id()));
   }
 }

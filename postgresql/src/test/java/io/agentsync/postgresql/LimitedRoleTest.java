@@ -1,14 +1,18 @@
 package io.agentsync.postgresql;
 
+import static io.agentsync.postgresql.TestServer.apart;
+import static io.agentsync.postgresql.TestServer.open;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
 import io.agentsync.journal.Entry;
 import io.agentsync.journal.Journal;
 import io.agentsync.journal.JournalName;
-import io.agentsync.journal.JournalStore.Life;
 import io.agentsync.journal.JournalStore;
+import io.agentsync.journal.JournalStore.Life;
 import io.agentsync.journal.Space;
 import io.agentsync.journal.StoreCheckup;
 import io.agentsync.model.StoreUnreachableException;
-import java.sql.Connection;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,12 +22,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import static io.agentsync.postgresql.TestServer.apart;
-import static io.agentsync.postgresql.TestServer.open;
-import static io.agentsync.postgresql.TestServer.soon;
-import static java.nio.charset.StandardCharsets.UTF_8;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 /** The engine's methods with a role that has few privileges, or may not connect for a while. */
 @Timeout(60)
@@ -40,7 +38,8 @@ class LimitedRoleTest {
     try (JournalStore store = open(location)) {
       server.sql(((StoreCheckup) store).setupScript().orElseThrow());
     }
-    sql("INSERT INTO session VALUES ('away-1', 1, '1 ms', ''); INSERT INTO sign_of_life VALUES (1)");
+    sql(
+        "INSERT INTO session VALUES ('away-1', 1, '1 ms', ''); INSERT INTO sign_of_life VALUES (1)");
   }
 
   private void sql(String statements) {

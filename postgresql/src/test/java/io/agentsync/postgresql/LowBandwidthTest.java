@@ -1,12 +1,16 @@
 package io.agentsync.postgresql;
 
+import static io.agentsync.postgresql.TestServer.apart;
+import static io.agentsync.postgresql.TestServer.open;
+import static io.agentsync.postgresql.TestServer.soon;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.agentsync.journal.Entry;
 import io.agentsync.journal.Journal;
 import io.agentsync.journal.JournalName;
 import io.agentsync.journal.JournalStore;
 import io.agentsync.journal.Space;
 import io.agentsync.testkit.SlowLink;
-import java.sql.Connection;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
@@ -15,12 +19,6 @@ import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import static io.agentsync.postgresql.TestServer.apart;
-import static io.agentsync.postgresql.TestServer.open;
-import static io.agentsync.postgresql.TestServer.soon;
-import static java.nio.charset.StandardCharsets.UTF_8;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 /** Transfers that take longer than the short timeout are not outages. */
 @Timeout(120)

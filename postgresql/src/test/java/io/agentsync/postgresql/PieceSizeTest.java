@@ -1,14 +1,9 @@
 package io.agentsync.postgresql;
 
-import java.sql.Connection;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
-import static io.agentsync.postgresql.TestServer.apart;
-import static io.agentsync.postgresql.TestServer.open;
-import static io.agentsync.postgresql.TestServer.soon;
-import static java.nio.charset.StandardCharsets.UTF_8;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 class PieceSizeTest {
 

@@ -1,19 +1,16 @@
 package io.agentsync.postgresql;
 
+import static io.agentsync.postgresql.TestServer.apart;
+import static io.agentsync.postgresql.TestServer.soon;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.agentsync.journal.JournalStore.Life;
 import io.agentsync.journal.ServerClock;
-import java.sql.Connection;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import static io.agentsync.postgresql.TestServer.apart;
-import static io.agentsync.postgresql.TestServer.open;
-import static io.agentsync.postgresql.TestServer.soon;
-import static java.nio.charset.StandardCharsets.UTF_8;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 /**
  * A jump of the server's clock proves no death, and does not put one off. The tests move the stored
