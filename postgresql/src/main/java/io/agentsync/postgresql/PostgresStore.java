@@ -255,7 +255,7 @@ final class PostgresStore implements JournalStore, StoreCheckup {
 
   @Override
   public Notifier notifier(Session session) {
-    return shared.sessions.liveness.notifier();
+    return shared.sessions.liveness.notifier(shared.exchange);
   }
 
   @Override

@@ -10,6 +10,7 @@ import io.agentsync.journal.Notifier;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -162,12 +163,12 @@ final class ReconnectingLivenessConnection implements Runnable {
     LockSupport.unpark(thread);
   }
 
-  Notifier notifier() {
+  Notifier notifier(Combiner<Exchange.Request, Piece> exchange) {
     QueuedNotifier notifier =
         new QueuedNotifier() {
           @Override
           public void notifySessions(Set<String> others, JournalName journal) {
-            send(others, journal);
+            exchange.send(notification(others, journal));
           }
 
           @Override
@@ -179,20 +180,15 @@ final class ReconnectingLivenessConnection implements Runnable {
     return notifier;
   }
 
-  private void send(Set<String> others, JournalName journal) {
+  private static Exchange.Request notification(Set<String> others, JournalName journal) {
     String text = UTF_8.decode(NotificationText.of(journal)).toString();
-    String[] channels =
+    List<String> channels =
         others.stream()
             .map(SESSION::matcher)
             .filter(Matcher::matches)
             .map(id -> "agent_sync_" + id.group(1))
-            .toArray(String[]::new);
-    database.send(
-        open ->
-            open.run(
-                "SELECT pg_notify(unnest(?), ?), (SELECT nextval('notifications'))",
-                channels,
-                text));
+            .toList();
+    return Exchange.Request.notification(channels, text);
   }
 
   void close() {
