@@ -219,12 +219,15 @@ public interface BatchContract extends StoreOpener {
           other.readSessions(Set.of(alive.id(), ended.id(), "unknown-1"));
 
       assertThat(found).containsOnlyKeys(alive.id(), ended.id());
-      assertThat(other.sessions())
-          .contains(found.get(alive.id()).info(), found.get(ended.id()).info());
-      assertThat(found.get(alive.id()).info().life()).isEqualTo(Life.ALIVE);
-      assertThat(found.get(alive.id()).notes()).map(Records::text).containsExactly("", "beat");
-      assertThat(found.get(ended.id()).info().life()).isEqualTo(Life.DEAD);
-      assertThat(found.get(ended.id()).notes()).isEmpty();
+      assertThat(found.values()).extracting(SessionState::info).isSubsetOf(other.sessions());
+      assertThat(found.values())
+          .extracting(
+              it -> it.info().id(),
+              it -> it.info().life(),
+              it -> it.notes().stream().map(Records::text).toList())
+          .containsExactlyInAnyOrder(
+              tuple(alive.id(), Life.ALIVE, List.of("", "beat")),
+              tuple(ended.id(), Life.DEAD, List.of()));
     }
   }
 
