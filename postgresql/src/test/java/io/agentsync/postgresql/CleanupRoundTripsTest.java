@@ -45,9 +45,9 @@ class CleanupRoundTripsTest {
     LargeStore store =
         new LargeStore(layout).withDeadAgents(MANY).withFailed(MANY).withOpen(MANY, "b");
 
-    CleanupReport report = store.within(55, sync -> sync.cleanup(CleanupOptions.COMPLETED));
+    CleanupReport report = store.within(50, sync -> sync.cleanup(CleanupOptions.COMPLETED));
 
-    assertThat(removed(report, Kind.SYNC_POINT)).isOne();
+    assertThat(removed(report, Kind.SYNC_POINT)).isZero();
   }
 
   @ParameterizedTest

@@ -68,9 +68,6 @@ final class LargeStore {
   LargeStore withDeadAgents(int count) {
     try (AgentSynchronizer sync = AgentSynchronizer.open(location)) {
       sync.registry().registerAgent("dead-0", "", List.of());
-      sync.meet("hello", "dead-0", Set.of("dead-0"));
-    } catch (InterruptedException e) {
-      throw new IllegalStateException(e);
     }
     String session =
         sql(
@@ -89,6 +86,9 @@ final class LargeStore {
     String lines =
         "decode(replace(encode(lines, 'escape'), '%s', %s), 'escape')".formatted(session, renamed);
     copy("dead-0", count, "run", "'dead-' || i", lines);
+    sql(
+        "INSERT INTO journal (id, kind, run, name) SELECT ~id, 'activity', run, name"
+            + " FROM journal WHERE kind = 'agents'");
     return this;
   }
 
@@ -160,17 +160,6 @@ final class LargeStore {
       try (AgentSynchronizer sync = open(link.through(location), run)) {
         result = command.apply(sync);
       }
-      System.out.println(
-          "TRIPS "
-              + layout
-              + " "
-              + new Throwable().getStackTrace()[run.isEmpty() ? 2 : 1]
-              + " "
-              + link.roundTrips()
-              + " of "
-              + roundTrips
-              + " + "
-              + link.bytesReceived() / BYTES_PER_ROUND_TRIP);
       assertThat(link.roundTrips())
           .as("round trips")
           .isLessThanOrEqualTo(roundTrips + link.bytesReceived() / BYTES_PER_ROUND_TRIP);

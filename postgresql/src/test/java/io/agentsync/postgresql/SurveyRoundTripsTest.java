@@ -27,7 +27,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 class SurveyRoundTripsTest {
 
   private static final int MANY = 150;
-  private static final int SYNC_POINTS = 3 * MANY + 2;
+  private static final int SYNC_POINTS = 3 * MANY + 1;
   private static final Map<Layout, LargeStore> TROUBLED = new EnumMap<>(Layout.class);
 
   /** Returns a store with completed, failed and blocked sync points, which no test changes. */
