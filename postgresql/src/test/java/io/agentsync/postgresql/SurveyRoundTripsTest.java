@@ -156,8 +156,7 @@ class SurveyRoundTripsTest {
   void statsAfterACleanup(Layout layout) {
     LargeStore store = new LargeStore(layout).withCompleted(MANY).cleanedUp();
 
-    assertThat(store.within(100, SurveyRoundTripsTest::stats).store().tombstones())
-        .isEqualTo(MANY);
+    assertThat(store.within(100, SurveyRoundTripsTest::stats).store().tombstones()).isEqualTo(MANY);
   }
 
   @ParameterizedTest
