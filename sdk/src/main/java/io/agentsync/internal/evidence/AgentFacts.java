@@ -115,7 +115,6 @@ public final class AgentFacts implements Facts.Registry {
    */
   public AgentFacts again() {
     AgentFacts again = new AgentFacts(source, time, memory);
-    again.groups = MOST_GROUPS;
     again.names = names;
     again.namesAreOld = true;
     again.proposing.addAll(proposing);

@@ -1,5 +1,9 @@
 package io.agentsync.internal.session;
 
+import java.util.List;
+import io.agentsync.journal.JournalName;
+import io.agentsync.internal.follow.AgentJournals;
+import io.agentsync.internal.follow.BatchedStore;
 import io.agentsync.internal.codec.RejectionText;
 import io.agentsync.internal.follow.ActivityLog;
 import io.agentsync.internal.follow.AgentReader;
@@ -165,7 +169,8 @@ public final class ArrivalLog {
       return false;
     }
     try {
-      return new AgentReader(store.withShortTimeout(), time)
+      List<JournalName> journal = List.of(AgentJournals.of(agent));
+      return new AgentReader(BatchedStore.fresh(store.withShortTimeout(), journal), time)
           .registration(agent)
           .map(held -> log().append(agent, record.apply(held.since().wall())))
           .orElse(false);
