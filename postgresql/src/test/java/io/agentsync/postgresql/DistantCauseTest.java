@@ -64,10 +64,10 @@ class DistantCauseTest {
       WaitExplainer explainer = new WaitExplainer(far, SystemTime.INSTANCE);
       long before = store.link.roundTrips();
 
-      Answer answer = explainer.askAboutEnd(wait, Instant.now().plusSeconds(60), Duration.ZERO).join();
+      Answer answer =
+          explainer.askAboutEnd(wait, Instant.now().plusSeconds(60), Duration.ZERO).join();
 
       explainer.close();
-      System.out.println("RATE explain " + (store.link.roundTrips() - before));
       assertThat(answer.ofFailure().orElseThrow().kind()).isEqualTo(CauseKind.DIED);
       assertThat(store.link.roundTrips() - before).isLessThan(30);
     }
@@ -112,8 +112,7 @@ class DistantCauseTest {
 
   private void addSyncPoints(boolean inRuns) {
     near.joinOrCreateSyncPoint("job", "x", Set.of("x"), within(60)).join();
-    store.server.sql(
-        COPY.formatted(store.schema, inRuns ? "'run-' || i" : "run"));
+    store.server.sql(COPY.formatted(store.schema, inRuns ? "'run-' || i" : "run"));
   }
 
   /** A session that ends without deregistering its agents leaves them dead. */

@@ -26,7 +26,8 @@ import org.junit.jupiter.api.Test;
 /** Counts the round trips of a process that waits. Without latency, nothing else limits them. */
 class WaitingCostTest {
 
-  private static final List<String> AGENTS = IntStream.range(0, 200).mapToObj(i -> "b" + i).toList();
+  private static final List<String> AGENTS =
+      IntStream.range(0, 200).mapToObj(i -> "b" + i).toList();
   private static final SyncOptions LONG = patiently().build();
 
   /** Covers two rounds of the search for causes. */
@@ -48,7 +49,8 @@ class WaitingCostTest {
     for (int i = 0; i < AGENTS.size(); i++) {
       String agent = AGENTS.get(i);
       holders.get(i % holders.size()).registry().registerAgent(agent, "worker", List.of());
-      waits.add(store.far("run-" + i).joinOrCreateSyncPoint("p", "a", Set.of("a", agent), failFast));
+      waits.add(
+          store.far("run-" + i).joinOrCreateSyncPoint("p", "a", Set.of("a", agent), failFast));
     }
 
     assertAtMostTenRoundTripsASecond();
@@ -82,7 +84,8 @@ class WaitingCostTest {
   @Tag("slow")
   void oneWaitForManyAgentsWithoutSessionsCostsLittle() {
     AgentSynchronizer near = store.near();
-    AGENTS.forEach(agent -> near.registry().registerUnattended(agent, "script", List.of(), Map.of()));
+    AGENTS.forEach(
+        agent -> near.registry().registerUnattended(agent, "script", List.of(), Map.of()));
     waits.add(store.far().joinOrCreateSyncPoint("p", "a", team(AGENTS), LONG));
 
     assertAtMostTenRoundTripsASecond();
@@ -152,7 +155,6 @@ class WaitingCostTest {
       long start = System.nanoTime();
       long roundTrips = store.roundTripsOf(() -> TestServer.pause(WINDOW_SECONDS * 1_000));
       perSecond = roundTrips * 1e9 / (System.nanoTime() - start);
-      System.out.println("RATE " + StackWalker.getInstance().walk(s -> s.skip(1).findFirst()).get().getMethodName() + " " + perSecond + " bytes " + store.link.bytesReceived());
     }
     assertThat(perSecond).isLessThanOrEqualTo(10);
     assertThat(waits).noneMatch(Future::isDone);

@@ -1,16 +1,15 @@
 package io.agentsync.internal.session;
 
-import java.util.List;
-import io.agentsync.journal.JournalName;
-import io.agentsync.internal.follow.AgentJournals;
-import io.agentsync.internal.follow.BatchedStore;
 import io.agentsync.internal.codec.RejectionText;
 import io.agentsync.internal.follow.ActivityLog;
+import io.agentsync.internal.follow.AgentJournals;
 import io.agentsync.internal.follow.AgentReader;
+import io.agentsync.internal.follow.BatchedStore;
 import io.agentsync.internal.registry.ActivityRecord;
 import io.agentsync.internal.registry.ActivityRecord.Arrived;
 import io.agentsync.internal.registry.ActivityRecord.Rejected;
 import io.agentsync.internal.thread.Threads;
+import io.agentsync.journal.JournalName;
 import io.agentsync.journal.JournalStore;
 import io.agentsync.model.InvalidRequestException;
 import io.agentsync.model.Names;
@@ -19,6 +18,7 @@ import io.agentsync.model.TimeSource;
 import io.agentsync.model.UnknownSyncPointException;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;

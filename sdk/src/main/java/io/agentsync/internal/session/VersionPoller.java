@@ -60,7 +60,7 @@ final class VersionPoller {
    * @param workers a live view of all workers
    */
   VersionPoller(JournalStore store, Map<JournalName, SyncPointWorker> workers) {
-    this.store = store.withShortTimeout();
+    this.store = store;
     this.workers = workers;
     this.useful = !store.onOneMachine();
   }
@@ -122,7 +122,7 @@ final class VersionPoller {
     waiting.forEach(worker -> names.add(worker.point));
     Map<JournalName, Long> versions;
     try {
-      versions = store.versionsOf(names);
+      versions = store.withShortTimeout().versionsOf(names);
     } catch (StoreException e) {
       LOG.debug("The versions of the awaited sync points could not be read.", e);
       newest = new Response(start, Map.of());

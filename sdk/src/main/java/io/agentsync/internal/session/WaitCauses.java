@@ -15,6 +15,7 @@ import io.agentsync.internal.syncpoint.JoinRequest;
 import io.agentsync.internal.syncpoint.RefusedArrival;
 import io.agentsync.internal.syncpoint.SyncPoint;
 import io.agentsync.internal.syncpoint.SyncRecord.Arrive;
+import io.agentsync.internal.thread.Threads;
 import io.agentsync.journal.JournalName;
 import io.agentsync.journal.JournalStore;
 import io.agentsync.journal.JournalStore.Life;
@@ -82,6 +83,11 @@ final class WaitCauses {
    * deadline.
    */
   private static final Duration NEAR = Duration.ofMillis(2_500);
+
+  /**
+   * How long a late answer may delay a timeout, which still has to be written to a remote store.
+   */
+  private static final Duration LATE_ANSWER = Duration.ofMillis(250);
 
   /** Keeps an outdated answer from being stored as the cause of a failure. */
   private static final Duration FRESH = Duration.ofSeconds(5);
@@ -184,7 +190,7 @@ final class WaitCauses {
   /** Returns the cause with which a generation ends at its deadline. */
   Optional<CauseFacts> ofDeadline(Generation open, Instant deadline, Moment now) {
     Optional<PausedProcess> pause = pauseAt(deadline);
-    Optional<CauseFacts> found = ofEnd(open, deadline, any -> true);
+    Optional<CauseFacts> found = ofDeadline(open, deadline);
     if (pause.isEmpty()) {
       return found;
     }
@@ -195,6 +201,21 @@ final class WaitCauses {
             .collect(Collectors.toSet());
     Duration waited = open.first().map(Arrive::at).orElse(open.openedAt()).elapsedUntil(now);
     return pause.get().ofTimeout(found, own, open.missing(), waited);
+  }
+
+  private Optional<CauseFacts> ofDeadline(Generation open, Instant deadline) {
+    CompletableFuture<Answer> pending = beforeDeadline;
+    if (pending == null || pending.isDone() || store.onOneMachine()) {
+      return ofEnd(open, deadline, any -> true);
+    }
+    // A second question would only queue up behind this one, and add to the store's load.
+    Wait wait = Wait.of(point, open);
+    return ready(wait, deadline, any -> true)
+        .or(
+            () -> {
+              Threads.await(LATE_ANSWER.toNanos(), pending);
+              return ready(wait, deadline, any -> true);
+            });
   }
 
   /** Returns the pause of this process that included a deadline. */
