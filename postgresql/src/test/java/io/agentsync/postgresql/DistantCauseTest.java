@@ -104,7 +104,8 @@ class DistantCauseTest {
 
       SyncResult result = store.far().meet("p", "a", Set.of("a", "b"), within(5));
 
-      assertThat(result.cause().orElseThrow().toString()).contains("DistantCauseTest");
+      assertThat(String.join(" ", result.cause().orElseThrow().summary()))
+          .contains("had made no progress", "its thread");
     } finally {
       never.complete(null);
     }

@@ -49,7 +49,7 @@ final class VersionPoller {
   private final Map<JournalName, Long> read = new ConcurrentHashMap<>();
 
   private volatile Response newest = new Response(0, Map.of());
-  private volatile boolean useful;
+  private volatile boolean useful = true;
 
   // The rest belongs to the thread.
   private long lead = SHORTEST_LEAD_NANOS;
@@ -62,7 +62,6 @@ final class VersionPoller {
   VersionPoller(JournalStore store, Map<JournalName, SyncPointWorker> workers) {
     this.store = store;
     this.workers = workers;
-    this.useful = !store.onOneMachine();
   }
 
   /**
@@ -70,7 +69,7 @@ final class VersionPoller {
    * caller then has its worker read. Never waits for the store.
    */
   boolean hasChanged(JournalName point) {
-    if (!useful) {
+    if (!useful || store.onOneMachine()) {
       return true;
     }
     start();
