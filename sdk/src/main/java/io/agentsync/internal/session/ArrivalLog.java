@@ -2,11 +2,14 @@ package io.agentsync.internal.session;
 
 import io.agentsync.internal.codec.RejectionText;
 import io.agentsync.internal.follow.ActivityLog;
+import io.agentsync.internal.follow.AgentJournals;
 import io.agentsync.internal.follow.AgentReader;
+import io.agentsync.internal.follow.BatchedStore;
 import io.agentsync.internal.registry.ActivityRecord;
 import io.agentsync.internal.registry.ActivityRecord.Arrived;
 import io.agentsync.internal.registry.ActivityRecord.Rejected;
 import io.agentsync.internal.thread.Threads;
+import io.agentsync.journal.JournalName;
 import io.agentsync.journal.JournalStore;
 import io.agentsync.model.InvalidRequestException;
 import io.agentsync.model.Names;
@@ -15,6 +18,7 @@ import io.agentsync.model.TimeSource;
 import io.agentsync.model.UnknownSyncPointException;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -165,7 +169,8 @@ public final class ArrivalLog {
       return false;
     }
     try {
-      return new AgentReader(store.withShortTimeout(), time)
+      List<JournalName> journal = List.of(AgentJournals.of(agent));
+      return new AgentReader(BatchedStore.fresh(store.withShortTimeout(), journal), time)
           .registration(agent)
           .map(held -> log().append(agent, record.apply(held.since().wall())))
           .orElse(false);
