@@ -14,7 +14,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -35,14 +34,16 @@ final class ReadAhead {
 
   /** What a caller wants to know about a name, which says what it is likely to ask for next. */
   enum Interest {
-    JOURNAL(listing -> listing.hasJournal() || listing.hasTombstone()),
-    TOMBSTONE(Listing::hasTombstone),
-    HISTORY(Listing::hasHistory);
+    JOURNAL,
+    TOMBSTONE,
+    HISTORY;
 
-    private final Predicate<Listing> applies;
-
-    Interest(Predicate<Listing> applies) {
-      this.applies = applies;
+    private boolean appliesTo(Listing listing) {
+      return switch (this) {
+        case JOURNAL -> listing.hasJournal() || listing.hasTombstone();
+        case TOMBSTONE -> listing.hasTombstone();
+        case HISTORY -> listing.hasHistory();
+      };
     }
   }
 
@@ -131,7 +132,7 @@ final class ReadAhead {
     List<JournalName> neighbors =
         catalog
             .after(name)
-            .filter(withHistory ? any -> true : interest.applies)
+            .filter(listing -> withHistory || interest.appliesTo(listing))
             .map(Listing::name)
             .filter(it -> !before.contains(it) && (history || !fetched.contains(it)))
             .limit(before.isEmpty() ? FIRST_GUESS : MOST_NAMES)
