@@ -49,7 +49,7 @@ final class VersionPoller {
   private final Map<JournalName, Long> read = new ConcurrentHashMap<>();
 
   private volatile Response newest = new Response(0, Map.of());
-  private volatile boolean useful;
+  private volatile boolean useful = true;
 
   // The rest belongs to the thread.
   private long lead = SHORTEST_LEAD_NANOS;
@@ -60,9 +60,8 @@ final class VersionPoller {
    * @param workers a live view of all workers
    */
   VersionPoller(JournalStore store, Map<JournalName, SyncPointWorker> workers) {
-    this.store = store.withShortTimeout();
+    this.store = store;
     this.workers = workers;
-    this.useful = !store.onOneMachine();
   }
 
   /**
@@ -70,7 +69,7 @@ final class VersionPoller {
    * caller then has its worker read. Never waits for the store.
    */
   boolean hasChanged(JournalName point) {
-    if (!useful) {
+    if (!useful || store.onOneMachine()) {
       return true;
     }
     start();
@@ -122,7 +121,7 @@ final class VersionPoller {
     waiting.forEach(worker -> names.add(worker.point));
     Map<JournalName, Long> versions;
     try {
-      versions = store.versionsOf(names);
+      versions = store.withShortTimeout().versionsOf(names);
     } catch (StoreException e) {
       LOG.debug("The versions of the awaited sync points could not be read.", e);
       newest = new Response(start, Map.of());
