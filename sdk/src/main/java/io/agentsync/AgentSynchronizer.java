@@ -474,8 +474,12 @@ public final class AgentSynchronizer implements AutoCloseable {
   public Optional<SyncResult> awaitSyncPoint(String syncId, Duration maxWait)
       throws InterruptedException {
     Optional<Duration> most = Optional.of(Timeouts.require(maxWait));
-    admin().status(syncId);
-    return await(point(syncId), 0, most);
+    JournalName point = point(syncId);
+    // On a server, this read would have no time limit. The wait rejects an unknown ID by itself.
+    if (store.onOneMachine() || !store.exists()) {
+      admin().status(syncId);
+    }
+    return await(point, 0, most);
   }
 
   /**

@@ -1,5 +1,6 @@
 package io.agentsync.cli.command;
 
+import java.util.function.Supplier;
 import io.agentsync.AgentSynchronizer;
 import io.agentsync.cli.render.CauseLines;
 import io.agentsync.cli.render.SyncReport;
@@ -57,12 +58,15 @@ final class ArriveCommand extends Subcommand<ExitCode> {
   public ExitCode call() {
     String agent = call.agent(arrival.agent);
     SyncOptions options = arrival.recordingRejection(call, id, this::options);
+    long began = System.nanoTime();
+    Duration timeout = options.timeout().orElse(AgentSynchronizer.DEFAULT_TIMEOUT);
+    Supplier<Duration> rest = () -> timeout.minusNanos(System.nanoTime() - began);
     try (AgentSynchronizer synchronizer = call.openOrCreate()) {
       SyncStatus status =
           call.arrive(
               synchronizer, id, () -> synchronizer.arrive(id, agent, arrival.others, options));
       if (status.open()) {
-        return printOpen(synchronizer, SyncReport.arrived(synchronizer.location(), agent, status));
+        return printOpen(synchronizer, SyncReport.arrived(synchronizer.location(), agent, status), rest);
       }
       ExitCode code = printOutcome(synchronizer, agent, new GenerationId(id, status.generation()));
       arrival.noteIfAlone(call, agent, status.required());
@@ -78,11 +82,11 @@ final class ArriveCommand extends Subcommand<ExitCode> {
     return options.build();
   }
 
-  private ExitCode printOpen(AgentSynchronizer synchronizer, SyncReport arrived) {
+  private ExitCode printOpen(AgentSynchronizer synchronizer, SyncReport arrived, Supplier<Duration> rest) {
     call.print(arrived, false);
     if (call.forPeople() && !call.quiet()) {
       List<String> lines = new ArrayList<>();
-      CauseLines.urgent(synchronizer.diagnoseSyncIssues(id))
+      new TimelyRead(synchronizer, rest).of(() -> synchronizer.diagnoseSyncIssues(id)).flatMap(CauseLines::urgent)
           .map(cause -> cause.summary().get(0))
           .ifPresent(why -> lines.add("Reason: " + why));
       arrived

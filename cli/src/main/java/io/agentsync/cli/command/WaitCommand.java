@@ -62,17 +62,17 @@ final class WaitCommand extends Subcommand<ExitCode> {
     Supplier<Duration> rest = () -> maxWait.minusNanos(System.nanoTime() - began);
     try (AgentSynchronizer synchronizer = call.open();
         ExitDelay unused = new ExitDelay()) {
+      TimelyRead reads = new TimelyRead(synchronizer, rest);
+      SyncStatus first =
+          call.ask(synchronizer, id.syncId(), () -> awaitFirstArrival(synchronizer, reads, rest));
       Optional<SyncResult> result;
       try {
         result =
             call.ask(
-                synchronizer,
-                id.syncId(),
-                () ->
-                    awaitOutcome(synchronizer, awaitFirstArrival(synchronizer, rest), rest.get()));
+                synchronizer, id.syncId(), () -> awaitOutcome(synchronizer, first, rest.get()));
       } catch (ReadOnlyStoreException overdue) {
         call.printError(overdue.reason() + ".");
-        return reportOpen(synchronizer, maxWait.minus(rest.get()));
+        return reportOpen(synchronizer, reads, first, maxWait.minus(rest.get()));
       }
       Duration waited = maxWait.minus(rest.get());
       if (result.isPresent()) {
@@ -83,12 +83,15 @@ final class WaitCommand extends Subcommand<ExitCode> {
       if (waited.compareTo(maxWait) < 0) {
         throw interrupted(id);
       }
-      return reportOpen(synchronizer, waited);
+      return reportOpen(synchronizer, reads, first, waited);
     }
   }
 
-  private ExitCode reportOpen(AgentSynchronizer synchronizer, Duration waited) {
-    SyncDiagnosis diagnosis = synchronizer.diagnoseSyncIssues(id.syncId());
+  /** Reports an open generation. If there is no time for a diagnosis, it is as it was at first. */
+  private ExitCode reportOpen(AgentSynchronizer synchronizer, TimelyRead reads, SyncStatus first, Duration waited) {
+    SyncDiagnosis diagnosis =
+        reads.of(                () -> synchronizer.diagnoseSyncIssues(id.syncId()))
+            .orElseGet(() -> new SyncDiagnosis(first, List.of(), List.of(), List.of()));
     return call.printOutcome(
         id.named() && id.generation() > diagnosis.status().generation()
             ? SyncReport.notBegun(
@@ -97,10 +100,15 @@ final class WaitCommand extends Subcommand<ExitCode> {
   }
 
   /** Returns the latest generation. With {@code --timeout}, waits for the sync point to exist. */
-  private SyncStatus awaitFirstArrival(AgentSynchronizer synchronizer, Supplier<Duration> rest) {
+  private SyncStatus awaitFirstArrival(AgentSynchronizer synchronizer, TimelyRead reads, Supplier<Duration> rest) {
     while (true) {
       try {
-        return newest(synchronizer);
+        return reads.of(() -> newest(synchronizer))
+            .orElseThrow(
+                () ->
+                    Thread.currentThread().isInterrupted()
+                        ? interrupted(id)
+                        : reads.tooSlow(id.syncId()));
       } catch (UnknownSyncPointException e) {
         if (timeout.isEmpty()
             || rest.get().isNegative()
