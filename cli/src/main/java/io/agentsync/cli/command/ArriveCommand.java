@@ -1,6 +1,5 @@
 package io.agentsync.cli.command;
 
-import java.util.function.Supplier;
 import io.agentsync.AgentSynchronizer;
 import io.agentsync.cli.render.CauseLines;
 import io.agentsync.cli.render.SyncReport;
@@ -12,6 +11,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -66,7 +66,8 @@ final class ArriveCommand extends Subcommand<ExitCode> {
           call.arrive(
               synchronizer, id, () -> synchronizer.arrive(id, agent, arrival.others, options));
       if (status.open()) {
-        return printOpen(synchronizer, SyncReport.arrived(synchronizer.location(), agent, status), rest);
+        return printOpen(
+            synchronizer, SyncReport.arrived(synchronizer.location(), agent, status), rest);
       }
       ExitCode code = printOutcome(synchronizer, agent, new GenerationId(id, status.generation()));
       arrival.noteIfAlone(call, agent, status.required());
@@ -82,11 +83,14 @@ final class ArriveCommand extends Subcommand<ExitCode> {
     return options.build();
   }
 
-  private ExitCode printOpen(AgentSynchronizer synchronizer, SyncReport arrived, Supplier<Duration> rest) {
+  private ExitCode printOpen(
+      AgentSynchronizer synchronizer, SyncReport arrived, Supplier<Duration> rest) {
     call.print(arrived, false);
     if (call.forPeople() && !call.quiet()) {
       List<String> lines = new ArrayList<>();
-      new TimelyRead(synchronizer, rest).of(() -> synchronizer.diagnoseSyncIssues(id)).flatMap(CauseLines::urgent)
+      new TimelyRead(synchronizer, rest)
+          .of(() -> synchronizer.diagnoseSyncIssues(id))
+          .flatMap(CauseLines::urgent)
           .map(cause -> cause.summary().get(0))
           .ifPresent(why -> lines.add("Reason: " + why));
       arrived

@@ -51,7 +51,8 @@ final class TimelyRead {
     thread.setDaemon(true);
     thread.start();
     try {
-      return Optional.of(task.get(rest.get().plus(connecting).plus(GRACE).toMillis(), TimeUnit.MILLISECONDS));
+      return Optional.of(
+          task.get(rest.get().plus(connecting).plus(GRACE).toMillis(), TimeUnit.MILLISECONDS));
     } catch (TimeoutException e) {
       return Optional.empty();
     } catch (InterruptedException e) {

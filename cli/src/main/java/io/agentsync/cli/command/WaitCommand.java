@@ -88,9 +88,11 @@ final class WaitCommand extends Subcommand<ExitCode> {
   }
 
   /** Reports an open generation. If there is no time for a diagnosis, it is as it was at first. */
-  private ExitCode reportOpen(AgentSynchronizer synchronizer, TimelyRead reads, SyncStatus first, Duration waited) {
+  private ExitCode reportOpen(
+      AgentSynchronizer synchronizer, TimelyRead reads, SyncStatus first, Duration waited) {
     SyncDiagnosis diagnosis =
-        reads.of(                () -> synchronizer.diagnoseSyncIssues(id.syncId()))
+        reads
+            .of(() -> synchronizer.diagnoseSyncIssues(id.syncId()))
             .orElseGet(() -> new SyncDiagnosis(first, List.of(), List.of(), List.of()));
     return call.printOutcome(
         id.named() && id.generation() > diagnosis.status().generation()
@@ -100,10 +102,12 @@ final class WaitCommand extends Subcommand<ExitCode> {
   }
 
   /** Returns the latest generation. With {@code --timeout}, waits for the sync point to exist. */
-  private SyncStatus awaitFirstArrival(AgentSynchronizer synchronizer, TimelyRead reads, Supplier<Duration> rest) {
+  private SyncStatus awaitFirstArrival(
+      AgentSynchronizer synchronizer, TimelyRead reads, Supplier<Duration> rest) {
     while (true) {
       try {
-        return reads.of(() -> newest(synchronizer))
+        return reads
+            .of(() -> newest(synchronizer))
             .orElseThrow(
                 () ->
                     Thread.currentThread().isInterrupted()

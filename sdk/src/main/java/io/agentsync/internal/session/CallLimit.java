@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
 final class CallLimit {
 
   /** An ordinary arrival takes less than this, and so keeps its full timeout. */
-  private static final long FREE_DELAY = Duration.ofMillis(500).toNanos();
+  private static final long FREE_DELAY = Duration.ofMillis(250).toNanos();
 
   /** How long after its timeout a call may still arrive. The rest of the 2 s is for the append. */
   private static final long TO_ARRIVE = Duration.ofMillis(1_500).toNanos();
@@ -43,6 +43,9 @@ final class CallLimit {
 
   /** Longer than an engine takes to report an outage, which a withdrawal has to ride out. */
   private static final long TO_WITHDRAW = Duration.ofMillis(1_200).toNanos();
+
+  /** Explaining an outcome waits for at most half of this. */
+  private static final long TO_EXPLAIN = Duration.ofSeconds(1).toNanos();
 
   /** The default timeout, for a call that has neither a timeout nor a spec. */
   private static final Duration WITHOUT_TIMEOUT = Duration.ofSeconds(30);
@@ -105,7 +108,7 @@ final class CallLimit {
       return OptionalLong.of(own + (arrival == null ? TO_ARRIVE : TO_END));
     }
     // A deadline well beyond the call's own timeout is meant to be longer, as after `extend`.
-    boolean delayed = deadline.getAsLong() - own < 2 * FREE_DELAY;
+    boolean delayed = deadline.getAsLong() - own < TO_END / 2;
     return delayed && !fullTimeout
         ? earlier(byDeadline, OptionalLong.of(own + TO_END))
         : byDeadline;
@@ -194,6 +197,11 @@ final class CallLimit {
   /** Notes that an observer's maximum wait is over. */
   synchronized void endOfWait(long now) {
     givenUp = earlier(givenUp, OptionalLong.of(now + TO_ARRIVE));
+  }
+
+  /** Keeps a process that is merely short of CPU time from discarding an outcome that it has. */
+  synchronized void outcomeKnown(long now) {
+    postpone(now + TO_EXPLAIN);
   }
 
   synchronized void postpone(long until) {

@@ -273,6 +273,7 @@ final class OperationRunner {
 
   @SuppressWarnings("unchecked") // A result is replaced by one of its own type.
   private <T> void complete(PendingOperation<T> operation, T value, Moment now) {
+    operation.outcomeKnown();
     Object explained = value;
     if (value instanceof SyncResult result && operation.operation() instanceof JoinOperation join) {
       explained = causes.explain(result, join.request(), journal.state(), now);

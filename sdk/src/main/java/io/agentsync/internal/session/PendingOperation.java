@@ -44,8 +44,8 @@ final class PendingOperation<T> implements Runnable {
   private volatile @Nullable CallLimit limit;
   private boolean readsHistory;
   private int appends;
-  private @Nullable T result;
-  private @Nullable AgentSyncException failure;
+  private volatile @Nullable T result;
+  private volatile @Nullable AgentSyncException failure;
 
   PendingOperation(Operation<T> operation, Sink<T> sink) {
     this(operation, sink, null, false);
@@ -103,7 +103,10 @@ final class PendingOperation<T> implements Runnable {
   /** Passes on the failure or the result of a call that has expired. Any thread may call this. */
   @SuppressWarnings("unchecked") // The kind of operation determines the kind of result.
   void expire(Object answer) {
-    if (answer instanceof AgentSyncException reason) {
+    if (isDone()) {
+      // The turn that has found the outcome is still busy with other operations.
+      pass(result, failure);
+    } else if (answer instanceof AgentSyncException reason) {
       pass(null, reason);
     } else {
       pass((T) answer, null);
@@ -135,6 +138,14 @@ final class PendingOperation<T> implements Runnable {
   /** Returns the time limit; null if the store is on this machine. */
   @Nullable CallLimit limit() {
     return limit;
+  }
+
+  /** Notes that the outcome is known, and only has to be put into words. */
+  void outcomeKnown() {
+    CallLimit time = limit;
+    if (time != null) {
+      time.outcomeKnown(System.nanoTime());
+    }
   }
 
   /** Returns whether the call has expired, and has left nothing to withdraw. */

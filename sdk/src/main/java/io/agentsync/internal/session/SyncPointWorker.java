@@ -1,6 +1,5 @@
 package io.agentsync.internal.session;
 
-import io.agentsync.internal.syncpoint.DeadlineClock;
 import static io.agentsync.internal.session.Turns.LONG_LOCK_WAIT;
 import static io.agentsync.internal.session.Turns.SHORT_LOCK_WAIT;
 
@@ -8,6 +7,7 @@ import io.agentsync.internal.follow.JournalFollower;
 import io.agentsync.internal.follow.SyncPointJournals;
 import io.agentsync.internal.follow.SyncPointReader;
 import io.agentsync.internal.session.SyncPointWorkers.Release;
+import io.agentsync.internal.syncpoint.DeadlineClock;
 import io.agentsync.internal.syncpoint.Generation;
 import io.agentsync.internal.syncpoint.SyncPoint;
 import io.agentsync.internal.syncpoint.SyncRecord;
@@ -35,8 +35,7 @@ import org.jspecify.annotations.Nullable;
  *   <li>It ends the open generation if {@link GenerationMonitor} says so, for example at the
  *       deadline.
  *   <li>It has {@link OutcomePublisher} make any outcome durable and notify other processes.
- *   <li>It lets each operation take a step, {@linkplain #append appends} the resulting records, and
- *       repeats from step 2.
+ *   <li>It lets each operation take a step, appends the resulting records, and repeats from step 2.
  * </ol>
  *
  * <p>Futures are completed after the lock is released, so user code never runs under it. {@link

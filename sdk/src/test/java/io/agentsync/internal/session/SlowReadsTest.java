@@ -12,6 +12,7 @@ import io.agentsync.internal.syncpoint.Spec;
 import io.agentsync.internal.syncpoint.SyncRecord.Arrive;
 import io.agentsync.internal.syncpoint.SyncRecord.Withdraw;
 import io.agentsync.internal.syncpoint.WatchOperation;
+import io.agentsync.internal.thread.Threads;
 import io.agentsync.journal.JournalName;
 import io.agentsync.journal.JournalStore;
 import io.agentsync.model.StoreException;
@@ -182,7 +183,7 @@ class SlowReadsTest {
     SyncFuture a = join(POINT, "a", "b", LONG);
     distant.history.open();
     while (content.records(Arrive.class).isEmpty()) {
-      Thread.yield();
+      Threads.pause(SHORT.toNanos());
     }
 
     assertThat(content.records(Arrive.class).get(0).timeout().orElseThrow()).isLessThan(LONG);
