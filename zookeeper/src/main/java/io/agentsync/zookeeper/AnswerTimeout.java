@@ -20,8 +20,11 @@ final class AnswerTimeout {
   private static final long MIN_SHORT_NANOS = Duration.ofMillis(20).toNanos();
   private static final long MIN_NANOS = Duration.ofMillis(200).toNanos();
 
-  /** The client reports only complete responses. The largest record takes this long at 1 Mbit/s. */
-  private static final long TRANSFER_NANOS = Duration.ofSeconds(2).toNanos();
+  /**
+   * The client reports only complete responses. This is enough for 5 MB at 10 Mbit/s, and for a
+   * portion of records at 1 Mbit/s.
+   */
+  private static final long TRANSFER_NANOS = Duration.ofSeconds(4).toNanos();
 
   private final long nanos;
   private final long minNanos;

@@ -83,11 +83,24 @@ final class EnsembleClient implements AutoCloseable {
 
   /** Marks a request that may move large znodes. While it is under way, all get more time. */
   <T> ZnodeRequest<T> transfer(ZnodeRequest<T> request) {
+    return client -> inTransfer(request.send(client));
+  }
+
+  /**
+   * Sends a read just behind another request. The read counts as a {@link #transfer} only once the
+   * server has responded to the first request, so a silent server is still detected quickly.
+   */
+  <T> ZnodeRequest<T> readAfter(ZnodeRequest<?> first, ZnodeRequest<T> read) {
     return client -> {
-      CompletableFuture<T> answer = request.send(client);
-      timeout.transferBegan();
-      return answer.thenApply(this::answered).whenComplete((done, e) -> timeout.transferEnded());
+      CompletableFuture<?> before = first.send(client);
+      CompletableFuture<T> answer = read.send(client);
+      return before.thenApply(this::answered).thenCompose(done -> inTransfer(answer));
     };
+  }
+
+  private <T> CompletableFuture<T> inTransfer(CompletableFuture<T> answer) {
+    timeout.transferBegan();
+    return answer.thenApply(this::answered).whenComplete((done, e) -> timeout.transferEnded());
   }
 
   /** Adds a listener that runs on every connection and reconnection. */
@@ -144,7 +157,7 @@ final class EnsembleClient implements AutoCloseable {
 
   /** Sends a read that sees all that the ensemble has committed so far. */
   <T> T readLatest(ZnodeRequest<T> read) throws KeeperException {
-    return call(read.after(ZnodeRequest.sync()));
+    return call(readAfter(ZnodeRequest.sync(), read));
   }
 
   /**

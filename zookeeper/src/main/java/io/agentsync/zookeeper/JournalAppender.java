@@ -56,13 +56,11 @@ record JournalAppender(
     for (int attempt = 1; true; attempt++) {
       beforeAppend.run();
       // Only a sync shows what the server of a lost connection has created.
-      ZnodeRequest<T> read = attempt == 1 ? behind : behind.after(ZnodeRequest.sync());
-      ZnodeRequest<T> request =
-          missing
-              .map(each -> read.after(client.readings().change(creation(client, journal, each))))
-              .orElse(read);
+      ZnodeRequest<T> read = attempt == 1 ? behind : client.readAfter(ZnodeRequest.sync(), behind);
+      ZnodeRequest<T> request = missing.map(each -> withCreation(each, read)).orElse(read);
       try {
-        return send(attempt == 1 ? client : client.withSharedTimeout(), request, missing);
+        return (attempt == 1 ? client : client.withSharedTimeout())
+            .callOnce(request, System.nanoTime());
       } catch (UnansweredException e) {
         if (attempt == MAX_ATTEMPTS) {
           throw unanswered(e);
@@ -72,11 +70,10 @@ record JournalAppender(
     }
   }
 
-  private static <T> T send(
-      EnsembleClient sender, ZnodeRequest<T> request, Optional<RecordZnode> znode)
-      throws KeeperException, UnansweredException {
-    boolean large = znode.isPresent() && RecordFetcher.isLarge(znode.get().data());
-    return sender.callOnce(large ? sender.transfer(request) : request, System.nanoTime());
+  private <T> ZnodeRequest<T> withCreation(RecordZnode znode, ZnodeRequest<T> read) {
+    ZnodeRequest<Stat> creation = client.readings().change(creation(client, journal, znode));
+    boolean large = RecordFetcher.isLarge(znode.data());
+    return client.readAfter(large ? client.transfer(creation) : creation, read);
   }
 
   /** Returns the creation of a sequential znode at the end of a journal. */

@@ -59,12 +59,12 @@ final class ReadBatch {
 
   /** Like {@link #send}, but treats a znode that this client may not read as missing. */
   ReadBatch sendIgnoringRefusals() {
-    return send(READS_PER_REQUEST, false);
+    return send(READS_PER_REQUEST);
   }
 
   /** Like {@link #send}, for znodes that can be as large as a record. */
   ReadBatch sendForRecords() {
-    return send(Znodes.MAX_READS, true).requireAll();
+    return send(Znodes.MAX_READS).requireAll();
   }
 
   /** Returns a znode that has been read; empty if it does not exist. */
@@ -94,13 +94,12 @@ final class ReadBatch {
     return this;
   }
 
-  private ReadBatch send(int size, boolean large) {
+  private ReadBatch send(int size) {
     for (List<Op> some : Znodes.portions(reads, READS_PER_ROUND_TRIP)) {
       ZnodeRequest<List<List<OpResult>>> all = client.pipeline(requests(some, size));
       try {
         int index = 0;
-        for (List<OpResult> results :
-            client.readLatest(large || some.size() > size ? client.transfer(all) : all)) {
+        for (List<OpResult> results : client.readLatest(all)) {
           for (OpResult result : results) {
             take(some.get(index++).getPath(), result);
           }

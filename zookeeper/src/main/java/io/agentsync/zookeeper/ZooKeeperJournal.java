@@ -154,7 +154,7 @@ final class ZooKeeperJournal implements Journal {
     try {
       // The server that sent the watch event has all records written before it, so there is no
       // sync. After a change of servers they may be missing; the next read finds them in a second.
-      return take(client.callOnce(request, start), start);
+      return take(client.callOnce(client.transfer(request), start), start);
     } catch (UnansweredException e) {
       return read();
     } catch (KeeperException e) {

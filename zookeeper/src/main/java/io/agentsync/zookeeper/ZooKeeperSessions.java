@@ -17,6 +17,8 @@ final class ZooKeeperSessions {
   }
 
   ZooKeeperSession open(Moment began) {
+    // The caller gets the full timeout to connect. The session's later work is in the background.
+    znodes.client().sessionId();
     ZooKeeperSession session =
         new ZooKeeperSession(znodes.withSharedTimeout(), paths, began, own::remove);
     session.begin();

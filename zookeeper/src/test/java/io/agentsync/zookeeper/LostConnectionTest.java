@@ -12,6 +12,7 @@ import io.agentsync.journal.JournalStore.Life;
 import io.agentsync.journal.JournalStore.Session;
 import io.agentsync.journal.JournalStore.StoreLock;
 import io.agentsync.journal.Notifier;
+import io.agentsync.journal.ServerClock;
 import io.agentsync.journal.Space;
 import io.agentsync.model.Durability;
 import io.agentsync.model.Moment;
@@ -28,6 +29,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -164,9 +166,28 @@ class LostConnectionTest {
         .isInstanceOf(StoreException.class)
         .hasMessageContaining("127.0.0.1:" + proxy.port());
     assertThat(since(start)).isLessThan(Duration.ofSeconds(8));
-    long again = System.nanoTime();
-    assertThatThrownBy(() -> mine.open(SYNC_POINT)).isInstanceOf(StoreException.class);
-    assertThat(since(again)).isLessThan(Duration.ofSeconds(1));
+  }
+
+  @Test
+  void aCallInALongOutageGetsItsOwnTime() {
+    mine.create(SYNC_POINT);
+    proxy.cut();
+    assertThatThrownBy(mine::exists).isInstanceOf(StoreUnreachableException.class);
+
+    CompletableFuture.delayedExecutor(500, TimeUnit.MILLISECONDS).execute(proxy::heal);
+
+    assertThat(mine.open(SYNC_POINT)).isPresent();
+  }
+
+  @Test
+  void theReadingOfTheClockIsDroppedWithTheConnection() {
+    mine.openSession(NOW);
+    ServerClock clock = mine.serverClock().orElseThrow();
+    assertThat(clock.latest()).isPresent();
+    proxy.cut();
+    proxy.heal();
+
+    assertThat(Eventually.so(() -> mine.exists() && clock.latest().isEmpty())).isTrue();
   }
 
   @Test

@@ -1,6 +1,8 @@
 package io.agentsync.zookeeper;
 
+import io.agentsync.testkit.SlowLink;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.UUID;
 import org.apache.curator.test.TestingServer;
 
@@ -25,6 +27,11 @@ final class TestEnsemble {
   /** Returns a new proxy to the server. */
   static FaultyProxy newProxy() throws IOException {
     return new FaultyProxy(SERVER.getPort());
+  }
+
+  /** Returns a new relay to the server with a round-trip time of 20 ms. */
+  static SlowLink newSlowLink() {
+    return new SlowLink(SERVER.getPort(), Duration.ofMillis(20));
   }
 
   /** Returns a location of the same store through a proxy. */
