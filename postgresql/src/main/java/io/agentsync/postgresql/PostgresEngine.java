@@ -3,6 +3,7 @@ package io.agentsync.postgresql;
 import io.agentsync.journal.JournalEngine;
 import io.agentsync.journal.JournalStore;
 import io.agentsync.model.Durability;
+import java.util.function.Supplier;
 
 /**
  * The engine for stores in PostgreSQL, which agents on several machines can share.
@@ -10,10 +11,12 @@ import io.agentsync.model.Durability;
  * <p>Applications do not call this class. Put the module on the class path, where {@link
  * java.util.ServiceLoader} finds it, and open a location such as {@code
  * postgresql://user@db.example.org/agents?schema=team}. The first agent creates the tables. The
- * engine needs PostgreSQL 14 or later, and two direct connections for each process.
+ * engine needs PostgreSQL 14 or later, and two connections for each process. A pooler must be in
+ * session mode.
  *
- * <p>The password is read from the service file, {@code PGPASSWORD} or {@code ~/.pgpass}. A
- * location that contains a password is rejected.
+ * <p>The password is given by the application, or read from the service file, {@code PGPASSWORD} or
+ * {@code ~/.pgpass}. {@link io.agentsync.journal.Engines} removes a password from a location and
+ * passes it separately, so the engine itself rejects a location that contains one.
  */
 public final class PostgresEngine implements JournalEngine {
 
@@ -37,5 +40,19 @@ public final class PostgresEngine implements JournalEngine {
   @Override
   public JournalStore open(String location, Durability durability) {
     return PostgresStore.open(DatabaseLocation.parse(location, System.getenv()));
+  }
+
+  /**
+   * Opens the store like {@link #open(String, Durability)}, with a password that takes precedence
+   * over the service file, {@code PGPASSWORD} and {@code ~/.pgpass}.
+   *
+   * <p>The supplier is called for each attempt to connect, on the engine's threads, so it should
+   * cache a token that is expensive to get. If it throws, the attempt is retried as in an outage.
+   * Stores at one location share their connections only if their suppliers are equal.
+   */
+  @Override
+  public JournalStore open(String location, Durability durability, Supplier<String> password) {
+    return PostgresStore.open(
+        DatabaseLocation.parse(location, System.getenv()).withPassword(password));
   }
 }

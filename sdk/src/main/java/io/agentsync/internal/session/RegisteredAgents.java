@@ -1,5 +1,6 @@
 package io.agentsync.internal.session;
 
+import io.agentsync.internal.clock.StoreClock;
 import io.agentsync.internal.follow.ActivityLog;
 import io.agentsync.internal.follow.AgentJournals;
 import io.agentsync.internal.follow.ClientProcesses;
@@ -141,6 +142,11 @@ public final class RegisteredAgents {
     }
   }
 
+  /** Reserves a note slot that no agent's heartbeats will use. */
+  int reserveSlot() {
+    return slots.take();
+  }
+
   /** Registers an agent that no process holds: each process may speak for it. */
   public Registration registerUnattended(String agent, Profile profile) {
     arrivals.addUnheld(agent);
@@ -233,7 +239,7 @@ public final class RegisteredAgents {
   /** Samples an agent that the calling thread has just registered as held by this session. */
   public void sample(String agent) {
     // Threads run in real time, so samples would make a test with its own clock unpredictable.
-    if (time == SystemTime.INSTANCE) {
+    if (time == SystemTime.INSTANCE || time instanceof StoreClock) {
       sampled.add(agent);
     }
   }
