@@ -140,16 +140,6 @@ final class EnsembleClient implements AutoCloseable {
     return Duration.ofMillis(connected(System.nanoTime()).getSessionTimeout());
   }
 
-  /** Returns whether a server responds now. In an outage, this takes almost no time. */
-  boolean isAnswering() {
-    try {
-      withSharedTimeout().call(ZnodeRequest.sync());
-      return true;
-    } catch (KeeperException | StoreUnreachableException e) {
-      return false;
-    }
-  }
-
   /** Returns whether the ensemble has refused the credentials of this client. */
   boolean refused() {
     return connection.refused();

@@ -51,6 +51,10 @@ final class RecordFetcher {
   private final NavigableMap<Integer, Integer> sizes = new TreeMap<>();
   private final NavigableMap<Integer, Optional<Znode>> fetched = new TreeMap<>();
   private boolean measureAll;
+
+  /** Whether the last portion had a large znode. */
+  private boolean foundLarge;
+
   private int count;
 
   /**
@@ -101,10 +105,10 @@ final class RecordFetcher {
     try {
       batch.sendForRecords();
     } catch (StoreUnreachableException e) {
-      if (measureAll || sizes.subMap(from, to).size() == to - from || !client.isAnswering()) {
+      if (sizes.subMap(from, to).size() == to - from) {
         throw e;
       }
-      // The server is there, so the portion was larger than its sample suggested.
+      // The portion may have been much larger than its sample suggested.
       measureAll = true;
       fetch(from);
       return;
@@ -112,8 +116,7 @@ final class RecordFetcher {
     for (int index = from; index < to; index++) {
       fetched.put(index, batch.data(paths.get(index - from)));
     }
-    // A sample can miss large znodes.
-    measureAll =
+    foundLarge =
         fetched.subMap(from, to).values().stream()
             .flatMap(Optional::stream)
             .anyMatch(znode -> isLarge(znode.data()));
@@ -124,10 +127,11 @@ final class RecordFetcher {
   }
 
   private int endOfPortion(int from, int limit) {
-    if (!measureAll && limit - from <= MAX_UNMEASURED) {
+    boolean mayGuess = !measureAll && !foundLarge;
+    if (mayGuess && limit - from <= MAX_UNMEASURED) {
       return limit;
     }
-    if (!measureAll && limit - from > SAMPLES) {
+    if (mayGuess && limit - from > SAMPLES) {
       measure(IntStream.range(0, SAMPLES).map(i -> from + spread(i, limit - from)));
       int largest = sizes.subMap(from, limit).values().stream().reduce(1, Math::max);
       if (largest <= SMALL_BYTES) {
