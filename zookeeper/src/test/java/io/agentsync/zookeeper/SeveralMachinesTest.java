@@ -20,6 +20,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
@@ -188,19 +189,18 @@ class SeveralMachinesTest {
     Distant far = machine(1);
     IntStream.range(0, 200)
         .forEach(i -> near.registry().registerAgent("b" + i, "worker", List.of()));
-    List<CompletableFuture<CompletableFuture<SyncResult>>> arrivals = new ArrayList<>();
+    List<CompletableFuture<SyncResult>> waits = new CopyOnWriteArrayList<>();
+    SyncOptions options = within(600).build();
     for (int i = 0; i < 200; i++) {
       String point = "p" + i;
       Set<String> agents = Set.of("a", "b" + i);
-      arrivals.add(
-          CompletableFuture.supplyAsync(
-              () -> far.sync().joinOrCreateSyncPoint(point, "a", agents, within(600).build()),
-              task -> new Thread(task).start()));
+      new Thread(() -> waits.add(far.sync().joinOrCreateSyncPoint(point, "a", agents, options)))
+          .start();
     }
-    arrivals.forEach(CompletableFuture::join);
     assertThat(Eventually.so(() -> near.listActiveSyncPoints().size() == 200)).isTrue();
 
     assertThat(Eventually.so(() -> roundTripsInThreeSeconds(far.link()) <= 30)).isTrue();
+    assertThat(waits).noneMatch(CompletableFuture::isDone);
   }
 
   private static long roundTripsInThreeSeconds(SlowLink link) {
