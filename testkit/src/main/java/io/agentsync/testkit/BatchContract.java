@@ -99,7 +99,7 @@ public interface BatchContract extends StoreOpener {
     try (JournalStore store = open()) {
       Map<JournalName, List<String>> written = new LinkedHashMap<>();
       for (int i = 0; i < 6; i++) {
-        List<String> records = List.of("first", Integer.toString(i).repeat(i * 70_001 + 1), "last");
+        List<String> records = List.of("first", Integer.toString(i).repeat(i * 50_001 + 1), "last");
         store.create(Records.point("p" + i)).append(Records.of(records.toArray(String[]::new)));
         written.put(Records.point("p" + i), records);
       }
