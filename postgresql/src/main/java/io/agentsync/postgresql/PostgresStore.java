@@ -115,7 +115,7 @@ final class PostgresStore implements JournalStore, StoreCheckup {
 
   @Override
   public void readAll(List<JournalName> wanted, boolean withHistory, Consumer<Contents> reader) {
-    ReadAhead.readAll(tables, wanted, withHistory, reader);
+    BatchReader.readAll(tables, wanted, withHistory, reader);
   }
 
   @Override
@@ -196,7 +196,7 @@ final class PostgresStore implements JournalStore, StoreCheckup {
 
   @Override
   public void history(JournalName name, int newest, Consumer<Journal> reader) {
-    ReadAhead.history(tables, name, newest, reader);
+    BatchReader.history(tables, name, newest, reader);
   }
 
   @Override

@@ -23,14 +23,14 @@ final class EnsembleClient implements AutoCloseable {
   private final ClientSettings settings;
   private final EnsembleConnection connection;
   private final AnswerTimeout timeout;
-  private final ClockReadings readings;
+  private final LeaderTime readings;
 
   EnsembleClient(EnsembleLocation location, ClientSettings settings) {
     this.location = location;
     this.settings = settings;
     this.connection = new EnsembleConnection(location, settings);
     this.timeout = new AnswerTimeout(location.connectTimeout());
-    this.readings = new ClockReadings(connection::stateChanges);
+    this.readings = new LeaderTime(connection::stateChanges);
     connection.addListener(timeout::answered);
   }
 
@@ -67,7 +67,7 @@ final class EnsembleClient implements AutoCloseable {
     return new EnsembleClient(this, timeout.shared());
   }
 
-  ClockReadings readings() {
+  LeaderTime readings() {
     return readings;
   }
 

@@ -49,7 +49,7 @@ final class ZooKeeperJournal implements Journal {
   /** The number of the next record znode to read. */
   private int next;
 
-  private final ReadAhead readAhead = new ReadAhead();
+  private final FetchSize readAhead = new FetchSize();
   private boolean reachedEnd;
   private boolean wasCurrentWhenRead = true;
   private long position;

@@ -1,5 +1,6 @@
 package io.agentsync.internal.session;
 
+import java.util.Objects;
 import static java.util.function.Function.identity;
 import static java.util.stream.Collectors.toMap;
 
@@ -113,14 +114,15 @@ final class ArchivedGenerations {
         journal -> {
           AtomicReference<Head> head = new AtomicReference<>(Head.FIRST);
           Predicate<Head> wanted =
-              its -> {
-                head.set(its);
-                return its.after() < oldest.after() && !byHead.containsKey(its);
+              first -> {
+                head.set(first);
+                return first.after() < oldest.after() && !byHead.containsKey(first);
               };
           boolean skipped = read(journal, wanted).isEmpty();
-          Outline outline = byHead.get(head.get());
-          if (outline == null || head.get().after() >= oldest.after()) {
-            return !(skipped && newer.contains(head.get()));
+          Head its = Objects.requireNonNull(head.get());
+          Outline outline = byHead.get(its);
+          if (outline == null || its.after() >= oldest.after()) {
+            return !(skipped && newer.contains(its));
           }
           found.add(outline);
           return !outline.successor().equals(oldest);

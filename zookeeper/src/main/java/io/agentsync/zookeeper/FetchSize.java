@@ -9,7 +9,7 @@ import java.util.Optional;
  * znode is cheap, and requesting one too few costs a round trip. But the response must stay small
  * enough for a slow link, so the number also depends on the size of recent records.
  */
-final class ReadAhead {
+final class FetchSize {
 
   /** Covers one arrival from each process of a large team. */
   private static final int MAX_ZNODES = 64;

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * Takes the leader's time from the responses to changes. A reading is valid only for the connection
  * on which it was taken: an election ends all connections, and the new leader has another clock.
  */
-final class ClockReadings {
+final class LeaderTime {
 
   private record Taken(Reading reading, int connection) {}
 
@@ -28,7 +28,7 @@ final class ClockReadings {
    *
    * @param connection returns a number that changes whenever a connection is made or lost
    */
-  ClockReadings(IntSupplier connection) {
+  LeaderTime(IntSupplier connection) {
     this.connection = connection;
   }
 
@@ -45,7 +45,7 @@ final class ClockReadings {
 
   /** Returns a transaction that also takes a reading, provided that it sets the data of a znode. */
   ZnodeRequest<List<OpResult>> transaction(List<Op> changes) {
-    return timed(ZnodeRequest.transaction(changes), ClockReadings::written);
+    return timed(ZnodeRequest.transaction(changes), LeaderTime::written);
   }
 
   private static Optional<Stat> written(List<OpResult> results) {

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * Reads many journals with few requests. When one of them runs out of records, the request for its
  * next piece is filled up with the journals that follow. Nothing is fetched until it is read.
  */
-final class ReadAhead {
+final class BatchReader {
 
   /** What each journal adds to a request and its response, apart from its records. */
   private static final int JOURNAL_BYTES = 64;
@@ -30,7 +30,7 @@ final class ReadAhead {
   /** The open journals that have bytes left to fetch, in the order in which they will be read. */
   private final Set<Snapshot> pending = new LinkedHashSet<>();
 
-  private ReadAhead(Tables tables) {
+  private BatchReader(Tables tables) {
     this.tables = tables;
   }
 
@@ -38,7 +38,7 @@ final class ReadAhead {
   static void readAll(
       Tables tables, List<JournalName> names, boolean withHistory, Consumer<Contents> reader) {
     for (List<JournalName> page : Tables.pages(names)) {
-      ReadAhead ahead = new ReadAhead(tables);
+      BatchReader ahead = new BatchReader(tables);
       List<Holdings> found = tables.lookUp(page, withHistory);
       Queue<Contents> all = new ArrayDeque<>();
       for (int i = 0; i < page.size(); i++) {
@@ -54,7 +54,7 @@ final class ReadAhead {
 
   /** Implements {@link JournalStore#history(JournalName, int, Consumer)}. */
   static void history(Tables tables, JournalName name, int newest, Consumer<Journal> reader) {
-    ReadAhead ahead = new ReadAhead(tables);
+    BatchReader ahead = new BatchReader(tables);
     Queue<Snapshot> all = new ArrayDeque<>();
     for (Holdings.Stored stored :
         OldJournal.newest(newest, tables.lookUp(List.of(name), true).get(0).history())) {
