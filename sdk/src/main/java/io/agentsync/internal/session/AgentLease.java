@@ -4,6 +4,7 @@ import io.agentsync.internal.registry.Profile;
 import io.agentsync.internal.session.OngoingWork.Withdrawable;
 import io.agentsync.model.AgentStatus;
 import io.agentsync.model.AgentSyncException;
+import io.agentsync.model.StoreUnreachableException;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.locks.ReentrantLock;
@@ -18,6 +19,9 @@ import org.slf4j.LoggerFactory;
 public final class AgentLease implements Withdrawable, AutoCloseable {
 
   private static final Logger LOG = LoggerFactory.getLogger(AgentLease.class);
+
+  private static final String NOT_DEREGISTERED =
+      "Agent {} was stopped but could not be deregistered, so it will be reported as DEAD.";
 
   private final RegisteredAgents agents;
   private final OngoingWork work;
@@ -82,14 +86,22 @@ public final class AgentLease implements Withdrawable, AutoCloseable {
 
   @Override
   public void withdraw() {
+    withdrawAfterOthers(false);
+  }
+
+  @Override
+  public boolean withdrawAfterOthers(boolean storeIsDown) {
     withdrawn = true;
+    if (storeIsDown) {
+      LOG.warn(NOT_DEREGISTERED, agent);
+      return true;
+    }
     try {
       deregister();
+      return false;
     } catch (AgentSyncException e) {
-      LOG.warn(
-          "Agent {} was stopped but could not be deregistered, so it will be reported as DEAD.",
-          agent,
-          e);
+      LOG.warn(NOT_DEREGISTERED, agent, e);
+      return e instanceof StoreUnreachableException;
     }
   }
 

@@ -1,6 +1,5 @@
 package io.agentsync.internal.session;
 
-import java.util.Objects;
 import static java.util.function.Function.identity;
 import static java.util.stream.Collectors.toMap;
 
@@ -22,6 +21,7 @@ import java.util.Deque;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;

@@ -22,7 +22,6 @@ import java.time.temporal.ChronoUnit;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
@@ -54,7 +53,7 @@ final class CallLimits {
   private final JournalFollower<SyncRecord, SyncPoint> journal;
   private final PastGenerations past;
   private final BackgroundThreads threads;
-  private final Map<PendingOperation<?>, CallLimit> calls = new IdentityHashMap<>();
+  private final IdentityHashMap<PendingOperation<?>, CallLimit> calls = new IdentityHashMap<>();
   private @Nullable Future<?> timer;
   private long firesAt;
   private @Nullable StoreUnreachableException outage;

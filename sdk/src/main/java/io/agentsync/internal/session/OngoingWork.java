@@ -25,6 +25,17 @@ final class OngoingWork {
 
     /** Withdraws, and returns when the outcome is known. */
     void withdraw();
+
+    /**
+     * Withdraws as one of many, so that they do not each wait for a store that is down.
+     *
+     * @param storeIsDown whether an earlier withdrawal could not reach the store
+     * @return whether the store is known to be down
+     */
+    default boolean withdrawAfterOthers(boolean storeIsDown) {
+      withdraw();
+      return storeIsDown;
+    }
   }
 
   private final Map<Withdrawable, Object> owners = new ConcurrentHashMap<>();
@@ -124,6 +135,9 @@ final class OngoingWork {
             .toList();
     // All begin before one is waited for: each may have to wait for a store that does not answer.
     withdrawn.forEach(Withdrawable::beginWithdrawal);
-    withdrawn.forEach(Withdrawable::withdraw);
+    boolean storeIsDown = false;
+    for (Withdrawable work : withdrawn) {
+      storeIsDown = work.withdrawAfterOthers(storeIsDown);
+    }
   }
 }

@@ -96,6 +96,11 @@ public final class ScriptedStore {
     broken.addAll(List.of(which));
   }
 
+  /** Returns the number of calls of any kind. */
+  int callsSoFar() {
+    return calls.values().stream().mapToInt(Integer::intValue).sum();
+  }
+
   /** Makes the store unreachable. */
   void cutOff() {
     cutOff = true;

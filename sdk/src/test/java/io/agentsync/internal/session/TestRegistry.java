@@ -22,7 +22,10 @@ final class TestRegistry implements AutoCloseable {
   TestRegistry(JournalStore store, TimeSource time) {
     this.time = time;
     this.session = store.openSession(time.now());
-    JournalStore notifying = TestProcess.proxy(JournalStore.class, (any, asked, own) -> notifier);
+    JournalStore notifying =
+        TestProcess.proxy(
+            JournalStore.class,
+            (any, asked, own) -> asked.getName().equals("withShortTimeout") ? store : notifier);
     Notifications notifications = new Notifications(notifying, session, Map.of());
     this.agents =
         new RegisteredAgents(

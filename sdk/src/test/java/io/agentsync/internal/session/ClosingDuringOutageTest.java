@@ -1,0 +1,35 @@
+package io.agentsync.internal.session;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.agentsync.internal.registry.Profile;
+import io.agentsync.model.ManualTime;
+import java.util.Map;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+
+/** Each request to a store that is down takes seconds, so closing must not make one per agent. */
+class ClosingDuringOutageTest {
+
+  @Test
+  void closingManyAgentsTakesNoMoreRequestsThanClosingOne() {
+    assertThat(requestsToClose(20)).isPositive().isEqualTo(requestsToClose(1));
+  }
+
+  private static int requestsToClose(int agents) {
+    ScriptedStore store = new ScriptedStore();
+    OngoingWork work = new OngoingWork();
+    try (TestRegistry registry = new TestRegistry(store.scripted(), new ManualTime())) {
+      Profile profile = new Profile("role", Set.of(), Map.of());
+      for (int i = 0; i < agents; i++) {
+        work.begin(AgentLease.take(registry.agents, work, "agent-" + i, any -> profile), "owner");
+      }
+      store.cutOff();
+      int before = store.callsSoFar();
+      work.close();
+      int requests = store.callsSoFar() - before;
+      store.heal();
+      return requests;
+    }
+  }
+}
