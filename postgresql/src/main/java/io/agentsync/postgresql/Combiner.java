@@ -2,9 +2,10 @@ package io.agentsync.postgresql;
 
 import java.sql.SQLException;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.List;
-import java.util.Queue;
-import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentLinkedDeque;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,26 +33,37 @@ final class Combiner<Q, R> {
     }
   }
 
-  private final class Turn implements Database.Work<R> {
+  private final class Turn implements Database.Work<Optional<R>> {
     private final Q request;
     private @Nullable R result;
+
+    /** Once the caller has moved on, its request must not run: it could overtake the next one. */
+    private volatile boolean abandoned;
 
     Turn(Q request) {
       this.request = request;
     }
 
     @Override
-    public R run(DatabaseConnection connection) throws SQLException {
+    public Optional<R> run(DatabaseConnection connection) throws SQLException {
       while (result == null && queued.contains(this)) {
-        runQueued(connection);
+        runQueued(connection, this);
       }
-      return result != null ? result : batch.run(connection, List.of(request)).get(0);
+      if (result == null && !abandoned) {
+        result = batch.run(connection, List.of(request)).get(0);
+      }
+      return Optional.ofNullable(result);
+    }
+
+    void abandon() {
+      abandoned = true;
+      queued.remove(this);
     }
   }
 
   private final Database database;
   private final Batch<Q, R> batch;
-  private final Queue<Turn> queued = new ConcurrentLinkedQueue<>();
+  private final Deque<Turn> queued = new ConcurrentLinkedDeque<>();
 
   Combiner(Database database, Batch<Q, R> batch) {
     this.database = database;
@@ -63,9 +75,9 @@ final class Combiner<Q, R> {
     Turn turn = new Turn(request);
     queued.add(turn);
     try {
-      return caller.call(turn);
+      return caller.call(turn).orElseThrow();
     } finally {
-      queued.remove(turn);
+      turn.abandon();
     }
   }
 
@@ -73,10 +85,10 @@ final class Combiner<Q, R> {
   void send(Q request) {
     Turn turn = new Turn(request);
     queued.add(turn);
-    database.send(turn, () -> queued.remove(turn));
+    database.send(turn, turn::abandon);
   }
 
-  private void runQueued(DatabaseConnection connection) throws SQLException {
+  private void runQueued(DatabaseConnection connection, Turn running) throws SQLException {
     List<Turn> turns = new ArrayList<>();
     List<Q> requests = new ArrayList<>();
     while (turns.size() < MOST_REQUESTS && batch.hasRoom(requests)) {
@@ -84,8 +96,10 @@ final class Combiner<Q, R> {
       if (next == null) {
         break;
       }
-      turns.add(next);
-      requests.add(next.request);
+      if (!next.abandoned) {
+        turns.add(next);
+        requests.add(next.request);
+      }
     }
     try {
       List<R> results = turns.isEmpty() ? List.of() : batch.run(connection, requests);
@@ -93,8 +107,15 @@ final class Combiner<Q, R> {
         turns.get(i).result = results.get(i);
       }
     } catch (SQLException e) {
+      if (database.isConnectionLoss(e)) {
+        // Keep the batch together and in order for the next connection.
+        for (int i = turns.size() - 1; i >= 0; i--) {
+          queued.addFirst(turns.get(i));
+        }
+        throw e;
+      }
       // After a rejection, each request runs alone in its turn, so only the culprit fails.
-      if (turns.size() == 1 || database.isConnectionLoss(e)) {
+      if (turns.equals(List.of(running))) {
         throw e;
       }
     }

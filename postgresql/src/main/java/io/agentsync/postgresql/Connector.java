@@ -22,6 +22,9 @@ final class Connector {
   /** For each proxy that has passed its test, the keys that have connected through it. */
   private final Map<Server, Set<Long>> tested = new ConcurrentHashMap<>();
 
+  /** The proxies that have ever passed their test. */
+  private final Set<Server> passed = ConcurrentHashMap.newKeySet();
+
   /** Once the store has been writable, a read-only server is an outage, such as a failover. */
   private volatile boolean needsWriting;
 
@@ -144,11 +147,12 @@ final class Connector {
     }
     try (other) {
       other.allowSilence(silence);
-      ProxyCheck.run(connection, other);
+      ProxyCheck.run(connection, other, passed.contains(server));
     } catch (Failure e) {
       tested.remove(server);
       throw e;
     }
+    passed.add(server);
     tested.computeIfAbsent(server, any -> ConcurrentHashMap.newKeySet()).add(key);
   }
 

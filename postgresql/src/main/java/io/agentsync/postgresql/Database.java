@@ -78,13 +78,9 @@ final class Database {
     return KEYS.nextLong() >>> 1;
   }
 
+  /** Runs the work, retrying while the server is unreachable, for up to the connect timeout. */
   <T> T call(Work<T> work) {
-    return call(location.connectTimeout(), work);
-  }
-
-  /** Runs the work, retrying while the server is unreachable, for up to {@code maxWait}. */
-  <T> T call(Duration maxWait, Work<T> work) {
-    return call(maxWait, false, work);
+    return call(location.connectTimeout(), false, work);
   }
 
   /** Runs the work with the timeout {@link #SHORT}. */
@@ -242,11 +238,15 @@ final class Database {
       if (failure instanceof StoreUnreachableException) {
         noteFailure();
         disconnect();
+        upload.startOver();
       } else {
         outage = null;
       }
       throw failure;
     } finally {
+      if (open != null && open.needsReplacing()) {
+        disconnect();
+      }
       traffic.stop();
       working = null;
     }

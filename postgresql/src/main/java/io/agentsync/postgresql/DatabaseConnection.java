@@ -9,8 +9,6 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
-import java.time.Instant;
-import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -59,7 +57,7 @@ final class DatabaseConnection implements AutoCloseable {
 
   /** Selects the server's time in microseconds if it gets the lock, and nothing otherwise. */
   private static final String LOCK =
-      "SELECT (extract(epoch FROM clock_timestamp()) * 1000000)::bigint WHERE pg_try_advisory_lock(?)";
+      "SELECT " + PostgresClock.NOW + " WHERE pg_try_advisory_lock(?)";
 
   /** Selects the backend's process ID and the name of its {@link Access}. It changes nothing. */
   private static final String IDENTIFY =
@@ -102,6 +100,7 @@ final class DatabaseConnection implements AutoCloseable {
   private final int backend;
   private final Access access;
   private @Nullable Reading clockAtConnect;
+  private boolean rejectedWrite;
   private final Map<String, PreparedStatement> statements = new HashMap<>();
 
   /**
@@ -138,6 +137,14 @@ final class DatabaseConnection implements AutoCloseable {
 
   boolean isReadOnly() {
     return access != Access.WRITABLE;
+  }
+
+  /**
+   * Returns whether a write was rejected because the connection is read-only. That setting is read
+   * at login, so only a new connection can notice that it was lifted.
+   */
+  boolean needsReplacing() {
+    return rejectedWrite;
   }
 
   /**
@@ -184,7 +191,7 @@ final class DatabaseConnection implements AutoCloseable {
     List<Long> micros = query(statements + LOCK, row -> row.getLong(1), values);
     long received = System.nanoTime();
     for (long time : micros) {
-      clockAtConnect = new Reading(Instant.EPOCH.plus(time, ChronoUnit.MICROS), sent, received);
+      clockAtConnect = new Reading(PostgresClock.instant(time), sent, received);
     }
     return !micros.isEmpty();
   }
@@ -223,8 +230,7 @@ final class DatabaseConnection implements AutoCloseable {
       return statement.execute();
     } catch (SQLException e) {
       if (isReadOnly() && "25006".equals(e.getSQLState())) {
-        // The setting is read at login, so only a new connection can notice that it was lifted.
-        close();
+        rejectedWrite = true;
         throw Failure.readOnly(e);
       }
       throw e;

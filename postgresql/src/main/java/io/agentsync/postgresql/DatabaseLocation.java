@@ -68,7 +68,7 @@ record DatabaseLocation(
   static DatabaseLocation parse(String text, Map<String, String> environment) {
     if (PASSWORD.matcher(text.replaceAll("(?<=[/@,])\\[[\\w:.%]+]", "ipv6")).find()) {
       throw new InvalidRequestException(
-          "The store location contains a password, which would be visible in process listings. Put the password in ~/.pgpass, PGPASSWORD or a service file instead.");
+          "The store location has a password in a place where the PostgreSQL engine cannot accept it. Open the store with AgentSynchronizer and a location like postgresql://user:password@host/database, or put the password in ~/.pgpass, PGPASSWORD or a service file.");
     }
     Matcher parts = FORM.matcher(text);
     if (!parts.matches()) {

@@ -30,6 +30,12 @@ final class Exchange implements Combiner.Batch<Exchange.Request, Piece> {
   /** However many reads share a piece, each gets enough for a few typical records. */
   private static final int SMALLEST_SHARE = 2 << 10;
 
+  /** Most reads return little, so their smallest shares may add up to this many pieces. */
+  private static final int OVERBOOKING = 8;
+
+  /** About what a notification costs on the wire for each channel, apart from its text. */
+  private static final int CHANNEL_BYTES = 40;
+
   /**
    * What one caller wants. Any part may be absent.
    *
@@ -57,13 +63,19 @@ final class Exchange implements Combiner.Batch<Exchange.Request, Piece> {
 
   @Override
   public boolean hasRoom(List<Request> requests) {
-    return uploaded(requests) < database.upload.bytes();
+    long reads = 0;
+    for (Request request : requests) {
+      reads += request.read == null ? 0 : 1;
+    }
+    return uploaded(requests) < database.upload.bytes()
+        && reads * SMALLEST_SHARE < (long) OVERBOOKING * database.download.bytes();
   }
 
   private static long uploaded(List<Request> requests) {
     long bytes = 0;
     for (Request request : requests) {
       bytes += request.append == null ? 0 : request.append.lines.length;
+      bytes += (long) request.channels.size() * (CHANNEL_BYTES + request.text.length());
     }
     return bytes;
   }

@@ -33,7 +33,7 @@ final class LargeAppend {
   private final Database database;
   private final Append append;
 
-  // Only the database thread uses these fields.
+  // Only the database thread changes these fields.
   private final List<Integer> parts = new ArrayList<>();
   private @Nullable DatabaseConnection stagedOn;
   private int staged;
@@ -51,17 +51,24 @@ final class LargeAppend {
       while (!done) {
         done = tables.write(this::step);
       }
+      if (uploads > MOST_UPLOADS) {
+        // Thrown in a step, this would make the database drop a healthy connection and retry.
+        throw Failure.unavailable(
+                "the connection was lost repeatedly during an upload",
+                "Check the network connection to the server")
+            .at(tables.location());
+      }
     } finally {
       database.send(
           connection -> connection == stagedOn && connection.run(CLEAR, numbers()), this::release);
     }
   }
 
-  /** Sends the next statement; returns whether it was the last. */
+  /** Sends the next statement; returns whether the upload has ended or been given up. */
   private boolean step(DatabaseConnection connection) throws SQLException {
     if (connection != stagedOn) {
       if (++uploads > MOST_UPLOADS) {
-        throw new SQLException("the connection was lost repeatedly during an upload", "08006");
+        return true;
       }
       release();
       stagedOn = connection;

@@ -29,6 +29,11 @@ final class PieceSize {
     return bytes;
   }
 
+  /** Returns to a safe size after a lost connection, which a large piece may have caused. */
+  void startOver() {
+    bytes = Math.min(bytes, FIRST);
+  }
+
   /** Adapts the size to a transfer that took the given time, not counting the latency. */
   void observe(long transferred, long nanos) {
     boolean slow = nanos > TARGET_NANOS;

@@ -21,10 +21,21 @@ final class ProxyCheck {
 
   private ProxyCheck() {}
 
-  /** Runs the test, which closes {@code other}. */
-  static void run(DatabaseConnection kept, DatabaseConnection other) throws SQLException {
+  /**
+   * Runs the test, which closes {@code other}.
+   *
+   * @param passedBefore whether the proxy has passed before, so that a timeout more likely means
+   *     that it is busy than that it has changed
+   */
+  static void run(DatabaseConnection kept, DatabaseConnection other, boolean passedBefore)
+      throws SQLException {
     long key = Database.newKey();
-    requireOwnSessions(kept, other, "agent_sync_test_" + key);
+    if (kept.backend() == other.backend()) {
+      throw sharesSessions();
+    }
+    if (!deliversNotification(kept, other, "agent_sync_test_" + key)) {
+      throw passedBefore ? timedOut() : sharesSessions();
+    }
     boolean stays =
         other.is("SELECT pg_try_advisory_lock(?) AND pg_backend_pid() = ?", key, other.backend())
             && kept.is(
@@ -36,14 +47,13 @@ final class ProxyCheck {
     }
     // Leave as a killed process would.
     other.abort();
-    requireRelease(kept, key);
+    if (!releasesLock(kept, key)) {
+      throw passedBefore ? timedOut() : keepsLocks();
+    }
   }
 
-  private static void requireOwnSessions(
+  private static boolean deliversNotification(
       DatabaseConnection kept, DatabaseConnection other, String channel) throws SQLException {
-    if (kept.backend() == other.backend()) {
-      throw sharesSessions();
-    }
     kept.run("LISTEN " + channel);
     other.run("SELECT pg_notify(?, ?)", channel, channel);
     boolean arrived = false;
@@ -52,12 +62,10 @@ final class ProxyCheck {
       arrived = kept.notifications(left).contains(channel);
     }
     kept.run("UNLISTEN " + channel);
-    if (!arrived) {
-      throw sharesSessions();
-    }
+    return arrived;
   }
 
-  private static void requireRelease(DatabaseConnection kept, long key) throws SQLException {
+  private static boolean releasesLock(DatabaseConnection kept, long key) throws SQLException {
     try {
       kept.allowSilence(kept.silence().plus(WAIT));
       kept.run(
@@ -65,14 +73,25 @@ final class ProxyCheck {
           Long.toString(WAIT.toMillis()),
           key);
       kept.allowSilence(kept.silence().minus(WAIT));
+      return true;
     } catch (SQLException e) {
       if (!LOCK_NOT_AVAILABLE.equals(e.getSQLState())) {
         throw e;
       }
-      throw Failure.permanent(
-          "this address belongs to a connection pooler that keeps the locks of a client that has disconnected, so dead processes would appear to be alive",
-          "Make the pooler reset its sessions (in PgBouncer, set server_reset_query to DISCARD ALL), or connect directly to the PostgreSQL port");
+      return false;
     }
+  }
+
+  private static Failure timedOut() {
+    return Failure.unavailable(
+        "the connection pooler did not pass its test in time after a reconnect",
+        "If this continues, check that the pooler is still in session mode and resets its sessions");
+  }
+
+  private static Failure keepsLocks() {
+    return Failure.permanent(
+        "this address belongs to a connection pooler that keeps the locks of a client that has disconnected, so dead processes would appear to be alive",
+        "Make the pooler reset its sessions (in PgBouncer, set server_reset_query to DISCARD ALL), or connect directly to the PostgreSQL port");
   }
 
   private static Failure sharesSessions() {

@@ -18,6 +18,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,7 +31,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>That silence is measured with the server's clock, which may jump. A process that notices a
  * jump therefore restarts every timeout. A command that has only just connected cannot notice one,
- * so it gives a silent process a moment to reconnect before it records the death.
+ * so it gives a silent process a moment to reconnect before it records the death. A caller with the
+ * short timeout does not wait for that moment, and leaves the verdict to a later read.
  */
 final class SessionObserver {
 
@@ -40,6 +42,9 @@ final class SessionObserver {
   /** Twice the pause between a process's attempts to reconnect. */
   private static final Duration TO_RECONNECT = Duration.ofSeconds(1);
 
+  /** A doubt this old belongs to a session that nobody reads anymore. */
+  private static final long FORGET_NANOS = Duration.ofHours(1).toNanos();
+
   private static final String STATE = "id, dead, NOT dead AND is_connected(process)";
 
   private static final String READ =
@@ -48,7 +53,7 @@ final class SessionObserver {
         has_table_privilege('session', 'UPDATE') AND current_setting('transaction_read_only') = 'off',
         (SELECT (extract(epoch FROM seen) * 1000000)::bigint FROM sign_of_life sign
           WHERE sign.process = session.process AND seen + timeout < now()
-            AND seen >= pg_postmaster_start_time()),
+            AND (seen >= pg_postmaster_start_time() OR pg_postmaster_start_time() > now() + interval '30 s')),
         (extract(epoch FROM timeout) * 1000)::bigint,
       """
           .formatted(PostgresClock.NOW, STATE);
@@ -68,6 +73,9 @@ final class SessionObserver {
    * Does for many sessions what {@code expire} in {@code schema.sql} does for one, and also copes
    * with a clock that has been set back. The silence must have been long enough at the time of the
    * preceding read too, because the clock may have jumped since then.
+   *
+   * <p>The extra time after a restart is given only if it reaches the server's start time.
+   * Otherwise, every check would give it again until the clock had caught up.
    */
   private static final String JUDGE =
       LOCK
@@ -75,7 +83,7 @@ final class SessionObserver {
           INSERT INTO sign_of_life AS sign
           SELECT DISTINCT process, now() + interval '30 s' FROM session WHERE id = ANY (?)
           ON CONFLICT (process) DO UPDATE SET seen = CASE
-            WHEN sign.seen < pg_postmaster_start_time() AND pg_postmaster_start_time() <= now()
+            WHEN sign.seen < pg_postmaster_start_time() AND pg_postmaster_start_time() <= excluded.seen
               THEN excluded.seen
             WHEN sign.seen > clock_timestamp() + interval '30 s' THEN now()
             ELSE sign.seen END;
@@ -100,7 +108,7 @@ final class SessionObserver {
   /**
    * A session as it was read.
    *
-   * @param doubt how long to wait for its process to reconnect before recording its death
+   * @param doubt how much longer to wait for its process to reconnect before recording its death
    */
   private record Found(
       String id,
@@ -111,7 +119,11 @@ final class SessionObserver {
       Instant readAt,
       Duration doubt) {}
 
+  /** When this observer first saw a silence that a jump of the clock could explain. */
+  private record Doubt(Instant silentSince, long firstSeenNanos) {}
+
   private final Database database;
+  private final Map<String, Doubt> doubts = new ConcurrentHashMap<>();
   private volatile long jumpsHandled;
 
   SessionObserver(Database database) {
@@ -151,9 +163,14 @@ final class SessionObserver {
         tables.find(connection -> database.clock.query(connection, sql, this::found, values));
     Map<String, Life> judged =
         judge(tables, all.stream().filter(it -> it.life == Life.UNKNOWN && it.mayJudge).toList());
+    long now = System.nanoTime();
+    doubts.values().removeIf(it -> now - it.firstSeenNanos > FORGET_NANOS);
     List<SessionState> states = new ArrayList<>();
     for (Found found : all) {
       Life life = judged.getOrDefault(found.id, found.life);
+      if (life != Life.UNKNOWN) {
+        doubts.remove(found.id);
+      }
       states.add(new SessionState(found.description.info(found.id, life), found.notes));
     }
     return states;
@@ -166,7 +183,7 @@ final class SessionObserver {
     for (Found found : disconnected) {
       if (found.description.get(PROCESS).filter(ProcessTable::isGone).isPresent()) {
         gone.add(found.id);
-      } else if (!database.hasJustFailed()) {
+      } else if (!database.hasJustFailed() && (!tables.brief || found.doubt.isZero())) {
         silent.add(found.id);
         doubt = Math.max(doubt, found.doubt.toNanos());
       }
@@ -175,8 +192,7 @@ final class SessionObserver {
     if (gone.isEmpty() && silent.isEmpty()) {
       return lives;
     }
-    // A caller with the short timeout is on its way to a wait, which must not be delayed.
-    Threads.pause(tables.brief ? 0 : doubt);
+    Threads.pause(doubt);
     String readAt = disconnected.get(0).readAt.toString();
     String[] all = disconnected.stream().map(Found::id).toArray(String[]::new);
     Database.Work<List<Map.Entry<String, Life>>> work =
@@ -222,14 +238,29 @@ final class SessionObserver {
   private Found found(ResultSet row) throws SQLException {
     Instant silentSince = PostgresClock.instant(row.getLong(7));
     boolean doubtful = !row.wasNull() && !database.clock.steadySince(silentSince);
+    String id = row.getString(2);
+    Life life = life(row, 3);
     return new Found(
-        row.getString(2),
-        life(row, 3),
+        id,
+        life,
         SessionDescription.read(row.getBytes(5)),
         notes(row.getArray(9)),
         row.getBoolean(6),
         PostgresClock.instant(row.getLong(1)),
-        Duration.ofMillis(doubtful ? Math.min(TO_RECONNECT.toMillis(), row.getLong(8)) : 0));
+        doubtful && life == Life.UNKNOWN
+            ? doubtLeft(id, silentSince, row.getLong(8))
+            : Duration.ZERO);
+  }
+
+  private Duration doubtLeft(String id, Instant silentSince, long timeoutMillis) {
+    long now = System.nanoTime();
+    Doubt doubt =
+        doubts.merge(
+            id,
+            new Doubt(silentSince, now),
+            (known, fresh) -> known.silentSince.equals(silentSince) ? known : fresh);
+    Duration whole = Duration.ofMillis(Math.min(TO_RECONNECT.toMillis(), timeoutMillis));
+    return Duration.ofNanos(Math.max(0, whole.toNanos() - (now - doubt.firstSeenNanos)));
   }
 
   private static Life life(ResultSet row, int column) throws SQLException {

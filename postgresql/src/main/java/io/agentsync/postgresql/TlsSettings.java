@@ -101,23 +101,30 @@ final class TlsSettings {
       driver.put("sslcert", "");
       driver.put("sslkey", "");
     }
-    for (String name : List.of("sslcrl", "sslcrldir")) {
-      if (given.get(name).isPresent()) {
-        throw cannotRevoke(given.source(name));
-      }
-    }
     if (trustsSystem()) {
+      refuseRevocationSettings();
       if (!driver.getOrDefault("sslcert", "").isEmpty()) {
         throw given.invalid("sslrootcert", "which cannot be combined with sslcert, so name a file");
       }
       useOwnSockets("sslrootcert");
       return;
     }
-    inHome("root.crt").ifPresent(file -> driver.putIfAbsent("sslrootcert", file));
-    Optional<String> revoked = inHome("root.crl");
-    if (revoked.isPresent()
-        && (mode.startsWith("verify") || modesToTry(driver).contains("verify-ca"))) {
-      throw cannotRevoke("the file " + revoked.get());
+    inHome("root.crt", mode).ifPresent(file -> driver.putIfAbsent("sslrootcert", file));
+    // Like psql, ignore revocation lists unless the server is verified.
+    if (mode.startsWith("verify") || modesToTry(driver).contains("verify-ca")) {
+      refuseRevocationSettings();
+      Optional<String> revoked = inHome("root.crl", mode);
+      if (revoked.isPresent()) {
+        throw cannotRevoke("the file " + revoked.get());
+      }
+    }
+  }
+
+  private void refuseRevocationSettings() {
+    for (String name : List.of("sslcrl", "sslcrldir")) {
+      if (given.get(name).isPresent()) {
+        throw cannotRevoke(given.source(name));
+      }
     }
   }
 
@@ -127,9 +134,12 @@ final class TlsSettings {
             .formatted(source));
   }
 
-  /** Finds one of psql's default files. The driver looks only in {@code user.home}. */
-  private Optional<String> inHome(String name) {
-    return Stream.of(home, System.getProperty("user.home"))
+  /**
+   * Finds one of psql's default files. The verify modes, which fail without a root certificate,
+   * also look in {@code user.home}, as the driver does.
+   */
+  private Optional<String> inHome(String name, String mode) {
+    return Stream.of(home, mode.startsWith("verify") ? System.getProperty("user.home") : home)
         .map(directory -> Path.of(directory, ".postgresql", name))
         .filter(Files::exists)
         .map(Path::toString)

@@ -85,7 +85,7 @@ $$;
 -- Declares a session dead if its process is disconnected and has been silent for its timeout.
 -- After a restart or a failover, the timeout starts 30 seconds after the first check, because a JVM
 -- caches DNS lookups for that long. The lock on the sign_of_life row prevents a race with a process
--- that is reconnecting.
+-- that is reconnecting. Only older releases call this function, and they may share the store.
 CREATE FUNCTION expire(target text) RETURNS VOID LANGUAGE plpgsql AS $$
 DECLARE
   last_seen timestamptz;

@@ -3,17 +3,21 @@ package io.agentsync.postgresql;
 import static io.agentsync.postgresql.TestServer.apart;
 import static io.agentsync.postgresql.TestServer.soon;
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.Collections.nCopies;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.agentsync.journal.Entry;
 import io.agentsync.journal.JournalName;
 import io.agentsync.journal.Space;
+import io.agentsync.model.StoreUnreachableException;
+import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
@@ -93,5 +97,65 @@ class CombinerTest {
 
     assertThatThrownBy(results.get(0)::join).hasMessageContaining("permission denied");
     assertThat(results.get(1).join()).isEqualTo(1);
+  }
+
+  @Test
+  void aBatchStaysTogetherAfterALostConnection() {
+    List<List<Integer>> batches = new CopyOnWriteArrayList<>();
+    Combiner<Integer, Integer> combiner =
+        new Combiner<>(
+            shared.database,
+            (connection, requests) -> {
+              batches.add(requests);
+              if (batches.size() == 1) {
+                throw new SQLException("lost", "08006");
+              }
+              return requests;
+            });
+
+    together(
+            List.<Supplier<Integer>>of(
+                () -> combiner.call(tables, 1),
+                () -> combiner.call(tables, 2),
+                () -> combiner.call(tables, 3)))
+        .forEach(CompletableFuture::join);
+
+    assertThat(batches).hasSize(2).containsOnly(batches.get(0));
+  }
+
+  @Test
+  void aRequestIsNotRunAfterItsCallerHasGivenUp() {
+    tables.call(connection -> true);
+    List<String> ran = new CopyOnWriteArrayList<>();
+    CompletableFuture<Boolean> gaveUp = new CompletableFuture<>();
+    Combiner<String, String> combiner =
+        new Combiner<>(
+            shared.database,
+            (connection, requests) -> {
+              ran.addAll(requests);
+              if (!gaveUp.isDone()) {
+                gaveUp.join();
+                throw new SQLException("lost", "08006");
+              }
+              return requests;
+            });
+
+    assertThatThrownBy(() -> combiner.call(new Tables(shared, true), "append"))
+        .isInstanceOf(StoreUnreachableException.class);
+    gaveUp.complete(true);
+    combiner.call(tables, "read");
+
+    assertThat(ran).containsExactly("append", "read");
+  }
+
+  @Test
+  void notificationsAndReadsFillABatch() {
+    Exchange exchange = new Exchange(shared.database, connection -> true);
+    Exchange.Request read = Exchange.Request.of(null, new Piece.Range(1, -1, 0, 1 << 20));
+    Exchange.Request notification = Exchange.Request.notification(nCopies(100, "session"), "p");
+
+    assertThat(exchange.hasRoom(List.of(read, notification))).isTrue();
+    assertThat(exchange.hasRoom(nCopies(100, read))).isFalse();
+    assertThat(exchange.hasRoom(nCopies(10, notification))).isFalse();
   }
 }

@@ -87,7 +87,7 @@ class DatabaseLocationTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"password = secret,line 4", "sslcrl=secret,sslcrl"})
+  @CsvSource({"password = secret,line 4", "sslother=secret,sslother"})
   void aMistakeInAServiceIsNamed_withoutItsValue(String line, String named) {
     assertThatThrownBy(() -> withService(line))
         .hasMessageContaining(named)
@@ -112,7 +112,7 @@ class DatabaseLocationTest {
     "db/agents?target_session_attrs=standby,only with the primary",
     "db/agents?sslrootcert=system&sslmode=require,needs verify-full",
     "db/agents?sslnegotiation=direct,needs sslmode=require",
-    "db/agents?sslcrl=revoked.pem,revoked certificates",
+    "db/agents?sslmode=verify-ca&sslcrl=revoked.pem,revoked certificates",
     "db/agents?sslcertmode=require,sslcertmode",
     "/agents?host=/cloudsql/project:region:db,Unix socket",
     "db/agents?passfile=x,PGPASSFILE",
@@ -162,5 +162,23 @@ class DatabaseLocationTest {
   @ValueSource(strings = {"jdbc:postgresql://db/agents"})
   void otherSpellingsAreToldTheRightOne(String location) {
     assertThatThrownBy(() -> TestServer.open(location)).hasMessageContaining("with postgresql://");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"prefer,false", "require,false", "verify-ca,true"})
+  void onlyTheVerifyModesLookForARootCertificateOutsideHome(
+      String mode, boolean found, @TempDir Path other) throws Exception {
+    Files.createFile(Files.createDirectory(other.resolve(".postgresql")).resolve("root.crt"));
+    String real = System.setProperty("user.home", other.toString());
+    try {
+      DatabaseLocation location =
+          DatabaseLocation.parse(
+              "postgresql://db/a?sslmode=" + mode,
+              Map.of("HOME", other.resolve("home").toString()));
+
+      assertThat(location.login().containsKey("sslrootcert")).isEqualTo(found);
+    } finally {
+      System.setProperty("user.home", real);
+    }
   }
 }

@@ -23,6 +23,7 @@ import java.sql.DriverManager;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -193,6 +194,22 @@ class PoolersTest {
         JournalStore store = open(link.through(where))) {
       store.exists();
       return link.roundTrips();
+    }
+  }
+
+  @Test
+  void aTimeoutOfTheRepeatedTestIsTemporary() throws Exception {
+    startPooler("pool_mode = session");
+    Connector connector = new Connector(DatabaseLocation.parse(location, Map.of()));
+    long key = Database.newKey();
+    connector.open(key, Duration.ofSeconds(30)).close();
+
+    stopPooler();
+    startPooler("pool_mode = session", "server_reset_query =");
+
+    for (int attempt = 0; attempt < 2; attempt++) {
+      assertThatThrownBy(() -> connector.open(key, Duration.ofSeconds(30)))
+          .isInstanceOfSatisfying(Failure.class, it -> assertThat(it.isTemporary()).isTrue());
     }
   }
 }

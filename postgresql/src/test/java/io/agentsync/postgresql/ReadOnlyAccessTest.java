@@ -10,9 +10,11 @@ import io.agentsync.model.SyncOptions;
 import io.agentsync.model.SyncResult;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -113,5 +115,25 @@ class ReadOnlyAccessTest {
         .isInstanceOf(ReadOnlyStoreException.class)
         .hasMessageMatching(".*(doctor --sql|default_transaction_read_only).*");
     assertThat(reader.getSyncStatus("p").open()).isTrue();
+  }
+
+  @Test
+  void aRejectedWriteIsNoOutage() {
+    arriveAndRestrict(Restriction.SETTING);
+    Shared shared = new Shared(DatabaseLocation.parse(server.location(name, name), Map.of()));
+    try {
+      Tables tables = new Tables(shared, false);
+      Exchange.Request write =
+          Exchange.Request.of(
+              new Append(1, -1, 0, List.of(new byte[1])), new Piece.Range(1, -1, 0, 1 << 20));
+
+      assertThatThrownBy(() -> shared.exchange.call(tables, write))
+          .isInstanceOf(ReadOnlyStoreException.class);
+      tables.call(connection -> connection.run("SELECT"));
+
+      assertThat(shared.database.hasJustFailed()).isFalse();
+    } finally {
+      shared.close();
+    }
   }
 }

@@ -90,7 +90,7 @@ class SecuritySettingsTest {
     "tls,sslmode=allow,HOME=DIR/wrong,certificates",
     "agents,sslrootcert=system,,certificates",
     "agents,sslmode=require,PGSSLMINPROTOCOLVERSION=TLSv1.3,SSL",
-    "agents,sslmode=require,PGSSLCRL=DIR/list,PGSSLCRL",
+    "agents,sslmode=require&sslrootcert=DIR/data/server.crt,PGSSLCRL=DIR/list,PGSSLCRL",
     "agents,sslmode=require,HOME=DIR/revoking,root.crl",
     "agents,,PGSSLMODE=required,PGSSLMODE"
   })
@@ -109,6 +109,7 @@ class SecuritySettingsTest {
     "agents,sslmode=require&ssl_min_protocol_version=TLSv1.2,,true",
     "agents,sslmode=require&sslcertmode=disable,,true",
     "tls,sslmode=allow&sslrootcert=DIR/data/server.crt,,true",
+    "agents,sslmode=require,PGSSLCRL=DIR/list,true",
     "agents,sslmode=disable,PGREQUIRESSL=1,false",
     "agents,sslmode=prefer,HOME=DIR/wrong,false"
   })

@@ -8,6 +8,7 @@ import io.agentsync.journal.JournalStore.Life;
 import io.agentsync.journal.ServerClock;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -92,5 +93,44 @@ class ServerClockJumpTest {
     tables.call(connection -> connection.run("SELECT"));
 
     assertThat(shared.database.clock.latest().orElseThrow().sentNanos() - before).isPositive();
+  }
+
+  @Test
+  void withTheShortTimeout_aDoubtfulDeathIsLeftToALaterRead() {
+    justExpired();
+    Tables brief = new Tables(shared, true);
+    Supplier<Life> probe =
+        () -> shared.observer.read(brief, List.of(SESSION), false).get(0).info().life();
+
+    assertThat(probe.get()).isEqualTo(Life.UNKNOWN);
+
+    soon(() -> assertThat(probe.get()).isEqualTo(Life.DEAD));
+  }
+
+  /** Makes the observer see a server whose clock was set back to before its start. */
+  private void serverStartsIn(String interval) {
+    String start = sql("SELECT now() + interval '%s'".formatted(interval));
+    sql(
+        "CREATE FUNCTION $pg_postmaster_start_time() RETURNS timestamptz RETURN timestamptz '%s'"
+            .formatted(start));
+    tables.call(connection -> connection.run("SET search_path = " + schema + ", pg_catalog"));
+  }
+
+  @Test
+  void afterARestartAndASmallJumpBackward_aProcessGetsTimeToReconnect() {
+    disconnected("'10 s'", "now() - interval '1 min'");
+    serverStartsIn("20 s");
+
+    assertThat(probe()).isEqualTo(Life.UNKNOWN);
+  }
+
+  @Test
+  void afterARestartAndALargeJumpBackward_aDeathIsDoubted_butNotAnHourLate() {
+    disconnected("'10 s'", "now() - interval '1 min'");
+    serverStartsIn("1 h");
+
+    assertThat(shared.observer.readAll(new Tables(shared, true)).get(0).life())
+        .isEqualTo(Life.UNKNOWN);
+    assertThat(probe()).isEqualTo(Life.DEAD);
   }
 }

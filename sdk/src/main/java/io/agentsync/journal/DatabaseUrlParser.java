@@ -41,7 +41,8 @@ final class DatabaseUrlParser {
               + "|channel_?binding|require_?auth|client_encoding|load_balance_hosts"
               + "|keepalives(?:_idle|_interval|_count)?|tcp_user_timeout|jaasLogin"
               + "|pgbouncer|supa|connection_limit|pool_timeout|uselibpqcompat|requiressl"
-              + "|gss(?:encmode|lib|delegation)|(?:ssl_)?(?:min|max)_protocol_version"
+              + "|gss(?:encmode|lib|delegation|ResponseTimeout|UseDefaultCreds)"
+              + "|ssl(?:ResponseTimeout|passwordcallback)|(?:ssl_)?(?:min|max)_protocol_version"
               + "|ssl(?:mode|sni|negotiation|certmode|compression|factory|hostnameverifier)?"
               + ")(?:=.*)?");
 

@@ -65,6 +65,7 @@ class DatabaseUrlTest {
           postgres://me:pw@?service=team                  | me@?service=team           | pw
           postgres://db:1/a?user=me@org                   | db:1/a?user=me%40org       | ''
           postgres://me@db:1/a?password=p@s/s             | me@db:1/a                  | p@s/s
+          postgres://db/a?password=x&sslResponseTimeout=5 | db/a?sslResponseTimeout=5  | x
           postgres://db/a?schema=s&password=a&b#&user=me  | db/a?schema=s&user=me      | a&b#
           postgres://me:one@db/a?password=two             | me@db/a                    | two
           """)
