@@ -12,12 +12,14 @@ import io.agentsync.journal.JournalName;
 import io.agentsync.journal.Space;
 import io.agentsync.model.StoreUnreachableException;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.FutureTask;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
@@ -157,5 +159,45 @@ class CombinerTest {
     assertThat(exchange.hasRoom(List.of(read, notification))).isTrue();
     assertThat(exchange.hasRoom(nCopies(100, read))).isFalse();
     assertThat(exchange.hasRoom(nCopies(10, notification))).isFalse();
+  }
+
+  @Test
+  void aRejectionReachesOnlyItsOwnCaller() {
+    CompletableFuture<Boolean> started = new CompletableFuture<>();
+    CompletableFuture<Boolean> bothQueued = new CompletableFuture<>();
+    Combiner.Batch<String, String> oneByOne =
+        new Combiner.Batch<>() {
+          @Override
+          public List<String> run(DatabaseConnection connection, List<String> requests)
+              throws SQLException {
+            if (started.complete(true)) {
+              // The retry of the bad request is then run in the turn of the good one.
+              bothQueued.join();
+              throw new SQLException("lost", "08006");
+            }
+            if (requests.contains("bad")) {
+              throw new SQLException("rejected", "42501");
+            }
+            return requests;
+          }
+
+          @Override
+          public boolean hasRoom(List<String> requests) {
+            return requests.isEmpty();
+          }
+        };
+    Combiner<String, String> combiner = new Combiner<>(shared.database, oneByOne);
+    FutureTask<String> bad = new FutureTask<>(() -> combiner.call(tables, "bad"));
+    FutureTask<String> good = new FutureTask<>(() -> combiner.call(tables, "good"));
+    new Thread(bad).start();
+    started.join();
+    Thread second = new Thread(good);
+    second.start();
+    soon(() -> assertThat(second.getState()).isEqualTo(Thread.State.TIMED_WAITING));
+
+    bothQueued.complete(true);
+
+    assertThat(good).succeedsWithin(Duration.ofSeconds(30)).isEqualTo("good");
+    assertThatThrownBy(bad::get).hasMessageContaining("rejected");
   }
 }
