@@ -267,14 +267,15 @@ class ServerFailureTest {
 
   @Test
   void theTimeThatAProcessTakesItselfIsNoSilenceOfTheServer() {
-    Database database = new Database(DatabaseLocation.parse(apart(location), Map.of()));
+    Database database =
+        new Database(DatabaseLocation.parse(location + "&connect-timeout=2s", Map.of()));
     Database.Work<Boolean> slowToBegin =
         connection -> {
           Threads.pause(Duration.ofSeconds(4).toNanos());
           return connection.is("SELECT true");
         };
     try {
-      assertThat(database.call(Duration.ofSeconds(2), slowToBegin)).isTrue();
+      assertThat(database.call(slowToBegin)).isTrue();
     } finally {
       database.close();
     }
