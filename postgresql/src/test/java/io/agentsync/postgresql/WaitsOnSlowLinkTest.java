@@ -75,7 +75,7 @@ class WaitsOnSlowLinkTest {
 
     TimeUnit.NANOSECONDS.sleep(end - System.nanoTime());
     long before = link.roundTrips();
-    waits.forEach(wait -> wait.handle((result, failure) -> true).join());
+    assertThat(waits).allMatch(wait -> wait.join().outcome() == SyncOutcome.TIMED_OUT);
     TestServer.soon(
         () ->
             assertThat(near.admin().survey().syncPoints())

@@ -8,6 +8,7 @@ import io.agentsync.internal.syncpoint.RemovedGenerations;
 import io.agentsync.internal.syncpoint.SyncPoint;
 import io.agentsync.internal.syncpoint.SyncRecord.Head;
 import io.agentsync.internal.syncpoint.WatchOperation;
+import io.agentsync.internal.thread.Threads;
 import io.agentsync.journal.JournalName;
 import io.agentsync.journal.JournalStore;
 import io.agentsync.model.Moment;
@@ -19,8 +20,12 @@ import io.agentsync.model.TimeSource;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -38,6 +43,12 @@ public final class ReadOnlyWatch {
 
   /** How long an outage may last if no deadline is running (SP-12). */
   private static final Duration OUTAGE = Duration.ofSeconds(10);
+
+  /** How long a read may outlast the maximum wait, as for an observer with a session (SP-12). */
+  private static final Duration LAST_READ = Duration.ofMillis(1_500);
+
+  /** How often a caller checks its limits during a read. */
+  private static final Duration STEP = Duration.ofMillis(100);
 
   /** How many of the newest archived journals each further attempt reads. */
   private static final List<Integer> REACH = List.of(1, 8, Integer.MAX_VALUE);
@@ -72,6 +83,8 @@ public final class ReadOnlyWatch {
     Runtime.getRuntime().addShutdownHook(hook);
     try {
       return keepPolling(start, maxWait, closed);
+    } catch (CancellationException closedDuringRead) {
+      return Optional.empty();
     } finally {
       try {
         Runtime.getRuntime().removeShutdownHook(hook);
@@ -84,7 +97,7 @@ public final class ReadOnlyWatch {
   private Optional<SyncResult> keepPolling(
       Moment start, Optional<Duration> maxWait, CountDownLatch closed) throws InterruptedException {
     Moment answered = time.now();
-    Optional<SyncResult> result = poll(store);
+    Optional<SyncResult> result = pollWithin(store, start, maxWait, closed);
     JournalStore quick = store.withShortTimeout();
     StoreUnreachableException outage = null;
     while (result.isEmpty()) {
@@ -115,7 +128,7 @@ public final class ReadOnlyWatch {
       }
       try {
         Moment asked = time.now();
-        result = poll(quick);
+        result = pollWithin(quick, start, maxWait, closed);
         answered = asked;
         outage = null;
       } catch (StoreUnreachableException e) {
@@ -127,6 +140,45 @@ public final class ReadOnlyWatch {
 
   private Optional<Duration> untilDeadline(Moment at) {
     return point.open().flatMap(open -> deadlines.untilNext(open, at));
+  }
+
+  /**
+   * Polls on another thread, so that a slow server cannot hold the caller. The watch must not be
+   * used again after a poll has been left behind.
+   */
+  private Optional<SyncResult> pollWithin(
+      JournalStore from, Moment start, Optional<Duration> maxWait, CountDownLatch closed)
+      throws InterruptedException {
+    if (from.onOneMachine()) {
+      return poll(from);
+    }
+    FutureTask<Optional<SyncResult>> read = new FutureTask<>(() -> poll(from));
+    Threads.daemon("agent-sync-watch", read).start();
+    // Counted in steps, so that a pause of this process is not held against the server.
+    Duration over = Duration.ZERO;
+    while (over.compareTo(LAST_READ) < 0) {
+      try {
+        return read.get(STEP.toNanos(), TimeUnit.NANOSECONDS);
+      } catch (ExecutionException e) {
+        if (e.getCause() instanceof Error error) {
+          throw error;
+        }
+        throw e.getCause() instanceof RuntimeException failure
+            ? failure
+            : new IllegalStateException(e);
+      } catch (TimeoutException e) {
+        if (closed.getCount() == 0) {
+          throw new CancellationException();
+        }
+        if (maxWait.filter(it -> start.elapsedUntil(time.now()).compareTo(it) > 0).isPresent()) {
+          over = over.plus(STEP);
+        }
+      }
+    }
+    throw new StoreException(
+        name + " in " + store.location(),
+        "gave up while waiting for the server to transfer the journal. Retry with a longer maximum wait",
+        new TimeoutException("the maximum wait has passed"));
   }
 
   private Optional<SyncResult> poll(JournalStore from) {

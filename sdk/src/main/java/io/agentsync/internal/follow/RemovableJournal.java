@@ -63,15 +63,12 @@ public final class RemovableJournal<R, S extends JournalState<R>> implements Aut
    * the {@linkplain JournalFollower#REMOVAL removal lock}.
    *
    * @param op the operation ID of the record
-   * @return false if another record came first
    */
-  public boolean remove(R closing, String op) {
+  public void remove(R closing, String op) {
     folded.appendAndRead(List.of(closing));
-    boolean closed = state().closedBy(op);
-    if (closed) {
+    if (state().closedBy(op)) {
       store.remove(folded.journal(), kind.encode(state().successor()));
     }
-    return closed;
   }
 
   @Override

@@ -6,9 +6,7 @@ import io.agentsync.model.StoreException;
 import io.agentsync.model.StoreUnreachableException;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Collections;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BiFunction;
@@ -24,21 +22,11 @@ import java.util.function.Supplier;
  */
 public final class VersionCache<T> {
 
-  /** Bounds the memory of a process whose jobs keep using new names. */
-  private static final int MOST_NAMES = 10_000;
-
   private record Cached<T>(long version, T value) {}
 
   private final Function<List<JournalName>, JournalStore> view;
   private final BiFunction<JournalStore, JournalName, T> reader;
-  private final Map<JournalName, Cached<T>> cached =
-      Collections.synchronizedMap(
-          new LinkedHashMap<>(16, 0.75f, true) {
-            @Override
-            protected boolean removeEldestEntry(Map.Entry<JournalName, Cached<T>> eldest) {
-              return size() > MOST_NAMES;
-            }
-          });
+  private final Map<JournalName, Cached<T>> cached = RecentlyUsed.map();
 
   /**
    * Creates an empty cache.
@@ -85,13 +73,16 @@ public final class VersionCache<T> {
       } catch (StoreUnreachableException e) {
         throw e;
       } catch (StoreException e) {
-        results.put(
-            name,
-            () -> {
-              throw e;
-            });
+        results.put(name, failing(e));
       }
     }
     return results;
+  }
+
+  /** Returns the result of a name that could not be read. */
+  public static <T> Supplier<T> failing(StoreException reason) {
+    return () -> {
+      throw reason;
+    };
   }
 }

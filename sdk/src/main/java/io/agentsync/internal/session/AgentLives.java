@@ -2,6 +2,7 @@ package io.agentsync.internal.session;
 
 import io.agentsync.internal.follow.AgentJournals;
 import io.agentsync.internal.follow.JournalReader;
+import io.agentsync.internal.follow.RecentlyUsed;
 import io.agentsync.internal.follow.SignsOfLifeReader;
 import io.agentsync.internal.registry.AgentLiveness;
 import io.agentsync.internal.registry.AgentState;
@@ -13,8 +14,6 @@ import io.agentsync.model.Liveness;
 import io.agentsync.model.Moment;
 import io.agentsync.model.TimeSource;
 import java.time.Duration;
-import java.util.Collections;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -39,17 +38,14 @@ final class AgentLives {
   /** Lets this many reads happen back to back, so that a few quick waits are all probed. */
   private static final int PROBE_BURST = 8;
 
-  /** Bounds the memory of a process whose jobs keep using new agent names. */
-  private static final int MOST_AGENTS = 10_000;
-
   final WatchedAgents watched;
 
   private final JournalStore store;
   private final TimeSource time;
-  private final Map<String, Observation> observations = recentlyUsed();
+  private final Map<String, Observation> observations = RecentlyUsed.map();
 
   /** For each agent, the monotonic time by which its probes so far are paid for. */
-  private final Map<String, Long> probesPaidAt = recentlyUsed();
+  private final Map<String, Long> probesPaidAt = RecentlyUsed.map();
 
   private volatile @Nullable Unregistered unregistered;
 
@@ -145,8 +141,8 @@ final class AgentLives {
   }
 
   /** Does what {@link #noteAlive} does for many agents of a remote store at once. */
-  void noteAllAlive(Set<String> agents, Moment now) {
-    watched.probe(agents.stream().filter(agent -> needsProbe(agent, now)).toList());
+  void noteAllAlive(Set<String> agents, Moment now, long maxWaitNanos) {
+    watched.probe(agents.stream().filter(agent -> needsProbe(agent, now)).toList(), maxWaitNanos);
   }
 
   /** Returns whether to read an agent. Otherwise, counts it as alive unless it was found dead. */
@@ -235,16 +231,6 @@ final class AgentLives {
     boolean gone = liveness.liveness() == Liveness.DEAD || held.endedWithClient(signs);
     return see(
         agent, held, seen -> gone ? seen.gone(now) : signs.provenAlive() ? seen.alive(now) : seen);
-  }
-
-  private static <V> Map<String, V> recentlyUsed() {
-    return Collections.synchronizedMap(
-        new LinkedHashMap<>(16, 0.75f, true) {
-          @Override
-          protected boolean removeEldestEntry(Map.Entry<String, V> eldest) {
-            return size() > MOST_AGENTS;
-          }
-        });
   }
 
   private Set<String> justFoundUnregistered() {

@@ -36,7 +36,7 @@ final class CallLimit {
   private static final long TO_ARRIVE = Duration.ofMillis(1_500).toNanos();
 
   /** Leaves 200 ms of the promised 2 s for waking the caller. */
-  private static final long TO_END = Duration.ofMillis(1_800).toNanos();
+  static final long TO_END = Duration.ofMillis(1_800).toNanos();
 
   /** How long a canceled call that has written nothing waits for the turn that confirms this. */
   private static final long TO_LEAVE = Duration.ofMillis(250).toNanos();
@@ -97,6 +97,11 @@ final class CallLimit {
         : due;
   }
 
+  /** Returns {@link #due}; empty if the caller has given up. */
+  synchronized OptionalLong dueIfStaying() {
+    return givenUp.isPresent() ? OptionalLong.empty() : due();
+  }
+
   private OptionalLong byTimeout() {
     OptionalLong byDeadline =
         deadline.isPresent() ? OptionalLong.of(deadline.getAsLong() + TO_END) : deadline;
@@ -131,7 +136,7 @@ final class CallLimit {
         || (arrival != null && arrival.op().equals(next.op()))) {
       return step;
     }
-    if (arrival == null && (expired || canceled)) {
+    if (expired || canceled) {
       return null;
     }
     arrival = next;
@@ -190,6 +195,9 @@ final class CallLimit {
 
   /** Notes that the caller has been interrupted, or has canceled the call. */
   synchronized void cancel(long now) {
+    if (!canceled) {
+      notBefore = OptionalLong.empty();
+    }
     canceled = true;
     givenUp = earlier(givenUp, OptionalLong.of(now + (arrival == null ? TO_LEAVE : TO_WITHDRAW)));
   }
@@ -205,7 +213,18 @@ final class CallLimit {
   }
 
   synchronized void postpone(long until) {
-    notBefore = OptionalLong.of(until);
+    if (notBefore.isEmpty() || until - notBefore.getAsLong() > 0) {
+      notBefore = OptionalLong.of(until);
+    }
+  }
+
+  /** Gives back the part of the call's last {@link #TO_END} in which the process did not run. */
+  synchronized void paused(long from, long until) {
+    OptionalLong due = due();
+    long lost = due.isEmpty() ? 0 : Math.min(until - from, until - due.getAsLong() + TO_END);
+    if (lost > 0) {
+      postpone(due.getAsLong() + lost);
+    }
   }
 
   /**
@@ -236,6 +255,11 @@ final class CallLimit {
   /** Returns whether the call has expired without having written an arrival. */
   synchronized boolean isAbandoned() {
     return expired && arrival == null;
+  }
+
+  /** Returns whether the call may have an arrival in a generation whose deadline is yet to come. */
+  synchronized boolean mustWithdraw() {
+    return arrival != null && (canceled || (fullTimeout && deadline.isEmpty()));
   }
 
   synchronized boolean isCanceled() {

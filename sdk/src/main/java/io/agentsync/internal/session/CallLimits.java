@@ -26,6 +26,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
+import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -37,11 +38,17 @@ import org.jspecify.annotations.Nullable;
  */
 final class CallLimits {
 
-  /** A timer that is this late reveals that the process was paused, and not the store slow. */
-  private static final long PAUSED = Duration.ofMillis(500).toNanos();
+  /** How often the timer fires near a limit. A pause of the process is measured this exactly. */
+  private static final long STEP = Duration.ofMillis(100).toNanos();
 
-  /** Time enough for a turn. Also how long before a limit the timer checks for a pause. */
+  /** A timer that is this late reveals that the process did not run. */
+  private static final long PAUSED = Duration.ofMillis(25).toNanos();
+
+  /** Time enough for a turn. */
   private static final long ONE_TURN = Duration.ofSeconds(1).toNanos();
+
+  /** The end of a call's time is kept for the requests that write and read its outcome. */
+  private static final long RESERVE = Duration.ofMillis(1_200).toNanos();
 
   /** A failed turn is retried within a second, and takes about another second to fail. */
   private static final long OUTAGE_NEWS = Duration.ofSeconds(3).toNanos();
@@ -58,6 +65,7 @@ final class CallLimits {
   private long firesAt;
   private @Nullable StoreUnreachableException outage;
   private long outageSeen;
+  private boolean recovered;
 
   // The newest generation as of the last turn.
   private volatile long number = 1;
@@ -98,8 +106,11 @@ final class CallLimits {
     Generation open = point.open().orElse(null);
     number = open == null ? point.nextNumber() : open.number();
     nonce = open == null ? "" : open.nonce();
-    outage = failure instanceof StoreUnreachableException unreachable ? unreachable : null;
-    outageSeen = now;
+    recovered = !(failure instanceof StoreUnreachableException);
+    if (failure instanceof StoreUnreachableException unreachable) {
+      outage = unreachable;
+      outageSeen = now;
+    }
     OptionalLong deadline =
         left == null ? OptionalLong.empty() : OptionalLong.of(now + CallLimit.nanos(left));
     calls.entrySet().removeIf(call -> call.getValue().isOver() || call.getKey().isDone());
@@ -108,6 +119,9 @@ final class CallLimits {
           if (call.waitsFor() == number) {
             limit.waitsUntil(notLongAgo(deadline, now, failure), CallLimit.isExtended(open));
           } else if (failure != null) {
+            if (!recovered && !limit.hasDeadline()) {
+              limit.restart(now);
+            }
             limit.underway.countDown();
           }
         });
@@ -120,6 +134,20 @@ final class CallLimits {
     return failure == null && deadline.isPresent() && now - deadline.getAsLong() > ONE_TURN
         ? OptionalLong.of(now - ONE_TURN)
         : deadline;
+  }
+
+  /** Returns for how long a turn may wait for something that it can do without; may be negative. */
+  synchronized long spareNanos() {
+    long now = System.nanoTime();
+    long spare = Long.MAX_VALUE;
+    for (CallLimit limit : calls.values()) {
+      // A caller that leaves must not rush decisions that affect the others.
+      OptionalLong due = limit.dueIfStaying();
+      if (due.isPresent() && !limit.isOver()) {
+        spare = Math.min(spare, due.getAsLong() - now - RESERVE);
+      }
+    }
+    return spare;
   }
 
   private void planAll() {
@@ -140,7 +168,7 @@ final class CallLimits {
     }
     long now = System.nanoTime();
     long left = Math.max(0, due.getAsLong() - now);
-    long delay = left > ONE_TURN ? left - ONE_TURN : left;
+    long delay = left > CallLimit.TO_END ? left - CallLimit.TO_END : Math.min(left, STEP);
     if (timer == null || now + delay - firesAt < 0) {
       if (timer != null) {
         timer.cancel(false);
@@ -154,37 +182,36 @@ final class CallLimits {
     long now = System.nanoTime();
     boolean paused = now - firesAt > PAUSED;
     timer = null;
-    StoreUnreachableException cutOff = now - outageSeen < OUTAGE_NEWS ? outage : null;
     calls.forEach(
         (call, limit) -> {
-          OptionalLong due = limit.due();
           if (paused) {
-            limit.postpone(now + ONE_TURN + PAUSED);
-          } else if (due.isPresent() && due.getAsLong() - now <= 0) {
-            reached(call, limit, cutOff, now);
+            limit.paused(firesAt, now);
+          }
+          OptionalLong due = limit.due();
+          if (due.isPresent() && due.getAsLong() - now <= 0) {
+            reached(call, limit, now);
           }
         });
     calls.values().removeIf(CallLimit::isOver);
     planAll();
   }
 
-  private void reached(
-      PendingOperation<?> call,
-      CallLimit limit,
-      @Nullable StoreUnreachableException cutOff,
-      long now) {
-    if (cutOff != null && limit.ridesOutOutage()) {
+  private void reached(PendingOperation<?> call, CallLimit limit, long now) {
+    // An outage that has just ended has still used up the call's time.
+    StoreUnreachableException recent = now - outageSeen < OUTAGE_NEWS ? outage : null;
+    boolean cutOff = recent != null && !recovered;
+    if (cutOff && limit.ridesOutOutage()) {
       limit.restart(now);
       limit.postpone(now + ONE_TURN);
     } else if (limit.hasDeadline()
         && !limit.isCanceled()
-        && cutOff == null
+        && !cutOff
         && !worker.turns.inProgress()) {
       // The store is not slow: nothing has asked it yet.
       limit.postpone(now + ONE_TURN);
       threads.execute(worker::poll);
     } else if (limit.expire(now)) {
-      StoreException failure = cutOff == null ? tooSlow(limit, now) : cutOff;
+      StoreException failure = recent == null ? tooSlow(limit, now) : recent;
       threads.execute(() -> end(call, limit, failure));
     }
   }
@@ -192,16 +219,13 @@ final class CallLimits {
   private void end(PendingOperation<?> call, CallLimit limit, StoreException failure) {
     Arrive arrival = limit.arrival();
     try {
-      worker.cancel(call);
-      if (limit.isCanceled() && arrival != null) {
+      if (arrival != null && limit.mustWithdraw()) {
         Threads.await(LAST_APPEND, CompletableFuture.runAsync(() -> withdraw(arrival), threads));
       }
     } finally {
-      if (limit.isCanceled() && arrival == null) {
-        call.expire(withoutArrival(limit));
-      } else {
-        call.expire(failure);
-      }
+      // Queued first, so that it precedes the caller's next call.
+      worker.cancel(call);
+      call.expire(limit.isCanceled() && arrival == null ? withoutArrival(limit) : failure);
     }
   }
 
@@ -253,7 +277,7 @@ final class CallLimits {
         "gave up after %s while %s.%s Retry, which continues the read in the same process, or use a longer timeout or smaller payloads."
             .formatted(
                 Durations.format(limit.age(now).truncatedTo(ChronoUnit.SECONDS)), what, effect),
-        null);
+        new TimeoutException("the time limit of the call has passed"));
   }
 
   private static String size(long bytes) {

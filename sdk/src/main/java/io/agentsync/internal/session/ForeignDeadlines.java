@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -36,6 +37,7 @@ final class ForeignDeadlines {
   private final StoreSession session;
   private final ClockInquiries inquiries;
   private final DeadlineClock deadlines;
+  private final LongSupplier spareNanos;
 
   private final Set<String> checked = new HashSet<>();
   private String nonce = "";
@@ -43,7 +45,12 @@ final class ForeignDeadlines {
 
   private record Check(String deadline, long began, CompletableFuture<Duration> jump) {}
 
-  ForeignDeadlines(StoreSession session, ClockInquiries inquiries, DeadlineClock deadlines) {
+  ForeignDeadlines(
+      StoreSession session,
+      ClockInquiries inquiries,
+      DeadlineClock deadlines,
+      LongSupplier spareNanos) {
+    this.spareNanos = spareNanos;
     this.session = session;
     this.inquiries = inquiries;
     this.deadlines = deadlines;
@@ -89,9 +96,11 @@ final class ForeignDeadlines {
       pending = check;
     }
     long waited = System.nanoTime() - check.began();
+    // A call without spare time has passed its own timeout, whatever the server's clock did.
+    long spare = spareNanos.getAsLong();
     if (urgent) {
-      Threads.await(ClockInquiries.TIMEOUT.toNanos() - waited, check.jump());
-    } else if (!check.jump().isDone() && waited < LONGEST_DELAY.toNanos()) {
+      Threads.await(Math.min(ClockInquiries.TIMEOUT.toNanos() - waited, spare), check.jump());
+    } else if (!check.jump().isDone() && waited < LONGEST_DELAY.toNanos() && spare > 0) {
       return false;
     }
     deadlines.correct(passed, check.jump().getNow(Duration.ZERO), session.time.now());

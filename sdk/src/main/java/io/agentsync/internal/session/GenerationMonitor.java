@@ -16,6 +16,7 @@ import io.agentsync.model.Moment;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -45,14 +46,15 @@ final class GenerationMonitor {
   private final WaitCauses causes;
   private final OperationIds ids;
 
-  GenerationMonitor(StoreSession session, JournalName name, WaitCauses causes) {
+  GenerationMonitor(
+      StoreSession session, JournalName name, WaitCauses causes, LongSupplier spareNanos) {
     this.name = name;
     this.causes = causes;
     this.foreign =
         session.inquiries == null
             ? null
-            : new ForeignDeadlines(session, session.inquiries, deadlines);
-    this.losses = new LostAgentMonitor(session.lives);
+            : new ForeignDeadlines(session, session.inquiries, deadlines, spareNanos);
+    this.losses = new LostAgentMonitor(session.lives, spareNanos);
     this.earlierBoots = new EarlierBoots(session.shortTimeoutStore);
     this.scanner = session.deadlocks;
     this.deadlocks = new FailFastMonitor(name.id());
@@ -76,7 +78,7 @@ final class GenerationMonitor {
   Optional<? extends SyncRecord> endingRecord(
       Generation open, OperationRunner operations, Moment now) {
     if (foreign != null) {
-      foreign.check(open, operations.anyActive(), now);
+      foreign.check(open, operations.anyActive() || operations.anyReading(), now);
     }
     Duration left = deadlines.untilNext(open, now).orElse(null);
     if (left != null && left.compareTo(Duration.ZERO) > 0) {

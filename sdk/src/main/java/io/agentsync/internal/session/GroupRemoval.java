@@ -102,8 +102,13 @@ public final class GroupRemoval {
               (name, journal) -> {
                 String op = own.ids.next();
                 Optional<? extends R> record = closing.of(journal.state(), op, own.time.now());
-                if (record.isPresent() && journal.remove(record.get(), op)) {
-                  removed.add(name);
+                try {
+                  record.ifPresent(it -> journal.remove(it, op));
+                } finally {
+                  // The record is what removes it. If archiving fails, its next user does that.
+                  if (journal.state().closedBy(op)) {
+                    removed.add(name);
+                  }
                 }
               });
         }

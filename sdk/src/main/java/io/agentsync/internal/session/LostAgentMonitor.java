@@ -19,6 +19,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -47,7 +48,11 @@ final class LostAgentMonitor {
   /** How long probing further agents may delay an arrival. */
   private static final Duration LONGEST_DELAY = Duration.ofMillis(200);
 
+  /** With less time to spare, a wait is over before its first check, and so awaits no probe. */
+  private static final long TOO_SHORT_NANOS = Duration.ofMillis(1_500).toNanos();
+
   private final AgentLives lives;
+  private final LongSupplier spareNanos;
   private final Set<String> suspects = new TreeSet<>();
   private String nonce = "";
   private String lastAsked = "";
@@ -61,7 +66,8 @@ final class LostAgentMonitor {
   private boolean anyRegistered;
   private int rested;
 
-  LostAgentMonitor(AgentLives lives) {
+  LostAgentMonitor(AgentLives lives, LongSupplier spareNanos) {
+    this.spareNanos = spareNanos;
     this.lives = lives;
   }
 
@@ -108,7 +114,7 @@ final class LostAgentMonitor {
 
   private void noteAlive(Set<String> agents, Moment now) {
     if (lives.watched.isActive()) {
-      lives.noteAllAlive(agents, now);
+      lives.noteAllAlive(agents, now, spareNanos.getAsLong() - TOO_SHORT_NANOS);
       return;
     }
     long end = System.nanoTime() + LONGEST_DELAY.toNanos();
@@ -214,7 +220,8 @@ final class LostAgentMonitor {
       Moment asOf = now;
       if (lives.watched.isActive()) {
         Finding finding = lives.watched.find(agent).orElse(null);
-        if (finding == null) {
+        // A read that began before the wait may have missed that the agent was restarted.
+        if (finding == null || isBefore(finding.at(), own)) {
           continue;
         }
         life = finding.during(open.openedAt(), own);
@@ -239,6 +246,10 @@ final class LostAgentMonitor {
             .map(lost -> lost.getKey() + " was lost: " + lost.getValue())
             .collect(Collectors.joining("; "));
     return new Lost(id, open.number(), open.nonce(), gone.keySet(), reason, Optional.empty(), now);
+  }
+
+  private static boolean isBefore(Moment one, Moment other) {
+    return one.comparableWith(other) && other.until(one).orElseThrow().isNegative();
   }
 
   private static boolean isLongAgo(Moment then, Moment now) {

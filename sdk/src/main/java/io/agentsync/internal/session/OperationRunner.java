@@ -95,6 +95,18 @@ final class OperationRunner {
     }
   }
 
+  /** Gives up the active operations that were canceled during this turn. */
+  void takeCancellations() {
+    if (!cancelled.isEmpty()) {
+      for (PendingOperation<?> operation : List.copyOf(cancelled)) {
+        if (active.contains(operation)) {
+          operation.giveUp();
+          cancelled.remove(operation);
+        }
+      }
+    }
+  }
+
   private void takeSubmitted() {
     // An error must not lose an operation: it leaves its queue only when it is in its place.
     while (!submitted.isEmpty()) {
@@ -251,7 +263,12 @@ final class OperationRunner {
       if (step instanceof Step.Append<T> append) {
         unusedId = null;
         prepareAppend(operation, append.record());
-        return operation.append(append, point);
+        SyncRecord record = operation.append(append, point);
+        if (record == null && operation.operation() instanceof JoinOperation) {
+          operation.giveUp();
+          return step(operation, point, now);
+        }
+        return record;
       }
       if (step instanceof Step.Done<T> done) {
         complete(operation, done.result(), now);

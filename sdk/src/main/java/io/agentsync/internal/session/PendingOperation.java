@@ -45,6 +45,10 @@ final class PendingOperation<T> implements Runnable {
   private boolean readsHistory;
   private int appends;
   private volatile @Nullable T result;
+
+  /** Whether it was given up because it had expired, so that its result is not the caller's. */
+  private volatile boolean dropped;
+
   private volatile @Nullable AgentSyncException failure;
 
   PendingOperation(Operation<T> operation, Sink<T> sink) {
@@ -103,7 +107,7 @@ final class PendingOperation<T> implements Runnable {
   /** Passes on the failure or the result of a call that has expired. Any thread may call this. */
   @SuppressWarnings("unchecked") // The kind of operation determines the kind of result.
   void expire(Object answer) {
-    if (isDone()) {
+    if (isDone() && !dropped) {
       // The turn that has found the outcome is still busy with other operations.
       pass(result, failure);
     } else if (answer instanceof AgentSyncException reason) {
@@ -187,7 +191,7 @@ final class PendingOperation<T> implements Runnable {
     return null;
   }
 
-  /** Takes a step that appends, and returns its record; null if the call has expired. */
+  /** Takes a step that appends, and returns its record; null if it may not arrive anymore. */
   @Nullable SyncRecord append(Step.Append<T> step, SyncPoint point) {
     CallLimit time = limit;
     Step.Append<T> admitted = time == null ? step : time.admit(step, point, System.nanoTime());
@@ -229,6 +233,8 @@ final class PendingOperation<T> implements Runnable {
 
   /** Continues with what is left to do after the caller has given up. */
   void giveUp() {
+    CallLimit time = limit;
+    dropped = time != null && time.isOver() && !time.isCanceled();
     if (operation instanceof WaitingOperation<T> waiting) {
       operation = waiting.givenUp();
     }

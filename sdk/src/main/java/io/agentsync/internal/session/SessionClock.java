@@ -19,15 +19,18 @@ final class SessionClock {
   final StoreClock clock;
   final ScheduledExecutorService thread = Threads.scheduler("agent-sync-clock");
 
+  /** Creates the clock of a session that is open. */
   SessionClock(StoreClock clock) {
     this.clock = clock;
+    // A server may reveal its time only in a store that exists.
+    if (!clock.hasReading()) {
+      clock.refresh(Duration.ZERO);
+    }
   }
 
-  /** Starts measuring, once the session is open. */
+  /** Starts the thread that measures. */
   void start() {
-    // A server may reveal its time only in a store that exists.
-    boolean measured = clock.hasReading() || clock.refresh(Duration.ZERO);
-    plan(measured);
+    plan(clock.hasReading());
   }
 
   private void plan(boolean measured) {

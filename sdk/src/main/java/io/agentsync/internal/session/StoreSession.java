@@ -103,7 +103,6 @@ public final class StoreSession {
       shared.calibrate();
       this.signOfLife = store.openSession(shared.upperBound(began));
       this.clock = new SessionClock(shared);
-      clock.start();
       this.delivered = new DeliveredOutcomes(began, shared);
     } else {
       this.signOfLife = store.openSession(began);
@@ -122,6 +121,10 @@ public final class StoreSession {
             ? null
             : new ClockInquiries(
                 clock, shortTimeoutStore, signOfLife, notifications, agents::reserveSlot);
+    if (clock != null) {
+      // Last, so that a failure above leaves no thread behind.
+      clock.start();
+    }
   }
 
   /** Returns the ID by which other processes currently know this one. */

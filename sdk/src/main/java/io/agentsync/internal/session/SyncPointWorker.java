@@ -20,6 +20,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.ObjLongConsumer;
 import java.util.function.Predicate;
@@ -74,7 +75,7 @@ final class SyncPointWorker {
   private final AtomicInteger users = new AtomicInteger();
   private volatile long nextPoll;
   private volatile boolean awaited;
-  private volatile boolean notified;
+  private final AtomicBoolean notified = new AtomicBoolean();
   private volatile boolean checkCurrent;
 
   // The rest belongs to the thread that has its turn.
@@ -87,12 +88,12 @@ final class SyncPointWorker {
 
   SyncPointWorker(StoreSession session, JournalName point) {
     JournalStore store = session.shortTimeoutStore;
-    WaitCauses causes = new WaitCauses(session, point);
+    WaitCauses causes = new WaitCauses(session, point, this::spareNanos);
     this.session = session;
     this.point = point;
     this.time = session.time;
     this.journal = new JournalFollower<>(SyncPointJournals.KIND, store, point);
-    this.monitor = new GenerationMonitor(session, point, causes);
+    this.monitor = new GenerationMonitor(session, point, causes, this::spareNanos);
     this.outcomes = new OutcomePublisher(session, point, journal);
     this.rotation = new JournalRotation(journal, time, session.ids, session.longestJournal);
     this.appender = new BatchAppender(journal, monitor);
@@ -105,6 +106,10 @@ final class SyncPointWorker {
     this.operations = new OperationRunner(journal, outcomes, rotation, past, causes, session.ids);
     this.outage = new StoreOutage(journal, operations, monitor.deadlines());
     this.now = time.now();
+  }
+
+  private long spareNanos() {
+    return limits == null ? Long.MAX_VALUE : limits.spareNanos();
   }
 
   private void readAside(BackgroundThreads threads, Runnable read) {
@@ -172,7 +177,7 @@ final class SyncPointWorker {
 
   /** Reads what another process has notified this one of. */
   void notified() {
-    notified = true;
+    notified.set(true);
     turns.request();
     turns.take(SHORT_LOCK_WAIT);
   }
@@ -246,9 +251,9 @@ final class SyncPointWorker {
    */
   private void work(boolean longWait) {
     try {
-      boolean onlyNotified = notified && !operations.anyActive();
-      boolean mustRead = notified || checkCurrent || operations.anyActive() || isOverdue();
-      notified = false;
+      boolean news = notified.getAndSet(false);
+      boolean onlyNotified = news && !operations.anyActive();
+      boolean mustRead = news || checkCurrent || operations.anyActive() || isOverdue();
       RecordBatch batch = arrivalsBeforeReading();
       if (!mustRead && journal.inUse()) {
         now = time.now();
@@ -259,6 +264,7 @@ final class SyncPointWorker {
       do {
         if (!batch.isEmpty()) {
           appender.append(batch);
+          operations.takeCancellations();
           now = time.now();
         }
         moveToNextJournal();

@@ -3,6 +3,7 @@ package io.agentsync.internal.session;
 import io.agentsync.internal.thread.Threads;
 import io.agentsync.journal.JournalName;
 import io.agentsync.journal.JournalStore;
+import io.agentsync.model.Moment;
 import io.agentsync.model.StoreException;
 import java.time.Duration;
 import java.util.HashSet;
@@ -116,7 +117,9 @@ final class VersionPoller {
 
   /** Returns false if the engine has no versions. */
   private boolean poll(List<SyncPointWorker> waiting, long start) {
-    WatchedAgents agents = waiting.get(0).session.lives.watched;
+    StoreSession session = waiting.get(0).session;
+    WatchedAgents agents = session.lives.watched;
+    Moment asked = session.time.now();
     Set<JournalName> names = new HashSet<>(agents.journals());
     waiting.forEach(worker -> names.add(worker.point));
     Map<JournalName, Long> versions;
@@ -125,12 +128,13 @@ final class VersionPoller {
     } catch (StoreException e) {
       LOG.debug("The versions of the awaited sync points could not be read.", e);
       newest = new Response(start, Map.of());
+      agents.failed(e);
       return true;
     }
     newest = new Response(start, versions);
     read.keySet().retainAll(versions.keySet());
     useful = !versions.isEmpty();
-    agents.update(versions);
+    agents.update(versions, asked);
     return useful;
   }
 }

@@ -40,6 +40,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -104,6 +105,7 @@ final class WaitCauses {
   private final WaitExplainer explainer;
   private final List<ToldCauses> listeners;
   private final SyncPointWorkers workers;
+  private final LongSupplier spareNanos;
   private @Nullable ToldCauses log;
   private String nonce = "";
   private @Nullable Moment askedAt;
@@ -112,7 +114,8 @@ final class WaitCauses {
   private boolean replayLogged;
   private volatile @Nullable Answer newest;
 
-  WaitCauses(StoreSession session, JournalName point) {
+  WaitCauses(StoreSession session, JournalName point, LongSupplier spareNanos) {
+    this.spareNanos = spareNanos;
     this.session = session;
     this.point = point;
     this.store = session.shortTimeoutStore;
@@ -213,7 +216,7 @@ final class WaitCauses {
     return ready(wait, deadline, any -> true)
         .or(
             () -> {
-              Threads.await(LATE_ANSWER.toNanos(), pending);
+              Threads.await(Math.min(LATE_ANSWER.toNanos(), spareNanos.getAsLong()), pending);
               return ready(wait, deadline, any -> true);
             });
   }
@@ -237,9 +240,13 @@ final class WaitCauses {
   Optional<CauseFacts> ofEnd(Generation generation, Instant end, Predicate<CauseFacts> fits) {
     Wait wait = Wait.of(point, generation);
     return ready(wait, end, fits)
-        .or(() -> explainer.askNow(wait, end).flatMap(Answer::ofFailure).filter(fits))
+        .or(() -> askIfThereIsTime(wait, end).flatMap(Answer::ofFailure).filter(fits))
         // An earlier question may have been answered meanwhile.
         .or(() -> ready(wait, end, fits));
+  }
+
+  private Optional<Answer> askIfThereIsTime(Wait wait, Instant end) {
+    return spareNanos.getAsLong() > 0 ? explainer.askNow(wait, end) : Optional.empty();
   }
 
   private Optional<CauseFacts> ready(Wait wait, Instant end, Predicate<CauseFacts> fits) {

@@ -34,16 +34,13 @@ final class WatchedAgents {
   /** Long enough to span a few skipped checks. */
   private static final long WATCH_NANOS = Duration.ofSeconds(5).toNanos();
 
-  /**
-   * Losses are first checked a second after a generation was opened, so a finding this recent was
-   * made during the wait.
-   */
+  /** The next poll replaces findings after this time, unless no worker waits anymore. */
   private static final Duration RECENT = Duration.ofSeconds(1);
 
   /** Enough for three round trips to another continent, yet short enough for SP-12. */
   private static final long LONGEST_DELAY_NANOS = Duration.ofMillis(750).toNanos();
 
-  private record Findings(Moment at, Map<String, Supplier<Finding>> byAgent) {}
+  private record Findings(Moment published, Map<String, Supplier<Finding>> byAgent) {}
 
   /** The agents that arrivals are waiting to have probed. */
   private record Probe(Set<String> agents, CompletableFuture<Boolean> done) {
@@ -87,7 +84,7 @@ final class WatchedAgents {
   Optional<Finding> find(String agent) {
     askedAt.put(agent, System.nanoTime());
     return newest
-        .filter(it -> it.at().elapsedUntil(time.now()).compareTo(RECENT) < 0)
+        .filter(it -> it.published().elapsedUntil(time.now()).compareTo(RECENT) < 0)
         .map(it -> it.byAgent().get(agent))
         .map(Supplier::get);
   }
@@ -96,7 +93,7 @@ final class WatchedAgents {
    * Reads agents now, and starts watching them. Concurrent calls share their requests. If the store
    * is slow, this returns early, and the result counts when it comes.
    */
-  void probe(Collection<String> agents) {
+  void probe(Collection<String> agents, long maxWaitNanos) {
     if (agents.isEmpty()) {
       return;
     }
@@ -106,7 +103,7 @@ final class WatchedAgents {
       shared.agents().addAll(agents);
     }
     thread.execute(this::runNextProbe);
-    Threads.await(LONGEST_DELAY_NANOS, shared.done());
+    Threads.await(Math.min(LONGEST_DELAY_NANOS, maxWaitNanos), shared.done());
   }
 
   private void runNextProbe() {
@@ -120,9 +117,10 @@ final class WatchedAgents {
         forgetUnasked();
         probe.agents().forEach(agent -> askedAt.put(agent, System.nanoTime()));
         List<JournalName> names = probe.agents().stream().map(AgentJournals::of).toList();
+        Moment start = time.now();
         Map<JournalName, Long> versions = store.versionsOf(names);
         active = !versions.isEmpty();
-        read(names, versions);
+        read(names, versions, start);
       }
     } catch (StoreException e) {
       // The arrival does not depend on the registry. The first check logs the error if it lasts.
@@ -142,22 +140,33 @@ final class WatchedAgents {
     askedAt.values().removeIf(asked -> now - asked > WATCH_NANOS);
   }
 
-  /** Reads the agents among the given journals, whose versions were found just now. */
-  void update(Map<JournalName, Long> versions) {
+  /**
+   * Reads the agents among the given journals, whose versions were found just now.
+   *
+   * @param start when the versions were asked for. An agent may have come back since.
+   */
+  void update(Map<JournalName, Long> versions, Moment start) {
     active = !versions.isEmpty();
     List<JournalName> names =
         versions.keySet().stream().filter(it -> it.space().equals(AgentJournals.SPACE)).toList();
     Map<String, Supplier<Finding>> found = new HashMap<>();
     try {
-      found.putAll(read(names, versions));
+      found.putAll(read(names, versions, start));
     } catch (StoreException e) {
-      names.forEach(name -> found.put(name.id(), failing(e)));
+      names.forEach(name -> found.put(name.id(), VersionCache.failing(e)));
     }
     newest = Optional.of(new Findings(time.now(), found));
   }
 
+  /** Notes that the versions could not be read, so that the workers report it. */
+  void failed(StoreException reason) {
+    Map<String, Supplier<Finding>> found = new HashMap<>();
+    askedAt.keySet().forEach(agent -> found.put(agent, VersionCache.failing(reason)));
+    newest = Optional.of(new Findings(time.now(), found));
+  }
+
   private Map<String, Supplier<Finding>> read(
-      List<JournalName> names, Map<JournalName, Long> versions) {
+      List<JournalName> names, Map<JournalName, Long> versions, Moment start) {
     Map<String, Supplier<Finding>> found = new HashMap<>();
     Map<String, Optional<LastRegistration>> readable = new HashMap<>();
     journals
@@ -167,10 +176,9 @@ final class WatchedAgents {
               try {
                 readable.put(name.id(), result.get());
               } catch (StoreException e) {
-                found.put(name.id(), failing(e));
+                found.put(name.id(), VersionCache.failing(e));
               }
             });
-    Moment now = time.now();
     SignsOfLifeReader sessions = new SignsOfLifeReader(store);
     sessions.prefetch(
         readable.values().stream()
@@ -178,15 +186,9 @@ final class WatchedAgents {
             .toList());
     readable.forEach(
         (agent, last) -> {
-          Finding finding = lives.judge(agent, last, sessions, now);
+          Finding finding = lives.judge(agent, last, sessions, start);
           found.put(agent, () -> finding);
         });
     return found;
-  }
-
-  private static Supplier<Finding> failing(StoreException reason) {
-    return () -> {
-      throw reason;
-    };
   }
 }

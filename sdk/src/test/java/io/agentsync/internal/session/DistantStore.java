@@ -4,10 +4,12 @@ import io.agentsync.journal.Journal;
 import io.agentsync.journal.JournalStore;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 
@@ -49,6 +51,7 @@ final class DistantStore {
 
   final AtomicInteger archivedRead = new AtomicInteger();
   final JournalStore store;
+  private final AtomicBoolean closeAfterAppend = new AtomicBoolean();
 
   @SuppressWarnings("unchecked") // The name of a call tells its arguments.
   DistantStore(JournalStore plain) {
@@ -70,6 +73,11 @@ final class DistantStore {
                 });
   }
 
+  /** Closes {@link #current} between the next append and the read that confirms it. */
+  void closeAfterAppend() {
+    closeAfterAppend.set(true);
+  }
+
   private Consumer<Journal> gated(Consumer<Journal> reader) {
     return journal -> {
       history.pass();
@@ -78,10 +86,17 @@ final class DistantStore {
     };
   }
 
+  @SuppressWarnings("unchecked") // The name of a call tells its arguments.
   private Journal gated(Journal journal) {
     return TestProcess.proxy(
         Journal.class,
         (self, method, arguments) -> {
+          if (method.getName().equals("appendAndRead") && closeAfterAppend.getAndSet(false)) {
+            boolean appended = journal.append((List<byte[]>) arguments[0]);
+            current.close();
+            current.pass();
+            return new Journal.AppendResult(appended, journal.read());
+          }
           if (method.getName().startsWith("read") && journal.name().id().startsWith("p")) {
             current.pass();
           }

@@ -35,7 +35,11 @@ class GenerationMonitorTest {
   private final JournalStore store = new ScriptedStore().plain();
   private final StoreSession session = new TestProcess("mine", store, time).real;
   private final GenerationMonitor monitor =
-      new GenerationMonitor(session, TestProcess.POINT, new WaitCauses(session, TestProcess.POINT));
+      new GenerationMonitor(
+          session,
+          TestProcess.POINT,
+          new WaitCauses(session, TestProcess.POINT, () -> Long.MAX_VALUE),
+          () -> Long.MAX_VALUE);
 
   @BeforeEach
   void scanOnlyByHand() {

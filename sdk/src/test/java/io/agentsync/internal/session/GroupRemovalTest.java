@@ -72,7 +72,7 @@ class GroupRemovalTest {
   void j07_theNextCallFinishesARemovalThatFailedHalfway() {
     store.failBefore("remove");
 
-    assertThat(remove()).isEmpty();
+    assertThat(remove()).containsExactly(POINT);
     assertThat(other.call("z").result().generation()).isEqualTo(2);
   }
 

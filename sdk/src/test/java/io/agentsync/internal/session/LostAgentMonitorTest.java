@@ -23,7 +23,7 @@ class LostAgentMonitorTest {
   private final ManualClock time = new ManualClock("boot");
   private final ScriptedStore store = new ScriptedStore();
   private final AgentLives lives = new AgentLives(store.scripted(), time);
-  private final LostAgentMonitor monitor = new LostAgentMonitor(lives);
+  private final LostAgentMonitor monitor = new LostAgentMonitor(lives, () -> Long.MAX_VALUE);
   private final OperationIds ids = new OperationIds("s");
 
   @Test

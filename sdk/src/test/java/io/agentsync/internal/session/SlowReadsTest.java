@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.agentsync.internal.evidence.WaitExplainer;
+import io.agentsync.internal.follow.ReadOnlyWatch;
 import io.agentsync.internal.machine.SystemTime;
 import io.agentsync.internal.syncpoint.CompletionRule;
 import io.agentsync.internal.syncpoint.RepairOperation;
@@ -24,7 +25,9 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -198,6 +201,59 @@ class SlowReadsTest {
         RepairOperation.of("p", "memory", new SyncRepair.Extend(LONG, Optional.empty()), "op"));
 
     assertThat(a.await(4_200, TimeUnit.MILLISECONDS)).isFalse();
+  }
+
+  @Test
+  void sp12_aReadOnlyObserverThatCannotReadInTimeThrows() {
+    archive(1, true);
+    distant.history.close();
+    ReadOnlyWatch watch =
+        new ReadOnlyWatch(distant.store, POINT, WatchOperation.of("p", "memory", 1), time);
+
+    assertThatThrownBy(() -> watch.await(time.now(), Optional.of(SHORT), new CountDownLatch(1)))
+        .isExactlyInstanceOf(StoreException.class)
+        .hasCauseInstanceOf(TimeoutException.class);
+  }
+
+  @Test
+  void sp06_aCallThatWasWithdrawnDuringItsAppendDoesNotArriveAgain() throws InterruptedException {
+    other.call("b", "a", "c");
+    distant.closeAfterAppend();
+    SyncFuture a = enqueue(LONG);
+    distant.current.awaitThreads(1);
+
+    a.withdraw();
+    distant.current.open();
+    session.arrive(POINT, "c", team("c", "b", LONG), within(LONG));
+
+    assertThat(content.records(Arrive.class))
+        .extracting(Arrive::agent)
+        .containsExactly("b", "a", "c");
+  }
+
+  @Test
+  void sp12_aCallThatExpiresInAnExtendedGenerationLeavesNoArrival() {
+    session.arrive(POINT, "b", team("b", "a", Duration.ofSeconds(1)), within(LONG));
+    other.run(
+        RepairOperation.of("p", "memory", new SyncRepair.Extend(LONG, Optional.empty()), "op"));
+    session.workers.all().get(POINT).release();
+    distant.closeAfterAppend();
+
+    assertThatThrownBy(join(POINT, "a", "b", Duration.ofSeconds(1))::join)
+        .hasMessageContaining("is unknown");
+
+    assertThat(content.records(Withdraw.class)).extracting(Withdraw::agent).containsExactly("a");
+  }
+
+  private SyncFuture enqueue(Duration timeout) {
+    SyncPointWorker worker = session.workers.enter(POINT);
+    SyncFuture future =
+        new SyncFuture(
+            worker, owner, "a", team("a", "b", timeout), within(timeout), Thread.currentThread());
+    future.arrive();
+    worker.runQueued();
+    worker.leave();
+    return future;
   }
 
   @Test
