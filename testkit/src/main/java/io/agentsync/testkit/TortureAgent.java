@@ -6,6 +6,7 @@ import io.agentsync.model.AgentSyncException;
 import io.agentsync.model.ArrivalStatus;
 import io.agentsync.model.CleanupOptions;
 import io.agentsync.model.StoreBusyException;
+import io.agentsync.model.StoreException;
 import io.agentsync.model.StoreUnreachableException;
 import io.agentsync.model.SyncFailedException;
 import io.agentsync.model.SyncOptions;
@@ -77,12 +78,21 @@ final class TortureAgent implements Runnable {
     } catch (InterruptedException | CancellationException e) {
       // The agent has given up.
     } catch (ExecutionException | AgentSyncException e) {
-      boolean ownTimeout = e.getCause() instanceof TimeoutException;
-      if (!ownTimeout && !cutOff(e) && !cutOff(e.getCause())) {
+      Throwable failure = e instanceof ExecutionException ? e.getCause() : e;
+      if (ranOutOfTime(failure)) {
+        process.log("slow", System.nanoTime(), String.valueOf(failure));
+      } else if (cutOff(e) || cutOff(e.getCause())) {
+        process.log("outage", System.nanoTime());
+      } else if (!(failure instanceof TimeoutException)) {
         process.logFailure(e);
       }
     }
     return new Result(System.nanoTime(), 0, SyncOutcome.WITHDRAWN, Set.of(), Set.of());
+  }
+
+  /** The server was too slow for the call to end on time with a result (SP-12). */
+  private static boolean ranOutOfTime(@Nullable Throwable failure) {
+    return failure instanceof StoreException && failure.getCause() instanceof TimeoutException;
   }
 
   /** A suspended process may have lost the connection that some engines need. */

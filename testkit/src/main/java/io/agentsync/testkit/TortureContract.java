@@ -21,7 +21,9 @@ import org.junit.jupiter.api.io.TempDir;
  *
  * <p>If the engine has a {@linkplain JournalStore#serverClock server clock}, each process is on a
  * {@link SimulatedMachine} of its own, and reaches a server on the loopback address through a
- * {@link SlowLink} with a round trip of 20 ms.
+ * {@link SlowLink} with a round trip of 20 ms. Up to 2% of the calls may throw an exception because
+ * the server was too slow for them to end on time, not counting those that were short of processor
+ * time.
  *
  * <p>The test runs for 12 seconds by default. To change that, set the system property {@code
  * agentsync.torture} to an ISO 8601 duration such as {@code PT20M}, or to {@code full} for 10

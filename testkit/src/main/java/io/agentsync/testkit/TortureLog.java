@@ -23,12 +23,15 @@ import java.util.Optional;
  * call ID BEGUN DEADLINE RUN POINT AGENT
  * result AT GENERATION OUTCOME ARRIVED; MISSING; ID
  * ran FROM UNTIL
+ * outage AT
+ * slow AT TEXT
  * failed AT TEXT
  * }</pre>
  */
 final class TortureLog {
 
   private static final long GRACE = Duration.ofSeconds(2).toNanos();
+  private static final long OWN_FAILURE = Duration.ofMillis(100).toNanos();
   private static final long LONGEST_EXIT = Duration.ofSeconds(5).toNanos();
 
   private final String name;
@@ -36,6 +39,10 @@ final class TortureLog {
   private final Map<String, Call> calls = new LinkedHashMap<>();
   private final List<long[]> ran = new ArrayList<>();
   private final List<String> violations = new ArrayList<>();
+  private final List<Long> outages = new ArrayList<>();
+  private final List<SlowCall> tooSlow = new ArrayList<>();
+
+  private record SlowCall(long at, String line) {}
 
   /** A call with its sync point and deadline. */
   record Call(JournalName point, long deadline, AgentCall agentCall) {}
@@ -61,6 +68,18 @@ final class TortureLog {
     return calls.values();
   }
 
+  /**
+   * Returns the calls that threw an exception because the server was too slow. They count only if
+   * the process could run for most of their last seconds, since the server and the link share its
+   * processors.
+   */
+  List<String> tooSlow() {
+    return tooSlow.stream()
+        .filter(call -> ranBetween(call.at() - GRACE, call.at()) > GRACE / 2)
+        .map(call -> name + ": " + call.line())
+        .toList();
+  }
+
   /** Returns failures, and calls that returned too late. */
   List<String> violations() {
     List<String> all = new ArrayList<>(violations);
@@ -69,12 +88,23 @@ final class TortureLog {
     }
     for (Call call : calls.values()) {
       long end = call.agentCall().result().map(Result::atNanos).orElse(ended);
-      long late = ranBetween(call.deadline(), end);
+      long late = ranBetween(call.deadline() + delayByOutage(call, end), end);
       if (late > GRACE) {
         all.add("a call overran its deadline by %dms: %s".formatted(late / 1_000_000, call));
       }
     }
     return all;
+  }
+
+  /** A call that arrives only after an outage still gets its full timeout (SP-12). */
+  private long delayByOutage(Call call, long end) {
+    long begun = call.agentCall().begunNanos();
+    // The failure of the call itself is logged just before its result, and excuses nothing.
+    return outages.stream()
+        .filter(at -> at - begun > 0 && end - at > OWN_FAILURE)
+        .mapToLong(at -> at - begun)
+        .max()
+        .orElse(0);
   }
 
   /** Returns how long the process could run; it may have been suspended. */
@@ -105,6 +135,8 @@ final class TortureLog {
         }
       }
       case "ran" -> ran.add(new long[] {Long.parseLong(words[1]), Long.parseLong(words[2])});
+      case "outage" -> outages.add(Long.parseLong(words[1]));
+      case "slow" -> tooSlow.add(new SlowCall(Long.parseLong(words[1]), line));
       default -> {
         if (Long.parseLong(words[1]) < ended) {
           violations.add(name + ": " + line);

@@ -27,6 +27,9 @@ final class TortureProcesses implements AutoCloseable {
   /** Longer than a session timeout and a grace period, so that agents are reported as lost. */
   private static final Duration DOWNTIME = Duration.ofSeconds(15);
 
+  /** A busy machine makes a few calls run out of time, whereas a defect affects many. */
+  private static final int TOO_SLOW_PERCENT = 2;
+
   private final TortureNetwork network;
   private final Path logs;
   private final Random random;
@@ -121,6 +124,12 @@ final class TortureProcesses implements AutoCloseable {
       for (TortureLog.Call call : life.calls()) {
         calls.computeIfAbsent(call.point(), point -> new ArrayList<>()).add(call.agentCall());
       }
+    }
+    List<String> tooSlow = past.stream().flatMap(life -> life.tooSlow().stream()).toList();
+    int all = calls.values().stream().mapToInt(List::size).sum();
+    if (tooSlow.size() * 100L > (long) all * TOO_SLOW_PERCENT) {
+      violations.add("%d of %d calls ran out of time".formatted(tooSlow.size(), all));
+      violations.addAll(tooSlow);
     }
     calls.forEach(
         (point, there) ->
