@@ -36,11 +36,13 @@ final class PieceSize {
 
   /** Adapts the size to a transfer that took the given time, not counting the latency. */
   void observe(long transferred, long nanos) {
-    boolean slow = nanos > TARGET_NANOS;
-    if (transferred >= (slow ? SMALLEST : bytes / 2)) {
-      long affordable = transferred * TARGET_NANOS / Math.max(1, nanos);
+    long affordable = transferred * TARGET_NANOS / Math.max(1, nanos);
+    if (nanos > TARGET_NANOS && transferred >= SMALLEST) {
+      bytes = (int) Math.max(SMALLEST, Math.min(affordable, bytes));
+    } else if (transferred >= SMALLEST / 2) {
+      // A piece need not be full: reads share it, and most of them find nothing.
       long most = Math.min(LARGEST, (long) GROWTH * bytes);
-      bytes = (int) Math.max(SMALLEST, Math.min(affordable, most));
+      bytes = (int) Math.max(bytes, Math.min(affordable, most));
     }
   }
 }

@@ -30,6 +30,15 @@ class PieceSizeTest {
   }
 
   @Test
+  void piecesGrowEvenIfEachIsSharedWithReadsThatFindNothing() {
+    for (int i = 0; i < 3; i++) {
+      size.observe(size.bytes() / 8, Duration.ofMillis(1).toNanos());
+    }
+
+    assertThat(size.bytes()).isEqualTo(PieceSize.LARGEST);
+  }
+
+  @Test
   void aSlowCommitOfAFewBytesChangesNothing() {
     size.observe(500, Duration.ofSeconds(2).toNanos());
 
