@@ -225,6 +225,8 @@ final class SituationMaker implements AutoCloseable {
   private AgentSynchronizer open(Optional<String> run) {
     SynchronizerBuilder builder =
         AgentSynchronizer.builder().environment(Map.of()).store(store.toString()).time(clock);
+    // On a slow machine, the shells that stand in for agents would be caught reading their input.
+    builder.sampling(false);
     run.ifPresent(builder::run);
     return builder.build();
   }

@@ -169,10 +169,18 @@ final class Exchange implements Combiner.Batch<Exchange.Request, Piece> {
         reads.add(request.read);
       }
     }
-    long share = Math.max(SMALLEST_SHARE, database.download.bytes() / Math.max(1, reads.size()));
+    long behind = reads.stream().filter(Exchange::isBehind).count();
+    int all = reads.size();
     reads.replaceAll(
-        it ->
-            new Piece.Range(it.journal(), it.lastStart(), it.from(), Math.min(it.length(), share)));
+        it -> {
+          long share = database.download.bytes() / (isBehind(it) ? behind : all);
+          long length = Math.min(it.length(), Math.max(SMALLEST_SHARE, share));
+          return new Piece.Range(it.journal(), it.lastStart(), it.from(), length);
+        });
     return reads;
+  }
+
+  private static boolean isBehind(Piece.Range read) {
+    return read.length() > PostgresJournal.BYTES_AT_END;
   }
 }

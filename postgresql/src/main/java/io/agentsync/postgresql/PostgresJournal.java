@@ -16,6 +16,9 @@ final class PostgresJournal implements Journal {
   /** Small enough for the socket buffer, so that a suspended process cannot hold up a commit. */
   static final long BYTES_AFTER_APPEND = 8 << 10;
 
+  /** Most reads at the end of a journal find little, so they leave the piece to those behind. */
+  static final long BYTES_AT_END = 32 << 10;
+
   private static final Logger LOG = LoggerFactory.getLogger(PostgresJournal.class);
 
   final long id;
@@ -44,7 +47,7 @@ final class PostgresJournal implements Journal {
   public List<Entry> read() {
     if (current || !reachedEnd) {
       do {
-        exchange(null, PieceSize.LARGEST);
+        exchange(null, reachedEnd ? BYTES_AT_END : PieceSize.LARGEST);
       } while (!reachedEnd && !cursor.hasRecords());
     }
     return cursor.take();

@@ -2,6 +2,7 @@ package io.agentsync.testkit;
 
 import io.agentsync.Agent;
 import io.agentsync.AgentSynchronizer;
+import io.agentsync.internal.thread.Threads;
 import io.agentsync.model.AgentSyncException;
 import io.agentsync.model.ArrivalStatus;
 import io.agentsync.model.CleanupOptions;
@@ -161,13 +162,26 @@ final class TortureAgent implements Runnable {
         // Short, since it may prolong a wait.
         case 3 -> synchronizer.extendSync(id, Duration.ofMillis(100), reason);
         case 4 -> synchronizer.cleanupSyncPoint(id);
-        case 5 -> synchronizer.admin().cleanup(EVERYTHING);
+        case 5 -> Threads.daemon("testkit-cleanup", () -> cleanUp(synchronizer)).start();
         default -> process.interruptOne(random);
       }
     } catch (UnknownSyncPointException | StoreBusyException e) {
-      // The sync point has just been cleaned up, or another cleanup is running.
+      // The sync point has just been cleaned up, or is being cleaned up.
     } catch (AgentSyncException e) {
       if (!cutOff(e)) {
+        process.logFailure(e);
+      }
+    }
+  }
+
+  /** Reads every payload, which can take a minute at a distance, so the agent does not wait. */
+  private void cleanUp(AgentSynchronizer synchronizer) {
+    try {
+      synchronizer.admin().cleanup(EVERYTHING);
+    } catch (StoreBusyException e) {
+      // Another cleanup is running.
+    } catch (AgentSyncException e) {
+      if (!cutOff(e) && !process.isEnding()) {
         process.logFailure(e);
       }
     }
