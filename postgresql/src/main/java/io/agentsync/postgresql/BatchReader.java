@@ -25,6 +25,9 @@ final class BatchReader {
   /** What each journal adds to a request and its response, apart from its records. */
   private static final int JOURNAL_BYTES = 64;
 
+  /** Limits what is fetched in vain if the reader stops early. */
+  private static final int MOST_NAMES = 500;
+
   private final Tables tables;
 
   /** The open journals that have bytes left to fetch, in the order in which they will be read. */
@@ -37,7 +40,11 @@ final class BatchReader {
   /** Implements {@link JournalStore#readAll}. */
   static void readAll(
       Tables tables, List<JournalName> names, boolean withHistory, Consumer<Contents> reader) {
-    for (List<JournalName> page : Tables.pages(names)) {
+    int from = 0;
+    while (from < names.size()) {
+      int most = Math.min(MOST_NAMES, tables.shared.database.download.rows(JOURNAL_BYTES));
+      List<JournalName> page = names.subList(from, Math.min(names.size(), from + most));
+      from += page.size();
       BatchReader ahead = new BatchReader(tables);
       List<Holdings> found = tables.lookUp(page, withHistory);
       Queue<Contents> all = new ArrayDeque<>();

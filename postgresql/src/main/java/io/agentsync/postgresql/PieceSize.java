@@ -29,6 +29,11 @@ final class PieceSize {
     return bytes;
   }
 
+  /** Returns how many rows of the given size fit into a piece. */
+  int rows(int rowBytes) {
+    return bytes / rowBytes;
+  }
+
   /** Returns to a safe size after a lost connection, which a large piece may have caused. */
   void startOver() {
     bytes = Math.min(bytes, FIRST);

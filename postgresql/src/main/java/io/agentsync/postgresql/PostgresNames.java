@@ -16,8 +16,8 @@ import java.util.stream.Stream;
 /** Lists the names in a store, and finds out which of them have changed. */
 final class PostgresNames {
 
-  /** About 80 KB, which keeps other threads waiting for less than a second even at 1 Mbit/s. */
-  private static final int ROWS_PER_PAGE = 1_000;
+  /** About what a listed name takes on the wire. */
+  private static final int ROW_BYTES = 80;
 
   private static final String IN_SPACE = " WHERE kind = ? AND run = ?";
   private static final String CURRENT = " AND archived IS NULL";
@@ -51,7 +51,7 @@ final class PostgresNames {
               OF_JOURNAL,
               OF_TOMBSTONE,
               " WHERE kind = ? AND (run, name) > (?, ?)",
-              " ORDER BY run, name LIMIT " + ROWS_PER_PAGE);
+              " ORDER BY run, name LIMIT ?");
 
   private record Dated(Listing listing, long changed) {}
 
@@ -63,18 +63,22 @@ final class PostgresNames {
 
   List<Listing> listAll(String kind) {
     List<Dated> all = new ArrayList<>();
-    List<Dated> page = page(kind, "", "");
-    all.addAll(page);
-    while (page.size() == ROWS_PER_PAGE) {
-      JournalName last = page.get(ROWS_PER_PAGE - 1).listing().name();
-      page = page(kind, last.space().run().orElse(""), last.id());
+    boolean more = true;
+    while (more) {
+      JournalName last = all.isEmpty() ? null : all.get(all.size() - 1).listing().name();
+      int rows = tables.shared.database.download.rows(ROW_BYTES);
+      List<Dated> page =
+          last == null
+              ? page(kind, "", "", rows)
+              : page(kind, last.space().run().orElse(""), last.id(), rows);
       all.addAll(page);
+      more = page.size() == rows;
     }
     all.sort(Comparator.comparingLong(Dated::changed).reversed());
     return all.stream().map(Dated::listing).toList();
   }
 
-  private List<Dated> page(String kind, String run, String name) {
+  private List<Dated> page(String kind, String run, String name, int rows) {
     DatabaseConnection.Row<Dated> reader =
         row ->
             new Dated(
@@ -85,7 +89,15 @@ final class PostgresNames {
                     row.getBoolean(5),
                     row.getLong(6)),
                 row.getLong(7));
-    return tables.query(PAGE, reader, kind, run, name, kind, run, name, kind, run, name);
+    Object[] values = {kind, run, name, rows, kind, run, name, rows, kind, run, name, rows, rows};
+    Database database = tables.shared.database;
+    return tables.find(
+        connection -> {
+          long start = System.nanoTime();
+          List<Dated> page = connection.query(PAGE, reader, values);
+          database.observe(database.download, (long) page.size() * ROW_BYTES, start);
+          return page;
+        });
   }
 
   /** Returns the version of each name. It is 0 if the name has no journal and no tombstone. */
