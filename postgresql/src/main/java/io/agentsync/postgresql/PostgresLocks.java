@@ -7,6 +7,7 @@ import io.agentsync.model.StoreUnreachableException;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 
 /**
@@ -18,7 +19,7 @@ final class PostgresLocks {
 
   private static final long PAUSE_NANOS = Duration.ofMillis(20).toNanos();
 
-  private record Held(Object owner, DatabaseConnection connection) {}
+  private record Held(Object owner, Thread thread, DatabaseConnection connection) {}
 
   private final Database database;
   private final int store;
@@ -34,8 +35,9 @@ final class PostgresLocks {
   StoreLock take(Tables caller, String purpose, Duration maxWait) {
     long start = System.nanoTime();
     Object owner = new Object();
+    Thread thread = Thread.currentThread();
     try {
-      while (!caller.write(connection -> tryLock(connection, purpose, owner))) {
+      while (!caller.write(connection -> tryLock(connection, purpose, owner, thread))) {
         if (Duration.ofNanos(System.nanoTime() - start).compareTo(maxWait) >= 0) {
           throw new StoreBusyException(
               database.location.text(),
@@ -51,11 +53,12 @@ final class PostgresLocks {
     return () -> unlock(purpose, owner);
   }
 
-  private boolean tryLock(DatabaseConnection connection, String purpose, Object owner)
+  private boolean tryLock(
+      DatabaseConnection connection, String purpose, Object owner, Thread thread)
       throws SQLException {
     return !held.containsKey(purpose)
         && connection.is("SELECT pg_try_advisory_lock(?, ?)", store, purpose.hashCode())
-        && held.put(purpose, new Held(owner, connection)) == null;
+        && held.put(purpose, new Held(owner, thread, connection)) == null;
   }
 
   private void unlock(String purpose, Object owner) {
@@ -74,9 +77,13 @@ final class PostgresLocks {
   }
 
   /**
-   * Returns whether any lock was taken on an earlier connection, and is therefore no longer held.
+   * Returns whether a lock that guards a thread's writes was taken on an earlier connection, and is
+   * therefore no longer held. If the thread has locks of its own, those of others do not count, so
+   * a long cleanup that has lost its lock does not hold up this process's waits.
    */
-  boolean anyLost(DatabaseConnection connection) {
-    return held.values().stream().anyMatch(lock -> lock.connection() != connection);
+  boolean anyLost(DatabaseConnection connection, Thread writer) {
+    List<Held> own = held.values().stream().filter(lock -> lock.thread() == writer).toList();
+    return (own.isEmpty() ? held.values() : own)
+        .stream().anyMatch(lock -> lock.connection() != connection);
   }
 }

@@ -50,11 +50,12 @@ final class Tables {
     return find(connection -> connection.query(sql, reader, values));
   }
 
-  /** Changes an existing store, unless this process has lost a lock that may guard the change. */
+  /** Changes an existing store, unless the caller has lost a lock that may guard the change. */
   void change(String sql, Object... values) {
+    Thread writer = Thread.currentThread();
     Database.Work<List<Boolean>> guarded =
         connection ->
-            shared.locks.anyLost(connection)
+            shared.locks.anyLost(connection, writer)
                 ? List.of(false)
                 : connection.query(sql, row -> true, values);
     if (find(guarded).contains(false)) {

@@ -308,6 +308,22 @@ class ServerFailureTest {
   }
 
   @Test
+  void aLockThatAnotherThreadHasLostHoldsUpNoRemoval() {
+    try (JournalStore store = open(location);
+        JournalStore.StoreLock cleanup =
+            CompletableFuture.supplyAsync(() -> store.lock("cleanup", Duration.ZERO)).join()) {
+      Journal journal = store.create(POINT);
+      server.killConnections();
+
+      try (JournalStore.StoreLock removal = store.lock("removal", Duration.ZERO)) {
+        store.remove(journal, new byte[1]);
+      }
+
+      assertThat(journal.isCurrent()).isFalse();
+    }
+  }
+
+  @Test
   void withoutAServer_allWaitsEndTwoSecondsAfterTheirDeadline() {
     try (AgentSynchronizer sync = AgentSynchronizer.open(location)) {
       List<CompletableFuture<SyncResult>> waits =
