@@ -25,7 +25,7 @@ final class BatchReader {
   /** What each journal adds to a request and its response, apart from its records. */
   private static final int JOURNAL_BYTES = 64;
 
-  /** Limits what is fetched in vain if the reader stops early. */
+  /** Limits the wasted work if the reader stops early. */
   private static final int MOST_NAMES = 500;
 
   private final Tables tables;

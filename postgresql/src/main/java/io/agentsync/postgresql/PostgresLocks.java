@@ -78,8 +78,8 @@ final class PostgresLocks {
 
   /**
    * Returns whether a lock that guards a thread's writes was taken on an earlier connection, and is
-   * therefore no longer held. If the thread has locks of its own, those of others do not count, so
-   * a long cleanup that has lost its lock does not hold up this process's waits.
+   * therefore no longer held. If the thread holds a lock, other threads' locks are ignored, so a
+   * long cleanup that has lost its lock does not hold up this process's waits.
    */
   boolean anyLost(DatabaseConnection connection, Thread writer) {
     List<Held> own = held.values().stream().filter(lock -> lock.thread() == writer).toList();

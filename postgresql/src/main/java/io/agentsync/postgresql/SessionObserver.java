@@ -138,8 +138,8 @@ final class SessionObserver {
   }
 
   /**
-   * Returns those of the given sessions that exist, with at most two requests. Any death that can
-   * be proven is recorded permanently, unless this process may not write.
+   * Reads the given sessions with at most two requests, omitting unknown IDs. Any death that can be
+   * proven is recorded permanently, unless this process may not write.
    */
   List<SessionState> read(Tables tables, Collection<String> ids, boolean withNotes) {
     String[] valid =
@@ -221,7 +221,7 @@ final class SessionObserver {
     }
   }
 
-  /** Deletes those of the given sessions that are dead. */
+  /** Deletes the given sessions, skipping any that are not dead. */
   void delete(Tables tables, Collection<String> ids) {
     String sql = "DELETE FROM session WHERE id = ANY (?) AND dead RETURNING id";
     for (List<String> page : Tables.pages(ids)) {

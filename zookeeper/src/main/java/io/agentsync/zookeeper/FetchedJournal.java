@@ -33,7 +33,7 @@ final class FetchedJournal implements Journal {
     this.end = next + znodes;
   }
 
-  /** Ends the journal and frees its records, along with those of the journals added before it. */
+  /** Ends this journal, and frees the records of this and all earlier journals. */
   void discard() {
     next = end;
     fetcher.discardBefore(end);

@@ -1,10 +1,8 @@
 package io.agentsync.cli.command;
 
 import io.agentsync.AgentSynchronizer;
-import io.agentsync.StoreLocation;
 import io.agentsync.SynchronizedAgentRegistry;
 import io.agentsync.cli.live.SignalHandlers;
-import io.agentsync.journal.DatabaseUrl;
 import io.agentsync.model.AgentConflictException;
 import io.agentsync.model.AgentInfo;
 import io.agentsync.model.AgentStatus;
@@ -113,12 +111,6 @@ final class ExecCommand extends Subcommand<Integer> {
   private ProcessBuilder builder() {
     ProcessBuilder builder = new ProcessBuilder(TypedArguments.starting(command)).inheritIO();
     call.prepareEnvironment(builder.environment(), agent);
-    // The command keeps the password that it would have inherited, so that it can reach the store.
-    String inherited = call.variable(StoreLocation.VARIABLE).orElse("");
-    builder
-        .environment()
-        .computeIfPresent(
-            StoreLocation.VARIABLE, (name, store) -> DatabaseUrl.withPasswordOf(inherited, store));
     return builder;
   }
 

@@ -10,6 +10,7 @@ import io.agentsync.cli.render.SyncReport;
 import io.agentsync.cli.render.TextEscaper;
 import io.agentsync.cli.render.TextStyle;
 import io.agentsync.cli.render.TextWidth;
+import io.agentsync.journal.DatabaseUrl;
 import io.agentsync.journal.Location;
 import io.agentsync.model.Cause;
 import io.agentsync.model.Moment;
@@ -317,8 +318,13 @@ final class Invocation {
   void prepareEnvironment(Map<String, String> environment, String agent) {
     UserEnvironment.restore(environment);
     environment.put(AGENT_VARIABLE, agent);
-    environment.put(StoreLocation.VARIABLE, storeLocation().absolute());
+    environment.put(StoreLocation.VARIABLE, withInheritedPassword(storeLocation().absolute()));
     run().ifPresent(run -> environment.put(RunName.VARIABLE, run));
+  }
+
+  /** Restores the password that a child process would have inherited, so that it can log in. */
+  String withInheritedPassword(String location) {
+    return DatabaseUrl.withPasswordOf(variable(StoreLocation.VARIABLE).orElse(""), location);
   }
 
   void print(Report report) {

@@ -1,7 +1,6 @@
 package io.agentsync.cli.command;
 
 import io.agentsync.AgentSynchronizer;
-import io.agentsync.StoreLocation;
 import io.agentsync.cli.live.CauseNotifier;
 import io.agentsync.cli.live.LineLoop;
 import io.agentsync.cli.live.MonitorLimits;
@@ -12,7 +11,6 @@ import io.agentsync.cli.live.StorePoller;
 import io.agentsync.cli.monitor.MonitorEnd;
 import io.agentsync.cli.monitor.MonitorNotice;
 import io.agentsync.cli.monitor.PollResult;
-import io.agentsync.journal.DatabaseUrl;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
@@ -105,14 +103,12 @@ final class MonitorCommand extends Subcommand<ExitCode> {
   }
 
   private Consumer<PollResult> listener(String store) {
-    // The command keeps the password that it would have inherited, so that it can run the remedy.
-    String inherited = call.variable(StoreLocation.VARIABLE).orElse("");
     return notify
         .<Consumer<PollResult>>map(
             command ->
                 new CauseNotifier(
                         command,
-                        DatabaseUrl.withPasswordOf(inherited, store),
+                        call.withInheritedPassword(store),
                         call.hasScreen(),
                         call.hasScreen() ? afterScreen::add : call::printError)
                     ::accept)

@@ -12,10 +12,10 @@ import java.util.concurrent.CompletableFuture;
  * A question about a wait.
  *
  * @param end the end of the wait, if that has come or is near
- * @param told the causes that its agents know already
+ * @param reported the causes that the waiting agents already know
  */
 record Question(
-    Wait about, Optional<Instant> end, List<Cause> told, CompletableFuture<Answer> answer) {
+    Wait about, Optional<Instant> end, List<Cause> reported, CompletableFuture<Answer> answer) {
 
   /** A known deadlock is confirmed again, since it may be stored with the end. */
   boolean isToConfirm(Cause cause) {
@@ -23,6 +23,6 @@ record Question(
   }
 
   boolean isNew(Cause cause) {
-    return told.stream().noneMatch(it -> it.message().equals(cause.message()));
+    return reported.stream().noneMatch(it -> it.message().equals(cause.message()));
   }
 }

@@ -147,11 +147,12 @@ public final class WaitExplainer {
   /**
    * Asks what to report to the agents of a wait.
    *
-   * @param told the causes that they know already
+   * @param reported the causes that they already know
    */
-  public CompletableFuture<Answer> askForNews(Wait wait, List<Cause> told) {
+  public CompletableFuture<Answer> askForNews(Wait wait, List<Cause> reported) {
     return ask(
-        new Question(wait, Optional.empty(), told, new CompletableFuture<>()), pace.untilNews());
+        new Question(wait, Optional.empty(), reported, new CompletableFuture<>()),
+        pace.untilNews());
   }
 
   /** Asks after a delay why a wait ends. Cancelling the answer withdraws the question. */

@@ -106,7 +106,7 @@ final class ArchivedGenerations {
     withoutOlder.add(oldest);
   }
 
-  /** Returns those of the newest journals that come before {@code oldest}, in order. */
+  /** Reads the newest journals, and returns the ones before {@code oldest}, in order. */
   private List<Outline> readUpTo(Head oldest, Set<Head> newer, long newest) {
     List<Outline> found = new ArrayList<>();
     history(

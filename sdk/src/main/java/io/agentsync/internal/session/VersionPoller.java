@@ -46,7 +46,7 @@ final class VersionPoller {
   private final ScheduledExecutorService thread = Threads.scheduler("agent-sync-versions");
   private final AtomicBoolean running = new AtomicBoolean();
 
-  /** The version that each journal had before its worker was last told to read. */
+  /** The version that each journal had before its worker was last asked to read. */
   private final Map<JournalName, Long> read = new ConcurrentHashMap<>();
 
   private volatile Response newest = new Response(0, Map.of());
