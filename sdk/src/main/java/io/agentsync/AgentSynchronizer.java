@@ -2,14 +2,11 @@ package io.agentsync;
 
 import io.agentsync.admin.RemedyCommands;
 import io.agentsync.admin.StoreAdmin;
-import io.agentsync.internal.clock.StoreClock;
-import io.agentsync.internal.follow.ReadOnlyWatch;
-import io.agentsync.internal.session.ArrivalLog;
+import io.agentsync.internal.session.ArrivalLog.Call;
 import io.agentsync.internal.session.StoreHandle;
 import io.agentsync.internal.session.StoreSession;
 import io.agentsync.internal.syncpoint.DeclareOperation;
 import io.agentsync.internal.syncpoint.Spec;
-import io.agentsync.internal.syncpoint.WatchOperation;
 import io.agentsync.internal.syncpoint.WithdrawOperation;
 import io.agentsync.journal.JournalName;
 import io.agentsync.journal.JournalStore;
@@ -20,7 +17,6 @@ import io.agentsync.model.Check;
 import io.agentsync.model.CleanupOptions;
 import io.agentsync.model.CleanupReport;
 import io.agentsync.model.InvalidRequestException;
-import io.agentsync.model.Moment;
 import io.agentsync.model.Names;
 import io.agentsync.model.ReadOnlyStoreException;
 import io.agentsync.model.RepairReport;
@@ -34,7 +30,6 @@ import io.agentsync.model.SyncResult;
 import io.agentsync.model.SyncStatistics;
 import io.agentsync.model.SyncStatus;
 import io.agentsync.model.SyncStory;
-import io.agentsync.model.TimeSource;
 import io.agentsync.model.Timeouts;
 import io.agentsync.model.UnknownSyncPointException;
 import io.agentsync.model.UnreadableSyncPointException;
@@ -44,7 +39,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CountDownLatch;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -105,18 +99,11 @@ public final class AgentSynchronizer implements AutoCloseable {
   /** The timeout that applies when neither the call nor the builder sets one: 30 seconds. */
   public static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(30);
 
-  private final String location;
-  private final Space space;
-  private final Duration timeout;
-  private final JournalStore store;
-  private final TimeSource time;
-  private final ExpectedSpecs specs;
+  private final SharedParts shared;
   private final StoreHandle handle;
-  private final ArrivalLog arrivals;
-  private final Supplier<RemedyCommands> remedies;
-  private final String operator;
-  private final Optional<ListenerThread> listener;
-  private final CountDownLatch closed = new CountDownLatch(1);
+  private final Space space;
+  private final ExpectedSpecs specs;
+  private final ObservedWaits waits;
 
   // Created lazily, because most agents never need them.
   private @Nullable SynchronizedAgentRegistry registry;
@@ -127,22 +114,15 @@ public final class AgentSynchronizer implements AutoCloseable {
       Optional<String> run,
       Supplier<RemedyCommands> remedies,
       SynchronizerBuilder settings) {
-    this.store = store;
-    this.time = StoreClock.of(store, settings.time);
-    this.location = store.location();
-    this.space = new Space("syncpoints", run);
-    this.timeout = settings.timeout;
+    this(new SharedParts(store, run, remedies, settings), run, false);
+  }
+
+  private AgentSynchronizer(SharedParts shared, Optional<String> run, boolean view) {
+    this.shared = shared;
+    this.handle = view ? shared.handle.view(run.orElseThrow()) : shared.handle;
+    this.space = SharedParts.syncPoints(run);
     this.specs = new ExpectedSpecs(run);
-    this.listener = ListenerThread.of(settings.listeners);
-    this.handle =
-        new StoreHandle(store, time, settings.shutdownGrace, listener, settings.sampling());
-    handle.describeStoreAs(() -> remedies.get().description());
-    this.arrivals = new ArrivalLog(store, time, handle);
-    this.remedies = remedies;
-    this.operator = settings.operator();
-    if (listener.isPresent()) {
-      listener.get().watchCauses(admin(), time);
-    }
+    this.waits = new ObservedWaits(shared.observers, run);
   }
 
   /** Opens the default store, which is chosen as described in {@link StoreLocation}. */
@@ -165,9 +145,24 @@ public final class AgentSynchronizer implements AutoCloseable {
     return new SynchronizerBuilder();
   }
 
+  /**
+   * Returns a view of this synchronizer in another {@linkplain SynchronizerBuilder#run run}, such
+   * as one for each request of a service. A view is cheap: it shares the store, the settings, the
+   * listeners and the registry. Agent names are global to the store, so put the run's name into
+   * them, as in {@code sync.inRun(id).agent("writer-" + id)}.
+   *
+   * <p>A view does not have to be closed. Closing it withdraws only its own waits and agents.
+   * Closing the synchronizer that was built closes all views, including those made from a view.
+   *
+   * @throws InvalidRequestException if the name is not {@linkplain Names valid}
+   */
+  public AgentSynchronizer inRun(String name) {
+    return new AgentSynchronizer(shared, Optional.of(Names.require("run name", name)), true);
+  }
+
   /** Returns the location of the store. */
   public String location() {
-    return location;
+    return shared.store.location();
   }
 
   /** Returns the name of the {@linkplain SynchronizerBuilder#run run}, or empty if none is set. */
@@ -184,7 +179,7 @@ public final class AgentSynchronizer implements AutoCloseable {
   public SynchronizedAgentRegistry registry() {
     synchronized (handle) {
       if (registry == null) {
-        registry = new SynchronizedAgentRegistry(store, time, handle, false);
+        registry = shared.registry(handle);
       }
       return registry;
     }
@@ -198,7 +193,7 @@ public final class AgentSynchronizer implements AutoCloseable {
   public StoreAdmin admin() {
     synchronized (handle) {
       if (admin == null) {
-        admin = new StoreAdmin(store, space, time, remedies.get(), handle, arrivals, operator);
+        admin = shared.admin(run(), handle);
       }
       return admin;
     }
@@ -235,10 +230,12 @@ public final class AgentSynchronizer implements AutoCloseable {
   public SyncStatus createSyncPoint(
       String syncId, Set<String> requiredAgents, SyncOptions options) {
     JournalName point = point(syncId);
-    Spec spec = specs.declared(requiredAgents, options, timeout);
+    Spec spec = specs.declared(requiredAgents, options, shared.timeout);
     boolean given = options.timeout().isPresent();
     return session()
-        .run(point, new DeclareOperation(syncId, space.in(location), spec, given, Optional.empty()))
+        .run(
+            point,
+            new DeclareOperation(syncId, space.in(location()), spec, given, Optional.empty()))
         .inRun(run());
   }
 
@@ -256,15 +253,7 @@ public final class AgentSynchronizer implements AutoCloseable {
    */
   public CompletableFuture<SyncResult> joinSyncPoint(
       String syncId, String agent, SyncOptions options) {
-    return arrivals.join(
-        syncId,
-        agent,
-        () -> {
-          JournalName point = point(syncId);
-          Names.require("agent ID", agent);
-          specs.requireRunForRound(options);
-          return session().join(handle, point, agent, Optional.empty(), options);
-        });
+    return join(syncId, agent, options, () -> asDeclared(agent, options));
   }
 
   /**
@@ -321,14 +310,26 @@ public final class AgentSynchronizer implements AutoCloseable {
    */
   public CompletableFuture<SyncResult> joinOrCreateSyncPoint(
       String syncId, String agent, Set<String> agents, SyncOptions options) {
-    return arrivals.join(
-        syncId,
-        agent,
+    return join(syncId, agent, options, () -> expecting(agent, agents, options));
+  }
+
+  private CompletableFuture<SyncResult> join(
+      String syncId, String agent, SyncOptions options, Supplier<Optional<Spec>> spec) {
+    Supplier<CompletableFuture<SyncResult>> call =
         () -> {
           JournalName point = point(syncId);
-          Spec expected = specs.of(agent, agents, options, timeout);
-          return session().join(handle, point, agent, Optional.of(expected), options);
-        });
+          Optional<Spec> expected = spec.get();
+          return session().join(handle, point, agent, expected, options);
+        };
+    return waits.async(syncId, agent, () -> shared.arrivals.join(syncId, agent, call));
+  }
+
+  private Optional<Spec> expecting(String agent, Set<String> agents, SyncOptions options) {
+    return Optional.of(specs.of(agent, agents, options, shared.timeout));
+  }
+
+  private Optional<Spec> asDeclared(String agent, SyncOptions options) {
+    return specs.ofArrival(agent, Set.of(), options);
   }
 
   /**
@@ -343,7 +344,7 @@ public final class AgentSynchronizer implements AutoCloseable {
 
   /** Runs a step that prepares an arrival, and records it if the step rejects the arrival. */
   <T> T prepareArrival(String syncId, String agent, Supplier<T> step) {
-    return arrivals.attempt(syncId, agent, step::get);
+    return shared.arrivals.attempt(syncId, agent, step::get);
   }
 
   /**
@@ -370,16 +371,24 @@ public final class AgentSynchronizer implements AutoCloseable {
       SyncOptions options,
       Consumer<CompletableFuture<SyncResult>> begun)
       throws InterruptedException {
-    return arrivals.meet(
-        syncId,
-        agent,
+    return joinAndWait(syncId, agent, options, () -> expecting(agent, agents, options), begun);
+  }
+
+  private SyncResult joinAndWait(
+      String syncId,
+      String agent,
+      SyncOptions options,
+      Supplier<Optional<Spec>> spec,
+      Consumer<CompletableFuture<SyncResult>> begun)
+      throws InterruptedException {
+    Call<SyncResult, InterruptedException> call =
         () -> {
           JournalName point = point(syncId);
-          Spec expected = specs.of(agent, agents, options, timeout);
+          Optional<Spec> expected = spec.get();
           return session()
-              .joinAndWait(
-                  handle, point, agent, Optional.of(expected), options.whileBlocking(), begun);
-        });
+              .joinAndWait(handle, point, agent, expected, options.whileBlocking(), begun);
+        };
+    return waits.blocking(syncId, agent, () -> shared.arrivals.meet(syncId, agent, call));
   }
 
   /**
@@ -390,17 +399,7 @@ public final class AgentSynchronizer implements AutoCloseable {
    */
   public SyncResult meetAsDeclared(String syncId, String agent, SyncOptions options)
       throws InterruptedException {
-    return arrivals.meet(
-        syncId,
-        agent,
-        () -> {
-          JournalName point = point(syncId);
-          Names.require("agent ID", agent);
-          specs.requireRunForRound(options);
-          return session()
-              .joinAndWait(
-                  handle, point, agent, Optional.empty(), options.whileBlocking(), call -> {});
-        });
+    return joinAndWait(syncId, agent, options, () -> asDeclared(agent, options), call -> {});
   }
 
   /** Like {@link #meet(String, String, Set, SyncOptions)}, with the default options. */
@@ -425,7 +424,7 @@ public final class AgentSynchronizer implements AutoCloseable {
    *     could be either a retry or a new arrival; nothing is recorded
    */
   public SyncStatus arrive(String syncId, String agent, Set<String> agents, SyncOptions options) {
-    return arrivals.arrive(
+    return shared.arrivals.arrive(
         syncId,
         agent,
         () -> {
@@ -458,7 +457,7 @@ public final class AgentSynchronizer implements AutoCloseable {
             () ->
                 new AgentSyncException(
                     "The synchronizer for %s was closed during the wait at \"%s\". Open a new one and retry."
-                        .formatted(location, syncId)));
+                        .formatted(location(), syncId)));
   }
 
   /**
@@ -476,7 +475,7 @@ public final class AgentSynchronizer implements AutoCloseable {
     Optional<Duration> most = Optional.of(Timeouts.require(maxWait));
     JournalName point = point(syncId);
     // On a server, this read would have no time limit. The wait rejects an unknown ID by itself.
-    if (store.onOneMachine() || !store.exists()) {
+    if (shared.store.onOneMachine() || !shared.store.exists()) {
       admin().status(syncId);
     }
     return await(point, 0, most);
@@ -496,32 +495,15 @@ public final class AgentSynchronizer implements AutoCloseable {
       throw new InvalidRequestException(
           "Generation %d is not valid. Generations are numbered from 1.".formatted(generation));
     }
-    if (!store.exists()) {
-      throw new UnknownSyncPointException(point.id(), location);
+    if (!shared.store.exists()) {
+      throw new UnknownSyncPointException(point.id(), location());
     }
     return await(point, generation, Optional.of(maxWait));
   }
 
-  /**
-   * Waits for a generation to end.
-   *
-   * @param generation the generation number, or 0 for the newest
-   * @return the result, or empty if {@code maxWait} elapses or the session is closed first
-   */
   private Optional<SyncResult> await(JournalName point, long generation, Optional<Duration> maxWait)
       throws InterruptedException {
-    Moment start = time.now();
-    WatchOperation watch = WatchOperation.of(point.id(), point.space().in(location), generation);
-    Optional<SyncResult> seen;
-    try {
-      seen = session().watch(handle, point, watch, maxWait);
-    } catch (ReadOnlyStoreException e) {
-      seen = new ReadOnlyWatch(store, point, watch, time).await(start, maxWait, closed);
-    }
-    if (seen.isEmpty() && Thread.interrupted()) {
-      throw new InterruptedException("Interrupted while waiting at \"" + point.id() + "\".");
-    }
-    return seen.map(result -> result.withWaited(start.elapsedUntil(time.now())));
+    return waits.watching(point.id(), () -> shared.await(handle, point, generation, maxWait));
   }
 
   /** Returns the status of a sync point's newest generation. */
@@ -710,16 +692,12 @@ public final class AgentSynchronizer implements AutoCloseable {
 
   /**
    * Withdraws all waiting calls, deregisters each {@link Agent} and executing {@link
-   * SynchronizedAgent} of this synchronizer, and closes the store.
+   * SynchronizedAgent} of this synchronizer and its views, and closes the store. Closing a
+   * {@linkplain #inRun view} affects only its own calls and agents.
    */
   @Override
   public void close() {
-    closed.countDown();
-    try {
-      handle.close();
-    } finally {
-      listener.ifPresent(ListenerThread::close);
-    }
+    shared.close(handle);
   }
 
   private JournalName point(String syncId) {

@@ -1,7 +1,6 @@
 package io.agentsync;
 
 import io.agentsync.admin.NewCauses;
-import io.agentsync.admin.StoreAdmin;
 import io.agentsync.internal.thread.Threads;
 import io.agentsync.model.Cause;
 import io.agentsync.model.SyncResult;
@@ -13,6 +12,7 @@ import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -53,15 +53,15 @@ final class ListenerThread implements AutoCloseable, BiConsumer<String, SyncResu
     thread.execute(() -> notifyListeners(listener -> listener.onResult(agent, result)));
   }
 
-  void watchCauses(StoreAdmin admin, TimeSource time) {
+  void watchCauses(Supplier<List<Cause>> current, TimeSource time) {
     ScheduledFuture<?> unused =
         thread.scheduleWithFixedDelay(
-            () -> pollCauses(admin, time), 0, PERIOD_SECONDS, TimeUnit.SECONDS);
+            () -> pollCauses(current, time), 0, PERIOD_SECONDS, TimeUnit.SECONDS);
   }
 
-  private void pollCauses(StoreAdmin admin, TimeSource time) {
+  private void pollCauses(Supplier<List<Cause>> current, TimeSource time) {
     try {
-      for (Cause cause : causes.among(admin.survey().causes(), time.now().wall())) {
+      for (Cause cause : causes.among(current.get(), time.now().wall())) {
         notifyListeners(listener -> listener.onCause(cause));
       }
       failed = false;

@@ -66,6 +66,7 @@ public final class SynchronizedAgentRegistry implements AutoCloseable {
   private final TimeSource time;
   private final AgentReader reader;
   private final StoreHandle sessionHandle;
+  private final StoreHandle leaseOwner;
   private final boolean ownsSession;
   private final StartedCommands commands;
 
@@ -80,8 +81,20 @@ public final class SynchronizedAgentRegistry implements AutoCloseable {
     this.time = StoreClock.forReaders(time);
     this.reader = new AgentReader(store, this.time);
     this.sessionHandle = sessionHandle;
+    this.leaseOwner = sessionHandle;
     this.ownsSession = ownsSession;
     this.commands = new StartedCommands(store, sessionHandle, time);
+  }
+
+  /** Creates the same registry for a view, whose closing ends the executions that it began. */
+  SynchronizedAgentRegistry(SynchronizedAgentRegistry shared, StoreHandle view) {
+    this.store = shared.store;
+    this.time = shared.time;
+    this.reader = shared.reader;
+    this.sessionHandle = shared.sessionHandle;
+    this.leaseOwner = view;
+    this.ownsSession = false;
+    this.commands = shared.commands;
   }
 
   /**
@@ -350,13 +363,13 @@ public final class SynchronizedAgentRegistry implements AutoCloseable {
   AgentLease lease(
       String agentId, String role, Set<String> capabilities, Map<String, String> metadata) {
     Profile profile = profile(role, capabilities, metadata);
-    return sessionHandle.session().lease(sessionHandle, agentId, earlier -> profile);
+    return leaseOwner.session().lease(leaseOwner, agentId, earlier -> profile);
   }
 
   /** Like the other form, but keeps the existing metadata and any value that is empty here. */
   AgentLease lease(String agentId, String role, Set<String> capabilities) {
     Profile profile = profile(role, capabilities, Map.of());
-    return sessionHandle.session().lease(sessionHandle, agentId, profile::or);
+    return leaseOwner.session().lease(leaseOwner, agentId, profile::or);
   }
 
   /** Returns an agent's entry, or empty if the agent is not registered. */

@@ -34,6 +34,7 @@ public final class SynchronizerBuilder {
   private Optional<String> operator = Optional.empty();
   private Optional<Boolean> sampling = Optional.empty();
   final List<SyncListener> listeners = new ArrayList<>();
+  final List<WaitObserver> observers = new ArrayList<>();
   TimeSource time = SystemTime.INSTANCE;
   private Map<String, String> environment = System.getenv();
   private Path directory = Path.of("");
@@ -82,7 +83,8 @@ public final class SynchronizerBuilder {
    *
    * <p>Sync points in different runs are independent. A run also remembers its completed
    * generations, so a restarted agent that repeats its calls receives the same outcomes again. Use
-   * a new name for every execution.
+   * a new name for every execution. For many runs in one process, use {@link
+   * AgentSynchronizer#inRun}.
    *
    * @throws InvalidRequestException if the name is not {@linkplain Names valid}
    */
@@ -148,6 +150,12 @@ public final class SynchronizerBuilder {
   /** Adds a listener for results and causes. */
   public SynchronizerBuilder listener(SyncListener value) {
     listeners.add(Arguments.require("listener", value));
+    return this;
+  }
+
+  /** Adds an observer that is called when each wait begins and ends, for example for tracing. */
+  public SynchronizerBuilder observer(WaitObserver value) {
+    observers.add(Arguments.require("observer", value));
     return this;
   }
 

@@ -8,6 +8,10 @@ import java.util.Optional;
 public final class AgentConflictException extends AgentSyncException {
   private static final long serialVersionUID = 1L;
 
+  private static final String ACROSS_RUNS =
+      "Names are shared by all runs, so if jobs run at the same time, put the request ID into the"
+          + " name.";
+
   private final String agentId;
   private final transient Optional<String> process;
   private final Instant since;
@@ -27,7 +31,8 @@ public final class AgentConflictException extends AgentSyncException {
         process,
         since,
         ("Agent \"%s\" is already registered in %s (%s): %s. Stop that agent, wait for it to exit,"
-                + " or deregister it.")
+                + " or deregister it. "
+                + ACROSS_RUNS)
             .formatted(agentId, store, holder(process, since), evidence));
   }
 
@@ -47,7 +52,8 @@ public final class AgentConflictException extends AgentSyncException {
         process,
         since,
         ("Agent \"%s\" in %s is already running in this process (%s). Wait for it to finish, or"
-                + " give each agent its own name.")
+                + " give each agent its own name. "
+                + ACROSS_RUNS)
             .formatted(agentId, store, holder(process, since)));
   }
 

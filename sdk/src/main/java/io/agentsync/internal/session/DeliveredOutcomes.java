@@ -9,15 +9,26 @@ import io.agentsync.journal.JournalName;
 import io.agentsync.journal.Space;
 import io.agentsync.model.Moment;
 import io.agentsync.model.SyncOptions;
+import java.lang.ref.WeakReference;
+import java.util.LinkedHashSet;
 import java.util.Map;
+import java.util.Set;
+import java.util.WeakHashMap;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Remembers which outcomes each agent in this session has received since it began, so that an agent
  * receives each generation's outcome only once (SP-3).
+ *
+ * <p>A service may use a new run for each request, so runs cannot be remembered forever. A run is
+ * remembered while a handle {@linkplain #hold holds} it, and while it is one of the {@link
+ * #RECENT_RUNS} that were used last. After that, its agents start over, as after a restart.
  */
 final class DeliveredOutcomes {
+
+  /** Lets a job make a new view for each step in a busy service, for about 1 KB for each run. */
+  static final int RECENT_RUNS = 10_000;
 
   private record AgentAtPoint(JournalName point, String agent) {
     @Override
@@ -35,10 +46,27 @@ final class DeliveredOutcomes {
 
   private record AgentInRun(Space run, String agent) {}
 
+  private record RunKey(String name) {}
+
+  /** What is known about one run, or about the sync points outside runs. */
+  private static final class Run {
+    final RunKey key;
+    final Map<AgentInRun, Beginning> beginnings = new ConcurrentHashMap<>(2);
+    final Map<AgentAtPoint, Told> told = new ConcurrentHashMap<>(2);
+
+    Run(RunKey key) {
+      this.key = key;
+    }
+  }
+
   private final @Nullable StoreClock clock;
   private final Beginning session;
-  private final Map<AgentInRun, Beginning> beginnings = new ConcurrentHashMap<>();
-  private final Map<AgentAtPoint, Told> told = new ConcurrentHashMap<>();
+  private final Run noRun = new Run(new RunKey(""));
+
+  /** An entry lasts as long as its run, which holds the only strong reference to the key. */
+  private final Map<RunKey, WeakReference<Run>> runs = new WeakHashMap<>();
+
+  private final Set<Run> recent = new LinkedHashSet<>();
 
   DeliveredOutcomes(Moment began) {
     this(began, null);
@@ -104,28 +132,56 @@ final class DeliveredOutcomes {
     }
   }
 
+  /** Returns an object that keeps a run from being forgotten for as long as it is reachable. */
+  Object hold(String run) {
+    return use(run);
+  }
+
+  private Run use(Space space) {
+    return space.run().isPresent() ? use(space.run().get()) : noRun;
+  }
+
+  private synchronized Run use(String name) {
+    RunKey key = new RunKey(name);
+    WeakReference<Run> known = runs.get(key);
+    Run run = known == null ? null : known.get();
+    if (run == null) {
+      run = new Run(key);
+      // Otherwise, the entry would keep the key of the run that was forgotten.
+      runs.remove(key);
+      runs.put(run.key, new WeakReference<>(run));
+    }
+    recent.remove(run);
+    recent.add(run);
+    if (recent.size() > RECENT_RUNS) {
+      recent.remove(recent.iterator().next());
+    }
+    return run;
+  }
+
   Told of(JournalName point, String agent) {
+    Run run = use(point.space());
     Beginning since =
-        beginnings.isEmpty()
+        run.beginnings.isEmpty()
             ? session
-            : beginnings.getOrDefault(new AgentInRun(point.space(), agent), session);
+            : run.beginnings.getOrDefault(new AgentInRun(point.space(), agent), session);
     AgentAtPoint key = new AgentAtPoint(point, agent);
-    Told known = told.get(key);
-    return known != null && known.since == since ? known : begin(key, since);
+    Told known = run.told.get(key);
+    return known != null && known.since == since ? known : begin(run, key, since);
   }
 
   /** Several calls of an agent may be concurrent, and share one object. */
-  private synchronized Told begin(AgentAtPoint key, Beginning since) {
-    Told known = told.get(key);
+  private synchronized Told begin(Run run, AgentAtPoint key, Beginning since) {
+    Told known = run.told.get(key);
     if (known == null || known.since != since) {
       known = new Told(since, key.point().space().run().isPresent());
-      told.put(key, known);
+      run.told.put(key, known);
     }
     return known;
   }
 
   /** Forgets what an agent has received at the sync points of a run, or of no run. */
   void beginAnew(Space run, String agent, Moment now) {
-    beginnings.put(new AgentInRun(run, agent), new Beginning(now, clock));
+    use(run).beginnings.put(new AgentInRun(run, agent), new Beginning(now, clock));
   }
 }

@@ -67,10 +67,10 @@ final class OngoingWork {
     }
   }
 
-  /** Withdraws the work of an owner that is being closed. */
+  /** Withdraws the work of an owner that is being closed, and of its views. */
   void leave(Object owner) {
     closedOwners.add(owner);
-    withdraw(owner::equals);
+    withdraw(other -> other.equals(owner) || root(other).equals(owner));
     lock.lock();
     try {
       graces.remove(owner);
@@ -104,7 +104,16 @@ final class OngoingWork {
   }
 
   private boolean isOver(Object owner) {
-    return closed || closedOwners.contains(owner) || (exiting && !graces.containsKey(owner));
+    Object root = root(owner);
+    return closed
+        || closedOwners.contains(owner)
+        || (!root.equals(owner) && closedOwners.contains(root))
+        || (exiting && !graces.containsKey(root));
+  }
+
+  /** A view ends with its root, and shares the root's grace period. */
+  private static Object root(Object owner) {
+    return owner instanceof StoreHandle handle ? handle.root : owner;
   }
 
   /** Waits until a grace period is over; returns false if all owners that had one have left. */

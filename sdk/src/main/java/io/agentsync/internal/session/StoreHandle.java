@@ -26,6 +26,9 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>All handles for a store share one session. The session starts when the first handle needs it,
  * and ends when the last handle is closed or the JVM exits. This class owns the shutdown hook.
+ *
+ * <p>A {@linkplain #view view} is a handle that borrows the session of another one, its root. It
+ * owns only its waits and agents, and its root does not refer to it.
  */
 public final class StoreHandle {
 
@@ -50,6 +53,9 @@ public final class StoreHandle {
     }
   }
 
+  /** The handle that holds the session: this one, unless it is a view. */
+  final StoreHandle root;
+
   private final JournalStore store;
   private final TimeSource time;
   private final Moment began;
@@ -61,6 +67,11 @@ public final class StoreHandle {
   private volatile @Nullable StoreSession session;
   private volatile boolean closed;
   private volatile @Nullable Supplier<String> description;
+  private volatile @Nullable String run;
+
+  /** Keeps the session from forgetting the run for as long as this handle is reachable. */
+  @SuppressWarnings("UnusedVariable")
+  private volatile @Nullable Object outcomesOfRun;
 
   /** Creates a handle that has no session yet, and whose agents are sampled. */
   public StoreHandle(
@@ -84,12 +95,39 @@ public final class StoreHandle {
       Duration shutdownGrace,
       Optional<? extends BiConsumer<String, SyncResult>> results,
       boolean sampling) {
+    this.root = this;
     this.sampling = sampling;
     this.store = store;
     this.time = time;
     this.began = time instanceof StoreClock clock ? clock.localNow() : time.now();
     this.shutdownGrace = shutdownGrace;
     this.results = results;
+  }
+
+  private StoreHandle(StoreHandle root, String run) {
+    this.root = root;
+    this.run = run;
+    this.sampling = root.sampling;
+    this.store = root.store;
+    this.time = root.time;
+    this.began = root.began;
+    this.shutdownGrace = root.shutdownGrace;
+    this.results = root.results;
+  }
+
+  /** Returns a handle for a run that can be closed separately, and is closed with the root. */
+  public StoreHandle view(String run) {
+    return new StoreHandle(root, run);
+  }
+
+  /** Names the run that this handle is for, before it is used. */
+  public void useRun(String name) {
+    run = name;
+  }
+
+  /** Returns whether this handle or its root has been closed. */
+  public boolean isClosed() {
+    return closed || root.closed;
   }
 
   /** Returns whether to record what the agents of this handle are doing. */
@@ -129,34 +167,27 @@ public final class StoreHandle {
 
   /** Returns the session, if this handle has used it. */
   public Optional<StoreSession> present() {
-    return closed ? Optional.empty() : Optional.ofNullable(session);
+    return isClosed() ? Optional.empty() : Optional.ofNullable(session);
   }
 
   /** Returns the session; begins it if there is none. */
   public StoreSession session() {
     StoreSession known = session;
-    if (known != null && !closed) {
+    if (known != null && !isClosed()) {
       return known;
     }
     lifecycle.lock();
     try {
-      if (closed) {
+      if (isClosed()) {
         throw new AgentSyncException(
             "The synchronizer or registry for %s has been closed. Open a new one."
                 .formatted(store.location()));
       }
       StoreSession mine = session;
       if (mine == null) {
-        mine = acquire(store, time, began);
-        if (time instanceof StoreClock own && mine.time instanceof StoreClock shared) {
-          own.follow(shared);
-        }
-        if (!shutdownGrace.isZero()) {
-          mine.allowGrace(this, shutdownGrace);
-        }
-        if (description != null) {
-          mine.storeDescription = description;
-        }
+        mine = root == this ? beginSession() : root.session();
+        String name = run;
+        outcomesOfRun = name == null ? null : mine.delivered.hold(name);
         session = mine;
         mine.causeListeners.addAllAbsent(causeListeners);
       }
@@ -166,19 +197,41 @@ public final class StoreHandle {
     }
   }
 
-  /** Withdraws what is still waited for, and closes the store. */
+  private StoreSession beginSession() {
+    StoreSession mine = acquire(store, time, began);
+    if (time instanceof StoreClock own && mine.time instanceof StoreClock shared) {
+      own.follow(shared);
+    }
+    if (!shutdownGrace.isZero()) {
+      mine.allowGrace(this, shutdownGrace);
+    }
+    if (description != null) {
+      mine.storeDescription = description;
+    }
+    return mine;
+  }
+
+  /** Withdraws what is still waited for and, unless this is a view, closes the store. */
   public void close() {
+    close(() -> {});
+  }
+
+  /** Like {@link #close()}, and runs {@code first} as soon as this handle counts as closed. */
+  public void close(Runnable first) {
     lifecycle.lock();
     try {
       if (closed) {
         return;
       }
       closed = true;
+      first.run();
       StoreSession mine = session;
-      if (mine == null) {
-        store.close();
-      } else {
+      if (mine != null) {
         mine.withdrawAll(this);
+      }
+      if (root == this && mine == null) {
+        store.close();
+      } else if (root == this) {
         release(store);
       }
     } finally {

@@ -1,0 +1,99 @@
+package io.agentsync;
+
+import io.agentsync.WaitObserver.Ending;
+import io.agentsync.internal.session.ArrivalLog.Call;
+import io.agentsync.model.SyncResult;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Reports the waits of one synchronizer or view to the {@link WaitObserver}s. */
+final class ObservedWaits {
+
+  private static final Logger LOG = LoggerFactory.getLogger(ObservedWaits.class);
+
+  private final List<WaitObserver> observers;
+  private final Optional<String> run;
+
+  ObservedWaits(List<WaitObserver> observers, Optional<String> run) {
+    this.observers = observers;
+    this.run = run;
+  }
+
+  /** Runs an agent's blocking wait. */
+  SyncResult blocking(String syncId, String agent, Call<SyncResult, InterruptedException> wait)
+      throws InterruptedException {
+    return observers.isEmpty()
+        ? wait.run()
+        : observe(begin(syncId, Optional.ofNullable(agent)), wait, Optional::of);
+  }
+
+  /** Runs a blocking wait that no agent participates in, and that may end without a result. */
+  Optional<SyncResult> watching(
+      String syncId, Call<Optional<SyncResult>, InterruptedException> wait)
+      throws InterruptedException {
+    return observe(begin(syncId, Optional.empty()), wait, Function.identity());
+  }
+
+  /** Begins an agent's asynchronous wait, and returns the same future as {@code wait}. */
+  CompletableFuture<SyncResult> async(
+      String syncId, String agent, Supplier<CompletableFuture<SyncResult>> wait) {
+    if (observers.isEmpty()) {
+      return wait.get();
+    }
+    Ending ending = begin(syncId, Optional.ofNullable(agent));
+    CompletableFuture<SyncResult> future;
+    try {
+      future = wait.get();
+    } catch (RuntimeException | Error e) {
+      ending.end(null, e);
+      throw e;
+    }
+    // A derived future would count as a waiter, and keep the arrival from being withdrawn.
+    future
+        .minimalCompletionStage()
+        .whenComplete(
+            (result, failure) ->
+                ending.end(
+                    result, failure instanceof CompletionException ? failure.getCause() : failure));
+    return future;
+  }
+
+  private static <T> T observe(
+      Ending ending, Call<T, InterruptedException> wait, Function<T, Optional<SyncResult>> result)
+      throws InterruptedException {
+    T value;
+    try {
+      value = wait.run();
+    } catch (InterruptedException | RuntimeException | Error e) {
+      ending.end(null, e);
+      throw e;
+    }
+    ending.end(result.apply(value).orElse(null), null);
+    return value;
+  }
+
+  /** The ID has not been validated yet. A call without one is about to be rejected. */
+  private Ending begin(@Nullable String syncId, Optional<String> agent) {
+    List<Ending> endings = new ArrayList<>();
+    if (syncId != null) {
+      observers.forEach(observer -> guard(() -> endings.add(observer.begin(syncId, agent, run))));
+    }
+    return (result, failure) -> endings.forEach(one -> guard(() -> one.end(result, failure)));
+  }
+
+  private static void guard(Runnable call) {
+    try {
+      call.run();
+    } catch (RuntimeException | Error e) {
+      LOG.warn("A wait observer threw an exception.", e);
+    }
+  }
+}

@@ -1,0 +1,150 @@
+package io.agentsync;
+
+import io.agentsync.admin.RemedyCommands;
+import io.agentsync.admin.StoreAdmin;
+import io.agentsync.internal.clock.StoreClock;
+import io.agentsync.internal.follow.ReadOnlyWatch;
+import io.agentsync.internal.session.ArrivalLog;
+import io.agentsync.internal.session.StoreHandle;
+import io.agentsync.internal.syncpoint.WatchOperation;
+import io.agentsync.journal.JournalName;
+import io.agentsync.journal.JournalStore;
+import io.agentsync.journal.Space;
+import io.agentsync.model.Moment;
+import io.agentsync.model.ReadOnlyStoreException;
+import io.agentsync.model.SyncResult;
+import io.agentsync.model.TimeSource;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CountDownLatch;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What a synchronizer shares with its {@linkplain AgentSynchronizer#inRun views}: the store, the
+ * settings, the listeners and the registry. It refers to a view only while the view is waiting, so
+ * a view that is never closed can be garbage collected.
+ */
+final class SharedParts {
+
+  final JournalStore store;
+  final TimeSource time;
+  final Duration timeout;
+  final ArrivalLog arrivals;
+  final List<WaitObserver> observers;
+
+  /** The handle of the synchronizer itself. Each view has its own. */
+  final StoreHandle handle;
+
+  private final Supplier<RemedyCommands> remedies;
+  private final String operator;
+  private final Optional<ListenerThread> listener;
+
+  /** The waits of a read-only client, which has no session that could end them, by their stop. */
+  private final Map<CountDownLatch, StoreHandle> readOnlyWaits = new ConcurrentHashMap<>();
+
+  // Created lazily, because most agents never need them.
+  private @Nullable SynchronizedAgentRegistry registry;
+  private @Nullable RemedyCommands commands;
+
+  SharedParts(
+      JournalStore store,
+      Optional<String> run,
+      Supplier<RemedyCommands> remedies,
+      SynchronizerBuilder settings) {
+    this.store = store;
+    this.time = StoreClock.of(store, settings.time);
+    this.timeout = settings.timeout;
+    this.listener = ListenerThread.of(settings.listeners);
+    this.handle =
+        new StoreHandle(store, time, settings.shutdownGrace, listener, settings.sampling());
+    run.ifPresent(handle::useRun);
+    handle.describeStoreAs(() -> remedies.get().description());
+    this.arrivals = new ArrivalLog(store, time, handle);
+    this.remedies = remedies;
+    this.operator = settings.operator();
+    List<WaitObserver> all = new ArrayList<>(settings.observers);
+    if (listener.isPresent()) {
+      PolledRuns runs = new PolledRuns(run, other -> admin(other, handle));
+      all.add(runs);
+      listener.get().watchCauses(runs::causes, time);
+    }
+    this.observers = List.copyOf(all);
+  }
+
+  /** Returns the space that holds the sync points of a run. */
+  static Space syncPoints(Optional<String> run) {
+    return new Space("syncpoints", run);
+  }
+
+  /** Returns the registry, in which {@code owner} owns the agents that it executes. */
+  synchronized SynchronizedAgentRegistry registry(StoreHandle owner) {
+    if (registry == null) {
+      registry = new SynchronizedAgentRegistry(store, time, handle, false);
+    }
+    return owner == handle ? registry : new SynchronizedAgentRegistry(registry, owner);
+  }
+
+  /** Creates the operations on a run, or on the whole store. */
+  synchronized StoreAdmin admin(Optional<String> run, StoreHandle owner) {
+    if (commands == null) {
+      commands = remedies.get();
+    }
+    return new StoreAdmin(store, syncPoints(run), time, commands, owner, arrivals, operator);
+  }
+
+  /**
+   * Waits for a generation to end, without participating in it.
+   *
+   * @param generation the generation number, or 0 for the newest
+   * @return the result, or empty if {@code maxWait} elapses or the owner is closed first
+   */
+  Optional<SyncResult> await(
+      StoreHandle owner, JournalName point, long generation, Optional<Duration> maxWait)
+      throws InterruptedException {
+    Moment start = time.now();
+    WatchOperation watch =
+        WatchOperation.of(point.id(), point.space().in(store.location()), generation);
+    Optional<SyncResult> seen;
+    try {
+      seen = owner.session().watch(owner, point, watch, maxWait);
+    } catch (ReadOnlyStoreException e) {
+      CountDownLatch stop = new CountDownLatch(1);
+      readOnlyWaits.put(stop, owner);
+      try {
+        stopReadOnlyWaitsOfClosedOwners();
+        seen = new ReadOnlyWatch(store, point, watch, time).await(start, maxWait, stop);
+      } finally {
+        readOnlyWaits.remove(stop);
+      }
+    }
+    if (seen.isEmpty() && Thread.interrupted()) {
+      throw new InterruptedException("Interrupted while waiting at \"" + point.id() + "\".");
+    }
+    return seen.map(result -> result.withWaited(start.elapsedUntil(time.now())));
+  }
+
+  /** Closes a view, or else the synchronizer with all of its views. */
+  void close(StoreHandle owner) {
+    try {
+      owner.close(this::stopReadOnlyWaitsOfClosedOwners);
+    } finally {
+      if (owner == handle) {
+        listener.ifPresent(ListenerThread::close);
+      }
+    }
+  }
+
+  private void stopReadOnlyWaitsOfClosedOwners() {
+    readOnlyWaits.forEach(
+        (stop, owner) -> {
+          if (owner.isClosed()) {
+            stop.countDown();
+          }
+        });
+  }
+}
