@@ -1,7 +1,5 @@
 package io.agentsync;
 
-import io.agentsync.internal.session.AgentLease;
-import io.agentsync.model.AgentStatus;
 import io.agentsync.model.AgentSyncException;
 import io.agentsync.model.Arguments;
 import io.agentsync.model.ArrivalStatus;
@@ -10,19 +8,18 @@ import io.agentsync.model.Names;
 import io.agentsync.model.SyncFailedException;
 import io.agentsync.model.SyncOptions;
 import io.agentsync.model.SyncResult;
+import io.agentsync.model.SyncStatus;
 import io.agentsync.model.Timeouts;
-import io.agentsync.model.text.FreeText;
 import io.agentsync.model.text.Payloads;
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -35,12 +32,13 @@ import org.jspecify.annotations.Nullable;
  * like this, usually in its own process:
  *
  * <pre>{@code
- * try (AgentSynchronizer sync = AgentSynchronizer.open(Path.of("shared-state"));
- *     Agent writer = sync.agent("writer").with("critic", "editor").join()) {
- *   for (int round = 1; round <= 3; round++) {
- *     writer.doing("writing draft " + round);
- *     writer.meet("drafted"); // Each round is a new generation of the sync point.
- *   }
+ * try (AgentSynchronizer sync = AgentSynchronizer.open(Path.of("shared-state"))) {
+ *   sync.agent("writer").with("critic", "editor").run(writer -> {
+ *     for (int round = 1; round <= 3; round++) {
+ *       writer.doing("writing draft " + round);
+ *       writer.meet("drafted"); // Each round is a new generation of the sync point.
+ *     }
+ *   });
  * }
  * }</pre>
  *
@@ -56,18 +54,9 @@ import org.jspecify.annotations.Nullable;
  * <p><b>Failures.</b> A wait fails if its deadline passes (after 30 seconds by default), if a
  * missing agent dies and is not restarted in time, or if the generation is aborted. Every waiting
  * agent then gets a {@link SyncFailedException} that explains the cause. To retry, call {@code
- * meet} again. If an agent's own work fails, it should report that, so that the others do not have
- * to wait for the deadline:
- *
- * <pre>{@code
- * try {
- *   Files.writeString(Path.of("draft.md"), "# Intro");
- * } catch (IOException e) {
- *   writer.at("drafted").fail(e.getMessage());
- *   throw e;
- * }
- * writer.meet("drafted");
- * }</pre>
+ * meet} again. If the block of {@link Builder#run} throws, the agents that are waiting for this one
+ * get its exception as the cause. To fail one generation and keep running, use {@link
+ * Arrival#fail}.
  *
  * <p><b>Progress.</b> If an agent makes no progress for a few seconds, its process records where
  * the thread that last called it is blocked, and the agents that are waiting for it report that.
@@ -86,15 +75,27 @@ public final class Agent implements AutoCloseable {
   private final AgentSynchronizer synchronizer;
   private final String name;
   private final Set<String> others;
-  private final AgentLease lease;
-  private final Set<CompletableFuture<SyncResult>> waiting = ConcurrentHashMap.newKeySet();
-  private final AtomicBoolean closed = new AtomicBoolean();
+  private final JoinedAgent joined;
 
-  private Agent(Builder settings, AgentLease lease) {
+  private Agent(Builder settings) {
     this.synchronizer = settings.synchronizer;
     this.name = settings.name;
     this.others = settings.others;
-    this.lease = lease;
+    this.joined = JoinedAgent.join(synchronizer, name, settings.role, settings.capabilities);
+  }
+
+  /** The work of an agent, which may throw a checked exception {@code E}. */
+  @FunctionalInterface
+  public interface Block<E extends Exception> {
+    /** Does the work as the given agent. */
+    void run(Agent me) throws E, InterruptedException;
+  }
+
+  /** A {@link Block} that returns a value. */
+  @FunctionalInterface
+  public interface Task<T extends @Nullable Object, E extends Exception> {
+    /** Does the work as the given agent, and returns its result. */
+    T call(Agent me) throws E, InterruptedException;
   }
 
   /** Returns the agent's name, which is its ID in the registry and at sync points. */
@@ -115,7 +116,8 @@ public final class Agent implements AutoCloseable {
 
   /**
    * Prepares an arrival with its own team, timeout or payload. The agent does not arrive until you
-   * call {@code meet}, {@code meetAsync}, {@code exchange} or {@code fail} on the returned object.
+   * call {@code meet}, {@code meetAsync}, {@code exchange}, {@code arrive} or {@code fail} on the
+   * returned object.
    */
   public Arrival at(String syncId) {
     return new Arrival(this, Names.require("sync point ID", syncId));
@@ -128,8 +130,7 @@ public final class Agent implements AutoCloseable {
    * @param action a short description, truncated after 4,000 characters; null is treated as empty
    */
   public void doing(@Nullable String action) {
-    requireOpen();
-    lease.update(AgentStatus.ACTIVE, FreeText.action(action));
+    joined.report(action, Optional.empty());
   }
 
   /**
@@ -141,9 +142,7 @@ public final class Agent implements AutoCloseable {
    *     years
    */
   public void doing(@Nullable String action, Duration expected) {
-    Duration valid = Timeouts.require("An expected duration", expected);
-    requireOpen();
-    lease.update(AgentStatus.ACTIVE, FreeText.action(action), Optional.of(valid));
+    joined.report(action, Optional.of(Timeouts.require("An expected duration", expected)));
   }
 
   /**
@@ -152,29 +151,7 @@ public final class Agent implements AutoCloseable {
    */
   @Override
   public void close() {
-    if (closed.compareAndSet(false, true)) {
-      try (lease) {
-        waiting.forEach(call -> call.cancel(false));
-        lease.deregister();
-      }
-    }
-  }
-
-  private void cancelOnClose(CompletableFuture<SyncResult> call) {
-    waiting.removeIf(CompletableFuture::isDone);
-    waiting.add(call);
-    if (closed.get()) {
-      // close() may have missed it.
-      call.cancel(false);
-    }
-  }
-
-  private void requireOpen() {
-    if (closed.get()) {
-      throw new AgentSyncException(
-          "Agent \"%s\" in %s has been closed. Create a new one with agent(...).join()."
-              .formatted(name, synchronizer.location()));
-    }
+    joined.close(Optional.empty());
   }
 
   /**
@@ -215,28 +192,56 @@ public final class Agent implements AutoCloseable {
     /**
      * Sets the agents to wait for at every sync point, unless {@link Arrival#only} overrides them.
      * The list may include this agent, so the whole team can share one list.
+     *
+     * <p>Each call replaces the list: {@code with("b").with("c")} waits for c only.
      */
     public Builder with(String... agents) {
+      return with(asList("agents", agents));
+    }
+
+    /** Like {@link #with(String...)}, for a collection of names. */
+    public Builder with(Collection<String> agents) {
       this.others = named(agents);
       return this;
     }
 
     /**
+     * Joins, runs the block on this thread, and closes the agent.
+     *
+     * <p>If the block throws, the exception is rethrown unchanged. Waits that cannot continue
+     * without this agent end within about 2 seconds as {@code AGENT_LOST}, with the exception's
+     * class and message. In a run, so do waits that start later, until the agent joins again; they
+     * get their grace period first if the exception came from a failed wait. An interrupt is not a
+     * failure, and only closes the agent.
+     *
+     * @throws io.agentsync.model.AgentConflictException if another agent is using the name
+     */
+    public <E extends Exception> void run(Block<E> block) throws E, InterruptedException {
+      Arguments.require("block", block);
+      this.<Boolean, E>call(
+          me -> {
+            block.run(me);
+            return true;
+          });
+    }
+
+    /** Like {@link #run}, and returns the block's result. */
+    public <T extends @Nullable Object, E extends Exception> T call(Task<T, E> block)
+        throws E, InterruptedException {
+      Arguments.require("block", block);
+      Agent agent = join();
+      return agent.joined.runAndClose(agent, block);
+    }
+
+    /**
      * Registers the agent and returns it, without waiting for other agents. The agent starts as if
-     * its process had just been launched; see {@link AgentSynchronizer#beginAnew}.
+     * its process had just been launched; see {@link AgentSynchronizer#beginAnew}. Prefer {@link
+     * #run} if the agent's work fits in one block, because only a block reports its exception.
      *
      * @throws io.agentsync.model.AgentConflictException if another agent is using the name
      */
     public Agent join() {
-      AgentLease lease = synchronizer.registry().lease(name, role, capabilities);
-      try {
-        lease.activate();
-        synchronizer.beginAnew(name);
-        return new Agent(this, lease);
-      } catch (RuntimeException e) {
-        lease.close();
-        throw e;
-      }
+      return new Agent(this);
     }
   }
 
@@ -255,6 +260,11 @@ public final class Agent implements AutoCloseable {
 
     /** Waits for these agents instead of the ones named in {@link Builder#with}. */
     public Arrival only(String... agents) {
+      return only(prepare(() -> asList("agents", agents)));
+    }
+
+    /** Like {@link #only(String...)}, for a collection of names. */
+    public Arrival only(Collection<String> agents) {
       this.others = prepare(() -> named(agents));
       return this;
     }
@@ -267,14 +277,57 @@ public final class Agent implements AutoCloseable {
      *     10 years
      */
     public Arrival within(Duration timeout) {
-      prepare(() -> options.timeout(timeout));
-      return this;
+      return set(() -> options.timeout(timeout));
     }
 
     /** Attaches a payload for the other agents; see {@link SyncOptions.Builder#payload}. */
     public Arrival bring(Object payload) {
-      prepare(() -> options.payload(payload));
-      return this;
+      return set(() -> options.payload(payload));
+    }
+
+    /** Continues at the deadline with this many agents; see {@link SyncOptions.Builder#atLeast}. */
+    public Arrival atLeast(int agents) {
+      return set(() -> options.atLeast(agents));
+    }
+
+    /** Continues as soon as this many have arrived; see {@link SyncOptions.Builder#quorum}. */
+    public Arrival quorum(int agents) {
+      return set(() -> options.quorum(agents));
+    }
+
+    /** Arrives without counting toward a {@linkplain #quorum quorum}. */
+    public Arrival abstain() {
+      return set(() -> options.status(ArrivalStatus.ABSTAIN));
+    }
+
+    /** Ends the wait early if it is deadlocked; see {@link SyncOptions.Builder#failFast}. */
+    public Arrival failFast() {
+      return set(() -> options.failFast(true));
+    }
+
+    /** Sets the time to restart a dead agent; see {@link SyncOptions.Builder#lossGrace}. */
+    public Arrival lossGrace(Duration grace) {
+      return set(() -> options.lossGrace(grace));
+    }
+
+    /** Keeps waiting until the deadline even if a required agent has died or failed. */
+    public Arrival waitForLost() {
+      return set(() -> options.waitForLost());
+    }
+
+    /** Selects a round of the run; see {@link SyncOptions.Builder#round}. */
+    public Arrival round(int round) {
+      return set(() -> options.round(round));
+    }
+
+    /** Names the last generation that the agent knows; see {@link SyncOptions.Builder#after}. */
+    public Arrival after(long generation) {
+      return set(() -> options.after(generation));
+    }
+
+    /** Promises not to arrive elsewhere meanwhile; see {@link SyncOptions.Builder#blocking}. */
+    public Arrival blocking() {
+      return set(() -> options.blocking(true));
     }
 
     /**
@@ -317,12 +370,22 @@ public final class Agent implements AutoCloseable {
      * success, add {@code thenApply(SyncResult::orThrow)}.
      */
     public CompletableFuture<SyncResult> meetAsync() {
-      agent.requireOpen();
+      agent.joined.requireOpen();
       CompletableFuture<SyncResult> call =
           agent.synchronizer.joinOrCreateSyncPoint(
-              syncId, agent.name, prepare(this::others), options.build());
-      agent.cancelOnClose(call);
+              syncId, agent.name, prepare(this::others), prepare(options::build));
+      agent.joined.cancelOnClose(call);
       return call;
+    }
+
+    /**
+     * Arrives without waiting, and returns the status of the generation. The arrival stays when the
+     * agent is closed; see {@link AgentSynchronizer#arrive}.
+     */
+    public SyncStatus arrive() {
+      agent.joined.requireOpen();
+      return agent.synchronizer.arrive(
+          syncId, agent.name, prepare(this::others), prepare(options::build));
     }
 
     /**
@@ -349,9 +412,18 @@ public final class Agent implements AutoCloseable {
     }
 
     private SyncResult arriveAndWait() throws InterruptedException {
-      agent.requireOpen();
+      agent.joined.requireOpen();
       return agent.synchronizer.meet(
-          syncId, agent.name, prepare(this::others), options.build(), agent::cancelOnClose);
+          syncId,
+          agent.name,
+          prepare(this::others),
+          prepare(options::build),
+          agent.joined::cancelOnClose);
+    }
+
+    private Arrival set(Supplier<SyncOptions.Builder> option) {
+      prepare(option);
+      return this;
     }
 
     private <T> T prepare(Supplier<T> step) {
@@ -368,9 +440,8 @@ public final class Agent implements AutoCloseable {
     }
   }
 
-  private static Set<String> named(String... agents) {
-    List<String> names = asList("agents", agents);
-    Names.requireAll("agent ID", names);
+  private static Set<String> named(Collection<String> names) {
+    Names.requireAll("agent ID", Arguments.require("agents", names));
     return Set.copyOf(names);
   }
 

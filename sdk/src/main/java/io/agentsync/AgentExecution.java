@@ -1,5 +1,7 @@
 package io.agentsync;
 
+import static io.agentsync.Failures.inSpiteOf;
+
 import io.agentsync.internal.session.AgentLease;
 import io.agentsync.model.AgentConflictException;
 import io.agentsync.model.AgentStatus;
@@ -9,7 +11,6 @@ import io.agentsync.model.text.FreeText;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -20,12 +21,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Runs the life cycle of a {@link SynchronizedAgent} once, and handles a failure at any stage. */
 final class AgentExecution {
-
-  /** Keeps a long exception message from flooding the registry and its reports. */
-  private static final int LONGEST_ACTION = 1000;
-
-  /** Protects against a chain of exception causes that loops. */
-  private static final int MOST_CAUSES = 100;
 
   /** The delay between attempts to register a name that is in use. */
   private static final long PAUSE_NANOS = Duration.ofSeconds(1).toNanos();
@@ -53,10 +48,6 @@ final class AgentExecution {
     this.synchronizer = synchronizer;
     this.results = results;
     this.refusals = refusals;
-  }
-
-  private interface Step {
-    void run() throws Exception;
   }
 
   Map<String, Object> run() throws Exception {
@@ -154,28 +145,11 @@ final class AgentExecution {
       return;
     }
     AgentLease held = lease == null ? register() : lease;
-    if (held.stopped() || interrupted(failure)) {
+    if (held.stopped() || Failures.isInterrupt(failure)) {
       held.deregister();
     } else {
       String action = "%s failed: %s".formatted(stage, failure);
-      held.update(AgentStatus.ERROR, FreeText.truncate(action, LONGEST_ACTION));
-    }
-  }
-
-  private static boolean interrupted(Throwable failure) {
-    return Thread.currentThread().isInterrupted()
-        || Stream.iterate(failure, Objects::nonNull, Throwable::getCause)
-            .limit(MOST_CAUSES)
-            .anyMatch(InterruptedException.class::isInstance);
-  }
-
-  private static void inSpiteOf(Throwable failure, Step step) {
-    try {
-      step.run();
-    } catch (Throwable further) {
-      if (further != failure) {
-        failure.addSuppressed(further);
-      }
+      held.update(AgentStatus.ERROR, FreeText.truncate(action, Failures.LONGEST_TEXT));
     }
   }
 

@@ -1,5 +1,6 @@
 package io.agentsync.internal.codec;
 
+import io.agentsync.internal.registry.AgentFailure;
 import io.agentsync.internal.registry.AgentProcess;
 import io.agentsync.internal.registry.AgentRecord;
 import io.agentsync.internal.registry.AgentRecord.Deregister;
@@ -156,7 +157,8 @@ public final class AgentRecordCodec {
               expected(in),
               in.optionalFlag("processEnded"));
       case "beat" -> new Heartbeat(in.id("op"), in.id("registration"), in.moment());
-      case "deregister" -> new Deregister(in.id("op"), in.id("registration"), in.moment());
+      case "deregister" ->
+          new Deregister(in.id("op"), in.id("registration"), in.moment(), failure(in));
       case "removed" ->
           new Removed(in.id("op"), in.optionalId("after"), in.flag("rotated"), in.moment());
       default -> throw new DamagedRecordException("is of an unknown kind");
@@ -182,6 +184,7 @@ public final class AgentRecordCodec {
     } else if (record instanceof Deregister it) {
       out.put("kind", "deregister").put("op", it.op()).put("registration", it.registration());
       out.at(it.at());
+      it.failure().ifPresent(failure -> failure(out, failure));
     } else if (record instanceof Removed it) {
       out.put("kind", "removed").put("op", it.op()).put("after", it.after());
       out.put("rotated", it.rotated()).at(it.at());
@@ -276,6 +279,27 @@ public final class AgentRecordCodec {
     out.put("actionSince", Timestamps.write(it.actionSince()));
     out.put("expectedMillis", it.expected().map(Duration::toMillis)).put("steps", it.steps());
     out.put("longestStepMillis", it.longestStep().toMillis()).end();
+  }
+
+  /** An invalid value is ignored, for the same reason as in {@link #expected}. */
+  private static Optional<AgentFailure> failure(FieldReader in) {
+    try {
+      FieldReader failure = in.findObject("failure");
+      return failure == null
+          ? Optional.empty()
+          : Optional.of(
+              new AgentFailure(
+                  failure.text("error"),
+                  failure.optionalText("run"),
+                  failure.optionalText("passedOn")));
+    } catch (DamagedRecordException e) {
+      return Optional.empty();
+    }
+  }
+
+  private static void failure(FieldWriter out, AgentFailure it) {
+    out.begin("failure").put("error", it.error()).put("run", it.run());
+    out.put("passedOn", it.passedOn()).end();
   }
 
   private static Optional<AgentProcess> process(FieldReader in) throws DamagedRecordException {

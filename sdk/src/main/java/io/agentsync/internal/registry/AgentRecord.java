@@ -153,8 +153,19 @@ public sealed interface AgentRecord {
     }
   }
 
-  /** Ends a registration. */
-  record Deregister(String op, String registration, Moment at) implements Dated {
+  /**
+   * Ends a registration.
+   *
+   * @param failure the exception of the agent's block, if that is why it ends (R-6)
+   */
+  record Deregister(String op, String registration, Moment at, Optional<AgentFailure> failure)
+      implements Dated {
+
+    /** Creates a record without a failure. */
+    public Deregister(String op, String registration, Moment at) {
+      this(op, registration, at, Optional.empty());
+    }
+
     @Override
     public void applyTo(AgentState agent) {
       agent.deregister(this);

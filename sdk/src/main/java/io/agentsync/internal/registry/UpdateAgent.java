@@ -39,7 +39,11 @@ public record UpdateAgent(
   }
 
   public static UpdateAgent deregister() {
-    return of((op, current, at) -> new Deregister(op, current.op(), at));
+    return deregister(Optional.empty());
+  }
+
+  public static UpdateAgent deregister(Optional<AgentFailure> failure) {
+    return of((op, current, at) -> new Deregister(op, current.op(), at, failure));
   }
 
   /** An agent that reports its status needs nothing from a person. Its proposal stays. */

@@ -1,5 +1,6 @@
 package io.agentsync.internal.session;
 
+import io.agentsync.internal.registry.AgentFailure;
 import io.agentsync.internal.registry.Profile;
 import io.agentsync.internal.session.OngoingWork.Withdrawable;
 import io.agentsync.model.AgentStatus;
@@ -68,10 +69,15 @@ public final class AgentLease implements Withdrawable, AutoCloseable {
 
   /** Ends the registration, if this process still holds it. */
   public void deregister() {
+    deregister(Optional.empty());
+  }
+
+  /** Like the other form, with the failure that has ended the execution. */
+  public void deregister(Optional<AgentFailure> failure) {
     lock.lock();
     try {
       if (registered) {
-        agents.deregisterIfHeld(agent);
+        agents.deregisterIfHeld(agent, failure);
         registered = false;
       }
     } finally {

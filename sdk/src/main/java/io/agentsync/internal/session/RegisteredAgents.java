@@ -9,6 +9,7 @@ import io.agentsync.internal.follow.SignsOfLifeReader;
 import io.agentsync.internal.machine.ProcessTable;
 import io.agentsync.internal.machine.SystemTime;
 import io.agentsync.internal.registry.ActivitySample;
+import io.agentsync.internal.registry.AgentFailure;
 import io.agentsync.internal.registry.AgentOperation;
 import io.agentsync.internal.registry.AgentProcess;
 import io.agentsync.internal.registry.AgentRecord;
@@ -357,9 +358,9 @@ public final class RegisteredAgents {
   }
 
   /** Ends the registration of an agent, if this session holds it. */
-  void deregisterIfHeld(String agent) {
+  void deregisterIfHeld(String agent, Optional<AgentFailure> failure) {
     moveToPresentSession();
-    run(agent, UpdateAgent.deregister().ifHeldBy(session.id()));
+    run(agent, UpdateAgent.deregister(failure).ifHeldBy(session.id()));
     release(agent);
   }
 

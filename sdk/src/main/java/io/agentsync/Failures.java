@@ -1,0 +1,70 @@
+package io.agentsync;
+
+import io.agentsync.internal.registry.AgentFailure;
+import io.agentsync.model.SyncFailedException;
+import io.agentsync.model.SyncResult;
+import io.agentsync.model.text.FreeText;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Classifies and describes the exceptions that an agent's own code throws. */
+final class Failures {
+
+  /** Keeps a long exception message from flooding the registry and its reports. */
+  static final int LONGEST_TEXT = 1000;
+
+  /** Protects against a chain of exception causes that loops. */
+  private static final int MOST_CAUSES = 100;
+
+  private Failures() {}
+
+  interface Step {
+    void run() throws Exception;
+  }
+
+  /** Returns whether the agent was interrupted, which is a stop and not a failure. */
+  static boolean isInterrupt(Throwable thrown) {
+    return Thread.currentThread().isInterrupted()
+        || find(InterruptedException.class, thrown).isPresent();
+  }
+
+  /** Describes the exception of a block. */
+  static AgentFailure ofBlock(Throwable thrown, Optional<String> run) {
+    Optional<SyncResult> wait =
+        find(SyncFailedException.class, thrown).map(SyncFailedException::result);
+    // The message of a failed wait includes advice, which would pile up along a chain of agents.
+    String error =
+        wait.map(result -> thrown.getClass().getName() + ": " + summary(result))
+            .orElseGet(thrown::toString);
+    return new AgentFailure(
+        FreeText.truncate(error, LONGEST_TEXT), run, wait.map(SyncResult::syncId));
+  }
+
+  private static String summary(SyncResult failed) {
+    return "its wait at %s ended with %s%s"
+        .formatted(
+            failed.syncId(),
+            failed.outcome(),
+            failed.cause().map(cause -> ": " + cause.message()).orElse(""));
+  }
+
+  /** Takes a step after a failure. If the step fails too, the first failure still prevails. */
+  static void inSpiteOf(Throwable failure, Step step) {
+    try {
+      step.run();
+    } catch (Throwable further) {
+      if (further != failure) {
+        failure.addSuppressed(further);
+      }
+    }
+  }
+
+  private static <T> Optional<T> find(Class<T> type, Throwable thrown) {
+    return Stream.iterate(thrown, Objects::nonNull, Throwable::getCause)
+        .limit(MOST_CAUSES)
+        .filter(type::isInstance)
+        .map(type::cast)
+        .findFirst();
+  }
+}

@@ -1,0 +1,95 @@
+package io.agentsync;
+
+import io.agentsync.internal.registry.AgentFailure;
+import io.agentsync.internal.session.AgentLease;
+import io.agentsync.model.AgentStatus;
+import io.agentsync.model.AgentSyncException;
+import io.agentsync.model.text.FreeText;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.jspecify.annotations.Nullable;
+
+/** The registration and the pending calls of an {@link Agent}, from joining to closing. */
+final class JoinedAgent {
+
+  private final AgentSynchronizer synchronizer;
+  private final String name;
+  private final AgentLease lease;
+  private final Set<CompletableFuture<?>> waiting = ConcurrentHashMap.newKeySet();
+  private final AtomicBoolean closed = new AtomicBoolean();
+
+  private JoinedAgent(AgentSynchronizer synchronizer, String name, AgentLease lease) {
+    this.synchronizer = synchronizer;
+    this.name = name;
+    this.lease = lease;
+  }
+
+  static JoinedAgent join(
+      AgentSynchronizer synchronizer, String name, String role, Set<String> capabilities) {
+    AgentLease lease = synchronizer.registry().lease(name, role, capabilities);
+    try {
+      lease.activate();
+      synchronizer.beginAnew(name);
+      return new JoinedAgent(synchronizer, name, lease);
+    } catch (RuntimeException e) {
+      lease.close();
+      throw e;
+    }
+  }
+
+  /** Runs a block and closes the agent. If the block fails, records its exception. */
+  <T extends @Nullable Object, E extends Exception> T runAndClose(
+      Agent agent, Agent.Task<T, E> block) throws E, InterruptedException {
+    T result;
+    try {
+      result = block.call(agent);
+    } catch (Throwable thrown) {
+      Failures.inSpiteOf(thrown, () -> close(failure(thrown)));
+      throw thrown;
+    }
+    close(Optional.empty());
+    return result;
+  }
+
+  /** Returns what to record about an exception; empty if the agent was only stopped. */
+  Optional<AgentFailure> failure(Throwable thrown) {
+    return lease.stopped() || Failures.isInterrupt(thrown)
+        ? Optional.empty()
+        : Optional.of(Failures.ofBlock(thrown, synchronizer.run()));
+  }
+
+  void report(@Nullable String action, Optional<Duration> expected) {
+    requireOpen();
+    lease.update(AgentStatus.ACTIVE, FreeText.action(action), expected);
+  }
+
+  void close(Optional<AgentFailure> failure) {
+    if (closed.compareAndSet(false, true)) {
+      try (lease) {
+        waiting.forEach(call -> call.cancel(false));
+        lease.deregister(failure);
+      }
+    }
+  }
+
+  void cancelOnClose(CompletableFuture<?> call) {
+    waiting.removeIf(CompletableFuture::isDone);
+    waiting.add(call);
+    if (closed.get()) {
+      // close() may have missed it.
+      call.cancel(false);
+    }
+  }
+
+  void requireOpen() {
+    if (closed.get()) {
+      throw new AgentSyncException(
+          "Agent \"%s\" in %s has been closed. Create a new one with agent(...).join()."
+              .formatted(name, synchronizer.location()));
+    }
+  }
+}

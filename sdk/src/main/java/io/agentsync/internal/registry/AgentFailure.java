@@ -1,0 +1,12 @@
+package io.agentsync.internal.registry;
+
+import java.util.Optional;
+
+/**
+ * The exception with which an agent's block ended (R-6).
+ *
+ * @param error the exception's class and message
+ * @param run the run in which the block ran, if any
+ * @param passedOn the sync point at which the agent's own wait failed, if the exception says so
+ */
+public record AgentFailure(String error, Optional<String> run, Optional<String> passedOn) {}
