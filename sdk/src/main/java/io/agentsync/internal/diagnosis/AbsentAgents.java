@@ -31,10 +31,12 @@ final class AbsentAgents {
       List.of(
           // What the agent did at a sync point comes first: it also explains why its process ended.
           EarlierWaitRules::refused,
+          FailedBlockRules::threw,
           EarlierWaitRules::cameEarlier,
           UnknownAgentRules::atOtherSpelling,
           UnknownAgentRules::inOtherRun,
           // Something is known to be wrong with the agent.
+          FailedBlockRules::passedOn,
           EndedAgentRules::failed,
           EndedAgentRules::died,
           RunningAgentRules::suspended,

@@ -1,6 +1,7 @@
 package io.agentsync.internal.diagnosis;
 
 import io.agentsync.internal.deadlock.WaitingAgents;
+import io.agentsync.internal.registry.AgentFailure;
 import io.agentsync.internal.syncpoint.Generation;
 import io.agentsync.internal.syncpoint.SyncRecord.Excuse;
 import io.agentsync.internal.syncpoint.SyncRecord.Extend;
@@ -109,11 +110,20 @@ public record Facts(
    * @param departed when its registration ended
    * @param failed when it reported an error
    * @param action its last action before that
+   * @param thrown the exception of its block, if that ended the registration
    */
   public record AgentEnd(
-      Optional<Instant> departed, Optional<Instant> failed, Optional<String> action) {
+      Optional<Instant> departed,
+      Optional<Instant> failed,
+      Optional<String> action,
+      Optional<AgentFailure> thrown) {
     public static final AgentEnd NONE =
         new AgentEnd(Optional.empty(), Optional.empty(), Optional.empty());
+
+    /** Creates an end without an exception. */
+    public AgentEnd(Optional<Instant> departed, Optional<Instant> failed, Optional<String> action) {
+      this(departed, failed, action, Optional.empty());
+    }
   }
 
   /** Returns whether the deadline has passed. */

@@ -3,6 +3,7 @@ package io.agentsync.internal.evidence;
 import io.agentsync.internal.diagnosis.Facts.AgentEnd;
 import io.agentsync.internal.follow.AgentJournals;
 import io.agentsync.internal.follow.JournalReader;
+import io.agentsync.internal.registry.AgentFailure;
 import io.agentsync.internal.registry.AgentLiveness;
 import io.agentsync.internal.registry.AgentProcess;
 import io.agentsync.internal.registry.AgentState;
@@ -86,15 +87,16 @@ final class AgentHistory {
     }
     Optional<Instant> departed =
         Optional.of(known.firstEntry().getValue().at().wall()).filter(time -> !registered);
+    Optional<AgentFailure> thrown = known.firstEntry().getValue().failure();
     Optional<Instant> failed = Optional.empty();
     for (AgentState.Change change : known.values()) {
       Registration agent = change.registration().orElse(null);
       if (agent != null && agent.status() != AgentStatus.ERROR) {
-        return new AgentEnd(departed, failed, agent.action());
+        return new AgentEnd(departed, failed, agent.action(), thrown);
       }
       failed = agent == null ? failed : Optional.of(change.at().wall());
     }
-    return new AgentEnd(departed, failed, Optional.empty());
+    return new AgentEnd(departed, failed, Optional.empty(), thrown);
   }
 
   Optional<Registration> registration(Instant then) {

@@ -38,8 +38,10 @@ public final class AgentState implements JournalState<AgentRecord> {
    * The effect of a record.
    *
    * @param registration the registration after it; empty if it has ended
+   * @param failure the exception with which it has ended, if any
    */
-  public record Change(Moment at, Optional<Registration> registration) {}
+  public record Change(
+      Moment at, Optional<Registration> registration, Optional<AgentFailure> failure) {}
 
   private final List<Change> changes = new ArrayList<>();
   private final Map<String, Fate> fates = new HashMap<>();
@@ -61,7 +63,7 @@ public final class AgentState implements JournalState<AgentRecord> {
       if (after.orElse(null) != before.orElse(null)) {
         Moment at =
             record instanceof AgentRecord.Dated dated ? dated.at() : after.orElseThrow().lastSeen();
-        changes.add(new Change(at, after));
+        changes.add(new Change(at, after, deregistered().flatMap(Deregister::failure)));
       }
     }
   }

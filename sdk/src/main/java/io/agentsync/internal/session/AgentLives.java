@@ -4,7 +4,9 @@ import io.agentsync.internal.follow.AgentJournals;
 import io.agentsync.internal.follow.JournalReader;
 import io.agentsync.internal.follow.RecentlyUsed;
 import io.agentsync.internal.follow.SignsOfLifeReader;
+import io.agentsync.internal.registry.AgentFailure;
 import io.agentsync.internal.registry.AgentLiveness;
+import io.agentsync.internal.registry.AgentRecord.Deregister;
 import io.agentsync.internal.registry.AgentState;
 import io.agentsync.internal.registry.Registration;
 import io.agentsync.internal.registry.SignsOfLife;
@@ -55,8 +57,8 @@ final class AgentLives {
     this.watched = new WatchedAgents(store, time, this);
   }
 
-  /** An agent's newest registration, and when it was ended. */
-  record LastRegistration(Registration registration, Optional<Moment> deregistered) {
+  /** An agent's newest registration, and the record that ended it. */
+  record LastRegistration(Registration registration, Optional<Deregister> deregistered) {
 
     /** Returns empty if the agent was never registered. */
     static Optional<LastRegistration> read(JournalStore store, JournalName agent) {
@@ -65,9 +67,7 @@ final class AgentLives {
               .read(agent)
               .map(JournalReader.Reading::state)
               .orElseGet(AgentState::new);
-      return state
-          .newest()
-          .map(newest -> new LastRegistration(newest, state.deregistered().map(it -> it.at())));
+      return state.newest().map(newest -> new LastRegistration(newest, state.deregistered()));
     }
 
     /** Returns the session that holds the agent. */
@@ -92,7 +92,21 @@ final class AgentLives {
      */
     AgentLife during(Moment... since) {
       boolean livedAfter = lived.stream().anyMatch(moment -> after(since, moment));
-      return new AgentLife(life.state(), life.goneSince(), livedAfter, life.evidence());
+      return new AgentLife(
+          life.state(), life.goneSince(), livedAfter, life.evidence(), life.failure());
+    }
+  }
+
+  /**
+   * The exception with which an agent was deregistered (R-6).
+   *
+   * @param action what the agent last reported doing
+   */
+  record FailedBlock(AgentFailure thrown, Moment at, Optional<String> action) {
+
+    /** Returns whether it happened after a wait began, by one or more clocks. */
+    boolean isAfter(Moment... since) {
+      return after(since, at);
     }
   }
 
@@ -200,12 +214,14 @@ final class AgentLives {
       return new Finding(AgentLife.UNREGISTERED, List.of(), now);
     }
     Registration newest = last.get().registration();
-    Moment deregistered = last.get().deregistered().orElse(null);
+    Deregister deregistered = last.get().deregistered().orElse(null);
     if (deregistered != null) {
       Observation observed = see(agent, newest, seen -> seen.gone(now));
+      Optional<FailedBlock> failure =
+          deregistered.failure().map(it -> new FailedBlock(it, deregistered.at(), newest.action()));
       return new Finding(
-          AgentLife.deregistered(observed.gone().orElse(now), false),
-          lived(observed, newest.since(), newest.lastSeen(), deregistered),
+          AgentLife.deregistered(observed.gone().orElse(now), false).with(failure),
+          lived(observed, newest.since(), newest.lastSeen(), deregistered.at()),
           now);
     }
     SignsOfLife session = sessions.of(agent, newest);
@@ -270,8 +286,14 @@ final class AgentLives {
    *     proven
    * @param livedAfter whether the agent was alive after that generation was opened
    * @param evidence the reason for the state, in words
+   * @param failure the exception with which it was deregistered, in whichever run
    */
-  record AgentLife(State state, Optional<Moment> goneSince, boolean livedAfter, String evidence) {
+  record AgentLife(
+      State state,
+      Optional<Moment> goneSince,
+      boolean livedAfter,
+      String evidence,
+      Optional<FailedBlock> failure) {
 
     enum State {
       UNREGISTERED,
@@ -281,19 +303,28 @@ final class AgentLives {
     }
 
     static final AgentLife UNREGISTERED =
-        new AgentLife(State.UNREGISTERED, Optional.empty(), false, "it is not registered");
+        new AgentLife(
+            State.UNREGISTERED, Optional.empty(), false, "it is not registered", Optional.empty());
 
     static AgentLife alive(boolean livedAfter, String evidence) {
-      return new AgentLife(State.ALIVE, Optional.empty(), livedAfter, evidence);
+      return new AgentLife(State.ALIVE, Optional.empty(), livedAfter, evidence, Optional.empty());
     }
 
     static AgentLife dead(Moment since, boolean livedAfter, String evidence) {
-      return new AgentLife(State.DEAD, Optional.of(since), livedAfter, evidence);
+      return new AgentLife(State.DEAD, Optional.of(since), livedAfter, evidence, Optional.empty());
     }
 
     static AgentLife deregistered(Moment since, boolean livedAfter) {
       return new AgentLife(
-          State.DEREGISTERED, Optional.of(since), livedAfter, "it was deregistered");
+          State.DEREGISTERED,
+          Optional.of(since),
+          livedAfter,
+          "it was deregistered",
+          Optional.empty());
+    }
+
+    AgentLife with(Optional<FailedBlock> block) {
+      return new AgentLife(state, goneSince, livedAfter, evidence, block);
     }
   }
 }

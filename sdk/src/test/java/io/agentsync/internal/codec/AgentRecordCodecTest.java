@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.agentsync.internal.registry.AgentFailure;
 import io.agentsync.internal.registry.AgentProcess;
 import io.agentsync.internal.registry.AgentRecord;
 import io.agentsync.internal.registry.AgentRecord.Deregister;
@@ -92,6 +93,9 @@ class AgentRecordCodecTest {
             AT),
         new Heartbeat("b", "r", AT),
         new Deregister("d", "r", AT),
+        new Deregister("d", "r", AT, Optional.of(new AgentFailure("E: \"x\"\ny", NONE, NONE))),
+        new Deregister(
+            "d", "r", AT, Optional.of(new AgentFailure("E", Optional.of("job"), Optional.of("p")))),
         new Removed("x", NONE, false, AT),
         new Removed("x", Optional.of("d"), true, AT));
   }
@@ -111,6 +115,17 @@ class AgentRecordCodecTest {
         "{\"kind\":\"register\",\"op\":\"b\",\"number\":1,\"slot\":-1,\"at\":\"2025-01-01T08:00:00Z\"}",
         "{\"kind\":\"register\",\"op\":\"b\",\"number\":1,\"process\":{\"pid\":0},\"at\":\"2025-01-01T08:00:00Z\"}",
         "{\"kind\":\"journal\",\"version\":1,\"epoch\":1,\"after\":-1}");
+  }
+
+  @Test
+  void r06_anInvalidFailureDoesNotInvalidateTheDeregistration() throws Exception {
+    Deregister plain = new Deregister("d", "r", AT);
+    String line = new String(AgentRecordCodec.encode(plain), UTF_8);
+
+    assertThat(
+            AgentRecordCodec.decode(
+                line.replace("}", ",\"failure\":{\"error\":1}}").getBytes(UTF_8)))
+        .isEqualTo(plain);
   }
 
   @ParameterizedTest
