@@ -147,6 +147,16 @@ public final class StoreAdmin {
   }
 
   /**
+   * Returns the most recent role of each of the given agents, sorted by ID. This includes agents
+   * that have been deregistered, for as long as their history exists. Agents that have no role or
+   * cannot be read are omitted.
+   */
+  public Map<String, String> roles(Collection<String> agentIds) {
+    Arguments.requireAll("agentIds", agentIds).forEach(id -> Names.require("agent ID", id));
+    return agents.roles(agentIds);
+  }
+
+  /**
    * Returns the progress of the given agents and what they are doing, sorted by ID. Agents that are
    * not registered or cannot be read are omitted.
    */

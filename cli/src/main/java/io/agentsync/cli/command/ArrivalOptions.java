@@ -18,6 +18,11 @@ import picocli.CommandLine.Spec;
 /** The options that {@code sync} and {@code arrive} share. */
 final class ArrivalOptions {
 
+  /** The pattern for agents that know how many they are, but not each other's names. */
+  private static final String ANY_AGENTS =
+      ". To let any N agents meet, have each agent run: sync-diag deliver ID --agent NAME;"
+          + " and then: sync-diag gather ID --agent NAME --expect N";
+
   @Spec(Spec.Target.MIXEE)
   CommandSpec spec = CommandSpec.create();
 
@@ -174,8 +179,8 @@ final class ArrivalOptions {
   void requireOthersFor(String option, Optional<?> value, String own) {
     if (others.isEmpty() && value.isPresent()) {
       throw CommandException.usage(
-          "%s needs --with; otherwise, the sync point's declared %s applies"
-              .formatted(option, own));
+          "%s needs --with; otherwise, the sync point's declared %s applies%s"
+              .formatted(option, own, option.equals("--quorum") ? ANY_AGENTS : ""));
     }
   }
 }

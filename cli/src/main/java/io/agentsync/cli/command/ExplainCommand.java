@@ -92,6 +92,7 @@ final class ExplainCommand extends Subcommand<ExitCode> {
                   timeline,
                   open,
                   agents,
+                  StatsCommand.roles(synchronizer, timeline.statistics()),
                   progress)
               .text());
       return call.printProblems(timeline.statistics().problems());

@@ -1,6 +1,7 @@
 package io.agentsync.cli.command;
 
 import io.agentsync.AgentSynchronizer;
+import io.agentsync.cli.render.BusyStore;
 import io.agentsync.cli.render.ListReport;
 import io.agentsync.cli.render.SyncPointOrder;
 import io.agentsync.model.Names;
@@ -11,7 +12,6 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -24,6 +24,9 @@ import picocli.CommandLine.Option;
         """
         The output starts with the reasons why agents are waiting. By default, sync points that
         have problems are listed first.
+
+        If more than 50 sync points have ended, the table summarizes them, unless you use --state,
+        --limit or another sort order.
         """)
 final class ListCommand extends Subcommand<ExitCode> {
 
@@ -63,12 +66,17 @@ final class ListCommand extends Subcommand<ExitCode> {
     try (AgentSynchronizer synchronizer = call.open()) {
       StoreSurvey survey = synchronizer.admin().survey();
       Instant now = call.now();
-      Stream<SyncStatus> wanted =
-          order.sort(survey.syncPoints(), survey.causes(), now).stream().filter(this::wanted);
-      List<SyncStatus> matching = wanted.toList();
+      List<SyncStatus> sorted = order.sort(survey.syncPoints(), survey.causes(), now);
+      boolean byProblems = order == SyncPointOrder.PROBLEMS;
+      if (byProblems && call.forPeople()) {
+        sorted = new BusyStore(sorted).openFirst(sorted);
+      }
+      List<SyncStatus> matching = sorted.stream().filter(this::wanted).toList();
       List<SyncStatus> shown = matching.subList(0, Math.min(most(), matching.size()));
+      boolean summarize = byProblems && states.isEmpty() && limit.isEmpty();
       ListReport list =
-          new ListReport(synchronizer.location(), now, survey.causes(), shown, survey.problems());
+          new ListReport(
+              synchronizer.location(), now, survey.causes(), shown, survey.problems(), summarize);
       call.print(list);
       if (shown.size() < matching.size()) {
         call.printNote(

@@ -1,5 +1,6 @@
 package io.agentsync.cli.command;
 
+import io.agentsync.cli.render.BusyStore;
 import io.agentsync.cli.render.ListReport;
 import io.agentsync.model.Cause;
 import io.agentsync.model.Problem;
@@ -27,10 +28,11 @@ record ListFooter(Invocation call, ListReport list) {
 
   /** Returns the sync point with the worst cause, or else the first of the list. */
   private Optional<SyncStatus> next() {
-    return list.causes().stream()
-        .flatMap(cause -> list.points().stream().filter(point -> isAt(point, cause)))
-        .findFirst()
-        .or(() -> list.points().stream().findFirst());
+    return new BusyStore(list.points())
+        .currentFirst(list.causes()).stream()
+            .flatMap(cause -> list.points().stream().filter(point -> isAt(point, cause)))
+            .findFirst()
+            .or(() -> list.points().stream().findFirst());
   }
 
   private static boolean isAt(SyncStatus point, Cause cause) {

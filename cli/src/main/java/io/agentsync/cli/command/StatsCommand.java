@@ -2,8 +2,10 @@ package io.agentsync.cli.command;
 
 import io.agentsync.AgentSynchronizer;
 import io.agentsync.cli.live.ProgressReader;
+import io.agentsync.cli.render.AgentRoles;
 import io.agentsync.cli.render.HealthProblem;
 import io.agentsync.cli.render.HealthProblem.WaitLimits;
+import io.agentsync.cli.render.HealthSummary;
 import io.agentsync.cli.render.NagiosLine;
 import io.agentsync.cli.render.ProgressMark;
 import io.agentsync.cli.render.StatsReport;
@@ -31,7 +33,7 @@ import picocli.CommandLine.Option;
     footer =
         """
         The statistics show how generations ended, how long they took, which agents arrived last,
-        and which causes cost the most time.
+        and which causes cost the most time. The tables group agents that have the same role.
 
         With -o nagios, `stats` always runs the health check and uses the Nagios exit codes.
         """)
@@ -112,9 +114,10 @@ final class StatsCommand extends Subcommand<Object> {
   }
 
   private void printUnhealthy(String store, List<HealthProblem> unhealthy) {
-    unhealthy.stream().limit(MOST_LINES).forEach(each -> call.printError(each.sentence()));
-    if (unhealthy.size() > MOST_LINES) {
-      call.printError("and %d more".formatted(unhealthy.size() - MOST_LINES));
+    HealthSummary summary = HealthSummary.of(unhealthy, MOST_LINES);
+    summary.rows().forEach(each -> call.printError(each.sentence()));
+    if (summary.hidden() > 0) {
+      call.printError("and %d more".formatted(summary.hidden()));
     }
     if (!unhealthy.isEmpty()) {
       // Name the store, because the reader of the email will paste this into another shell.
@@ -138,6 +141,11 @@ final class StatsCommand extends Subcommand<Object> {
     return line.code();
   }
 
+  /** Reads the roles of the agents that the statistics name. */
+  static AgentRoles roles(AgentSynchronizer synchronizer, SyncStatistics statistics) {
+    return new AgentRoles(synchronizer.admin().roles(AgentRoles.namedIn(statistics)));
+  }
+
   /** Counts everything in the store. */
   static StatsReport report(
       AgentSynchronizer synchronizer,
@@ -153,6 +161,7 @@ final class StatsCommand extends Subcommand<Object> {
         call.now(),
         generations,
         agents,
+        call.forPeople() ? roles(synchronizer, generations) : AgentRoles.NONE,
         call.format() == Format.PROMETHEUS
             ? new ProgressReader(synchronizer.admin(), call.now()).ofAgents(agents.agents())
             : ProgressMark.NONE,

@@ -1,5 +1,6 @@
 package io.agentsync.cli.monitor;
 
+import io.agentsync.cli.render.BusyStore;
 import io.agentsync.cli.render.CauseLines;
 import io.agentsync.cli.render.SentenceParts;
 import io.agentsync.cli.render.StateCounts;
@@ -129,7 +130,8 @@ record HeaderView(
         controls.page() == ViewControls.Page.LIST && size.rows() >= MIN_ROWS_FOR_EVIDENCE;
     int spare = shown ? size.rows() / ROWS_PER_EVIDENCE_LINE : 0;
     boolean crowded = state.points().size() > size.rows() / 3;
-    for (Cause cause : state.causes().stream().limit(causesShown()).toList()) {
+    List<Cause> causes = new BusyStore(state.points()).currentFirst(state.causes());
+    for (Cause cause : causes.stream().limit(causesShown()).toList()) {
       lines.add(line(Tone.of(cause.severity()), CauseLines.headline(cause, now, plain())));
       if (!cause.over() && spare > 0) {
         List<String> evidence = evidence(cause, spare);

@@ -1,8 +1,10 @@
 package io.agentsync.cli.monitor;
 
+import io.agentsync.cli.render.BusyStore;
 import io.agentsync.cli.render.DiagnosisText;
 import io.agentsync.cli.render.ListColumns;
 import io.agentsync.cli.render.SyncPointMark;
+import io.agentsync.cli.render.SyncPointOrder;
 import io.agentsync.cli.render.Table;
 import io.agentsync.cli.render.TextStyle;
 import io.agentsync.cli.render.TextWrapper;
@@ -235,9 +237,11 @@ public final class MonitorView {
   }
 
   private List<SyncStatus> sort() {
-    return controls.order().sort(state.points(), state.causes(), now).stream()
-        .filter(point -> matches(SyncPointId.of(point)))
-        .toList();
+    List<SyncStatus> all = controls.order().sort(state.points(), state.causes(), now);
+    if (controls.order() == SyncPointOrder.PROBLEMS) {
+      all = new BusyStore(all).openFirst(all);
+    }
+    return all.stream().filter(point -> matches(SyncPointId.of(point))).toList();
   }
 
   private List<StoreChange> log() {

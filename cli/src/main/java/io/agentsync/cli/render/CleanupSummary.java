@@ -5,9 +5,13 @@ import io.agentsync.model.CleanupReport.Item;
 import io.agentsync.model.CleanupReport.Kind;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** What a cleanup removed, or would remove. */
 public record CleanupSummary(String store, CleanupReport cleanup) implements Report {
+
+  /** Few enough that all three kinds fit on one screen, with their wrapped reasons. */
+  private static final int EXAMPLES = 2;
 
   @Override
   public List<String> table(TextStyle style) {
@@ -15,10 +19,20 @@ public record CleanupSummary(String store, CleanupReport cleanup) implements Rep
     lines.add(style.plain("Store: " + store));
     if (!cleanup.removed().isEmpty() || !cleanup.skipped().isEmpty()) {
       Table table = new Table("ACTION", "KIND", "ID", "REASON");
-      cleanup.removed().forEach(item -> row(table, removing(), item));
-      cleanup.skipped().forEach(item -> row(table, "skipped", item));
+      boolean summary = cleanup.removed().size() > BusyStore.MOST_LISTED;
+      if (summary) {
+        cleanup.skipped().forEach(item -> row(table, "skipped", item));
+        Stream.of(Kind.values()).forEach(kind -> examples(table, kind));
+      } else {
+        cleanup.removed().forEach(item -> row(table, removing(), item));
+        cleanup.skipped().forEach(item -> row(table, "skipped", item));
+      }
       lines.add("");
       lines.addAll(table.wrapped(style));
+      if (summary) {
+        lines.addAll(
+            style.wrap(style.paint(Tone.MUTED, "With -o plain, cleanup lists every item.")));
+      }
       lines.add("");
     }
     lines.add(style.plain(sentence()));
@@ -41,6 +55,15 @@ public record CleanupSummary(String store, CleanupReport cleanup) implements Rep
         .put("skipped", cleanup.skipped().stream().map(CleanupSummary::json).toList())
         .put("problems", ModelFields.json(cleanup.problems()))
         .put("warnings", cleanup.warnings());
+  }
+
+  /** Adds the first removed items of a kind, and one row that counts the others. */
+  private void examples(Table table, Kind kind) {
+    List<Item> items = cleanup.removed().stream().filter(item -> item.kind() == kind).toList();
+    items.stream().limit(EXAMPLES).forEach(item -> row(table, removing(), item));
+    if (items.size() > EXAMPLES) {
+      row(table, removing(), new Item(kind, "and %d more".formatted(items.size() - EXAMPLES), ""));
+    }
   }
 
   private String sentence() {

@@ -35,14 +35,18 @@ public record DiagnosesReport(
       return List.of();
     }
     List<String> lines = style.pageOf(store);
-    int full = Math.min(most, causes.size());
-    for (Cause cause : causes.subList(0, full)) {
+    BusyStore order = new BusyStore(diagnoses.stream().map(SyncDiagnosis::status).toList());
+    List<Cause> sorted = order.currentFirst(causes);
+    int full = Math.min(most, sorted.size());
+    for (Cause cause : sorted.subList(0, full)) {
       lines.addAll(CauseLines.full(cause, new StackLines(progress, verbose), now, style));
       lines.add("");
     }
-    if (full < causes.size()) {
-      lines.addAll(
-          CauseLines.headlines(causes.subList(full, causes.size()), MOST_HEADLINES, now, style));
+    if (full < sorted.size()) {
+      List<Cause> rest = sorted.subList(full, sorted.size());
+      int current = (int) rest.stream().filter(cause -> !cause.over()).count();
+      int headlines = order.busy() ? current + BusyStore.EXAMPLES : MOST_HEADLINES;
+      lines.addAll(CauseLines.headlines(rest, headlines, now, style));
       lines.add("");
       String all = "To see every cause in full: sync-diag --store %s diagnose --all";
       lines.addAll(AdviceLines.of("", all.formatted(ShellWord.of(store)), style));

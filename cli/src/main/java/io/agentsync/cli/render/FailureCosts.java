@@ -4,8 +4,10 @@ import io.agentsync.model.FailedGeneration;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
@@ -16,6 +18,7 @@ final class FailureCosts {
 
   private final Map<String, Sum> kinds = new TreeMap<>();
   private final Map<String, Sum> agents = new TreeMap<>();
+  private final boolean grouped;
 
   private record Sum(String name, long failures, Duration cost) {
     Sum plus(Sum other) {
@@ -23,15 +26,26 @@ final class FailureCosts {
     }
   }
 
-  FailureCosts(List<FailedGeneration> failures) {
+  FailureCosts(List<FailedGeneration> failures, AgentRoles roles) {
+    Map<String, String> labels =
+        roles.labels(failures.stream().flatMap(it -> it.cause().agents().stream()).toList());
+    grouped = !labels.isEmpty();
     for (FailedGeneration failure : failures) {
       String kind = failure.cause().kind().name();
       kinds.merge(kind, new Sum(kind, 1, failure.cost()), Sum::plus);
+      Set<String> counted = new HashSet<>();
       for (String agent : failure.cause().agents()) {
         Duration share = failure.cost().dividedBy(failure.cause().agents().size());
-        agents.merge(agent, new Sum(agent, 1, share), Sum::plus);
+        String label = labels.getOrDefault(agent, agent);
+        // A failure counts once for a role, however many of its agents caused it.
+        agents.merge(label, new Sum(label, counted.add(label) ? 1 : 0, share), Sum::plus);
       }
     }
+  }
+
+  /** Returns whether any agents share a row because of their role. */
+  boolean grouped() {
+    return grouped;
   }
 
   List<String> lines(TextStyle style) {
@@ -73,7 +87,7 @@ final class FailureCosts {
       Table table = new Table(heading, "FAILURES", "TIME LOST");
       for (Sum sum : costliestFirst(sums).limit(SHOWN).toList()) {
         table.row(
-            Table.cell(Tone.STRONG, sum.name()),
+            Table.shortened(Tone.STRONG, sum.name()),
             Table.cell(Long.toString(sum.failures())),
             Table.cell(TimeText.exact(sum.cost())));
       }

@@ -16,7 +16,7 @@ record GenerationNumbers(SyncStatistics numbers) {
 
   private static final int STRAGGLERS_SHOWN = 10;
 
-  List<String> lines(TextStyle style, Instant now) {
+  List<String> lines(TextStyle style, Instant now, AgentRoles roles) {
     List<String> lines = new ArrayList<>(counts().lines(style));
     numbers
         .waits()
@@ -33,14 +33,20 @@ record GenerationNumbers(SyncStatistics numbers) {
         .waitingSince()
         .ifPresent(
             since -> lines.add(style.plain("Longest current wait: " + TimeText.since(since, now))));
-    lines.addAll(new FailureCosts(numbers.failures()).lines(style));
-    if (!numbers.stragglers().isEmpty()) {
+    FailureCosts costs = new FailureCosts(numbers.failures(), roles);
+    lines.addAll(costs.lines(style));
+    List<Straggler> stragglers = roles.group(numbers.stragglers());
+    if (!stragglers.isEmpty()) {
       lines.add("");
-      lines.addAll(stragglers().lines(style));
-      int more = numbers.stragglers().size() - STRAGGLERS_SHOWN;
+      lines.addAll(stragglers(stragglers).lines(style));
+      int more = stragglers.size() - STRAGGLERS_SHOWN;
       if (more > 0) {
         lines.add(style.paint(Tone.MUTED, "and %d more".formatted(more)));
       }
+    }
+    if (costs.grouped() || stragglers.size() < numbers.stragglers().size()) {
+      String note = "Agents are grouped by role (use -o plain to see each agent)";
+      lines.addAll(style.wrap(style.paint(Tone.MUTED, note)));
     }
     return lines;
   }
@@ -64,7 +70,7 @@ record GenerationNumbers(SyncStatistics numbers) {
               straggler.timesLast(),
               JsonFields.decimal(straggler.cost())));
     }
-    lines.addAll(new FailureCosts(numbers.failures()).plain());
+    lines.addAll(new FailureCosts(numbers.failures(), AgentRoles.NONE).plain());
     return lines;
   }
 
@@ -88,7 +94,7 @@ record GenerationNumbers(SyncStatistics numbers) {
         .put("syncPoints", points)
         .put("wait", wait)
         .put("stragglers", numbers.stragglers().stream().map(GenerationNumbers::straggler).toList())
-        .all(new FailureCosts(numbers.failures()).json());
+        .all(new FailureCosts(numbers.failures(), AgentRoles.NONE).json());
   }
 
   private Table counts() {
@@ -102,11 +108,11 @@ record GenerationNumbers(SyncStatistics numbers) {
         Table.cell(successRate().map(GenerationNumbers::percent).orElse("-")));
   }
 
-  private Table stragglers() {
+  private static Table stragglers(List<Straggler> stragglers) {
     Table table = new Table("LAST TO ARRIVE", "TIMES", "OTHERS WAITED");
-    for (Straggler straggler : numbers.stragglers().stream().limit(STRAGGLERS_SHOWN).toList()) {
+    for (Straggler straggler : stragglers.stream().limit(STRAGGLERS_SHOWN).toList()) {
       table.row(
-          Table.cell(Tone.STRONG, straggler.agent()),
+          Table.shortened(Tone.STRONG, straggler.agent()),
           Table.cell(Long.toString(straggler.timesLast())),
           Table.cell(TimeText.exact(straggler.cost())));
     }

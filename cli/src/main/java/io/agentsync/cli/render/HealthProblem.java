@@ -159,6 +159,12 @@ public record HealthProblem(Kind kind, Severity severity, String id, String reas
     return syncId + run.map(name -> " (run " + name + ")").orElse("");
   }
 
+  /** Returns the ID without the run that {@link #id(String, Optional)} has added. */
+  String idWithoutRun() {
+    int space = id.indexOf(' ');
+    return space < 0 ? id : id.substring(0, space);
+  }
+
   private static Origin origin(Cause cause) {
     return new Origin(
         cause.kind() == CauseKind.DAMAGED ? "damaged" : "",

@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 
@@ -18,15 +19,37 @@ import java.util.Optional;
  * @param causes why agents are waiting, or why their waits failed, the worst first
  * @param points the sync points to show, in order
  * @param problems what could not be read
+ * @param summarize whether the table may summarize the ended sync points if there are many
  */
 public record ListReport(
-    String store, Instant now, List<Cause> causes, List<SyncStatus> points, List<Problem> problems)
+    String store,
+    Instant now,
+    List<Cause> causes,
+    List<SyncStatus> points,
+    List<Problem> problems,
+    boolean summarize)
     implements Report {
 
   private static final int MOST_CAUSES = 3;
 
+  /** The length of a summary line if the output is not a terminal. */
+  private static final int SUMMARY_WIDTH = 120;
+
   /** The columns that a narrow terminal drops, in order. The missing agents matter most. */
   private static final String[] DISPENSABLE = {"LEFT", "RUN", "SINCE", "STATE"};
+
+  /** The same for a summary, where the run is often all that tells two rows apart. */
+  private static final String[] DISPENSABLE_IN_SUMMARY = {"GEN", "LEFT", "SINCE", "STATE", "RUN"};
+
+  /** Creates a report whose table summarizes the ended sync points if there are many. */
+  public ListReport(
+      String store,
+      Instant now,
+      List<Cause> causes,
+      List<SyncStatus> points,
+      List<Problem> problems) {
+    this(store, now, causes, points, problems, true);
+  }
 
   @Override
   public List<String> table(TextStyle style) {
@@ -34,11 +57,18 @@ public record ListReport(
       return List.of();
     }
     List<String> lines = style.pageOf(store);
+    BusyStore order = new BusyStore(points);
     if (!causes.isEmpty()) {
-      lines.addAll(CauseLines.withEvidence(causes, MOST_CAUSES, now, style));
+      lines.addAll(CauseLines.withEvidence(order.currentFirst(causes), MOST_CAUSES, now, style));
       lines.add("");
     }
-    lines.addAll(rows(style));
+    if (!order.busy()) {
+      lines.addAll(rows(style));
+    } else if (summarize) {
+      lines.addAll(summary(order.openFirst(points), style));
+    } else {
+      lines.addAll(table(points, DISPENSABLE_IN_SUMMARY, style));
+    }
     lines.add("");
     lines.addAll(style.wrap(style.plain(new StateCounts(points).sentence())));
     return lines;
@@ -49,9 +79,9 @@ public record ListReport(
     List<SyncStatus> others =
         points.stream().filter(point -> point.state() != SyncState.COMPLETED).toList();
     if (style.width().isEmpty() || others.isEmpty() || others.size() == points.size()) {
-      return table(points, style);
+      return table(points, DISPENSABLE, style);
     }
-    List<String> lines = new ArrayList<>(table(others, style));
+    List<String> lines = new ArrayList<>(table(others, DISPENSABLE, style));
     List<String> completed =
         points.stream()
             .filter(point -> point.state() == SyncState.COMPLETED)
@@ -63,6 +93,44 @@ public record ListReport(
             + style.plain(
                 SentenceParts.fitting(completed, style.width().getAsInt() - number.length() - 2)));
     return lines;
+  }
+
+  /** Returns rows for all open sync points and the latest failures, and sums up the others. */
+  private List<String> summary(List<SyncStatus> sorted, TextStyle style) {
+    StateCounts counts = new StateCounts(sorted);
+    long open = sorted.stream().filter(SyncStatus::open).count();
+    int shown = (int) (open + Math.min(counts.of(SyncState.ERROR), BusyStore.EXAMPLES));
+    List<String> lines = new ArrayList<>();
+    if (shown > 0) {
+      lines.addAll(table(sorted.subList(0, shown), DISPENSABLE_IN_SUMMARY, style));
+    }
+    List<String> options = new ArrayList<>();
+    for (SyncState state : List.of(SyncState.ERROR, SyncState.COMPLETED)) {
+      List<SyncStatus> rest =
+          sorted.stream().skip(shown).filter(point -> point.state() == state).toList();
+      if (!rest.isEmpty()) {
+        SyncPointMark mark = SyncPointMark.of(rest.get(0), now);
+        String number = rest.size() + (state == SyncState.ERROR ? " older " : " ") + state + "  ";
+        int room = style.width().orElse(SUMMARY_WIDTH) - number.length() - 2;
+        lines.add(
+            style.paint(mark.tone(), mark.symbol(style) + " " + number)
+                + style.plain(SentenceParts.fitting(idsAcrossRuns(rest), room)));
+        options.add("--state " + state.name().toLowerCase(Locale.ROOT));
+      }
+    }
+    String hint = "To see them all, use list with " + String.join(" or ", options) + ".";
+    lines.addAll(style.wrap(style.paint(Tone.MUTED, hint)));
+    return lines;
+  }
+
+  /** Returns each ID once, as in {@code findings (40 runs)}, the most frequent first. */
+  private static List<String> idsAcrossRuns(List<SyncStatus> points) {
+    Map<String, Integer> runs = new LinkedHashMap<>();
+    points.forEach(point -> runs.merge(point.syncId(), 1, Integer::sum));
+    return runs.entrySet().stream()
+        .sorted(Map.Entry.<String, Integer>comparingByValue().reversed())
+        .map(id -> id.getKey() + (id.getValue() == 1 ? "" : " (" + id.getValue() + " runs)"))
+        .toList();
   }
 
   @Override
@@ -96,21 +164,21 @@ public record ListReport(
         .put("problems", ModelFields.json(problems));
   }
 
-  private List<String> table(List<SyncStatus> shown, TextStyle style) {
+  private List<String> table(List<SyncStatus> shown, String[] dispensable, TextStyle style) {
     WaitingFor waits = new WaitingFor(points, causes);
     List<ListColumns.Row> rows =
         alike(shown, waits, style).stream()
             .map(alike -> new ListColumns.Row(alike, Tone.STRONG))
             .toList();
     Table table = new ListColumns(points, waits, now, style).table(rows);
-    List<String> lines = table.lines(style, DISPENSABLE);
+    List<String> lines = table.lines(style, dispensable);
     if (lines.get(0).contains("STATE")) {
       return lines;
     }
     // Without the STATE column, the symbol alone still shows which sync points are in trouble.
     table.hide("STATE");
     lines =
-        new ArrayList<>(table.lines(style.within(style.width().orElseThrow() - 2), DISPENSABLE));
+        new ArrayList<>(table.lines(style.within(style.width().orElseThrow() - 2), dispensable));
     lines.set(0, "  " + lines.get(0));
     for (int i = 1; i < lines.size(); i++) {
       SyncPointMark mark = SyncPointMark.of(rows.get(i - 1).alike().get(0), waits, now);

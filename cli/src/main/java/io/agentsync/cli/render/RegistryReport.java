@@ -58,8 +58,18 @@ public record RegistryReport(
     }
     List<String> lines = style.pageOf(store);
     List<Column<AgentInfo>> columns = columns(style);
-    List<String> table = Table.of(columns, agents).lines(style, dispensable());
+    List<AgentInfo> finished = agents.stream().filter(RegistryReport::finished).toList();
+    boolean summary = finished.size() > BusyStore.MOST_LISTED;
+    List<String> table =
+        Table.of(columns, summary ? runningAndRecent(finished) : agents)
+            .lines(style, dispensable());
     lines.addAll(table);
+    if (summary) {
+      String note = "and %d more agents that are no longer running (use -o plain to see all)";
+      lines.addAll(
+          style.wrap(
+              style.paint(Tone.MUTED, note.formatted(finished.size() - BusyStore.EXAMPLES))));
+    }
     lines.add("");
     lines.addAll(evidence(style));
     List<String> dropped =
@@ -71,6 +81,23 @@ public record RegistryReport(
     }
     lines.addAll(style.wrap(style.plain(counts())));
     return lines;
+  }
+
+  /** Returns whether an agent has died, or has reported its end and is not known to be running. */
+  private static boolean finished(AgentInfo agent) {
+    boolean ended = agent.status() == AgentStatus.INACTIVE || agent.status() == AgentStatus.ERROR;
+    return agent.waitingAt().isEmpty()
+        && (agent.liveness() == Liveness.DEAD || (ended && agent.liveness() == Liveness.UNKNOWN));
+  }
+
+  /** Returns all agents that may be running, followed by the finished ones that were seen last. */
+  private List<AgentInfo> runningAndRecent(List<AgentInfo> finished) {
+    return Stream.concat(
+            agents.stream().filter(agent -> !finished(agent)),
+            finished.stream()
+                .sorted(Comparator.comparing(AgentInfo::lastSeen).reversed())
+                .limit(BusyStore.EXAMPLES))
+        .toList();
   }
 
   /** Returns what the stalled agents are doing, followed by an empty line. */

@@ -43,7 +43,8 @@ public final class SentenceParts {
 
   /** Returns the names that fit a number of columns, and how many more there are. */
   static String fitting(List<String> names, int columns) {
-    for (int shown = names.size(); shown > 1; shown--) {
+    // Each name takes at least one column, which bounds the search in a long list.
+    for (int shown = Math.min(names.size(), columns); shown > 1; shown--) {
       String text = list(names, shown);
       if (TextWidth.of(text) <= columns) {
         return text;

@@ -12,6 +12,7 @@ import java.util.Optional;
 /**
  * Statistics of the whole store.
  *
+ * @param roles the roles by which the tables group agents
  * @param progress the progress of the agents, which only the metrics show
  * @param causes why agents are waiting, or why their waits failed
  * @param problems what could not be read
@@ -22,6 +23,7 @@ public record StatsReport(
     Instant now,
     SyncStatistics generations,
     RegistrySurvey agents,
+    AgentRoles roles,
     ProgressMark progress,
     List<Cause> causes,
     List<Problem> problems,
@@ -37,7 +39,8 @@ public record StatsReport(
 
   /** Returns the statistics without the store's location. */
   List<String> body(TextStyle style) {
-    List<String> lines = new ArrayList<>(new GenerationNumbers(generations).lines(style, now));
+    List<String> lines =
+        new ArrayList<>(new GenerationNumbers(generations).lines(style, now, roles));
     lines.add("");
     lines.addAll(new AgentNumbers(agents.stats()).lines(style));
     lines.add("");
@@ -94,13 +97,21 @@ public record StatsReport(
       return lines;
     }
     Table table = new Table("UNHEALTHY", "ID", "REASON");
-    for (HealthProblem each : found) {
+    HealthSummary summary = HealthSummary.of(found);
+    for (HealthProblem each : summary.rows()) {
       table.row(
           Table.cell(Tone.BAD, each.kind().noun()),
           Table.cell(Tone.STRONG, each.id()),
           Table.cell(each.reason()));
     }
     lines.addAll(table.wrapped(style));
+    if (summary.rows().size() < found.size()) {
+      String note =
+          summary.hidden() == 0
+              ? "Use -o plain to see each problem."
+              : "and %d more (use -o plain to see each problem)".formatted(summary.hidden());
+      lines.addAll(style.wrap(style.paint(Tone.MUTED, note)));
+    }
     lines.add("");
     lines.add(style.paint(Tone.BAD, "UNHEALTHY: " + SentenceParts.count(found.size(), "problem")));
     return lines;

@@ -20,7 +20,8 @@ import java.util.stream.Stream;
  *
  * @param open the causes of open waits, the worst first
  */
-record TimelineCauses(List<Cause> open, SyncStatistics statistics, List<TimelineEntry> entries) {
+record TimelineCauses(
+    List<Cause> open, SyncStatistics statistics, AgentRoles roles, List<TimelineEntry> entries) {
 
   private static final int SHOWN = 4;
   private static final int MOST_PLACES = 3;
@@ -153,7 +154,7 @@ record TimelineCauses(List<Cause> open, SyncStatistics statistics, List<Timeline
 
   private Html stragglers() {
     return Html.folded(
-        statistics.stragglers(),
+        roles.group(statistics.stragglers()),
         SHOWN,
         "agent",
         last ->

@@ -23,6 +23,7 @@ import java.util.stream.Stream;
  * @param title the sync point, or the store
  * @param open the causes of open waits, the worst first
  * @param agents the registered agents that the page concerns
+ * @param roles the roles by which the agents that arrived last are grouped
  */
 public record TimelinePage(
     String template,
@@ -31,6 +32,7 @@ public record TimelinePage(
     StoreTimeline timeline,
     List<Cause> open,
     List<AgentInfo> agents,
+    AgentRoles roles,
     ProgressMark progress) {
 
   private static final int PROBLEMS_SHOWN = 3;
@@ -49,7 +51,7 @@ public record TimelinePage(
             "{range}", range(entries),
             "{numbers}", numbers(),
             "{problems}", problems(),
-            "{causes}", new TimelineCauses(open, timeline.statistics(), entries).html(),
+            "{causes}", new TimelineCauses(open, timeline.statistics(), roles, entries).html(),
             "{agents}", new TimelineAgents(agents, progress, now).html(),
             "{chart}", entries.isEmpty() ? Html.NONE : new TimelineChart(entries).html());
     StringBuilder page = new StringBuilder();

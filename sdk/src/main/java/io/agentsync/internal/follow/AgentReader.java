@@ -2,6 +2,7 @@ package io.agentsync.internal.follow;
 
 import io.agentsync.internal.machine.ProcessTable;
 import io.agentsync.internal.registry.AgentProcess;
+import io.agentsync.internal.registry.AgentRecord;
 import io.agentsync.internal.registry.AgentState;
 import io.agentsync.internal.registry.Registration;
 import io.agentsync.internal.registry.SignsOfLife;
@@ -15,6 +16,7 @@ import io.agentsync.model.Liveness;
 import io.agentsync.model.Problem;
 import io.agentsync.model.RegistrySurvey;
 import io.agentsync.model.StoreException;
+import io.agentsync.model.StoreUnreachableException;
 import io.agentsync.model.TimeSource;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -85,6 +87,34 @@ public final class AgentReader {
       }
     }
     return reading.flatMap(read -> read.state().registration());
+  }
+
+  /**
+   * Returns the role that each agent had when it was last registered, even if it has since been
+   * deregistered or cleaned up. Omits agents without a role, and those that cannot be read.
+   */
+  public Map<String, String> roles(Collection<String> agents) {
+    JournalReader<AgentRecord, AgentState> reader =
+        new JournalReader<>(AgentJournals.KIND, BatchedStore.withHistory(store, journals(agents)));
+    Map<String, String> roles = new TreeMap<>();
+    for (String agent : agents) {
+      JournalName name = AgentJournals.of(agent);
+      List<Registration> known = new ArrayList<>();
+      try {
+        reader.read(name).flatMap(reading -> reading.state().newest()).ifPresent(known::add);
+        if (known.isEmpty()) {
+          reader.history(name, 1, past -> past.newest().ifPresent(known::add));
+        }
+      } catch (StoreUnreachableException e) {
+        throw e;
+      } catch (StoreException unreadable) {
+        // A role only labels an agent. The survey of the registry reports unreadable agents.
+        continue;
+      }
+      known.forEach(registration -> roles.put(agent, registration.profile().role()));
+    }
+    roles.values().removeIf(String::isEmpty);
+    return roles;
   }
 
   /** Returns all registered agents, and what could not be read. */

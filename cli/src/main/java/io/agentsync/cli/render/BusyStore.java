@@ -1,0 +1,59 @@
+package io.agentsync.cli.render;
+
+import io.agentsync.model.Cause;
+import io.agentsync.model.SyncState;
+import io.agentsync.model.SyncStatus;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * What people see first in a store where many sync points have ended: everything that is open, and
+ * then the most recent failures. In other stores, the order stays as it is.
+ */
+public final class BusyStore {
+
+  /** Up to this many finished things still fit on about two screens, and are all listed. */
+  static final int MOST_LISTED = 50;
+
+  /** How many finished things a summary still shows individually. */
+  static final int EXAMPLES = 5;
+
+  private final boolean busy;
+
+  /** Judges a store by its sync points. */
+  public BusyStore(List<SyncStatus> points) {
+    busy = points.stream().filter(point -> !point.open()).count() > MOST_LISTED;
+  }
+
+  boolean busy() {
+    return busy;
+  }
+
+  /** Puts the open sync points first, followed by the failed and the completed, newest first. */
+  public List<SyncStatus> openFirst(List<SyncStatus> points) {
+    if (!busy) {
+      return points;
+    }
+    Comparator<SyncStatus> order =
+        Comparator.<SyncStatus, Boolean>comparing(point -> point.state() == SyncState.COMPLETED)
+            .thenComparing(point -> point.endedAt().orElse(Instant.MIN), Comparator.reverseOrder());
+    return Stream.concat(
+            points.stream().filter(SyncStatus::open),
+            points.stream().filter(point -> !point.open()).sorted(order))
+        .toList();
+  }
+
+  /** Puts the causes of open waits first, followed by those of failures, newest first. */
+  public List<Cause> currentFirst(List<Cause> causes) {
+    if (!busy) {
+      return causes;
+    }
+    Comparator<Cause> byEnd = Comparator.comparing(cause -> cause.since().orElse(Instant.MIN));
+    return Stream.concat(
+            causes.stream().filter(cause -> !cause.over()),
+            causes.stream().filter(Cause::over).sorted(byEnd.reversed()))
+        .toList();
+  }
+}
