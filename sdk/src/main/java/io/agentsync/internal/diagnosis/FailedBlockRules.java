@@ -16,7 +16,8 @@ public final class FailedBlockRules {
   private FailedBlockRules() {}
 
   /**
-   * Returns the cause that blames an agent for the exception of its block.
+   * Returns the cause that blames an agent for the exception of its block. It names a sync point
+   * only if the exception was passed on from there.
    *
    * @param action what the agent last reported doing
    */
@@ -24,6 +25,7 @@ public final class FailedBlockRules {
       String agent, AgentFailure failure, Instant at, Optional<String> action) {
     return CauseFacts.of(CauseKind.FAILED, Set.of(agent))
         .with(Fact.TEXT, failure.error())
+        .with(Fact.POINT, failure.passedOn())
         .with(Fact.SINCE, at)
         .with(Fact.ACTION, action);
   }
