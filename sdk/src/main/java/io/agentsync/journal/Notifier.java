@@ -24,6 +24,9 @@ public interface Notifier extends AutoCloseable {
    */
   void watch(Space space);
 
+  /** Takes {@link #watch} back, once this process no longer uses the space. */
+  default void unwatch(Space space) {}
+
   /**
    * Blocks until a notification arrives, {@link #wake} is called, or {@code maxWait} has elapsed.
    * Only one thread calls this method at a time.

@@ -256,6 +256,11 @@ final class DirectorySession implements Session {
     }
 
     @Override
+    public void unwatch(Space space) {
+      notifier.unwatch(space);
+    }
+
+    @Override
     public Set<JournalName> await(Duration maxWait) {
       long now = System.nanoTime();
       if (now - nextCheck >= 0) {

@@ -68,6 +68,17 @@ final class FileWatchNotifier extends QueuedNotifier {
   }
 
   @Override
+  public void unwatch(Space space) {
+    spaces.forEach(
+        (key, watched) -> {
+          if (watched.equals(space)) {
+            spaces.remove(key);
+            key.cancel();
+          }
+        });
+  }
+
+  @Override
   public void close() {
     try {
       if (watch != null) {

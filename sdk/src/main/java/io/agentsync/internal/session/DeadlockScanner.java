@@ -20,6 +20,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -28,8 +29,8 @@ import org.slf4j.LoggerFactory;
  * Reads all sync points in a space to find out which agents are waiting for each other.
  *
  * <p>It runs only while an agent is waiting with {@code failFast}. It scans at most once a second,
- * uses at most a tenth of the time, and has its own thread so that it never delays an agent. In a
- * remote store, one scan covers all the spaces that were asked about.
+ * uses at most a tenth of the time, and has its own thread so that it never delays an agent. One
+ * scan covers all the spaces that were asked about, so that short runs do not pile up.
  */
 final class DeadlockScanner {
 
@@ -51,7 +52,7 @@ final class DeadlockScanner {
   final Set<Space> asked = ConcurrentHashMap.newKeySet();
   private final ScheduledThreadPoolExecutor scheduler = Threads.scheduler("agent-sync-deadlocks");
   private volatile long notBefore = System.nanoTime();
-  private volatile boolean unreadable;
+  private final Set<Space> unreadable = ConcurrentHashMap.newKeySet();
 
   DeadlockScanner(JournalStore store, TimeSource time) {
     this.reader = new WaitingAgentsReader(store);
@@ -92,26 +93,38 @@ final class DeadlockScanner {
   /** Takes a snapshot now. */
   void scan(Space space) {
     long start = System.nanoTime();
-    Set<Space> spaces = new HashSet<>(remote == null ? Set.of() : asked);
+    Set<Space> spaces = new HashSet<>(asked);
     spaces.add(space);
     try {
-      Moment began = time.now();
-      Map<Space, List<WaitingAgents>> found =
-          remote == null ? Map.of(space, reader.read(space)) : remote.read(spaces);
-      Moment ended = time.now();
-      newest.values().removeIf(snapshot -> isOld(snapshot, began));
-      found.forEach((its, groups) -> newest.put(its, new WaitGraphSnapshot(began, ended, groups)));
-      unreadable = false;
-    } catch (RuntimeException e) {
-      newest.keySet().removeAll(spaces);
-      if (!unreadable) {
-        LOG.warn("The deadlock check could not read the store. Retrying.", e);
+      Moment now = time.now();
+      unreadable.retainAll(spaces);
+      newest.values().removeIf(snapshot -> isOld(snapshot, now));
+      if (remote == null) {
+        spaces.forEach(one -> read(Set.of(one), () -> Map.of(one, reader.read(one))));
+      } else {
+        WaitsAcrossRuns together = remote;
+        read(spaces, () -> together.read(spaces));
       }
-      unreadable = true;
     } finally {
       long took = System.nanoTime() - start;
       notBefore = System.nanoTime() + Math.max(PAUSE_NANOS, REST * took);
       asked.removeAll(spaces);
+    }
+  }
+
+  private void read(Set<Space> spaces, Supplier<Map<Space, List<WaitingAgents>>> reading) {
+    try {
+      Moment began = time.now();
+      Map<Space, List<WaitingAgents>> found = reading.get();
+      Moment ended = time.now();
+      found.forEach((its, groups) -> newest.put(its, new WaitGraphSnapshot(began, ended, groups)));
+      unreadable.removeAll(spaces);
+    } catch (RuntimeException e) {
+      newest.keySet().removeAll(spaces);
+      if (unreadable.isEmpty()) {
+        LOG.warn("The deadlock check could not read the store. Retrying.", e);
+      }
+      unreadable.addAll(spaces);
     }
   }
 

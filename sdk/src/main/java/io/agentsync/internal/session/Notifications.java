@@ -9,6 +9,7 @@ import io.agentsync.journal.JournalStore.Session;
 import io.agentsync.journal.Notifier;
 import io.agentsync.journal.Space;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.Set;
@@ -47,7 +48,10 @@ final class Notifications implements Runnable {
   private final JournalStore store;
   private final Session session;
   private final Map<JournalName, SyncPointWorker> workers;
-  private final Set<Space> spaces = ConcurrentHashMap.newKeySet();
+
+  /** How many users each space has. Its lock also orders the calls that watch a space. */
+  private final Map<Space, Integer> spaces = new HashMap<>();
+
   private final Map<JournalName, Runnable> signals = new ConcurrentHashMap<>();
   private final VersionPoller versions;
   private final Thread thread = Threads.daemon("agent-sync-notifications", this);
@@ -60,6 +64,7 @@ final class Notifications implements Runnable {
   private volatile boolean stopped;
   private volatile @Nullable Notifier notifier;
   private volatile @Nullable RegisteredAgents agents;
+  private volatile @Nullable SyncPointWorkers swept;
   private volatile long wakesAt;
   private volatile boolean expectedSooner;
 
@@ -97,9 +102,11 @@ final class Notifications implements Runnable {
       return known;
     }
     Notifier opened = store.notifier(session);
-    notifier = opened;
-    for (Space space : spaces) {
-      opened.watch(space);
+    synchronized (spaces) {
+      notifier = opened;
+      for (Space space : spaces.keySet()) {
+        opened.watch(space);
+      }
     }
     return opened;
   }
@@ -116,20 +123,41 @@ final class Notifications implements Runnable {
     }
   }
 
-  /** Receives notifications of changes in a space from now on. */
+  /** Receives notifications of changes in a space, until each call has been taken back. */
   void listenTo(Space space) {
-    boolean added = spaces.add(space);
-    // Read afterwards: a notifier that is opened meanwhile watches the space itself.
-    Notifier open = notifier;
-    if (added && open != null) {
-      open.watch(space);
+    synchronized (spaces) {
+      int users = spaces.getOrDefault(space, 0);
+      spaces.put(space, users + 1);
+      Notifier open = notifier;
+      if (users == 0 && open != null) {
+        open.watch(space);
+      }
     }
+  }
+
+  /** Takes one call of {@link #listenTo} back. */
+  void stopListeningTo(Space space) {
+    synchronized (spaces) {
+      Notifier open = notifier;
+      if (spaces.computeIfPresent(space, (same, users) -> users == 1 ? null : users - 1) == null
+          && open != null) {
+        open.unwatch(space);
+      }
+    }
+  }
+
+  /** Has the background thread close the journals of these workers once they are unused. */
+  void sweep(SyncPointWorkers owner) {
+    swept = owner;
+    LockSupport.unpark(thread);
   }
 
   /** Passes changes of agents on from now on. */
   void listenFor(RegisteredAgents registered) {
+    if (agents == null) {
+      listenTo(AgentJournals.SPACE);
+    }
     agents = registered;
-    listenTo(AgentJournals.SPACE);
     LockSupport.unpark(thread);
   }
 
@@ -293,9 +321,13 @@ final class Notifications implements Runnable {
 
   /** Listens while calls wait without a leader. Otherwise, polls once a second for its agents. */
   private void listenOrRest() {
+    SyncPointWorkers owner = swept;
+    long untilSweep = owner == null ? Long.MAX_VALUE : owner.sweepIfDue();
     boolean needed = waits.get() > 0 && leader.get() == null && !wakeNextLeader();
     if (!needed && agents != null) {
       LockSupport.parkNanos(this, PAUSE.toNanos());
+    } else if (!needed && untilSweep != Long.MAX_VALUE) {
+      LockSupport.parkNanos(this, untilSweep);
     } else if (!needed) {
       LockSupport.park(this);
     }

@@ -2,11 +2,14 @@ package io.agentsync.internal.session;
 
 import io.agentsync.journal.JournalName;
 import io.agentsync.model.StoreException;
+import java.time.Duration;
 import java.util.Collections;
 import java.util.Map;
 import java.util.Queue;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -15,11 +18,17 @@ import org.slf4j.LoggerFactory;
 /**
  * The workers of a process, one for each sync point in use. If many hold their journals open, those
  * that are not needed are closed, the oldest first.
+ *
+ * <p>If the store is on this machine, where a journal is an open file, the thread of {@link
+ * Notifications} also sweeps the workers, and closes those that were not used since the last sweep.
  */
 final class SyncPointWorkers {
 
   /** Bounds the file descriptors and memory that idle journals hold. */
   static final int MANY = 256;
+
+  /** A file is closed by the second sweep after its last use, and so well within a minute. */
+  private static final Duration BETWEEN_SWEEPS = Duration.ofSeconds(20);
 
   private static final Logger LOG = LoggerFactory.getLogger(SyncPointWorkers.class);
 
@@ -35,6 +44,10 @@ final class SyncPointWorkers {
   private final Map<JournalName, SyncPointWorker> all = new ConcurrentHashMap<>();
   private final Queue<JournalName> opened = new LinkedBlockingQueue<>();
   private final AtomicInteger openJournals = new AtomicInteger();
+  private final Set<JournalName> usedSinceSweep = ConcurrentHashMap.newKeySet();
+  private final AtomicBoolean sweeping = new AtomicBoolean();
+  private volatile long betweenSweeps = BETWEEN_SWEEPS.toNanos();
+  private volatile long lastSweep = System.nanoTime();
   private @Nullable BackgroundThreads threads;
   private boolean chosen;
 
@@ -57,15 +70,60 @@ final class SyncPointWorkers {
     while (true) {
       SyncPointWorker worker = all.get(point);
       if (worker == null) {
+        SyncPointWorker created = new SyncPointWorker(session, point);
         session.notifications.listenTo(point.space());
-        all.putIfAbsent(point, new SyncPointWorker(session, point));
+        if (all.putIfAbsent(point, created) != null) {
+          session.notifications.stopListeningTo(point.space());
+        }
       } else if (worker.enter()) {
+        noteUse(point);
         return worker;
       } else {
         // It is being forgotten at this moment.
         Thread.onSpinWait();
       }
     }
+  }
+
+  private void noteUse(JournalName point) {
+    if (session.shortTimeoutStore.onOneMachine() && !usedSinceSweep.contains(point)) {
+      usedSinceSweep.add(point);
+      if (sweeping.compareAndSet(false, true)) {
+        lastSweep = System.nanoTime();
+        session.notifications.sweep(this);
+      }
+    }
+  }
+
+  /**
+   * Closes the journals that were not used since the last sweep, if it is time to.
+   *
+   * @return the nanoseconds until the next sweep, or {@link Long#MAX_VALUE} if there is no worker
+   */
+  long sweepIfDue() {
+    if (sweeping.get() && System.nanoTime() - lastSweep >= betweenSweeps) {
+      lastSweep = System.nanoTime();
+      Set<JournalName> used = Set.copyOf(usedSinceSweep);
+      usedSinceSweep.removeAll(used);
+      all.forEach(
+          (point, worker) -> {
+            if (!used.contains(point) && close(point, worker) && opened.remove(point)) {
+              openJournals.decrementAndGet();
+            }
+          });
+      // In this order, so that a worker that is added meanwhile is not missed.
+      sweeping.set(false);
+      if (!all.isEmpty()) {
+        sweeping.set(true);
+      }
+    }
+    return sweeping.get() ? lastSweep + betweenSweeps - System.nanoTime() : Long.MAX_VALUE;
+  }
+
+  /** Changes the time between sweeps, so that a test does not have to idle for a minute. */
+  void sweepEvery(Duration pause) {
+    betweenSweeps = pause.toNanos();
+    session.notifications.sweep(this);
   }
 
   /** Notes that a worker has opened its journal. */
@@ -124,6 +182,7 @@ final class SyncPointWorkers {
     } finally {
       if (release == Release.FORGETTABLE) {
         all.remove(point);
+        session.notifications.stopListeningTo(point.space());
       } else {
         worker.undoRetire();
       }

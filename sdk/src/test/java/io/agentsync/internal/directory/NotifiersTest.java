@@ -124,6 +124,24 @@ class NotifiersTest {
   }
 
   @Test
+  void aSpaceThatIsNoLongerWatchedIsNotReported() {
+    Space run = new Space("syncpoints", Optional.of("finished"));
+    try (JournalStore store = open(directory);
+        Journal finished = store.create(run.journal("p"));
+        Journal journal = store.create(POINT);
+        FileWatchNotifier notifier = new FileWatchNotifier(new DirectoryLayout(directory))) {
+      notifier.watch(run);
+      notifier.watch(POINT.space());
+      notifier.unwatch(run);
+
+      finished.append(List.of(new byte[] {'x'}));
+      journal.append(List.of(new byte[] {'x'}));
+
+      assertThat(notifier.await(Duration.ofSeconds(30))).containsExactly(POINT);
+    }
+  }
+
+  @Test
   void afterAnOverflowAllJournalsMayHaveChanged() {
     DirectoryLayout layout = new DirectoryLayout(directory);
     try (JournalStore store = open(directory);

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.agentsync.internal.syncpoint.SinceAgentBegan;
 import io.agentsync.journal.Space;
 import io.agentsync.model.SyncOptions;
+import java.lang.ref.Reference;
+import java.lang.ref.WeakReference;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
@@ -37,6 +39,37 @@ class DeliveredOutcomesTest {
     earlier.tell(5);
 
     assertThat(lastOf(delivered.of(RUN.journal("p"), "a"))).isEqualTo(1);
+  }
+
+  @Test
+  void aRunThatNothingHoldsIsForgottenAfterManyOthers() throws InterruptedException {
+    WeakReference<Object> told = new WeakReference<>(delivered.of(RUN.journal("p"), "a"));
+
+    useManyRuns();
+
+    for (int attempt = 0; attempt < 100 && told.get() != null; attempt++) {
+      System.gc();
+      Thread.sleep(10);
+    }
+    assertThat(told.get()).isNull();
+  }
+
+  @Test
+  void sp03_aRunThatIsHeldIsNeverForgotten() {
+    Object held = delivered.hold("r");
+    delivered.of(RUN.journal("p"), "a").tell(2);
+
+    useManyRuns();
+    System.gc();
+
+    assertThat(lastOf(delivered.of(RUN.journal("p"), "a"))).isEqualTo(2);
+    Reference.reachabilityFence(held);
+  }
+
+  private void useManyRuns() {
+    for (int run = 0; run < DeliveredOutcomes.RECENT_RUNS; run++) {
+      delivered.beginAnew(new Space("syncpoints", Optional.of("job" + run)), "a", time.now());
+    }
   }
 
   private static long lastOf(DeliveredOutcomes.Told told) {

@@ -14,6 +14,7 @@ import io.agentsync.internal.syncpoint.SyncRecord.Head;
 import io.agentsync.journal.Journal;
 import io.agentsync.journal.JournalStore;
 import io.agentsync.journal.JournalStore.Life;
+import io.agentsync.journal.Space;
 import io.agentsync.model.ArrivalStatus;
 import io.agentsync.model.Domain;
 import io.agentsync.model.Moment;
@@ -72,6 +73,16 @@ class GenerationMonitorTest {
     session.deadlocks.scan(TestProcess.POINT.space());
 
     assertThat(monitor.deadlock(open, time.now()).orElseThrow().claims()).containsExactly("a1");
+  }
+
+  @Test
+  void sp15_oneScanCoversEveryRunThatWasAskedAbout() {
+    Space run = new Space("syncpoints", Optional.of("job"));
+    assertThat(session.deadlocks.newest(run)).isEmpty();
+
+    session.deadlocks.scan(TestProcess.POINT.space());
+
+    assertThat(session.deadlocks.newest(run)).isPresent();
   }
 
   @Test

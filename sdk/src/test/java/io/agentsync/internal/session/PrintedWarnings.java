@@ -1,0 +1,62 @@
+package io.agentsync.internal.session;
+
+import org.jspecify.annotations.Nullable;
+import org.slf4j.ILoggerFactory;
+import org.slf4j.Marker;
+import org.slf4j.event.Level;
+import org.slf4j.helpers.LegacyAbstractLogger;
+import org.slf4j.helpers.MessageFormatter;
+import org.slf4j.helpers.NOP_FallbackServiceProvider;
+
+/** Prints the warnings and errors of a process that has this class as {@code slf4j.provider}. */
+public final class PrintedWarnings extends NOP_FallbackServiceProvider {
+
+  @Override
+  public ILoggerFactory getLoggerFactory() {
+    return name -> new Printer();
+  }
+
+  private static final class Printer extends LegacyAbstractLogger {
+    private static final long serialVersionUID = 1L;
+
+    @Override
+    public boolean isTraceEnabled() {
+      return false;
+    }
+
+    @Override
+    public boolean isDebugEnabled() {
+      return false;
+    }
+
+    @Override
+    public boolean isInfoEnabled() {
+      return false;
+    }
+
+    @Override
+    public boolean isWarnEnabled() {
+      return true;
+    }
+
+    @Override
+    public boolean isErrorEnabled() {
+      return true;
+    }
+
+    @Override
+    protected String getFullyQualifiedCallerName() {
+      return Printer.class.getName();
+    }
+
+    @Override
+    protected void handleNormalizedLoggingCall(
+        Level level, Marker marker, String text, Object[] values, @Nullable Throwable thrown) {
+      System.out.println(
+          level
+              + " "
+              + MessageFormatter.basicArrayFormat(text, values)
+              + (thrown == null ? "" : " " + thrown));
+    }
+  }
+}
