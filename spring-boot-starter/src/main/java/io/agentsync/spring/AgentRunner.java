@@ -16,6 +16,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.boot.context.event.ApplicationReadyEvent;
 import org.springframework.context.ApplicationListener;
+import org.springframework.core.task.VirtualThreadTaskExecutor;
 
 /**
  * Runs each agent bean on its own thread, from the time the application is ready until it stops. If
@@ -31,14 +32,21 @@ final class AgentRunner implements ApplicationListener<ApplicationReadyEvent>, A
 
   private final List<SynchronizedAgent> agents;
   private final Duration grace;
-  private final ExecutorService threads = Executors.newCachedThreadPool();
+  private final boolean virtual;
+  private final ExecutorService threads;
   private final Map<String, AgentConflictException> refusals = new ConcurrentHashMap<>();
   private final Map<String, String> failures = new ConcurrentHashMap<>();
   private volatile boolean stopping;
 
-  AgentRunner(List<SynchronizedAgent> agents, Duration grace) {
+  AgentRunner(List<SynchronizedAgent> agents, Duration grace, boolean virtual) {
     this.agents = List.copyOf(agents);
     this.grace = grace;
+    this.virtual = virtual;
+    this.threads =
+        Executors.newCachedThreadPool(
+            virtual
+                ? new VirtualThreadTaskExecutor().getVirtualThreadFactory()
+                : Executors.defaultThreadFactory());
   }
 
   @Override
@@ -48,6 +56,24 @@ final class AgentRunner implements ApplicationListener<ApplicationReadyEvent>, A
       agents.forEach(agent -> threads.execute(() -> execute(agent)));
       // An application that has nothing else to do ends with its last agent.
       threads.shutdown();
+      if (virtual) {
+        keepJvmAlive();
+      }
+    }
+  }
+
+  /** Virtual threads are daemons, so the JVM would exit while the agents are still running. */
+  private void keepJvmAlive() {
+    Thread keeper = new Thread(this::awaitAgents, "agent-sync-keep-alive");
+    keeper.setDaemon(false);
+    keeper.start();
+  }
+
+  private void awaitAgents() {
+    try {
+      threads.awaitTermination(Long.MAX_VALUE, TimeUnit.NANOSECONDS);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
     }
   }
 

@@ -5,6 +5,7 @@ import io.agentsync.SyncListener;
 import io.agentsync.SynchronizedAgent;
 import io.agentsync.SynchronizedAgentRegistry;
 import io.agentsync.SynchronizerBuilder;
+import io.agentsync.WaitObserver;
 import io.agentsync.model.Names;
 import java.util.List;
 import org.springframework.beans.factory.ObjectProvider;
@@ -24,15 +25,16 @@ import org.springframework.core.env.Environment;
  *
  * <p>It defines an {@link AgentSynchronizer} bean, configured by {@link AgentSyncProperties}, and a
  * {@link SynchronizedAgentRegistry} bean, unless the application defines its own. Every {@link
- * SyncListener} bean is added to the auto-configured synchronizer.
+ * SyncListener} and {@link WaitObserver} bean is added to the auto-configured synchronizer.
  *
  * <p>A PostgreSQL store gets its password from a {@link StorePassword} bean or from {@code
  * agent-sync.password}. With {@code agent-sync.datasource.enabled=true}, the store is in the
  * database of {@code spring.datasource}.
  *
  * <p>Once the application is ready, each {@link SynchronizedAgent} bean is executed on its own
- * thread, and it is interrupted when the application stops. Set {@code agent-sync.agents.start} to
- * {@code false} to keep the agents from starting, for example in tests.
+ * thread, and it is interrupted when the application stops. The threads are virtual if {@code
+ * spring.threads.virtual.enabled} is set on Java 21 or later. Set {@code agent-sync.agents.start}
+ * to {@code false} to keep the agents from starting, for example in tests.
  */
 @AutoConfiguration
 @EnableConfigurationProperties(AgentSyncProperties.class)
@@ -54,7 +56,8 @@ public class AgentSyncAutoConfiguration {
       AgentSyncProperties properties,
       Environment environment,
       ObjectProvider<StorePassword> password,
-      ObjectProvider<SyncListener> listeners) {
+      ObjectProvider<SyncListener> listeners,
+      ObjectProvider<WaitObserver> observers) {
     WrittenText.check(environment, "agent-sync.run");
     SynchronizerBuilder builder = AgentSynchronizer.builder().timeout(properties.timeout());
     StoreLogin.configure(builder, properties.store(), password.getIfAvailable(), environment);
@@ -65,6 +68,7 @@ public class AgentSyncAutoConfiguration {
         .to(run -> builder.run(Names.require("run (from agent-sync.run or AGENT_SYNC_RUN)", run)));
     settings.from(properties::shutdownGrace).to(builder::shutdownGrace);
     listeners.orderedStream().forEach(builder::listener);
+    observers.orderedStream().forEach(builder::observer);
     return builder.build();
   }
 
@@ -78,7 +82,12 @@ public class AgentSyncAutoConfiguration {
   @Bean
   @ConditionalOnBean(SynchronizedAgent.class)
   @ConditionalOnProperty(name = "agent-sync.agents.start", matchIfMissing = true)
-  AgentRunner agentRunner(List<SynchronizedAgent> agents, AgentSyncProperties properties) {
-    return new AgentRunner(agents, properties.shutdownGrace());
+  AgentRunner agentRunner(
+      List<SynchronizedAgent> agents, AgentSyncProperties properties, Environment environment) {
+    // Spring Boot's own check for this is in different packages in versions 3 and 4.
+    boolean virtual =
+        environment.getProperty("spring.threads.virtual.enabled", Boolean.class, false)
+            && Runtime.version().feature() >= 21;
+    return new AgentRunner(agents, properties.shutdownGrace(), virtual);
   }
 }

@@ -65,7 +65,7 @@ class AgentRunnerTest {
 
   private AgentRunner start(Callable<String> work) {
     AgentRunner runner =
-        new AgentRunner(List.of(new Worker(synchronizer, work)), Duration.ofSeconds(30));
+        new AgentRunner(List.of(new Worker(synchronizer, work)), Duration.ofSeconds(30), false);
     runner.onApplicationEvent(
         new ApplicationReadyEvent(
             new SpringApplication(),
