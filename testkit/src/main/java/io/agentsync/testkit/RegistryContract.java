@@ -9,10 +9,16 @@ import io.agentsync.model.AgentInfo;
 import io.agentsync.model.AgentStatus;
 import io.agentsync.model.InvalidRequestException;
 import io.agentsync.model.Liveness;
+import io.agentsync.model.SyncOptions;
+import io.agentsync.model.SyncOutcome;
+import io.agentsync.model.SyncResult;
+import java.io.IOException;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
 /** Tests the registry behavior that users rely on, which must be the same on every engine. */
@@ -90,6 +96,36 @@ public interface RegistryContract extends StoreOfTest {
           .containsEntry(AgentStatus.ERROR, 1)
           .containsEntry(AgentStatus.UNKNOWN, 0);
       assertThat(registry.getRegistryStats().byLiveness()).containsEntry(Liveness.ALIVE, 3);
+    }
+  }
+
+  /** The exception of a block ends the waits of its run, whether they start before or after it. */
+  @Test
+  default void r06_theExceptionOfABlockReachesThoseWhoWait() throws Exception {
+    SyncOptions options =
+        SyncOptions.builder()
+            .timeout(Duration.ofSeconds(30))
+            .lossGrace(Duration.ofHours(1))
+            .build();
+    try (AgentSynchronizer sync = synchronizer();
+        AgentSynchronizer job = sync.inRun("job")) {
+      CompletableFuture<SyncResult> open =
+          job.joinOrCreateSyncPoint("p", "a", Set.of("b"), options);
+      assertThatThrownBy(
+              () ->
+                  job.agent("b")
+                      .run(
+                          me -> {
+                            throw new IOException("disk full");
+                          }))
+          .isInstanceOf(IOException.class);
+      SyncResult later = job.meet("q", "c", Set.of("b"), options);
+
+      for (SyncResult result : List.of(open.get(), later)) {
+        assertThat(result.outcome()).isEqualTo(SyncOutcome.AGENT_LOST);
+        assertThat(result.cause().orElseThrow().message())
+            .contains("java.io.IOException: disk full");
+      }
     }
   }
 

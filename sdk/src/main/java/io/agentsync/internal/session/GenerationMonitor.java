@@ -54,7 +54,7 @@ final class GenerationMonitor {
         session.inquiries == null
             ? null
             : new ForeignDeadlines(session, session.inquiries, deadlines, spareNanos);
-    this.losses = new LostAgentMonitor(session.lives, spareNanos);
+    this.losses = new LostAgentMonitor(session.lives, name, spareNanos);
     this.earlierBoots = new EarlierBoots(session.shortTimeoutStore);
     this.scanner = session.deadlocks;
     this.deadlocks = new FailFastMonitor(name.id());
@@ -96,13 +96,11 @@ final class GenerationMonitor {
     }
     boolean failFast = operations.failFast(open.number());
     Duration grace = losses.isDue(open, now) ? operations.shortestGrace(open.number()) : null;
-    Lost lost =
-        grace == null || losses.rests(grace)
-            ? null
-            : losses.lost(open, grace, failFast, ids, now).orElse(null);
+    Lost lost = grace == null ? null : losses.lost(open, grace, failFast, ids, now).orElse(null);
     if (lost != null) {
       return Optional.of(
-          lost.because(causes.ofEnd(open, now.wall(), cause -> explains(cause, lost))));
+          LostAgentMonitor.explained(
+              lost, fits -> causes.ofEnd(open, now.wall(), fits.and(it -> explains(it, lost)))));
     }
     return failFast
         ? deadlock(open, now)

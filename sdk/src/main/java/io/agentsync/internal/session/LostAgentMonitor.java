@@ -1,17 +1,26 @@
 package io.agentsync.internal.session;
 
+import io.agentsync.internal.diagnosis.FailedBlockRules;
 import io.agentsync.internal.follow.SignsOfLifeReader;
 import io.agentsync.internal.session.AgentLives.AgentLife;
+import io.agentsync.internal.session.AgentLives.FailedBlock;
 import io.agentsync.internal.session.AgentLives.Finding;
+import io.agentsync.internal.syncpoint.CauseFacts;
+import io.agentsync.internal.syncpoint.CauseFacts.Fact;
 import io.agentsync.internal.syncpoint.Generation;
 import io.agentsync.internal.syncpoint.Spec;
 import io.agentsync.internal.syncpoint.SyncPoint;
 import io.agentsync.internal.syncpoint.SyncRecord;
 import io.agentsync.internal.syncpoint.SyncRecord.Arrive;
 import io.agentsync.internal.syncpoint.SyncRecord.Lost;
+import io.agentsync.journal.JournalName;
 import io.agentsync.model.Moment;
 import io.agentsync.model.StoreException;
+import io.agentsync.model.text.CauseTraits;
+import io.agentsync.model.text.CauseTraits.Trait;
+import io.agentsync.model.text.FreeText;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -19,25 +28,28 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Function;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Checks the registry to find out whether a generation is waiting for an agent that is gone
- * (SP-13).
+ * (SP-13), or whose block has thrown (R-6).
  */
 final class LostAgentMonitor {
 
   private static final Logger LOG = LoggerFactory.getLogger(LostAgentMonitor.class);
 
-  /** Limits registry checks to one a second, and spares short waits any check. */
+  /** Limits registry checks to one a second. */
   private static final Duration PAUSE = Duration.ofSeconds(1);
 
-  /** With a grace period this long, skipping a few checks barely delays the detection of a loss. */
-  private static final Duration LONG_GRACE = Duration.ofSeconds(10);
+  /** Spares short waits any check, yet lets the first poll after it notice a failure in 2 s. */
+  private static final Duration FIRST_PAUSE = Duration.ofMillis(500);
 
   /** Keeps a turn short where very many agents are missing. */
   private static final int MOST_AT_ONCE = 50;
@@ -51,7 +63,11 @@ final class LostAgentMonitor {
   /** With less time to spare, a wait is over before its first check, and so awaits no probe. */
   private static final long TOO_SHORT_NANOS = Duration.ofMillis(1_500).toNanos();
 
+  /** The proof that an agent is gone, and the exception that it ended with, if that counts here. */
+  private record Loss(String evidence, Optional<CauseFacts> thrown) {}
+
   private final AgentLives lives;
+  private final JournalName name;
   private final LongSupplier spareNanos;
   private final Set<String> suspects = new TreeSet<>();
   private String nonce = "";
@@ -62,11 +78,9 @@ final class LostAgentMonitor {
   private @Nullable Arrive beginning;
 
   private boolean unreadable;
-  private boolean anyGone = true;
-  private boolean anyRegistered;
-  private int rested;
 
-  LostAgentMonitor(AgentLives lives, LongSupplier spareNanos) {
+  LostAgentMonitor(AgentLives lives, JournalName name, LongSupplier spareNanos) {
+    this.name = name;
     this.spareNanos = spareNanos;
     this.lives = lives;
   }
@@ -109,7 +123,7 @@ final class LostAgentMonitor {
   private boolean isNoted(Arrive arrival) {
     return beginning != null
         && beginning.generation() == arrival.generation()
-        && !isLongAgo(beginning.at(), arrival.at());
+        && !hasPassed(PAUSE, beginning.at(), arrival.at());
   }
 
   private void noteAlive(Set<String> agents, Moment now) {
@@ -132,25 +146,18 @@ final class LostAgentMonitor {
     }
   }
 
-  /** Returns whether it is time to ask: once a second, and not in the first second. */
+  /** Returns whether it is time to ask: once in each second, and not at the start of a wait. */
   boolean isDue(Generation open, Moment now) {
     Moment last = lastCheck;
-    boolean due = isLongAgo(open.openedAt(), now) && (last == null || isLongAgo(last, now));
+    // Two polls may be slightly less than a second apart, so their distance cannot decide.
+    boolean due =
+        hasPassed(FIRST_PAUSE, open.openedAt(), now)
+            && (last == null
+                || Notifications.tickAfter(last.nanos()) != Notifications.tickAfter(now.nanos()));
     if (due) {
       lastCheck = now;
     }
     return due;
-  }
-
-  /**
-   * Returns whether to skip this check. If the grace period is long and no agent is gone, every
-   * second check is enough, or every fourth if no agent is registered.
-   */
-  boolean rests(Duration grace) {
-    // The check of a watched agent reads nothing, so skipping it would save nothing.
-    boolean calm = !lives.watched.isActive() && !anyGone && grace.compareTo(LONG_GRACE) >= 0;
-    rested = calm ? (rested + 1) % (anyRegistered ? 2 : 4) : 0;
-    return rested > 0;
   }
 
   /**
@@ -167,14 +174,12 @@ final class LostAgentMonitor {
       suspects.clear();
     }
     try {
-      anyGone = false;
-      anyRegistered = false;
       Set<String> next = lives.watched.isActive() ? open.missing() : nextMissing(open);
       suspects.removeAll(next);
       suspects.addAll(gone(open, next, grace, failFast, now).keySet());
       suspects.retainAll(open.missing());
       // Suspects of an earlier check may have come back since.
-      Map<String, String> gone =
+      Map<String, Loss> gone =
           open.hopelessWithout(suspects) ? gone(open, suspects, grace, failFast, now) : Map.of();
       unreadable = false;
       return open.hopelessWithout(gone.keySet())
@@ -189,6 +194,28 @@ final class LostAgentMonitor {
       unreadable = true;
       return Optional.empty();
     }
+  }
+
+  /**
+   * Adds the cause to a record of {@link #lost}. An agent's own exception needs no diagnosis. For
+   * one that was passed on, the diagnosis can find the agent that failed first.
+   *
+   * @param diagnosis finds a cause that meets a condition
+   */
+  static Lost explained(
+      Lost lost, Function<Predicate<CauseFacts>, Optional<CauseFacts>> diagnosis) {
+    CauseFacts thrown = lost.cause().orElse(null);
+    if (thrown == null) {
+      return lost.because(diagnosis.apply(any -> true));
+    }
+    return isPassedOn(thrown)
+        ? lost.because(
+            diagnosis.apply(found -> !CauseTraits.of(found.kind()).is(Trait.VAGUE)).or(lost::cause))
+        : lost;
+  }
+
+  private static boolean isPassedOn(CauseFacts thrown) {
+    return thrown.get(Fact.POINT).isPresent();
   }
 
   /** Returns the missing agents to check now. The next call continues with the following ones. */
@@ -206,9 +233,9 @@ final class LostAgentMonitor {
     return next;
   }
 
-  private Map<String, String> gone(
+  private Map<String, Loss> gone(
       Generation open, Set<String> agents, Duration grace, boolean failFast, Moment now) {
-    Map<String, String> gone = new TreeMap<>();
+    Map<String, Loss> gone = new TreeMap<>();
     // Another process may have opened the generation a moment later, or by another clock.
     Moment own =
         beginning != null && beginning.generation() == open.number()
@@ -229,31 +256,63 @@ final class LostAgentMonitor {
       } else {
         life = lives.of(agent, open.openedAt(), own);
       }
-      anyRegistered |= life.state() != AgentLife.State.UNREGISTERED;
-      anyGone |= life.goneSince().isPresent();
-      if ((life.livedAfter() || (failFast && life.state() == AgentLife.State.DEAD))
+      FailedBlock failed = life.failure().orElse(null);
+      if (failed != null && endsWait(failed, grace, asOf, open.openedAt(), own)) {
+        CauseFacts thrown =
+            FailedBlockRules.cause(agent, failed.thrown(), failed.at().wall(), failed.action());
+        gone.put(agent, new Loss("it threw " + failed.thrown().error(), Optional.of(thrown)));
+      } else if ((life.livedAfter() || (failFast && life.state() == AgentLife.State.DEAD))
           && goneFor(life, open.left(agent), asOf).compareTo(grace) >= 0) {
         Moment since = life.goneSince().orElse(now);
-        gone.put(agent, "%s, as detected at %s".formatted(life.evidence(), since.wall()));
+        String evidence = "%s, as detected at %s".formatted(life.evidence(), since.wall());
+        gone.put(agent, new Loss(evidence, Optional.empty()));
       }
     }
     return gone;
   }
 
-  private static Lost record(Generation open, Map<String, String> gone, String id, Moment now) {
+  /**
+   * Returns whether the exception of a block ends a wait (R-6).
+   *
+   * @param began when the wait began, by one or more clocks
+   */
+  private boolean endsWait(FailedBlock failed, Duration grace, Moment now, Moment... began) {
+    Optional<String> run = name.space().run();
+    if (!failed.thrown().run().equals(run)) {
+      return false;
+    }
+    if (failed.isAfter(began)) {
+      return true;
+    }
+    // Without the grace period, the agents of a restarted team would fail each other forever.
+    return run.isPresent()
+        && (failed.thrown().passedOn().isEmpty()
+            || Stream.of(began)
+                .flatMap(start -> start.ageAt(now).stream())
+                .anyMatch(waited -> waited.compareTo(grace) >= 0));
+  }
+
+  private Lost record(Generation open, Map<String, Loss> gone, String id, Moment now) {
     String reason =
         gone.entrySet().stream()
-            .map(lost -> lost.getKey() + " was lost: " + lost.getValue())
+            .map(lost -> lost.getKey() + " was lost: " + lost.getValue().evidence())
             .collect(Collectors.joining("; "));
-    return new Lost(id, open.number(), open.nonce(), gone.keySet(), reason, Optional.empty(), now);
+    CauseFacts.Wait wait = new CauseFacts.Wait(name.id(), open.arrived(), open.missing());
+    Optional<CauseFacts> thrown =
+        gone.values().stream()
+            .flatMap(loss -> loss.thrown().stream())
+            .min(Comparator.comparing(LostAgentMonitor::isPassedOn))
+            .map(cause -> cause.about(cause.agents(), List.of(wait)).shortened());
+    return new Lost(
+        id, open.number(), open.nonce(), gone.keySet(), FreeText.reason(reason), thrown, now);
   }
 
   private static boolean isBefore(Moment one, Moment other) {
     return one.comparableWith(other) && other.until(one).orElseThrow().isNegative();
   }
 
-  private static boolean isLongAgo(Moment then, Moment now) {
-    return then.ageAt(now).orElse(PAUSE).compareTo(PAUSE) >= 0;
+  private static boolean hasPassed(Duration time, Moment then, Moment now) {
+    return then.ageAt(now).orElse(time).compareTo(time) >= 0;
   }
 
   /** An agent that has arrived and withdrawn gets a new grace period. */

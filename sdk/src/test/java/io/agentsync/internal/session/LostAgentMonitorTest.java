@@ -2,12 +2,14 @@ package io.agentsync.internal.session;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.agentsync.internal.registry.AgentFailure;
 import io.agentsync.internal.syncpoint.Generation;
 import io.agentsync.internal.syncpoint.SyncPoint;
 import io.agentsync.internal.syncpoint.SyncRecord.Arrive;
 import io.agentsync.internal.syncpoint.SyncRecord.Head;
 import io.agentsync.internal.syncpoint.SyncRecord.Lost;
 import io.agentsync.internal.syncpoint.SyncRecord.Withdraw;
+import io.agentsync.journal.Space;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -20,10 +22,13 @@ class LostAgentMonitorTest {
 
   private static final Duration GRACE = Duration.ofSeconds(15);
 
+  private static final Optional<String> NONE = Optional.empty();
+  private static final Optional<String> JOB = Optional.of("job");
+
   private final ManualClock time = new ManualClock("boot");
   private final ScriptedStore store = new ScriptedStore();
   private final AgentLives lives = new AgentLives(store.scripted(), time);
-  private final LostAgentMonitor monitor = new LostAgentMonitor(lives, () -> Long.MAX_VALUE);
+  private final LostAgentMonitor monitor = monitorIn(Optional.empty());
   private final OperationIds ids = new OperationIds("s");
 
   @Test
@@ -185,6 +190,95 @@ class LostAgentMonitorTest {
     assertThat(monitor.isDue(open, time.now())).isFalse();
     time.advance(Duration.ofMillis(1));
     assertThat(monitor.isDue(open, time.now())).isTrue();
+  }
+
+  @Test
+  void r06_aPollThatComesALittleEarlyStillChecks() {
+    Generation open = waitingFor("b");
+    time.advance(Duration.ofMillis(1_002));
+    assertThat(monitor.isDue(open, time.now())).isTrue();
+    time.advance(Duration.ofMillis(999));
+    assertThat(monitor.isDue(open, time.now())).isTrue();
+  }
+
+  @Test
+  void r06_anExceptionEndsAnOpenWaitWithoutGrace() {
+    Generation open = waitingFor("b");
+    fail("b", NONE, NONE);
+
+    assertThat(lost(open).orElseThrow().reason()).isEqualTo("b was lost: it threw E: boom");
+  }
+
+  @Test
+  void r06_outsideARunAnExceptionEndsNoLaterWait() {
+    fail("b", NONE, NONE);
+
+    assertThat(lostAfterTheGrace(waitingFor("b"))).isEmpty();
+  }
+
+  @Test
+  void r06_inARunAnExceptionEndsLaterWaitsUntilTheAgentIsBack() {
+    fail("b", JOB, NONE);
+    Generation open = waitingFor("b");
+    assertThat(lostIn(JOB, open)).isPresent();
+
+    live("b");
+    assertThat(lostIn(JOB, open)).isEmpty();
+  }
+
+  @Test
+  void r06_anExceptionDoesNotCountInAnotherRun() {
+    Generation open = waitingFor("b");
+    fail("b", JOB, NONE);
+
+    assertThat(lostIn(Optional.of("other"), open)).isEmpty();
+    assertThat(lostIn(NONE, open)).isEmpty();
+  }
+
+  @Test
+  void r06_aPassedOnFailureEndsAnOpenWaitWithoutGrace() {
+    Generation open = waitingFor("b");
+    fail("b", JOB, Optional.of("q"));
+
+    assertThat(lostIn(JOB, open)).isPresent();
+  }
+
+  @Test
+  void r06_aPassedOnFailureGivesALaterWaitItsWholeGrace() {
+    fail("b", JOB, Optional.of("q"));
+    lives.of("b", time.now());
+    time.advance(GRACE);
+    Generation open = waitingFor("b");
+    time.advance(GRACE.minusMillis(1));
+    assertThat(lostIn(JOB, open)).isEmpty();
+
+    time.advance(Duration.ofMillis(1));
+    assertThat(lostIn(JOB, open)).isPresent();
+  }
+
+  @Test
+  void r06_anAgentsOwnExceptionIsTheCauseRatherThanOneThatWasPassedOn() {
+    Generation open = waitingFor("b", "c");
+    fail("b", NONE, Optional.of("q"));
+    fail("c", NONE, NONE);
+
+    assertThat(lost(open).orElseThrow().cause().orElseThrow().agents()).containsExactly("c");
+  }
+
+  private void fail(String agent, Optional<String> run, Optional<String> passedOn) {
+    live(agent)
+        .agents
+        .deregisterIfHeld(agent, Optional.of(new AgentFailure("E: boom", run, passedOn)));
+    time.advance(Duration.ofMillis(1));
+  }
+
+  private Optional<Lost> lostIn(Optional<String> run, Generation open) {
+    return monitorIn(run).lost(open, GRACE, false, ids, time.now());
+  }
+
+  private LostAgentMonitor monitorIn(Optional<String> run) {
+    return new LostAgentMonitor(
+        lives, new Space("syncpoints", run).journal("p"), () -> Long.MAX_VALUE);
   }
 
   private TestRegistry live(String agent) {
