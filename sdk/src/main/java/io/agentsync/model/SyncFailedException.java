@@ -32,6 +32,12 @@ public class SyncFailedException extends AgentSyncException {
     this.result = result;
   }
 
+  /** Creates an exception whose message a subclass has worded. */
+  SyncFailedException(String message, SyncResult result) {
+    super(message);
+    this.result = result;
+  }
+
   /**
    * Returns the result, which includes the outcome, the cause, the missing agents and any payloads.
    */

@@ -51,23 +51,25 @@ import org.jspecify.annotations.Nullable;
  *   <li>A record ends it: {@link Timeout}, {@link Lost}, {@link Abort} or {@link Force}.
  * </ul>
  */
-public final class Generation {
+public sealed class Generation permits Gather {
 
   private final long number;
   private final String nonce;
   private final Spec spec;
   private final boolean declared;
   private final Moment openedAt;
-  private final Claims claims = new Claims();
-  private final Deadlines deadlines;
   private final Map<String, Moment> withdrawals = new HashMap<>();
-  private final Map<String, Excuse> excuses = new TreeMap<>();
   private final Map<String, ArrivalFate> notCounted = new HashMap<>();
   private final List<Mismatch> mismatches = new ArrayList<>();
   private final List<Extend> extensions = new ArrayList<>();
-  private @Nullable End end;
   private @Nullable Map<String, Object> finalPayloads;
   private boolean announced;
+
+  // What a gather shares with this class.
+  final Claims claims = new Claims();
+  final Map<String, Excuse> excuses = new TreeMap<>();
+  Deadlines deadlines;
+  @Nullable End end;
 
   Generation(long number, String nonce, Spec spec, boolean declared, Moment openedAt) {
     this.number = number;
@@ -94,6 +96,11 @@ public final class Generation {
 
   public Spec spec() {
     return spec;
+  }
+
+  /** Returns this generation if it is a gather. */
+  public Optional<Gather> asGather() {
+    return this instanceof Gather gather ? Optional.of(gather) : Optional.empty();
   }
 
   public boolean open() {
@@ -408,7 +415,7 @@ public final class Generation {
             due(record.deadline(), record.at()));
   }
 
-  private Instant due(Optional<String> deadline, Moment written) {
+  Instant due(Optional<String> deadline, Moment written) {
     return deadline
         .flatMap(deadlines::running)
         .map(passed -> passed.passedBy(written))
@@ -446,7 +453,7 @@ public final class Generation {
     return new Tally(claims.ok(), claims.failed(), arrived, awaited);
   }
 
-  private Optional<String> excusedWords() {
+  Optional<String> excusedWords() {
     List<Excuse> absent = excuses();
     return absent.isEmpty()
         ? Optional.empty()

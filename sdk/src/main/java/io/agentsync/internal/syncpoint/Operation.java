@@ -28,6 +28,11 @@ public interface Operation<T> {
     return false;
   }
 
+  /** Returns whether the journal has to be durable before the caller gets the result (W-2). */
+  default boolean needsDurability() {
+    return false;
+  }
+
   /** Returns the operation that continues in the next journal after this one was archived. */
   default Operation<T> restarted() {
     return this;

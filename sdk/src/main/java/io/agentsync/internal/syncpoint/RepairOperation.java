@@ -104,6 +104,12 @@ public record RepairOperation(
 
   /** Returns the record that repairs the generation; empty if there is nothing to repair. */
   private Optional<SyncRecord> record(Generation open, Moment now, String op) {
+    boolean leadless = open.asGather().filter(gather -> gather.plan().isEmpty()).isPresent();
+    if (leadless && (repair instanceof SyncRepair.Force || repair instanceof SyncRepair.Excuse)) {
+      throw new AgentSyncException(
+          "Nothing was changed: the gather \"%s\" in %s has no lead yet, so no one is waiting. Start the lead, or abort the gather."
+              .formatted(syncId, store));
+    }
     if (repair instanceof SyncRepair.Excuse excuse) {
       return excuse(open, excuse.agent(), now, op);
     }

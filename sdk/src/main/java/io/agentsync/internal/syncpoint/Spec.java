@@ -47,6 +47,17 @@ public final class Spec {
     }
   }
 
+  private Spec(Set<String> workers, Duration timeout) {
+    this.required = Names.sorted(workers);
+    this.rule = CompletionRule.ALL;
+    this.timeout = timeout;
+  }
+
+  /** Returns the spec of a gather, which may not know any of its workers yet. */
+  static Spec ofWorkers(Set<String> workers, Duration timeout) {
+    return new Spec(workers, timeout);
+  }
+
   /**
    * Checks the minimum number of agents needed to continue at the deadline (SP-20).
    *

@@ -271,6 +271,19 @@ public final class SyncPoint implements JournalState<SyncRecord> {
     return Optional.ofNullable(openOrNull());
   }
 
+  /** Returns the gather, if this is the journal of one. */
+  public Optional<Gather> gather() {
+    return newest().flatMap(Generation::asGather);
+  }
+
+  /** Returns the gather, which the record opens if the ID has never been used (G-2, G-7). */
+  Optional<Gather> gatherOpenedBy(GatherRecord record) {
+    if (nextNumber() == Gather.NUMBER) {
+      add(new Gather(record));
+    }
+    return gather();
+  }
+
   private @Nullable Generation newestOrNull() {
     return generations.isEmpty() ? null : generations.get(generations.size() - 1);
   }
@@ -336,7 +349,7 @@ public final class SyncPoint implements JournalState<SyncRecord> {
 
   @Override
   public boolean known() {
-    return newestSpec().isPresent();
+    return !generations.isEmpty() || newestSpec().isPresent();
   }
 
   @Override
@@ -357,7 +370,7 @@ public final class SyncPoint implements JournalState<SyncRecord> {
         epoch,
         nextNumber() - 1,
         completed(),
-        withSpec ? newestSpec() : Optional.empty(),
+        newestSpec().filter(spec -> withSpec && !spec.required().isEmpty()),
         withSpec && bound != null,
         at);
   }
@@ -467,7 +480,7 @@ public final class SyncPoint implements JournalState<SyncRecord> {
   }
 
   private boolean canOpen(long number) {
-    return number == nextNumber() && openOrNull() == null;
+    return number == nextNumber() && openOrNull() == null && !(newestOrNull() instanceof Gather);
   }
 
   private long after() {

@@ -30,7 +30,21 @@ import java.util.Set;
  * {@link SyncPoint} or {@link Generation}; {@code CONTRIBUTING.md} lists the rest. Older processes
  * would ignore such records, so a new kind also needs a new version of the format (J-4).
  */
-public sealed interface SyncRecord {
+public sealed interface SyncRecord
+    permits SyncRecord.Head,
+        SyncRecord.Declare,
+        SyncRecord.Arrive,
+        SyncRecord.Mismatch,
+        SyncRecord.Withdraw,
+        SyncRecord.Excuse,
+        SyncRecord.Extend,
+        SyncRecord.Timeout,
+        SyncRecord.Lost,
+        SyncRecord.Abort,
+        SyncRecord.Force,
+        SyncRecord.Ended,
+        SyncRecord.Removed,
+        GatherRecord {
 
   /** Changes the state that the records before this one have led to. */
   void applyTo(SyncPoint point);

@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.Optional;
+import java.util.Set;
 
 /** Creates the status that users see. The caller adds the run: the journal does not know it. */
 public final class SyncStatuses {
@@ -42,6 +43,30 @@ public final class SyncStatuses {
         start.map(from -> from.elapsedUntil(until)).orElse(Duration.ZERO),
         end.flatMap(End::reason),
         end.flatMap(End::actor));
+  }
+
+  /**
+   * Returns the status of a gather as a diagnosis needs it: with the waiting leads as the agents
+   * that have arrived, since workers that have delivered wait for no one.
+   */
+  public static SyncStatus withWaiting(SyncStatus gather, Set<String> leads) {
+    return new SyncStatus(
+        gather.syncId(),
+        gather.run(),
+        gather.state(),
+        gather.generation(),
+        gather.required(),
+        leads,
+        gather.missing(),
+        gather.excused(),
+        gather.startedAt(),
+        gather.endedAt(),
+        gather.deadline(),
+        gather.outcome(),
+        gather.timeout(),
+        gather.waited(),
+        gather.reason(),
+        gather.actor());
   }
 
   /** Returns a generation that is ready, but that no record has opened yet. */

@@ -1,0 +1,424 @@
+package io.agentsync.internal.syncpoint;
+
+import static io.agentsync.model.WorkerFailure.Kind.EXCUSED;
+import static io.agentsync.model.WorkerFailure.Kind.FAILED;
+import static io.agentsync.model.WorkerFailure.Kind.LOST;
+
+import io.agentsync.internal.syncpoint.CauseFacts.Fact;
+import io.agentsync.internal.syncpoint.GatherRecord.Collect;
+import io.agentsync.internal.syncpoint.GatherRecord.Deliver;
+import io.agentsync.internal.syncpoint.GatherRecord.Discard;
+import io.agentsync.internal.syncpoint.GatherRecord.Evidence;
+import io.agentsync.internal.syncpoint.GatherRecord.Lead;
+import io.agentsync.internal.syncpoint.GatherRecord.Lose;
+import io.agentsync.internal.syncpoint.GatherRecord.Start;
+import io.agentsync.internal.syncpoint.SyncRecord.Arrive;
+import io.agentsync.internal.syncpoint.SyncRecord.Excuse;
+import io.agentsync.internal.syncpoint.SyncRecord.Extend;
+import io.agentsync.internal.syncpoint.SyncRecord.Force;
+import io.agentsync.internal.syncpoint.SyncRecord.Lost;
+import io.agentsync.internal.syncpoint.SyncRecord.Timeout;
+import io.agentsync.internal.syncpoint.SyncRecord.Withdraw;
+import io.agentsync.internal.syncpoint.Workers.Fate;
+import io.agentsync.model.CauseKind;
+import io.agentsync.model.Delivery.Status;
+import io.agentsync.model.Moment;
+import io.agentsync.model.Names;
+import io.agentsync.model.SyncOutcome;
+import io.agentsync.model.SyncState;
+import io.agentsync.model.WorkerFailure;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The only generation in the journal of a gather (G-1 to G-11).
+ *
+ * <p>At a sync point, the agents that arrive are also the ones that wait. Here they differ: the
+ * {@link #claims} are the waiting leads, while {@link #arrived} and {@link #missing} are workers.
+ * Deadlines, repairs, durability and removal work as in any other generation.
+ */
+public final class Gather extends Generation {
+
+  /** The number of every gather's generation. */
+  public static final long NUMBER = 1;
+
+  /** The limit on all results together, which bounds what a lead has to read (G-10). */
+  static final long MOST_BYTES = 16L * 1024 * 1024;
+
+  static final WorkerFailure NO_ROOM =
+      WorkerFailure.reported("its result did not fit: all results together are limited to 16 MiB");
+
+  private final Workers workers = new Workers();
+
+  /** What became of each record of a worker or lead, by {@code op}. */
+  private final Map<String, Status> receipts = new HashMap<>();
+
+  private final Map<String, CauseFacts> evidence = new HashMap<>();
+  private final Set<String> leads = new HashSet<>();
+  private final Set<String> collectors = new HashSet<>();
+  private final Set<String> late = new HashSet<>();
+  private long bytes;
+  private String lastOp;
+  private Moment changedAt;
+
+  Gather(GatherRecord first) {
+    super(NUMBER, first.op(), Spec.ofWorkers(Set.of(), Duration.ZERO), false, first.at());
+    this.lastOp = first.op();
+    this.changedAt = first.at();
+  }
+
+  /** Returns the plan; empty until there has been a lead. */
+  public Optional<GatherPlan> plan() {
+    return workers.plan();
+  }
+
+  /** Returns a spec that requires the workers, as far as their names are known. */
+  @Override
+  public Spec spec() {
+    Set<String> known = workers.awaited();
+    known.addAll(workers.placed(any -> true).keySet());
+    return Spec.ofWorkers(known, plan().map(GatherPlan::timeout).orElse(Duration.ZERO));
+  }
+
+  /** Returns {@code READY} until there has been a lead, even if that lead has since gone. */
+  @Override
+  public SyncState state() {
+    return open() && plan().isPresent() ? SyncState.SYNCING : super.state();
+  }
+
+  /** Returns the workers that have delivered a result or a failure, sorted. */
+  @Override
+  public Set<String> arrived() {
+    return Names.sorted(workers.placed(it -> !it.is(LOST) && !it.is(EXCUSED)).keySet());
+  }
+
+  /** Returns the workers that are awaited and, after the end, the lost ones too, sorted. */
+  @Override
+  public Set<String> missing() {
+    Set<String> missing = workers.awaited();
+    if (!open()) {
+      missing.addAll(workers.placed(it -> it.is(LOST)).keySet());
+    }
+    return Collections.unmodifiableSet(missing);
+  }
+
+  @Override
+  public Set<String> excused() {
+    return Names.sorted(workers.placed(it -> it.is(EXCUSED)).keySet());
+  }
+
+  @Override
+  public Map<String, Object> payloads() {
+    Map<String, Object> results = new TreeMap<>();
+    workers
+        .placed(it -> it.result().isPresent())
+        .forEach((worker, fate) -> results.put(worker, fate.result().orElseThrow()));
+    return Collections.unmodifiableMap(results);
+  }
+
+  @Override
+  public int spare() {
+    int places = workers.openPlaces();
+    int needed = plan().map(GatherPlan::needed).orElse(0) - workers.successes();
+    return Math.max(0, places - needed) + Math.max(0, workers.awaited().size() - places);
+  }
+
+  /** Returns the cause of the end. Unless a record names one, that is a failed or lost worker. */
+  @Override
+  public Optional<CauseFacts> cause() {
+    End end = end().orElse(null);
+    if (end == null || end.cause().isPresent() || !workers.allAccountedFor()) {
+      return super.cause();
+    }
+    Map<String, Fate> failed = workers.placed(it -> it.is(FAILED));
+    if (!failed.isEmpty()) {
+      return Optional.of(
+          CauseFacts.of(CauseKind.FAILED, failed.keySet())
+              .with(
+                  Fact.TEXT, failed.values().iterator().next().failure().orElseThrow().message()));
+    }
+    return missing().stream()
+        .findFirst()
+        .map(first -> evidence(first).orElse(CauseFacts.of(CauseKind.DIED, missing())));
+  }
+
+  /** Returns a {@link Timeout}, at which the number of results decides the outcome (G-4). */
+  @Override
+  public SyncRecord endAtDeadline(
+      Deadline passed, Optional<CauseFacts> cause, String op, Moment at) {
+    return Timeout.of(this, passed, cause, op, at);
+  }
+
+  /** Returns the leads that are waiting, or that were waiting at the end, sorted. */
+  public Set<String> waitingLeads() {
+    return Names.sorted(claims.agents());
+  }
+
+  /** Returns the operation ID of a worker's newest {@link Start}. */
+  public Optional<String> startOf(String worker) {
+    return workers.startOf(worker);
+  }
+
+  /** Returns the newest evidence about a worker. */
+  public Optional<CauseFacts> evidence(String worker) {
+    return Optional.ofNullable(evidence.get(worker));
+  }
+
+  /** Returns whether the leads have received the outcome (G-9). */
+  public boolean collected() {
+    boolean workersCollect = collectors.stream().anyMatch(this::hasCountedSuccess);
+    return workersCollect ? collectors.containsAll(succeeded()) : !collectors.isEmpty();
+  }
+
+  /** Returns the operation ID of the last record that counted, for a {@link Discard}. */
+  public String lastOp() {
+    return lastOp;
+  }
+
+  /** Returns when a record last counted. */
+  public Moment changedAt() {
+    return changedAt;
+  }
+
+  /** Returns what became of a {@link Start}, {@link Deliver} or {@link Lead}, once it is read. */
+  public Optional<Status> receipt(String op) {
+    return Optional.ofNullable(receipts.get(op));
+  }
+
+  Set<String> succeeded() {
+    return workers.placed(it -> it.failure().isEmpty()).keySet();
+  }
+
+  Map<String, WorkerFailure> failures() {
+    Map<String, WorkerFailure> failures = new TreeMap<>();
+    workers
+        .placed(it -> it.failure().isPresent())
+        .forEach((worker, fate) -> failures.put(worker, fate.failure().orElseThrow()));
+    for (String worker : open() ? Set.<String>of() : workers.awaited()) {
+      String what = startOf(worker).isPresent() ? "started, but had" : "had";
+      failures.put(
+          worker, WorkerFailure.of(WorkerFailure.Kind.MISSING, what + " not delivered by the end"));
+    }
+    return failures;
+  }
+
+  Set<String> unexpected() {
+    return workers.unexpected();
+  }
+
+  Set<String> late() {
+    return new TreeSet<>(late);
+  }
+
+  boolean hasCountedSuccess(String worker) {
+    return workers.hasPlace(worker) && workers.hasSucceeded(worker);
+  }
+
+  /** Returns whether an agent is a worker here that has not come again since the end (G-7). */
+  boolean tookPart(String worker) {
+    return workers.hasPlace(worker) && !late.contains(worker);
+  }
+
+  boolean hasLed(String agent) {
+    return leads.contains(agent);
+  }
+
+  boolean collectedBy(String lead) {
+    return collectors.contains(lead);
+  }
+
+  boolean hasRoomFor(long more) {
+    return more <= MOST_BYTES - bytes;
+  }
+
+  /** Returns the receipt that a worker's record would get now, whatever its size. */
+  Status receiptFor(String worker) {
+    if (!open()) {
+      return Status.LATE;
+    }
+    if (!workers.isWanted(worker)) {
+      return Status.UNEXPECTED;
+    }
+    return workers.hasSucceeded(worker) ? Status.ALREADY_DELIVERED : Status.RECORDED;
+  }
+
+  void start(Start record) {
+    if (receipts.putIfAbsent(record.op(), receiptFor(record.agent())) == null && open()) {
+      workers.start(record.agent(), record.op());
+      changed(record.op(), record.at());
+    }
+  }
+
+  void deliver(Deliver record) {
+    if (receipts.containsKey(record.op())) {
+      return;
+    }
+    String worker = record.agent();
+    Status receipt = receiptFor(worker);
+    boolean fits = hasRoomFor(record.bytes());
+    Optional<WorkerFailure> failure = fits ? record.failure() : Optional.of(NO_ROOM);
+    boolean tooLarge = receipt == Status.RECORDED && failure.equals(Optional.of(NO_ROOM));
+    receipts.put(record.op(), tooLarge ? Status.TOO_LARGE : receipt);
+    if (!open()) {
+      late.add(worker);
+    } else if (workers.hasSucceeded(worker)) {
+      return;
+    } else if (failure.isEmpty() || !workers.isExcused(worker)) {
+      workers.set(
+          worker, new Fate(failure.isEmpty() ? record.payload() : Optional.empty(), failure));
+    }
+    bytes += fits ? record.bytes() : 0;
+    counted(record.op(), record.at(), Optional.empty());
+  }
+
+  void lead(Lead record) {
+    if (!open() || !accepts(record.plan()) || receipts.containsKey(record.op())) {
+      return;
+    }
+    receipts.put(record.op(), Status.RECORDED);
+    leads.add(record.agent());
+    claims.add(record.asArrival());
+    if (plan().isEmpty()) {
+      workers.fix(record.plan());
+      deadlines = new Deadlines(record.plan().timeout());
+      deadlines.arrived(record.asArrival());
+    }
+    counted(record.op(), record.at(), Optional.empty());
+  }
+
+  boolean accepts(GatherPlan other) {
+    return plan().map(other::agreesWith).orElse(true);
+  }
+
+  void lose(Lose record) {
+    if (isAwaited(record.agent()) && startOf(record.agent()).equals(record.start())) {
+      fail(record.agent(), WorkerFailure.of(LOST, record.reason()));
+      counted(record.op(), record.at(), Optional.empty());
+    }
+  }
+
+  void note(Evidence record) {
+    record.cause().ifPresent(cause -> evidence.put(record.agent(), cause));
+  }
+
+  void collect(Collect record) {
+    collectors.add(record.agent());
+  }
+
+  void discard(Discard record) {
+    if (record.after().equals(lastOp)) {
+      Optional<String> reason = Optional.of("no lead collected its results");
+      end = new End(SyncOutcome.ABORTED, reason, Optional.of("cleanup"), record.op(), record.at());
+    }
+  }
+
+  @Override
+  void excuse(Excuse record) {
+    if (isAwaited(record.agent())) {
+      excuses.put(record.agent(), record);
+      String why = record.reason().map(said -> ": " + said).orElse("");
+      fail(record.agent(), WorkerFailure.of(EXCUSED, "excused by " + record.actor() + why));
+      counted(record.op(), record.at(), Optional.of(record.actor()));
+    }
+  }
+
+  @Override
+  void extend(Extend record) {
+    super.extend(record);
+    if (changedBy(record.op())) {
+      changed(record.op(), record.at());
+    }
+  }
+
+  @Override
+  void timeout(Timeout record) {
+    if (deadlines.running(record.deadline()).isPresent()) {
+      SyncOutcome outcome = hasEnough() ? SyncOutcome.FORCED : SyncOutcome.TIMED_OUT;
+      Optional<String> reason = Optional.of(tally() + " by the deadline" + minimum());
+      Instant due = due(Optional.of(record.deadline()), record.at());
+      end =
+          new End(outcome, reason, Optional.empty(), record.op(), record.at(), record.cause(), due);
+    }
+  }
+
+  @Override
+  void force(Force record) {
+    if (plan().isPresent() && record.deadline().isEmpty()) {
+      super.force(record);
+    }
+  }
+
+  /** Only takes the lead off the waiting agents: the gather stays open without it (G-3). */
+  @Override
+  void withdraw(Withdraw record) {
+    claims.remove(record.claim());
+  }
+
+  @Override
+  void arrive(Arrive record, @Nullable Spec view) {
+    // No agent arrives at a gather.
+  }
+
+  @Override
+  void lost(Lost record) {
+    // Workers are lost one at a time, by Lose.
+  }
+
+  private boolean isAwaited(String worker) {
+    return plan().isPresent() && workers.isAwaited(worker);
+  }
+
+  private void fail(String worker, WorkerFailure failure) {
+    workers.set(worker, new Fate(Optional.empty(), Optional.of(failure)));
+  }
+
+  private void changed(String op, Moment at) {
+    lastOp = op;
+    changedAt = at;
+  }
+
+  /** Notes that a record has counted, and ends the gather if no worker is left to wait for. */
+  private void counted(String op, Moment at, Optional<String> actor) {
+    changed(op, at);
+    if (open() && workers.allAccountedFor()) {
+      SyncOutcome outcome = outcome();
+      Optional<String> reason =
+          outcome == SyncOutcome.COMPLETED ? excusedWords() : Optional.of(tally() + minimum());
+      end = new End(outcome, reason, actor, op, at);
+    }
+  }
+
+  private SyncOutcome outcome() {
+    boolean failed = !workers.placed(it -> it.is(FAILED)).isEmpty();
+    if (!failed && workers.placed(it -> it.is(LOST)).isEmpty()) {
+      return SyncOutcome.COMPLETED;
+    }
+    if (hasEnough()) {
+      return SyncOutcome.FORCED;
+    }
+    return failed ? SyncOutcome.ABORTED : SyncOutcome.AGENT_LOST;
+  }
+
+  private boolean hasEnough() {
+    return workers.successes() >= plan().orElseThrow().needed();
+  }
+
+  private String tally() {
+    int size = plan().orElseThrow().size();
+    return "%d of %d %s succeeded"
+        .formatted(workers.successes(), size, size == 1 ? "worker" : "workers");
+  }
+
+  private String minimum() {
+    return plan().flatMap(GatherPlan::atLeast).map(it -> "; the minimum was " + it).orElse("");
+  }
+}

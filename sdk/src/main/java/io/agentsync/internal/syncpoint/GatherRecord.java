@@ -1,0 +1,116 @@
+package io.agentsync.internal.syncpoint;
+
+import io.agentsync.model.ArrivalStatus;
+import io.agentsync.model.Moment;
+import io.agentsync.model.WorkerFailure;
+import java.util.Optional;
+
+/**
+ * A record that only the journal of a gather has. An ID is used once (G-7), so these records name
+ * no generation. Deadlines, repairs and removals use the records of {@link SyncRecord}.
+ */
+public sealed interface GatherRecord extends SyncRecord {
+
+  /** Returns the operation ID, which no other record has. */
+  String op();
+
+  /** Returns when the record was written. */
+  Moment at();
+
+  /** Says that a worker has begun its work, so that its death counts as a loss (G-6). */
+  record Start(String op, String agent, Moment at) implements GatherRecord {
+    @Override
+    public void applyTo(SyncPoint point) {
+      point.gatherOpenedBy(this).ifPresent(gather -> gather.start(this));
+    }
+  }
+
+  /**
+   * Hands in a worker's result or failure (G-2).
+   *
+   * @param payload the result in JDK values; empty for a failure, or a success without a result
+   * @param bytes the size of the result as JSON (G-10)
+   */
+  record Deliver(
+      String op,
+      String agent,
+      Optional<Object> payload,
+      long bytes,
+      Optional<WorkerFailure> failure,
+      Moment at)
+      implements GatherRecord {
+    @Override
+    public void applyTo(SyncPoint point) {
+      point.gatherOpenedBy(this).ifPresent(gather -> gather.deliver(this));
+    }
+  }
+
+  /** Says that a lead is waiting. The first such record fixes the plan (G-3). */
+  record Lead(String op, String agent, Optional<String> session, GatherPlan plan, Moment at)
+      implements GatherRecord {
+    @Override
+    public void applyTo(SyncPoint point) {
+      point.gatherOpenedBy(this).ifPresent(gather -> gather.lead(this));
+    }
+
+    /** Returns the arrival that stands for this lead among the waiting agents. */
+    public Arrive asArrival() {
+      return new Arrive(
+          op,
+          Gather.NUMBER,
+          agent,
+          session,
+          new ExpectedSpec(Optional.empty(), Optional.empty()),
+          Optional.empty(),
+          Optional.empty(),
+          ArrivalStatus.OK,
+          Optional.empty(),
+          true,
+          at);
+    }
+  }
+
+  /**
+   * Gives up on a worker that is gone (G-6).
+   *
+   * @param start the {@code op} of the worker's newest {@link Start} that the writer saw
+   * @param reason the proof, in words
+   */
+  record Lose(String op, String agent, Optional<String> start, String reason, Moment at)
+      implements GatherRecord {
+    @Override
+    public void applyTo(SyncPoint point) {
+      point.gather().filter(Gather::open).ifPresent(gather -> gather.lose(this));
+    }
+  }
+
+  /** Keeps what is known about a worker that is lost or missing. Decides nothing (G-11). */
+  record Evidence(String op, String agent, Optional<CauseFacts> cause, Moment at)
+      implements GatherRecord {
+    @Override
+    public void applyTo(SyncPoint point) {
+      point.gather().filter(Gather::open).ifPresent(gather -> gather.note(this));
+    }
+  }
+
+  /** Says that a lead has received the outcome, so that a cleanup may remove the gather (G-9). */
+  record Collect(String op, String agent, Moment at) implements GatherRecord {
+    @Override
+    public void applyTo(SyncPoint point) {
+      point.gather().filter(gather -> !gather.open()).ifPresent(gather -> gather.collect(this));
+    }
+  }
+
+  /**
+   * Ends a gather that no one has come back to, so that a cleanup can remove it (G-9).
+   *
+   * @param after the {@code op} of the last record that counted. If another has counted since, this
+   *     record is ignored.
+   */
+  record Discard(String op, String after, Moment at) implements GatherRecord {
+    @Override
+    public void applyTo(SyncPoint point) {
+      point.gather().filter(Gather::open).ifPresent(gather -> gather.discard(this));
+    }
+  }
+}

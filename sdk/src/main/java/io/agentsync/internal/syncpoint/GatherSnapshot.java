@@ -1,0 +1,52 @@
+package io.agentsync.internal.syncpoint;
+
+import io.agentsync.model.GatherStatus;
+import io.agentsync.model.Moment;
+import io.agentsync.model.SyncResult;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * An immutable copy of a gather, whose causes have yet to be put into words.
+ *
+ * @param status the state, with failures that lack their causes
+ * @param result the outcome with the results; empty while the gather is open
+ * @param cause the cause of the end
+ * @param evidence what was recorded about the workers that have no result
+ * @param due when the wait was over, or else when the copy was made
+ */
+public record GatherSnapshot(
+    GatherStatus status,
+    Optional<SyncResult> result,
+    Optional<CauseFacts> cause,
+    Map<String, CauseFacts> evidence,
+    Instant due) {
+
+  /** Copies a gather. */
+  public static GatherSnapshot of(String id, Optional<String> run, Gather gather, Moment now) {
+    GatherStatus status =
+        new GatherStatus(
+            SyncStatuses.status(id, gather, now).inRun(run),
+            gather.plan().map(GatherPlan::size),
+            gather.plan().flatMap(GatherPlan::atLeast),
+            gather.waitingLeads(),
+            gather.succeeded(),
+            gather.failures(),
+            gather.unexpected(),
+            gather.late(),
+            gather.collected(),
+            gather.changedAt().wall());
+    Map<String, CauseFacts> evidence = new HashMap<>();
+    for (String worker : status.failures().keySet()) {
+      gather.evidence(worker).ifPresent(facts -> evidence.put(worker, facts));
+    }
+    return new GatherSnapshot(
+        status,
+        gather.end().map(end -> SyncResults.of(id, gather)),
+        gather.cause(),
+        evidence,
+        gather.end().map(End::due).orElse(now.wall()));
+  }
+}

@@ -1,0 +1,143 @@
+package io.agentsync.internal.syncpoint;
+
+import io.agentsync.internal.syncpoint.GatherRecord.Collect;
+import io.agentsync.internal.syncpoint.GatherRecord.Lead;
+import io.agentsync.internal.syncpoint.Operation.WaitingOperation;
+import io.agentsync.internal.syncpoint.SyncRecord.Withdraw;
+import io.agentsync.model.InvalidRequestException;
+import io.agentsync.model.Moment;
+import java.util.Optional;
+
+/**
+ * Waits for a gather as its lead, and collects the outcome (G-3, G-7, G-9). Returns nothing if the
+ * lead gave up before the end.
+ *
+ * @param written the lead's record; empty until the lead has found the gather open
+ */
+public record LeadOperation(
+    Request request, Optional<Lead> written, Stage stage, boolean givenUpAlready)
+    implements GatherOperation<Optional<LeadOperation.Answer>>,
+        WaitingOperation<Optional<LeadOperation.Answer>> {
+
+  /**
+   * A lead's call.
+   *
+   * @param location the location of the gather, for messages
+   * @param resumes whether the call continues an earlier wait of the same lead
+   */
+  public record Request(
+      String id,
+      Optional<String> run,
+      String location,
+      String lead,
+      Optional<String> session,
+      GatherPlan plan,
+      boolean resumes) {}
+
+  /**
+   * What a lead finds.
+   *
+   * @param mismatch how the lead's plan differs from the gather's, if it does
+   * @param late whether the gather had ended before the call
+   * @param replayed whether the lead has received this outcome before
+   */
+  public record Answer(
+      GatherSnapshot gather, Optional<String> mismatch, boolean late, boolean replayed) {}
+
+  /** How far the call has come. */
+  public enum Stage {
+    JOINING,
+    WAITING,
+    COLLECTING
+  }
+
+  /** Returns the operation before its first step. */
+  public static LeadOperation of(Request request) {
+    return new LeadOperation(request, Optional.empty(), Stage.JOINING, false);
+  }
+
+  @Override
+  public Step<Optional<Answer>> next(
+      Optional<Gather> found, boolean spent, Moment now, String freshOp) {
+    Gather gather = found.orElse(null);
+    if (gather == null) {
+      if (spent) {
+        throw refusal("has been used and cleaned up. Use a new run or a new ID for each job.");
+      }
+      return givenUpAlready ? new Step.Done<>(Optional.empty()) : join(now, freshOp);
+    }
+    if (!gather.open() && !mayCollect(gather, spent)) {
+      throw refusal(
+          "has already ended, and an ID can be used only once. For a new job, use a run (AGENT_SYNC_RUN or inRun) or a new ID. To get the earlier results, run: sync-diag wait "
+              + request.id());
+    }
+    if (!gather.accepts(request.plan())) {
+      return done(gather, Optional.of(difference(gather.plan().orElseThrow())), now);
+    }
+    if (gather.open()) {
+      return whileOpen(gather, now, freshOp);
+    }
+    // One attempt is enough. Without the record, the gather is only kept for longer.
+    return spent || stage == Stage.COLLECTING || gather.collectedBy(request.lead())
+        ? done(gather, Optional.empty(), now)
+        : new Step.Append<>(new Collect(freshOp, request.lead(), now), at(Stage.COLLECTING));
+  }
+
+  private Step<Optional<Answer>> whileOpen(Gather gather, Moment now, String freshOp) {
+    String claim = written.map(Lead::op).filter(gather.claims::holds).orElse(null);
+    if (!givenUpAlready) {
+      return claim == null ? join(now, freshOp) : new Step.Wait<>(at(Stage.WAITING));
+    }
+    return claim == null
+        ? new Step.Done<>(Optional.empty())
+        : new Step.Append<>(
+            new Withdraw(freshOp, Gather.NUMBER, gather.nonce(), claim, request.lead(), now), this);
+  }
+
+  private Step<Optional<Answer>> join(Moment now, String op) {
+    Lead lead = new Lead(op, request.lead(), request.session(), request.plan(), now);
+    return new Step.Append<>(
+        lead, new LeadOperation(request, Optional.of(lead), Stage.JOINING, false));
+  }
+
+  /** Outside a run, an outcome from before the call may belong to an earlier job (G-7). */
+  private boolean mayCollect(Gather ended, boolean spent) {
+    if (request.run().isPresent() || written.isPresent() || stage == Stage.COLLECTING) {
+      return true;
+    }
+    String lead = request.lead();
+    return !ended.collectedBy(lead)
+        && ((request.resumes() && ended.hasLed(lead)) || (ended.tookPart(lead) && !spent));
+  }
+
+  private Step<Optional<Answer>> done(Gather gather, Optional<String> mismatch, Moment now) {
+    boolean late = written.isEmpty() && !gather.open();
+    boolean replayed = late && stage != Stage.COLLECTING && gather.collectedBy(request.lead());
+    GatherSnapshot copy = GatherSnapshot.of(request.id(), request.run(), gather, now);
+    return new Step.Done<>(Optional.of(new Answer(copy, mismatch, late, replayed)));
+  }
+
+  private String difference(GatherPlan fixed) {
+    return "%s asks for %s, but the first lead asked for %s. Ask for the same workers, or use a new ID"
+        .formatted(request.lead(), request.plan().words(), fixed.words());
+  }
+
+  private InvalidRequestException refusal(String reason) {
+    return new InvalidRequestException(
+        "The gather \"%s\" in %s %s".formatted(request.id(), request.location(), reason));
+  }
+
+  private LeadOperation at(Stage next) {
+    return new LeadOperation(request, written, next, givenUpAlready);
+  }
+
+  @Override
+  public long waitsFor() {
+    return stage == Stage.WAITING && !givenUpAlready ? Gather.NUMBER : 0;
+  }
+
+  @Override
+  public LeadOperation givenUp() {
+    return new LeadOperation(request, written, stage, true);
+  }
+}

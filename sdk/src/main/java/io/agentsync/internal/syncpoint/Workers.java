@@ -1,0 +1,138 @@
+package io.agentsync.internal.syncpoint;
+
+import io.agentsync.model.WorkerFailure;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The workers of one gather: which have started, what became of each, and which of them have a
+ * place in the plan. A change takes constant time, so that a gather of thousands stays cheap.
+ */
+final class Workers {
+
+  /** What became of a worker: a success, perhaps with a result, or a failure of any kind. */
+  record Fate(Optional<Object> result, Optional<WorkerFailure> failure) {
+    boolean is(WorkerFailure.Kind kind) {
+      return failure.isPresent() && failure.get().kind() == kind;
+    }
+  }
+
+  private final Map<String, String> starts = new HashMap<>();
+
+  /** In the order in which the workers were first accounted for. */
+  private final Map<String, Fate> fates = new LinkedHashMap<>();
+
+  /** The workers with a fate that have a place. Without a plan, all of them have one. */
+  private final Set<String> placed = new HashSet<>();
+
+  private @Nullable GatherPlan plan;
+  private int successes;
+
+  Optional<GatherPlan> plan() {
+    return Optional.ofNullable(plan);
+  }
+
+  /** Fixes the plan, and gives its places to the workers that came before it (G-3). */
+  void fix(GatherPlan first) {
+    plan = first;
+    placed.clear();
+    successes = 0;
+    fates.forEach(this::place);
+  }
+
+  void start(String worker, String op) {
+    starts.put(worker, op);
+  }
+
+  /** Returns the operation ID of a worker's newest start. */
+  Optional<String> startOf(String worker) {
+    return Optional.ofNullable(starts.get(worker));
+  }
+
+  /** Sets the fate of a worker that has not succeeded (G-5). */
+  void set(String worker, Fate fate) {
+    fates.put(worker, fate);
+    place(worker, fate);
+  }
+
+  private void place(String worker, Fate fate) {
+    if (placed.contains(worker) || (isWanted(worker) && !allAccountedFor())) {
+      placed.add(worker);
+      successes += fate.failure().isEmpty() ? 1 : 0;
+    }
+  }
+
+  /** Returns false if the plan names other workers. */
+  boolean isWanted(String worker) {
+    return plan == null || plan.admits(worker);
+  }
+
+  boolean hasSucceeded(String worker) {
+    Fate fate = fates.get(worker);
+    return fate != null && fate.failure().isEmpty();
+  }
+
+  boolean isExcused(String worker) {
+    Fate fate = fates.get(worker);
+    return fate != null && fate.is(WorkerFailure.Kind.EXCUSED);
+  }
+
+  boolean hasPlace(String worker) {
+    return placed.contains(worker);
+  }
+
+  boolean isAwaited(String worker) {
+    return !allAccountedFor() && !fates.containsKey(worker) && known().contains(worker);
+  }
+
+  /** Returns the workers that may still deliver, as far as their names are known, sorted. */
+  Set<String> awaited() {
+    Set<String> awaited = new TreeSet<>(allAccountedFor() ? Set.of() : known());
+    awaited.removeIf(fates::containsKey);
+    return awaited;
+  }
+
+  private Set<String> known() {
+    return plan == null || plan.workers().isEmpty() ? starts.keySet() : plan.workers();
+  }
+
+  /** Returns the number of places that no worker has taken; 0 without a plan. */
+  int openPlaces() {
+    return plan == null ? 0 : plan.size() - placed.size();
+  }
+
+  boolean allAccountedFor() {
+    return plan != null && placed.size() == plan.size();
+  }
+
+  int successes() {
+    return successes;
+  }
+
+  /** Returns the matching fates of the workers that have a place, sorted by worker. */
+  Map<String, Fate> placed(Predicate<Fate> wanted) {
+    Map<String, Fate> found = new TreeMap<>();
+    fates.forEach(
+        (worker, fate) -> {
+          if (placed.contains(worker) && wanted.test(fate)) {
+            found.put(worker, fate);
+          }
+        });
+    return found;
+  }
+
+  /** Returns the workers that have delivered without getting a place (G-8). */
+  Set<String> unexpected() {
+    Set<String> others = new TreeSet<>(fates.keySet());
+    others.removeAll(placed);
+    return others;
+  }
+}

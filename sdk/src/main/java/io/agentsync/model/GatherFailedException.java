@@ -1,0 +1,67 @@
+package io.agentsync.model;
+
+import io.agentsync.model.text.FreeText;
+import java.util.Map;
+
+/**
+ * Thrown when a gather ends without enough results. The results that did come are not lost: {@link
+ * #gathered} has them, along with the reason for each other worker.
+ */
+public class GatherFailedException extends SyncFailedException {
+
+  private static final long serialVersionUID = 1L;
+
+  // These keep the message readable when hundreds of workers fail.
+  private static final int MOST_WORKERS = 10;
+  private static final int LONGEST_REASON = 500;
+
+  private final transient Gathered<?> gathered;
+
+  /**
+   * Creates an exception for an unsuccessful gather.
+   *
+   * @param advice the text with which the message ends
+   */
+  public GatherFailedException(Gathered<?> gathered, String advice) {
+    super(message(gathered) + "\n" + advice.strip(), gathered.result());
+    this.gathered = gathered;
+  }
+
+  /** Returns the results and the failures. */
+  public Gathered<?> gathered() {
+    return gathered;
+  }
+
+  /** Returns the results and the failures, with the results converted to the given type. */
+  public <T> Gathered<T> gathered(Class<T> type) {
+    return new Gathered<>(gathered.result(), gathered.status(), Arguments.require("type", type));
+  }
+
+  private static String message(Gathered<?> gathered) {
+    SyncResult result = gathered.result();
+    GatherStatus status = gathered.status();
+    StringBuilder text =
+        new StringBuilder("The gather \"%s\" ".formatted(result.syncId()))
+            .append(
+                result.success()
+                    ? "has results that cannot be read"
+                    : "ended with " + result.outcome())
+            .append(result.reason().map(reason -> ": " + reason).orElse(""))
+            .append('.');
+    Map<String, WorkerFailure> failures = gathered.failures();
+    failures.entrySet().stream()
+        .limit(MOST_WORKERS)
+        .forEach(
+            each ->
+                text.append("\n  %s: ".formatted(each.getKey()))
+                    .append(FreeText.truncate(each.getValue().message(), LONGEST_REASON)));
+    if (failures.size() > MOST_WORKERS) {
+      text.append("\n  and %d more".formatted(failures.size() - MOST_WORKERS));
+    }
+    if (!status.unexpected().isEmpty()) {
+      text.append("\nDelivered, but not asked for: ")
+          .append(FreeText.truncate(String.join(", ", status.unexpected()), LONGEST_REASON));
+    }
+    return text.toString();
+  }
+}

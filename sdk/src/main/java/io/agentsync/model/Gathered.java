@@ -1,0 +1,79 @@
+package io.agentsync.model;
+
+import io.agentsync.model.WorkerFailure.Kind;
+import java.util.Collections;
+import java.util.Map;
+import java.util.TreeMap;
+
+/**
+ * What a lead gets from a gather: the results of the workers that succeeded, and the reason for
+ * each other worker.
+ *
+ * @param <T> the type of the results
+ */
+public final class Gathered<T> {
+
+  private final SyncResult result;
+  private final GatherStatus status;
+  private final Map<String, T> values = new TreeMap<>();
+  private final Map<String, WorkerFailure> failures;
+
+  /**
+   * Converts the payloads of a result. One that does not match the type becomes a failure, so that
+   * it cannot discard the others.
+   */
+  public Gathered(SyncResult result, GatherStatus status, Class<T> type) {
+    this.result = result;
+    this.status = status;
+    this.failures = new TreeMap<>(status.failures());
+    for (Map.Entry<String, Object> payload : result.payloads().entrySet()) {
+      String worker = payload.getKey();
+      try {
+        values.put(
+            worker,
+            type == Object.class
+                ? type.cast(payload.getValue())
+                : result.payload(worker, type).orElseThrow());
+      } catch (AgentSyncException e) {
+        failures.put(worker, WorkerFailure.of(Kind.UNREADABLE, String.valueOf(e.getMessage())));
+      }
+    }
+  }
+
+  /** Returns the results by worker, sorted. A worker that succeeded without a result is omitted. */
+  public Map<String, T> values() {
+    return Collections.unmodifiableMap(values);
+  }
+
+  /** Returns why each of the other workers has no result, sorted by worker. */
+  public Map<String, WorkerFailure> failures() {
+    return Collections.unmodifiableMap(failures);
+  }
+
+  /** Returns the outcome, its cause and the time waited. */
+  public SyncResult result() {
+    return result;
+  }
+
+  /** Returns the state of the gather, which also names any unexpected and late workers. */
+  public GatherStatus status() {
+    return status;
+  }
+
+  /**
+   * Returns whether the outcome is {@code COMPLETED} or {@code FORCED}, and enough of the results
+   * could be converted.
+   */
+  public boolean success() {
+    long unreadable = failures.values().stream().filter(it -> it.kind() == Kind.UNREADABLE).count();
+    long readable = status.succeeded().size() - unreadable;
+    return result.success()
+        && (unreadable == 0 || status.atLeast().filter(least -> readable >= least).isPresent());
+  }
+
+  @Override
+  public String toString() {
+    return "%s %s: results from %s, failures %s"
+        .formatted(result.syncId(), result.outcome(), values.keySet(), failures);
+  }
+}
