@@ -3,6 +3,7 @@ package io.agentsync;
 import io.agentsync.model.AgentSyncException;
 import io.agentsync.model.Arguments;
 import io.agentsync.model.ArrivalStatus;
+import io.agentsync.model.Delivery;
 import io.agentsync.model.InvalidRequestException;
 import io.agentsync.model.Names;
 import io.agentsync.model.SyncFailedException;
@@ -124,6 +125,27 @@ public final class Agent implements AutoCloseable {
   }
 
   /**
+   * Prepares to collect the results of workers. The agent does not wait until you call {@link
+   * Gathering#await}.
+   *
+   * @param type the class of every worker's result, such as a record, or {@code Object.class}
+   */
+  public <T> Gathering<T> gather(String gatherId, Class<T> type) {
+    joined.requireOpen();
+    Gathers gathers = synchronizer.gathers();
+    return new Gathering<>(gathers, gathers.name(gatherId), name, type, joined::cancelOnClose);
+  }
+
+  /**
+   * Hands in a result without waiting; see {@link Gathers#deliver}. A worker with nothing else to
+   * do uses {@link Builder#deliver}, which also reports an exception.
+   */
+  public Delivery deliver(String gatherId, @Nullable Object result) {
+    joined.requireOpen();
+    return WorkerBlock.logged(synchronizer.gathers().deliver(gatherId, name, result));
+  }
+
+  /**
    * Reports what the agent is doing. The text appears in the registry and in diagnoses, and each
    * call counts as progress.
    *
@@ -231,6 +253,19 @@ public final class Agent implements AutoCloseable {
       Arguments.require("block", block);
       Agent agent = join();
       return agent.joined.runAndClose(agent, block);
+    }
+
+    /**
+     * Runs a block as a worker, and delivers its result to a {@linkplain Gathering gather} without
+     * waiting for the lead. If the block throws, the exception is delivered as the worker's failure
+     * and then rethrown. A receipt other than {@code RECORDED} is also logged as a warning.
+     */
+    public <E extends Exception> Delivery deliver(String gatherId, Task<?, E> block)
+        throws E, InterruptedException {
+      Names.require("gather ID", gatherId);
+      Arguments.require("block", block);
+      return this.<Delivery, E>call(
+          me -> new WorkerBlock(synchronizer.gathers(), gatherId, me.joined).run(me, block));
     }
 
     /**

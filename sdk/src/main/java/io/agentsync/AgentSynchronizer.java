@@ -2,10 +2,12 @@ package io.agentsync;
 
 import io.agentsync.admin.RemedyCommands;
 import io.agentsync.admin.StoreAdmin;
+import io.agentsync.internal.follow.SyncSpaces;
 import io.agentsync.internal.session.ArrivalLog.Call;
 import io.agentsync.internal.session.StoreHandle;
 import io.agentsync.internal.session.StoreSession;
 import io.agentsync.internal.syncpoint.DeclareOperation;
+import io.agentsync.internal.syncpoint.Gather;
 import io.agentsync.internal.syncpoint.Spec;
 import io.agentsync.internal.syncpoint.WithdrawOperation;
 import io.agentsync.journal.JournalName;
@@ -206,6 +208,11 @@ public final class AgentSynchronizer implements AutoCloseable {
    */
   public Agent.Builder agent(String name) {
     return new Agent.Builder(this, name);
+  }
+
+  /** Returns the low-level calls for a lead and its workers; see {@link Gathering}. */
+  public Gathers gathers() {
+    return new Gathers(this, shared, handle, waits);
   }
 
   /**
@@ -451,8 +458,7 @@ public final class AgentSynchronizer implements AutoCloseable {
    * @throws AgentSyncException if the synchronizer is closed during the wait
    */
   public SyncResult awaitSyncPoint(String syncId) throws InterruptedException {
-    admin().status(syncId);
-    return await(point(syncId), 0, Optional.empty())
+    return awaitKnown(point(syncId), 0, Optional.empty(), true)
         .orElseThrow(
             () ->
                 new AgentSyncException(
@@ -475,10 +481,7 @@ public final class AgentSynchronizer implements AutoCloseable {
     Optional<Duration> most = Optional.of(Timeouts.require(maxWait));
     JournalName point = point(syncId);
     // On a server, this read would have no time limit. The wait rejects an unknown ID by itself.
-    if (shared.store.onOneMachine() || !shared.store.exists()) {
-      admin().status(syncId);
-    }
-    return await(point, 0, most);
+    return awaitKnown(point, 0, most, shared.store.onOneMachine() || !shared.store.exists());
   }
 
   /**
@@ -498,12 +501,33 @@ public final class AgentSynchronizer implements AutoCloseable {
     if (!shared.store.exists()) {
       throw new UnknownSyncPointException(point.id(), location());
     }
-    return await(point, generation, Optional.of(maxWait));
+    return awaitKnown(point, generation, Optional.of(maxWait), false);
   }
 
-  private Optional<SyncResult> await(JournalName point, long generation, Optional<Duration> maxWait)
+  /**
+   * Waits at a sync point or, if there is none, at the gather with the same ID.
+   *
+   * @param check whether to reject an unknown ID before anything is written to the store
+   */
+  private Optional<SyncResult> awaitKnown(
+      JournalName point, long generation, Optional<Duration> maxWait, boolean check)
       throws InterruptedException {
-    return waits.watching(point.id(), () -> shared.await(handle, point, generation, maxWait));
+    return waits.watching(
+        point.id(),
+        () -> {
+          try {
+            if (check) {
+              admin().status(point.id());
+            }
+            return shared.await(handle, point, generation, maxWait);
+          } catch (UnknownSyncPointException unknown) {
+            JournalName gather = SyncSpaces.gather(point);
+            if (generation > Gather.NUMBER || !SyncSpaces.isUsed(shared.store, gather)) {
+              throw unknown;
+            }
+            return shared.await(handle, gather, Gather.NUMBER, maxWait);
+          }
+        });
   }
 
   /** Returns the status of a sync point's newest generation. */

@@ -2,6 +2,7 @@ package io.agentsync;
 
 import io.agentsync.WaitObserver.Ending;
 import io.agentsync.internal.session.ArrivalLog.Call;
+import io.agentsync.model.Gathered;
 import io.agentsync.model.SyncResult;
 import java.util.ArrayList;
 import java.util.List;
@@ -40,6 +41,13 @@ final class ObservedWaits {
       String syncId, Call<Optional<SyncResult>, InterruptedException> wait)
       throws InterruptedException {
     return observe(begin(syncId, Optional.empty()), wait, Function.identity());
+  }
+
+  /** Runs the wait of a lead, which may end without a result. */
+  <T> Optional<Gathered<T>> gathering(
+      String gatherId, String lead, Call<Optional<Gathered<T>>, InterruptedException> wait)
+      throws InterruptedException {
+    return observe(begin(gatherId, Optional.of(lead)), wait, found -> found.map(Gathered::result));
   }
 
   /** Begins an agent's asynchronous wait, and returns the same future as {@code wait}. */

@@ -4,6 +4,7 @@ import io.agentsync.admin.RemedyCommands;
 import io.agentsync.admin.StoreAdmin;
 import io.agentsync.internal.clock.StoreClock;
 import io.agentsync.internal.follow.ReadOnlyWatch;
+import io.agentsync.internal.follow.SyncSpaces;
 import io.agentsync.internal.session.ArrivalLog;
 import io.agentsync.internal.session.StoreHandle;
 import io.agentsync.internal.syncpoint.WatchOperation;
@@ -78,7 +79,7 @@ final class SharedParts {
 
   /** Returns the space that holds the sync points of a run. */
   static Space syncPoints(Optional<String> run) {
-    return new Space("syncpoints", run);
+    return new Space(SyncSpaces.SYNC_POINTS, run);
   }
 
   /** Returns the registry, in which {@code owner} owns the agents that it executes. */

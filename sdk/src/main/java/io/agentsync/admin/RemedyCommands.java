@@ -56,7 +56,7 @@ public record RemedyCommands(String store, String description, UnaryOperator<Str
         .toList();
   }
 
-  private Cause complete(Cause cause) {
+  Cause complete(Cause cause) {
     return StoreNote.addTo(
         cause.with(cause.remedies().stream().map(this::complete).toList()), description);
   }

@@ -2,9 +2,12 @@ package io.agentsync.admin;
 
 import io.agentsync.internal.clock.StoreClock;
 import io.agentsync.internal.codec.RejectionText;
+import io.agentsync.internal.diagnosis.GatherOutcomes;
 import io.agentsync.internal.follow.ActivityReader;
 import io.agentsync.internal.follow.AgentReader;
+import io.agentsync.internal.follow.CombinedStore;
 import io.agentsync.internal.follow.SyncPointReader;
+import io.agentsync.internal.inspect.GatherReader;
 import io.agentsync.internal.inspect.OperatorRepairs;
 import io.agentsync.internal.inspect.StoreCheck;
 import io.agentsync.internal.inspect.StoreCleanup;
@@ -64,6 +67,10 @@ public final class StoreAdmin {
   private static final Duration REMOVAL_TIMEOUT = Duration.ofSeconds(5);
 
   private final JournalStore store;
+
+  /** What readers see: the gathers among the sync points. */
+  private final JournalStore combined;
+
   private final Space space;
   private final TimeSource clock;
   private final TimeSource time;
@@ -88,6 +95,7 @@ public final class StoreAdmin {
       ArrivalLog arrivals,
       String operator) {
     this.store = store;
+    this.combined = new CombinedStore(store);
     this.space = space;
     this.clock = time;
     this.time = StoreClock.forReaders(time);
@@ -95,7 +103,7 @@ public final class StoreAdmin {
     this.handle = handle;
     this.arrivals = arrivals;
     this.agents = new AgentReader(store, this.time);
-    this.inspector = new StoreInspector(store, this.time);
+    this.inspector = new StoreInspector(combined, this.time);
     this.repairs = new OperatorRepairs(store, inspector, handle, this.time, operator);
   }
 
@@ -133,7 +141,7 @@ public final class StoreAdmin {
 
   /** Returns the sorted IDs of all sync points, without reading their records. */
   public List<String> syncPointIds() {
-    return new SyncPointReader(store).list(space).stream().map(JournalName::id).toList();
+    return new SyncPointReader(combined).list(space).stream().map(JournalName::id).toList();
   }
 
   /** Returns the status of all sync points, sorted by run and ID, along with any read errors. */
@@ -171,7 +179,7 @@ public final class StoreAdmin {
    * another process is waiting, such as a script that has called {@code sync-diag sync}.
    */
   public Map<String, String> waitingAgents() {
-    return inspector.waitingAgents(store.spaces(space.kind()));
+    return inspector.waitingAgents(combined.spaces(space.kind()));
   }
 
   /**
@@ -299,6 +307,19 @@ public final class StoreAdmin {
     return inspector.status(point(syncId));
   }
 
+  /** Returns the gather with the given ID, even if it has been cleaned up. */
+  @SuppressWarnings("exports")
+  public Optional<GatherOutcomes> gather(String gatherId) {
+    return new GatherReader(store, time)
+        .read(point(gatherId))
+        .map(found -> new GatherOutcomes(found, this::located));
+  }
+
+  /** Adds the store's location to the advice of a cause. */
+  public Cause located(Cause cause) {
+    return remedies.complete(cause);
+  }
+
   /** Diagnoses a sync point. One that has been cleaned up is diagnosed from its history. */
   public SyncDiagnosis diagnose(String syncId) {
     return remedies.complete(inspector.diagnose(point(syncId)));
@@ -370,7 +391,7 @@ public final class StoreAdmin {
   }
 
   private List<Space> spaces() {
-    return space.run().isPresent() ? List.of(space) : store.spaces(space.kind());
+    return space.run().isPresent() ? List.of(space) : combined.spaces(space.kind());
   }
 
   private JournalName point(String syncId) {

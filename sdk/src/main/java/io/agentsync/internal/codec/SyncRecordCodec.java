@@ -4,6 +4,8 @@ import io.agentsync.internal.syncpoint.CauseFacts;
 import io.agentsync.internal.syncpoint.CauseFacts.Fact;
 import io.agentsync.internal.syncpoint.CauseFacts.Wait;
 import io.agentsync.internal.syncpoint.ExpectedSpec;
+import io.agentsync.internal.syncpoint.GatherRecord;
+import io.agentsync.internal.syncpoint.GatherRecord.Deliver;
 import io.agentsync.internal.syncpoint.SyncRecord;
 import io.agentsync.internal.syncpoint.SyncRecord.Abort;
 import io.agentsync.internal.syncpoint.SyncRecord.Arrive;
@@ -56,6 +58,9 @@ public final class SyncRecordCodec {
         if (bytes.length - size <= Json.LONGEST) {
           throw PayloadErrors.tooLarge(it.agent(), size, bytes.length);
         }
+      }
+      if (record instanceof Deliver it && it.payload().isPresent()) {
+        throw PayloadErrors.tooLarge(it.agent(), (int) it.bytes(), bytes.length);
       }
       throw new InvalidRequestException(
           "The journal record would be %d bytes long, but the limit is 256 KiB. Use fewer agents or shorter text."
@@ -231,7 +236,7 @@ public final class SyncRecordCodec {
               in.id("nonce"),
               in.flag("rotated"),
               in.moment());
-      default -> throw new DamagedRecordException("is of an unknown kind");
+      default -> GatherRecordCodec.read(kind, in);
     };
   }
 
@@ -306,6 +311,8 @@ public final class SyncRecordCodec {
     } else if (record instanceof Removed it) {
       begin(out, "removed", it.op(), it.generation(), it.nonce());
       out.put("rotated", it.rotated()).at(it.at());
+    } else if (record instanceof GatherRecord it) {
+      GatherRecordCodec.write(out, it);
     }
   }
 
@@ -322,7 +329,7 @@ public final class SyncRecordCodec {
   }
 
   /** Converts the field {@code cause} of the records that end a generation. */
-  private static final class CauseCodec {
+  static final class CauseCodec {
 
     private CauseCodec() {}
 

@@ -52,6 +52,9 @@ public final class RootCauses {
   /** Keeps the description of a long chain of waits readable. */
   private static final int MOST_WAITS = 8;
 
+  /** Bounds the evidence that is stored with a gather (G-11). */
+  private static final int MOST_WORKERS = 50;
+
   private final Map<String, Facts> points = new TreeMap<>();
   private final AbsentAgents absent;
   private final Map<Boolean, List<Root>> knownRoots = new TreeMap<>();
@@ -105,6 +108,16 @@ public final class RootCauses {
     return Optional.of(
         (others.isEmpty() ? cause : cause.withDescription(Fact.OTHERS, Phrases.and(others)))
             .shortened());
+  }
+
+  /** Returns why each of the first missing workers of a gather is missing at this moment. */
+  public Map<String, CauseFacts> ofEachMissing(String syncId) {
+    Facts at = point(syncId);
+    Map<String, CauseFacts> found = new TreeMap<>();
+    for (String worker : at.status().missing().stream().limit(MOST_WORKERS).toList()) {
+      found.put(worker, absent.reason(worker, at, true).cause().shortened());
+    }
+    return found;
   }
 
   /**

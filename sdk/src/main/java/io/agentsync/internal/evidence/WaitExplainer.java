@@ -126,12 +126,33 @@ public final class WaitExplainer {
    * @param validUntil when time alone may change the causes
    * @param news what to report to its agents
    * @param ofFailure what to store if it fails; empty if that is not certain
+   * @param ofWorkers in a gather, what to store about each missing worker
    */
   public record Answer(
-      Wait about, Moment at, Instant validUntil, List<Cause> news, Optional<CauseFacts> ofFailure) {
+      Wait about,
+      Moment at,
+      Instant validUntil,
+      List<Cause> news,
+      Optional<CauseFacts> ofFailure,
+      Map<String, CauseFacts> ofWorkers) {
+
+    public Answer(
+        Wait about,
+        Moment at,
+        Instant validUntil,
+        List<Cause> news,
+        Optional<CauseFacts> ofFailure) {
+      this(about, at, validUntil, news, ofFailure, Map.of());
+    }
 
     Answer with(List<Cause> otherNews, Optional<CauseFacts> otherFailure) {
-      return new Answer(about, at, validUntil, otherNews, otherFailure);
+      return new Answer(
+          about,
+          at,
+          validUntil,
+          otherNews,
+          otherFailure,
+          otherFailure.isEmpty() ? Map.of() : ofWorkers);
     }
   }
 
@@ -498,6 +519,8 @@ public final class WaitExplainer {
       pauses.log(point.status(), causes, now.wall());
     }
     List<Cause> news = past.isPresent() ? List.of() : causes.news(point.name().id());
-    return new Answer(wait, now, validUntil, news, ofFailure);
+    Map<String, CauseFacts> ofWorkers =
+        generation.asGather().isPresent() ? causes.ofEachMissing(point.name().id()) : Map.of();
+    return new Answer(wait, now, validUntil, news, ofFailure, ofWorkers);
   }
 }

@@ -7,15 +7,8 @@ import io.agentsync.journal.Journal;
 import io.agentsync.journal.JournalName;
 import io.agentsync.journal.JournalStore;
 import io.agentsync.journal.Listing;
-import io.agentsync.journal.Notifier;
-import io.agentsync.journal.PrunedHistory;
-import io.agentsync.journal.ServerClock;
-import io.agentsync.journal.SessionState;
 import io.agentsync.journal.Space;
-import io.agentsync.model.Durability;
-import io.agentsync.model.Moment;
 import io.agentsync.model.Problem;
-import java.time.Duration;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -40,16 +33,15 @@ import org.jspecify.annotations.Nullable;
  * <p>A store on one machine gains nothing from batches, so the factory methods return it unchanged.
  * This class is not thread-safe.
  */
-public final class BatchedStore implements JournalStore {
+public final class BatchedStore extends ReadOnlyView {
 
-  private final JournalStore store;
   private final boolean listsAll;
   private final boolean withHistory;
   private ReadAhead ahead;
   private @Nullable Map<String, SessionInfo> sessions;
 
   private BatchedStore(JournalStore store, boolean listsAll, boolean withHistory) {
-    this.store = source(store);
+    super(source(store));
     this.listsAll = listsAll;
     this.withHistory = withHistory;
     this.ahead = new ReadAhead(this.store, listsAll, withHistory);
@@ -130,7 +122,7 @@ public final class BatchedStore implements JournalStore {
     // One request reads the tombstones of one space, without the journals beside them.
     return catalog == null || catalog.hasOneSpace()
         ? store.readTombstones(space, names)
-        : JournalStore.super.readTombstones(space, names);
+        : super.readTombstones(space, names);
   }
 
   @Override
@@ -156,7 +148,7 @@ public final class BatchedStore implements JournalStore {
   @Override
   public void readAll(List<JournalName> names, boolean history, Consumer<Contents> reader) {
     ahead.expect(names);
-    JournalStore.super.readAll(names, history, reader);
+    super.readAll(names, history, reader);
   }
 
   @Override
@@ -253,94 +245,5 @@ public final class BatchedStore implements JournalStore {
       sessions = all;
     }
     return sessions;
-  }
-
-  @Override
-  public Map<String, SessionState> readSessions(Set<String> ids) {
-    return store.readSessions(ids);
-  }
-
-  @Override
-  public List<byte[]> notes(String session) {
-    return store.notes(session);
-  }
-
-  @Override
-  public String location() {
-    return store.location();
-  }
-
-  @Override
-  public boolean exists() {
-    return store.exists();
-  }
-
-  @Override
-  public boolean locationExists() {
-    return store.locationExists();
-  }
-
-  @Override
-  public Optional<ServerClock> serverClock() {
-    return store.serverClock();
-  }
-
-  @Override
-  public Durability durability() {
-    return store.durability();
-  }
-
-  @Override
-  public Journal create(JournalName name) {
-    throw readOnly();
-  }
-
-  @Override
-  public void remove(Journal journal, byte[] tombstone) {
-    throw readOnly();
-  }
-
-  @Override
-  public void deleteTombstone(JournalName name) {
-    throw readOnly();
-  }
-
-  @Override
-  public StoreLock lock(String purpose, Duration maxWait) {
-    throw readOnly();
-  }
-
-  @Override
-  public Session openSession(Moment began) {
-    throw readOnly();
-  }
-
-  @Override
-  public void deleteSession(String session) {
-    throw readOnly();
-  }
-
-  @Override
-  public Notifier notifier(Session session) {
-    throw readOnly();
-  }
-
-  @Override
-  public PrunedHistory prune(Duration age, Predicate<Space> where, boolean dryRun) {
-    throw readOnly();
-  }
-
-  @Override
-  public List<String> deleteLeftovers(Duration age) {
-    throw readOnly();
-  }
-
-  @Override
-  public void close() {
-    // The view does not own the store.
-  }
-
-  private UnsupportedOperationException readOnly() {
-    return new UnsupportedOperationException("This view of " + location() + " is read-only.");
   }
 }

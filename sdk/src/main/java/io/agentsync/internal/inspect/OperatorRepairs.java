@@ -1,7 +1,9 @@
 package io.agentsync.internal.inspect;
 
+import io.agentsync.internal.follow.CombinedStore;
 import io.agentsync.internal.follow.JournalReader.Reading;
 import io.agentsync.internal.follow.SyncPointReader;
+import io.agentsync.internal.follow.SyncSpaces;
 import io.agentsync.internal.session.EarlierBoots;
 import io.agentsync.internal.session.StoreHandle;
 import io.agentsync.internal.syncpoint.DeadlineClock;
@@ -36,7 +38,7 @@ public record OperatorRepairs(
     SyncStatus found = storeInspector.status(point);
     return sessionHandle
         .session()
-        .run(point, operation(point, generation, how))
+        .run(SyncSpaces.locate(store, point), operation(point, generation, how))
         .inRun(point.space().run())
         .foundAs(found);
   }
@@ -44,7 +46,7 @@ public record OperatorRepairs(
   /** Returns what a repair would do now, and writes nothing. */
   public RepairReport preview(JournalName point, long generation, SyncRepair how) {
     storeInspector.status(point);
-    return preview(store, operation(point, generation, how), point, time.now())
+    return preview(new CombinedStore(store), operation(point, generation, how), point, time.now())
         .inRun(point.space().run());
   }
 

@@ -10,6 +10,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A call that blocks until an operation is done, such as a repair or {@code wait}.
@@ -23,8 +24,34 @@ final class BlockingCall<T> implements Withdrawable, PendingOperation.Sink<T> {
   private final CompletableFuture<T> result = new CompletableFuture<>();
 
   BlockingCall(SyncPointWorker worker, Operation<T> operation) {
+    this(worker, operation, null);
+  }
+
+  /** Creates a call that gives up on agents that have been gone for {@code lossGrace}. */
+  BlockingCall(SyncPointWorker worker, Operation<T> operation, @Nullable Duration lossGrace) {
     this.worker = worker;
-    this.operation = new PendingOperation<>(operation, this);
+    this.operation = new PendingOperation<>(operation, this, lossGrace, false);
+  }
+
+  /**
+   * Begins a call that its owner can withdraw, and {@linkplain #await waits} for it.
+   *
+   * @param begun runs before the thread blocks
+   */
+  T runAndAwait(Object owner, Optional<Duration> maxWait, Runnable begun) {
+    StoreSession session = worker.session;
+    session.work.begin(this, owner);
+    session.notifications.beginWaiting();
+    try {
+      begin();
+      session.notifications.ensureLeader();
+      session.work.withdrawIfOver(this, owner);
+      begun.run();
+      return await(maxWait);
+    } finally {
+      session.notifications.stopWaiting();
+      session.work.end(this);
+    }
   }
 
   /**

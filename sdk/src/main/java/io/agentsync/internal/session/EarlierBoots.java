@@ -1,5 +1,6 @@
 package io.agentsync.internal.session;
 
+import io.agentsync.internal.syncpoint.Gather;
 import io.agentsync.internal.syncpoint.Generation;
 import io.agentsync.internal.syncpoint.SyncRecord.Abort;
 import io.agentsync.internal.syncpoint.SyncRecord.Arrive;
@@ -34,7 +35,7 @@ public final class EarlierBoots {
 
   /** Returns whether the generation is left over from an earlier boot. */
   public boolean left(Generation open, Moment now) {
-    if (!store.onOneMachine()) {
+    if (!store.onOneMachine() || open instanceof Gather) {
       return false;
     }
     for (Arrive claim : open.claims()) {

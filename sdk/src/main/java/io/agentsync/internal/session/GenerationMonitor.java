@@ -5,6 +5,9 @@ import io.agentsync.internal.diagnosis.RootCauses;
 import io.agentsync.internal.syncpoint.CauseFacts;
 import io.agentsync.internal.syncpoint.Deadline;
 import io.agentsync.internal.syncpoint.DeadlineClock;
+import io.agentsync.internal.syncpoint.Gather;
+import io.agentsync.internal.syncpoint.GatherRecord.Evidence;
+import io.agentsync.internal.syncpoint.GatherRecord.Lose;
 import io.agentsync.internal.syncpoint.Generation;
 import io.agentsync.internal.syncpoint.SyncPoint;
 import io.agentsync.internal.syncpoint.SyncRecord;
@@ -14,9 +17,13 @@ import io.agentsync.internal.syncpoint.SyncRecord.Lost;
 import io.agentsync.journal.JournalName;
 import io.agentsync.model.Moment;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.LongSupplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -74,6 +81,40 @@ final class GenerationMonitor {
     losses.beforeAppending(records, point);
   }
 
+  /** Returns the record that ends the generation and, in a gather, those about single workers. */
+  List<SyncRecord> dueRecords(Generation open, OperationRunner operations, Moment now) {
+    SyncRecord end = endingRecord(open, operations, now).orElse(null);
+    if (!(open instanceof Gather gather)) {
+      return end == null ? List.of() : List.of(end);
+    }
+    if (end != null) {
+      Duration late = deadlines.untilNext(open, now).orElse(Duration.ZERO);
+      return afterEvidence(causes.ofWorkers(gather, now.wallAfter(late)), List.of(end), now);
+    }
+    Duration grace =
+        operations.anyWaiting() && losses.isDue(open, now)
+            ? operations.shortestGrace(open.number())
+            : null;
+    List<Lose> lost = grace == null ? List.of() : losses.lostWorkers(gather, grace, ids, now);
+    if (lost.isEmpty()) {
+      return List.of();
+    }
+    Map<String, CauseFacts> evidence = new HashMap<>(causes.ofWorkers(gather, now.wall()));
+    evidence.keySet().retainAll(lost.stream().map(Lose::agent).collect(Collectors.toSet()));
+    evidence.values().removeIf(cause -> !RootCauses.explainsLoss(cause.kind()));
+    return afterEvidence(evidence, lost, now);
+  }
+
+  /** Puts the evidence first, because the other records may end the gather (G-11). */
+  private List<SyncRecord> afterEvidence(
+      Map<String, CauseFacts> evidence, List<? extends SyncRecord> records, Moment now) {
+    List<SyncRecord> all = new ArrayList<>();
+    evidence.forEach(
+        (worker, cause) -> all.add(new Evidence(ids.next(), worker, Optional.of(cause), now)));
+    all.addAll(records);
+    return all;
+  }
+
   /** Returns the record that ends the generation; empty if it stays open. */
   Optional<? extends SyncRecord> endingRecord(
       Generation open, OperationRunner operations, Moment now) {
@@ -91,7 +132,7 @@ final class GenerationMonitor {
     if (earlierBoots.left(open, now)) {
       return earlierBoots.end(open, ids.next(), now);
     }
-    if (!operations.anyWaiting()) {
+    if (!operations.anyWaiting() || open instanceof Gather) {
       return Optional.empty();
     }
     boolean failFast = operations.failFast(open.number());

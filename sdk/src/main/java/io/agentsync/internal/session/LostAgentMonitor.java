@@ -2,11 +2,15 @@ package io.agentsync.internal.session;
 
 import io.agentsync.internal.diagnosis.FailedBlockRules;
 import io.agentsync.internal.follow.SignsOfLifeReader;
+import io.agentsync.internal.follow.SyncSpaces;
 import io.agentsync.internal.session.AgentLives.AgentLife;
 import io.agentsync.internal.session.AgentLives.FailedBlock;
 import io.agentsync.internal.session.AgentLives.Finding;
 import io.agentsync.internal.syncpoint.CauseFacts;
 import io.agentsync.internal.syncpoint.CauseFacts.Fact;
+import io.agentsync.internal.syncpoint.Gather;
+import io.agentsync.internal.syncpoint.GatherRecord.Lead;
+import io.agentsync.internal.syncpoint.GatherRecord.Lose;
 import io.agentsync.internal.syncpoint.Generation;
 import io.agentsync.internal.syncpoint.Spec;
 import io.agentsync.internal.syncpoint.SyncPoint;
@@ -20,7 +24,9 @@ import io.agentsync.model.text.CauseTraits;
 import io.agentsync.model.text.CauseTraits.Trait;
 import io.agentsync.model.text.FreeText;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -70,6 +76,10 @@ final class LostAgentMonitor {
   private final JournalName name;
   private final LongSupplier spareNanos;
   private final Set<String> suspects = new TreeSet<>();
+
+  /** When this process first saw each start of a worker, by operation ID. */
+  private final Map<String, Moment> startsSeen = new HashMap<>();
+
   private String nonce = "";
   private String lastAsked = "";
   private @Nullable Moment lastCheck;
@@ -93,6 +103,10 @@ final class LostAgentMonitor {
   void beforeAppending(List<SyncRecord> records, SyncPoint point) {
     Arrive arrival = null;
     for (SyncRecord record : records) {
+      if (record instanceof Lead lead) {
+        beforeLeading(lead, point);
+        return;
+      }
       if (arrival == null && record instanceof Arrive it && it.session().isPresent()) {
         arrival = it;
       }
@@ -118,6 +132,14 @@ final class LostAgentMonitor {
     if (firstToWait || awaited.size() <= FEW) {
       noteAlive(awaited, arrival.at());
     }
+  }
+
+  /** A worker that has started needs no probe: it is lost whenever it has died (G-6). */
+  private void beforeLeading(Lead lead, SyncPoint point) {
+    beginning = lead.asArrival();
+    Set<String> awaited = new HashSet<>(lead.plan().workers());
+    point.gather().map(gather -> gather.spec().required()).ifPresent(awaited::removeAll);
+    noteAlive(awaited, lead.at());
   }
 
   private boolean isNoted(Arrive arrival) {
@@ -186,14 +208,35 @@ final class LostAgentMonitor {
           ? Optional.of(record(open, gone, ids.next(), now))
           : Optional.empty();
     } catch (StoreException e) {
-      if (!unreadable) {
-        LOG.warn(
-            "The registry could not be read to check whether the missing agents are alive. Retrying.",
-            e);
-      }
-      unreadable = true;
+      noteUnreadable(e);
       return Optional.empty();
     }
+  }
+
+  /** Returns a record for each awaited worker that has been gone for the grace period (G-6). */
+  List<Lose> lostWorkers(Gather open, Duration grace, OperationIds ids, Moment now) {
+    List<Lose> lost = new ArrayList<>();
+    try {
+      Set<String> next = lives.watched.isActive() ? open.missing() : nextMissing(open);
+      gone(open, next, grace, false, now)
+          .forEach(
+              (worker, loss) ->
+                  lost.add(
+                      new Lose(ids.next(), worker, open.startOf(worker), loss.evidence(), now)));
+      unreadable = false;
+    } catch (StoreException e) {
+      noteUnreadable(e);
+    }
+    return lost;
+  }
+
+  private void noteUnreadable(StoreException e) {
+    if (!unreadable) {
+      LOG.warn(
+          "The registry could not be read to check whether the missing agents are alive. Retrying.",
+          e);
+    }
+    unreadable = true;
   }
 
   /**
@@ -245,10 +288,12 @@ final class LostAgentMonitor {
       AgentLife life;
       // The grace period has to be over when the agent was read: it may have come back since.
       Moment asOf = now;
+      Optional<String> start = open.asGather().flatMap(gather -> gather.startOf(agent));
+      Moment startSeen = start.map(op -> startsSeen.computeIfAbsent(op, its -> now)).orElse(own);
       if (lives.watched.isActive()) {
         Finding finding = lives.watched.find(agent).orElse(null);
         // A read that began before the wait may have missed that the agent was restarted.
-        if (finding == null || isBefore(finding.at(), own)) {
+        if (finding == null || isBefore(finding.at(), own) || isBefore(finding.at(), startSeen)) {
           continue;
         }
         life = finding.during(open.openedAt(), own);
@@ -261,7 +306,9 @@ final class LostAgentMonitor {
         CauseFacts thrown =
             FailedBlockRules.cause(agent, failed.thrown(), failed.at().wall(), failed.action());
         gone.put(agent, new Loss("it threw " + failed.thrown().error(), Optional.of(thrown)));
-      } else if ((life.livedAfter() || (failFast && life.state() == AgentLife.State.DEAD))
+      } else if ((life.livedAfter()
+              || start.isPresent()
+              || (failFast && life.state() == AgentLife.State.DEAD))
           && goneFor(life, open.left(agent), asOf).compareTo(grace) >= 0) {
         Moment since = life.goneSince().orElse(now);
         String evidence = "%s, as detected at %s".formatted(life.evidence(), since.wall());
@@ -285,8 +332,9 @@ final class LostAgentMonitor {
       return true;
     }
     // Without the grace period, the agents of a restarted team would fail each other forever.
+    // And a worker that failed in one round would be lost in the next before it could start.
     return run.isPresent()
-        && (failed.thrown().passedOn().isEmpty()
+        && ((failed.thrown().passedOn().isEmpty() && !SyncSpaces.isGather(name))
             || Stream.of(began)
                 .flatMap(start -> start.ageAt(now).stream())
                 .anyMatch(waited -> waited.compareTo(grace) >= 0));

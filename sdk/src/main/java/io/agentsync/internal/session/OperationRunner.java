@@ -39,6 +39,7 @@ final class OperationRunner {
   private final PastGenerations past;
   private final WaitCauses causes;
   private final OperationIds ids;
+  private final SharedIds sharedIds;
   private final List<PendingOperation<?>> submitted =
       Collections.synchronizedList(new ArrayList<>());
   private final List<PendingOperation<?>> cancelled =
@@ -61,7 +62,9 @@ final class OperationRunner {
       JournalRotation rotation,
       PastGenerations past,
       WaitCauses causes,
-      OperationIds ids) {
+      OperationIds ids,
+      SharedIds sharedIds) {
+    this.sharedIds = sharedIds;
     this.causes = causes;
     this.journal = journal;
     this.outcomes = outcomes;
@@ -290,6 +293,9 @@ final class OperationRunner {
 
   @SuppressWarnings("unchecked") // A result is replaced by one of its own type.
   private <T> void complete(PendingOperation<T> operation, T value, Moment now) {
+    if (operation.operation().needsDurability()) {
+      outcomes.makeDurable();
+    }
     operation.outcomeKnown();
     Object explained = value;
     if (value instanceof SyncResult result && operation.operation() instanceof JoinOperation join) {
@@ -305,6 +311,7 @@ final class OperationRunner {
     if (!operation.mayAppend()) {
       throw journal.losesRecords();
     }
+    sharedIds.requireFree();
     if (record instanceof Arrive arrival) {
       rotation.requireRoomFor(arrival);
     }

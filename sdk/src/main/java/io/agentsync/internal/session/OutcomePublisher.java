@@ -3,6 +3,7 @@ package io.agentsync.internal.session;
 import io.agentsync.internal.follow.JournalFollower;
 import io.agentsync.internal.syncpoint.CauseFacts;
 import io.agentsync.internal.syncpoint.End;
+import io.agentsync.internal.syncpoint.Gather;
 import io.agentsync.internal.syncpoint.Generation;
 import io.agentsync.internal.syncpoint.SyncPoint;
 import io.agentsync.internal.syncpoint.SyncRecord;
@@ -34,6 +35,9 @@ final class OutcomePublisher {
 
   private static final Logger LOG = LoggerFactory.getLogger(OutcomePublisher.class);
 
+  /** The names of more workers than this may not fit into the {@code ended} record. */
+  private static final int MOST_NAMED = 1_000;
+
   private final JournalFollower<SyncRecord, SyncPoint> journal;
   private final Durability durability;
   private final OperationIds ids;
@@ -41,6 +45,7 @@ final class OutcomePublisher {
   private final Notifications notifications;
   private final JournalName point;
   private long settled;
+  private long durableBytes;
   private @Nullable Publication publication;
 
   OutcomePublisher(
@@ -114,6 +119,15 @@ final class OutcomePublisher {
   /** Starts over with a new journal. */
   void reset() {
     settled = 0;
+    durableBytes = 0;
+  }
+
+  /** Makes all records that have been read durable. The deliveries of one append share an fsync. */
+  void makeDurable() {
+    if (durability == Durability.POWER && journal.bytes() != durableBytes) {
+      journal.sync();
+      durableBytes = journal.bytes();
+    }
   }
 
   /**
@@ -180,14 +194,16 @@ final class OutcomePublisher {
     Arrive first = generation.first().orElse(null);
     Duration took = first == null ? Duration.ZERO : first.at().elapsedUntil(end.at());
     Optional<CauseFacts> cause = generation.cause();
+    boolean named =
+        generation.asGather().flatMap(Gather::plan).filter(it -> it.size() > MOST_NAMED).isEmpty();
     Ended ended =
         new Ended(
             ids.next(),
             generation.number(),
             generation.nonce(),
             end.outcome(),
-            generation.arrived(),
-            generation.missing(),
+            named ? generation.arrived() : Set.of(),
+            named ? generation.missing() : Set.of(),
             generation.excused(),
             took,
             end.reason(),

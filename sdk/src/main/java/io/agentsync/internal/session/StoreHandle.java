@@ -143,7 +143,7 @@ public final class StoreHandle {
   }
 
   /** Passes the result of an agent on to the listeners, if there are any. */
-  void tell(String agent, SyncResult result) {
+  public void tell(String agent, SyncResult result) {
     if (results.isPresent()) {
       results.get().accept(agent, result);
     }

@@ -4,12 +4,14 @@ import io.agentsync.internal.clock.StoreClock;
 import io.agentsync.internal.codec.SyncRecordCodec;
 import io.agentsync.internal.evidence.WaitExplainer;
 import io.agentsync.internal.follow.ActivityLog;
+import io.agentsync.internal.follow.CombinedStore;
 import io.agentsync.internal.registry.Profile;
 import io.agentsync.internal.session.WaitCauses.ToldCauses;
 import io.agentsync.internal.syncpoint.AfterGeneration;
 import io.agentsync.internal.syncpoint.ArriveOperation;
 import io.agentsync.internal.syncpoint.Generation;
 import io.agentsync.internal.syncpoint.JoinRequest;
+import io.agentsync.internal.syncpoint.LeadOperation.Answer;
 import io.agentsync.internal.syncpoint.Lookback;
 import io.agentsync.internal.syncpoint.NamedRound;
 import io.agentsync.internal.syncpoint.Operation;
@@ -83,7 +85,7 @@ public final class StoreSession {
 
   /** Opens a session, and begins to listen for notifications. */
   static StoreSession open(JournalStore store, TimeSource time, Moment began) {
-    WaitExplainer explainer = new WaitExplainer(store.withShortTimeout(), time);
+    WaitExplainer explainer = new WaitExplainer(new CombinedStore(store.withShortTimeout()), time);
     StoreSession session = new StoreSession(store, time, began, LONGEST_JOURNAL, explainer);
     session.notifications.start();
     return session;
@@ -112,7 +114,7 @@ public final class StoreSession {
     this.ids = new OperationIds(id());
     this.durability = store.durability();
     this.lives = new AgentLives(shortTimeoutStore, time);
-    this.deadlocks = new DeadlockScanner(store, time);
+    this.deadlocks = new DeadlockScanner(new CombinedStore(store), time);
     this.notifications = new Notifications(store, signOfLife, workers.all());
     this.activityLog = new ActivityLog(shortTimeoutStore, time);
     this.agents = new RegisteredAgents(store, signOfLife, time, ids, notifications, activityLog);
@@ -128,7 +130,7 @@ public final class StoreSession {
   }
 
   /** Returns the ID by which other processes currently know this one. */
-  String id() {
+  public String id() {
     return signOfLife.id();
   }
 
@@ -281,18 +283,20 @@ public final class StoreSession {
       Object owner, JournalName point, WaitingOperation<T> operation, Optional<Duration> maxWait) {
     SyncPointWorker worker = enter(point);
     try {
-      BlockingCall<T> call = new BlockingCall<>(worker, operation);
-      work.begin(call, owner);
-      notifications.beginWaiting();
-      try {
-        call.begin();
-        notifications.ensureLeader();
-        work.withdrawIfOver(call, owner);
-        return call.await(maxWait);
-      } finally {
-        notifications.stopWaiting();
-        work.end(call);
-      }
+      return new BlockingCall<>(worker, operation).runAndAwait(owner, maxWait, () -> {});
+    } finally {
+      worker.leave();
+    }
+  }
+
+  /**
+   * Waits for a gather as its lead. An interrupt, the end of the maximum wait or {@link
+   * #withdrawAll} ends the wait without a result, and leaves the interrupt flag as it is.
+   */
+  public Optional<Answer> lead(StoreHandle owner, JournalName gather, LeadCall call) {
+    SyncPointWorker worker = enter(gather);
+    try {
+      return call.await(worker, owner);
     } finally {
       worker.leave();
     }

@@ -103,7 +103,15 @@ final class SyncPointWorker {
         new PastGenerations(
             store, point, threads == null ? Runnable::run : read -> readAside(threads, read));
     this.limits = threads == null ? null : new CallLimits(this, journal, past, threads);
-    this.operations = new OperationRunner(journal, outcomes, rotation, past, causes, session.ids);
+    this.operations =
+        new OperationRunner(
+            journal,
+            outcomes,
+            rotation,
+            past,
+            causes,
+            session.ids,
+            new SharedIds(store, point, journal));
     this.outage = new StoreOutage(journal, operations, monitor.deadlines());
     this.now = time.now();
   }
@@ -348,9 +356,9 @@ final class SyncPointWorker {
   /** Ends the open generation if it is overdue, or can no longer complete. */
   private void endGenerationIfDue() {
     Generation open = isIdle() ? null : journal.state().open().orElse(null);
-    SyncRecord end = open == null ? null : monitor.endingRecord(open, operations, now).orElse(null);
-    if (open != null && end != null) {
-      journal.appendAndRead(List.of(outage.explain(end, open, now)));
+    List<SyncRecord> due = open == null ? List.of() : monitor.dueRecords(open, operations, now);
+    if (open != null && !due.isEmpty()) {
+      journal.appendAndRead(due.stream().map(it -> outage.explain(it, open, now)).toList());
       now = time.now();
     }
   }

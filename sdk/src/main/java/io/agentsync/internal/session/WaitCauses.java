@@ -7,9 +7,11 @@ import io.agentsync.internal.diagnosis.StoreNote;
 import io.agentsync.internal.evidence.WaitExplainer;
 import io.agentsync.internal.evidence.WaitExplainer.Answer;
 import io.agentsync.internal.evidence.WaitExplainer.Wait;
+import io.agentsync.internal.follow.SyncSpaces;
 import io.agentsync.internal.syncpoint.CauseFacts;
 import io.agentsync.internal.syncpoint.CauseFacts.Fact;
 import io.agentsync.internal.syncpoint.End;
+import io.agentsync.internal.syncpoint.Gather;
 import io.agentsync.internal.syncpoint.Generation;
 import io.agentsync.internal.syncpoint.JoinRequest;
 import io.agentsync.internal.syncpoint.RefusedArrival;
@@ -117,7 +119,7 @@ final class WaitCauses {
   WaitCauses(StoreSession session, JournalName point, LongSupplier spareNanos) {
     this.spareNanos = spareNanos;
     this.session = session;
-    this.point = point;
+    this.point = SyncSpaces.syncPoint(point);
     this.store = session.shortTimeoutStore;
     this.explainer = session.explainer;
     this.listeners = session.causeListeners;
@@ -245,21 +247,37 @@ final class WaitCauses {
         .or(() -> ready(wait, end, fits));
   }
 
+  /** Returns the evidence about each missing worker. Waits a moment only if none is ready. */
+  Map<String, CauseFacts> ofWorkers(Gather gather, Instant end) {
+    Wait wait = Wait.of(point, gather);
+    return answers(wait, end)
+        .filter(answer -> !answer.ofWorkers().isEmpty())
+        .findFirst()
+        .or(() -> askIfThereIsTime(wait, end))
+        .map(Answer::ofWorkers)
+        .orElse(Map.of());
+  }
+
   private Optional<Answer> askIfThereIsTime(Wait wait, Instant end) {
     return spareNanos.getAsLong() > 0 ? explainer.askNow(wait, end) : Optional.empty();
   }
 
   private Optional<CauseFacts> ready(Wait wait, Instant end, Predicate<CauseFacts> fits) {
+    return answers(wait, end)
+        .flatMap(answer -> answer.ofFailure().stream())
+        .filter(fits)
+        .findFirst();
+  }
+
+  /** Returns the answers about a wait that are recent enough to explain its end, the best first. */
+  private Stream<Answer> answers(Wait wait, Instant end) {
     Answer prepared =
         beforeDeadline == null || beforeDeadline.isCompletedExceptionally()
             ? null
             : beforeDeadline.getNow(null);
     return Stream.of(prepared, newest, explainer.earlyAnswer(wait).orElse(null))
         .filter(Objects::nonNull)
-        .filter(answer -> answer.about().equals(wait) && answer.at().wallAfter(FRESH).isAfter(end))
-        .flatMap(answer -> answer.ofFailure().stream())
-        .filter(fits)
-        .findFirst();
+        .filter(answer -> answer.about().equals(wait) && answer.at().wallAfter(FRESH).isAfter(end));
   }
 
   /**

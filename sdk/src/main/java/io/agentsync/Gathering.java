@@ -1,0 +1,251 @@
+package io.agentsync;
+
+import io.agentsync.internal.diagnosis.GatherOutcomes;
+import io.agentsync.internal.session.LeadCall;
+import io.agentsync.internal.session.StoreSession;
+import io.agentsync.internal.syncpoint.GatherPlan;
+import io.agentsync.internal.syncpoint.LeadOperation.Answer;
+import io.agentsync.internal.syncpoint.LeadOperation.Request;
+import io.agentsync.journal.JournalName;
+import io.agentsync.model.AgentSyncException;
+import io.agentsync.model.Arguments;
+import io.agentsync.model.Cause;
+import io.agentsync.model.CauseKind;
+import io.agentsync.model.GatherFailedException;
+import io.agentsync.model.Gathered;
+import io.agentsync.model.InvalidRequestException;
+import io.agentsync.model.Moment;
+import io.agentsync.model.Names;
+import io.agentsync.model.SyncOptions;
+import io.agentsync.model.Timeouts;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * A lead's wait for the results of its workers, prepared by {@link Agent#gather}.
+ *
+ * <p>A <em>gather</em> is the fan-in after a fan-out. Each worker delivers one result and exits. It
+ * does not know the other workers and waits for no one, and it may finish before the lead starts:
+ *
+ * <pre>{@code
+ * sync.agent("researcher-1").deliver("findings", me -> "what it found");
+ *
+ * Gathered<String> found =
+ *     sync.agent("lead")
+ *         .call(me -> me.gather("findings", String.class).from("researcher-1").await());
+ * found.values();   // the results, by worker
+ * found.failures(); // why each other worker has none
+ * }</pre>
+ *
+ * <p>The gather ends when every worker has delivered, failed or been lost, or at the deadline. One
+ * worker's failure never discards the results of the others.
+ *
+ * <p><b>An ID is used once.</b> Give each job its own {@linkplain AgentSynchronizer#inRun run}, in
+ * which a restarted lead gets the same outcome again. In a loop, put the round into the ID. Outside
+ * a run, a lead that starts after the end is refused.
+ *
+ * <p>This class is not thread-safe.
+ *
+ * @param <T> the type of the results
+ */
+public final class Gathering<T> {
+
+  private static final Logger LOG = LoggerFactory.getLogger(Gathering.class);
+
+  private final Gathers gathers;
+  private final JournalName name;
+  private final String lead;
+  private final Class<T> type;
+  private final Consumer<CompletableFuture<?>> begun;
+  private final SyncOptions.Builder options = SyncOptions.builder();
+  private Set<String> workers = Set.of();
+  private Optional<Integer> size = Optional.empty();
+  private Optional<Integer> atLeast = Optional.empty();
+  private boolean resumes;
+
+  Gathering(
+      Gathers gathers,
+      JournalName name,
+      String lead,
+      Class<T> type,
+      Consumer<CompletableFuture<?>> begun) {
+    this.gathers = gathers;
+    this.name = name;
+    this.lead = lead;
+    this.type = Arguments.require("type", type);
+    this.begun = begun;
+  }
+
+  /** Names the workers. This replaces an earlier call of {@code from} or {@link #expect}. */
+  public Gathering<T> from(String... names) {
+    return from(Arrays.asList(Arguments.require("workers", names)));
+  }
+
+  /** Like {@link #from(String...)}, with a collection. */
+  public Gathering<T> from(Collection<String> names) {
+    Names.requireAll("agent ID", Arguments.require("workers", names));
+    this.workers = Set.copyOf(names);
+    this.size = Optional.of(workers.size());
+    return this;
+  }
+
+  /**
+   * Gives the number of workers instead of their names. The workers are then the first ones that
+   * deliver, fail or are lost.
+   */
+  public Gathering<T> expect(int count) {
+    this.workers = Set.of();
+    this.size = Optional.of(count);
+    return this;
+  }
+
+  /**
+   * Lets the gather succeed, with the outcome {@code FORCED}, if this many workers have succeeded.
+   * It still waits for the other workers until the deadline.
+   */
+  public Gathering<T> atLeast(int results) {
+    this.atLeast = Optional.of(results);
+    return this;
+  }
+
+  /**
+   * Sets the timeout, which starts with the first lead's call. The default is the synchronizer's.
+   *
+   * @throws InvalidRequestException if it is shorter than 1 millisecond or longer than 10 years
+   */
+  public Gathering<T> within(Duration timeout) {
+    options.timeout(timeout);
+    return this;
+  }
+
+  /** Sets how long a dead worker has for a restart; see {@link SyncOptions.Builder#lossGrace}. */
+  public Gathering<T> lossGrace(Duration grace) {
+    options.lossGrace(grace);
+    return this;
+  }
+
+  /** Waits for dead workers until the deadline, instead of counting them as lost. */
+  public Gathering<T> waitForLost() {
+    options.waitForLost();
+    return this;
+  }
+
+  /**
+   * Says that this call continues an earlier wait of the same lead, after {@link #poll} has
+   * returned nothing. Outside a run, it then gets an outcome that came between the two calls.
+   */
+  public Gathering<T> resume() {
+    this.resumes = true;
+    return this;
+  }
+
+  /**
+   * Blocks until the gather ends, and returns the results if there are enough of them.
+   *
+   * @throws GatherFailedException if there are not. It carries the results that did come.
+   * @throws InvalidRequestException if no workers are given or, outside a run, the ID has been used
+   * @throws InterruptedException if the thread is interrupted, which leaves the gather open
+   */
+  public Gathered<T> await() throws InterruptedException {
+    Gathered<T> gathered = awaitOutcome();
+    if (!gathered.success()) {
+      throw new GatherFailedException(gathered, gathers.synchronizer.admin().adviceOn(name.id()));
+    }
+    return gathered;
+  }
+
+  /** Like {@link #await}, but also returns a failed gather, so check {@link Gathered#success}. */
+  public Gathered<T> awaitOutcome() throws InterruptedException {
+    return observed(Optional.empty())
+        .orElseThrow(
+            () ->
+                new AgentSyncException(
+                    "Agent %s was stopped while it was waiting at %s.".formatted(lead, name.id())));
+  }
+
+  /**
+   * Like {@link #awaitOutcome}, but returns nothing if the gather is still open after {@code
+   * maxWait}. Its deadline keeps running, and the next call {@linkplain #resume resumes} the wait.
+   */
+  public Optional<Gathered<T>> poll(Duration maxWait) throws InterruptedException {
+    Optional<Gathered<T>> gathered = observed(Optional.of(Timeouts.require(maxWait)));
+    resumes |= gathered.isEmpty();
+    return gathered;
+  }
+
+  private Optional<Gathered<T>> observed(Optional<Duration> maxWait) throws InterruptedException {
+    return gathers.waits.gathering(
+        name.id(),
+        lead,
+        () -> gathers.shared.arrivals.attempt(name.id(), lead, () -> lead(maxWait)));
+  }
+
+  private Optional<Gathered<T>> lead(Optional<Duration> maxWait) throws InterruptedException {
+    SyncOptions settings = options.build();
+    GatherPlan plan = plan(settings.timeout().orElse(gathers.shared.timeout));
+    Moment start = gathers.shared.time.now();
+    StoreSession session = gathers.handle.session();
+    Request request =
+        new Request(
+            name.id(),
+            name.space().run(),
+            name.space().in(gathers.synchronizer.location()),
+            lead,
+            Optional.of(session.id()),
+            plan,
+            resumes);
+    Answer answer =
+        session
+            .lead(gathers.handle, name, new LeadCall(request, settings.lossGrace(), maxWait, begun))
+            .orElse(null);
+    if (answer == null) {
+      if (Thread.interrupted()) {
+        throw new InterruptedException("Interrupted while waiting at \"" + name.id() + "\".");
+      }
+      return Optional.empty();
+    }
+    Duration waited = start.elapsedUntil(gathers.shared.time.now());
+    Gathered<T> gathered =
+        new GatherOutcomes(answer.gather(), gathers.synchronizer.admin()::located)
+            .forLead(lead, answer, waited, type);
+    log(gathered);
+    gathers.handle.tell(lead, gathered.result());
+    return Optional.of(gathered);
+  }
+
+  private GatherPlan plan(Duration timeout) {
+    int count =
+        size.orElseThrow(
+            () ->
+                new InvalidRequestException(
+                    "Agent \"%s\" has no workers to wait for at \"%s\". Name them in from(...), or give their number in expect(...)."
+                        .formatted(lead, name.id())));
+    return new GatherPlan(workers, count, atLeast, timeout);
+  }
+
+  private void log(Gathered<T> gathered) {
+    Cause cause = gathered.result().cause().orElse(null);
+    if (cause != null && (cause.urgent() || cause.kind() == CauseKind.RUN_USED_AGAIN)) {
+      LOG.warn(
+          "Agent {}'s gather {} ended with {}: {}",
+          lead,
+          name.id(),
+          gathered.result().outcome(),
+          String.join(" ", cause.summary()));
+    }
+    if (!gathered.status().unexpected().isEmpty() && !workers.isEmpty()) {
+      LOG.warn(
+          "The gather {} has deliveries from {}, which {} did not ask for. Check the names for a typo.",
+          name.id(),
+          String.join(", ", gathered.status().unexpected()),
+          lead);
+    }
+  }
+}

@@ -1,0 +1,123 @@
+package io.agentsync;
+
+import io.agentsync.internal.codec.GatherRecordCodec;
+import io.agentsync.internal.follow.SyncSpaces;
+import io.agentsync.internal.session.StoreHandle;
+import io.agentsync.internal.syncpoint.DeliverOperation;
+import io.agentsync.internal.syncpoint.DeliverOperation.Content;
+import io.agentsync.journal.JournalName;
+import io.agentsync.journal.Space;
+import io.agentsync.model.Arguments;
+import io.agentsync.model.Delivery;
+import io.agentsync.model.GatherStatus;
+import io.agentsync.model.Gathered;
+import io.agentsync.model.InvalidRequestException;
+import io.agentsync.model.Names;
+import io.agentsync.model.WorkerFailure;
+import io.agentsync.model.text.Payloads;
+import java.util.Optional;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The low-level calls for gathers, which register no agent and log nothing about a delivery. Obtain
+ * them from {@link AgentSynchronizer#gathers}. Most programs use {@link Agent.Builder#deliver} and
+ * {@link Agent#gather} instead, and {@link Gathering} explains the concept.
+ *
+ * <p>This class is thread-safe.
+ */
+public final class Gathers {
+
+  final AgentSynchronizer synchronizer;
+  final SharedParts shared;
+  final StoreHandle handle;
+  final ObservedWaits waits;
+
+  Gathers(
+      AgentSynchronizer synchronizer, SharedParts shared, StoreHandle handle, ObservedWaits waits) {
+    this.synchronizer = synchronizer;
+    this.shared = shared;
+    this.handle = handle;
+    this.waits = waits;
+  }
+
+  /**
+   * Records that a worker has started. If it is registered and dies without delivering, a lead does
+   * not have to wait for the deadline, even if that lead comes later.
+   *
+   * @return what would become of a delivery now
+   */
+  public Delivery start(String gatherId, String worker) {
+    return write(gatherId, worker, Optional::empty);
+  }
+
+  /**
+   * Hands in a worker's result and returns without waiting for a lead. A worker's first result is
+   * final, and replaces any failure that it has delivered before.
+   *
+   * @param result any {@linkplain io.agentsync.model.SyncOptions.Builder#payload payload}, or null
+   *     for a success without a result
+   * @throws InvalidRequestException if the result is too large or cannot be written as JSON, in
+   *     which case nothing is recorded
+   */
+  public Delivery deliver(String gatherId, String worker, @Nullable Object result) {
+    // An untyped NaN would be refused, but a lead's typed read converts its name back.
+    Object value = Payloads.isNonFinite(result) ? String.valueOf(result) : result;
+    return write(gatherId, worker, () -> Optional.of(GatherRecordCodec.content(worker, value)));
+  }
+
+  /**
+   * Hands in a worker's failure, so that the lead does not wait for that worker any longer.
+   *
+   * @throws InvalidRequestException if the failure's kind is not {@code FAILED}
+   */
+  public Delivery fail(String gatherId, String worker, WorkerFailure failure) {
+    if (Arguments.require("failure", failure).kind() != WorkerFailure.Kind.FAILED) {
+      throw new InvalidRequestException(
+          "A worker cannot deliver a failure of the kind %s. Use WorkerFailure.reported or threw."
+              .formatted(failure.kind()));
+    }
+    return write(gatherId, worker, () -> Optional.of(Content.of(failure)));
+  }
+
+  /** Prepares the wait of a lead, as {@link Agent#gather} does. */
+  public <T> Gathering<T> gather(String gatherId, String lead, Class<T> type) {
+    return new Gathering<>(this, name(gatherId), Names.require("agent ID", lead), type, call -> {});
+  }
+
+  /** Returns the state of a gather, even after a cleanup, or empty if there is no such gather. */
+  public Optional<GatherStatus> status(String gatherId) {
+    return synchronizer.admin().gather(gatherId).map(outcomes -> outcomes.status());
+  }
+
+  /**
+   * Returns the outcome of a gather without collecting it, even after a cleanup. To wait for it,
+   * call {@link AgentSynchronizer#awaitSyncPoint(String)} first.
+   *
+   * @return empty if there is no such gather, or it has not ended
+   */
+  public <T> Optional<Gathered<T>> result(String gatherId, Class<T> type) {
+    Arguments.require("type", type);
+    return synchronizer
+        .admin()
+        .gather(gatherId)
+        .flatMap(it -> it.result().map(result -> new Gathered<>(result, it.status(), type)));
+  }
+
+  JournalName name(String gatherId) {
+    return new Space(SyncSpaces.GATHERS, synchronizer.run())
+        .journal(Names.require("gather ID", gatherId));
+  }
+
+  private Delivery write(String gatherId, String worker, Supplier<Optional<Content>> content) {
+    JournalName name = name(gatherId);
+    Names.require("agent ID", worker);
+    Supplier<Delivery.Status> call =
+        () -> {
+          boolean inRun = name.space().run().isPresent();
+          DeliverOperation operation = DeliverOperation.of(worker, inRun, content.get());
+          return handle.session().run(name, operation);
+        };
+    return new Delivery(gatherId, worker, shared.arrivals.attempt(gatherId, worker, call::get));
+  }
+}

@@ -1,0 +1,48 @@
+package io.agentsync;
+
+import io.agentsync.model.Delivery;
+import io.agentsync.model.InvalidRequestException;
+import io.agentsync.model.WorkerFailure;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Runs the block of a worker, and delivers what it returns or throws. */
+record WorkerBlock(Gathers gathers, String gatherId, JoinedAgent joined) {
+
+  private static final Logger LOG = LoggerFactory.getLogger(WorkerBlock.class);
+
+  /** The agent is still registered when it delivers, so that no lead finds it gone before that. */
+  <E extends Exception> Delivery run(Agent worker, Agent.Task<?, E> block)
+      throws E, InterruptedException {
+    gathers.start(gatherId, worker.name());
+    Object result;
+    try {
+      result = block.call(worker);
+    } catch (Throwable thrown) {
+      // A worker that was only stopped may be restarted within the grace period.
+      if (joined.failure(thrown).isPresent()) {
+        deliverFailure(worker, thrown);
+      }
+      throw thrown;
+    }
+    try {
+      return logged(gathers.deliver(gatherId, worker.name(), result));
+    } catch (InvalidRequestException unusable) {
+      deliverFailure(worker, unusable);
+      throw unusable;
+    }
+  }
+
+  private void deliverFailure(Agent worker, Throwable thrown) {
+    Failures.inSpiteOf(
+        thrown, () -> logged(gathers.fail(gatherId, worker.name(), WorkerFailure.threw(thrown))));
+  }
+
+  /** Warns about a delivery that does not count, since few callers check their receipt. */
+  static Delivery logged(Delivery receipt) {
+    if (receipt.status() != Delivery.Status.RECORDED) {
+      LOG.warn("{}", receipt.message());
+    }
+    return receipt;
+  }
+}

@@ -1,0 +1,137 @@
+package io.agentsync.internal.codec;
+
+import io.agentsync.internal.codec.SyncRecordCodec.CauseCodec;
+import io.agentsync.internal.syncpoint.DeliverOperation.Content;
+import io.agentsync.internal.syncpoint.GatherPlan;
+import io.agentsync.internal.syncpoint.GatherRecord;
+import io.agentsync.internal.syncpoint.GatherRecord.Collect;
+import io.agentsync.internal.syncpoint.GatherRecord.Deliver;
+import io.agentsync.internal.syncpoint.GatherRecord.Discard;
+import io.agentsync.internal.syncpoint.GatherRecord.Evidence;
+import io.agentsync.internal.syncpoint.GatherRecord.Lead;
+import io.agentsync.internal.syncpoint.GatherRecord.Lose;
+import io.agentsync.internal.syncpoint.GatherRecord.Start;
+import io.agentsync.model.InvalidRequestException;
+import io.agentsync.model.WorkerFailure;
+import java.util.Optional;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** Converts the records that only gathers have, on behalf of {@link SyncRecordCodec}. */
+public final class GatherRecordCodec {
+
+  private GatherRecordCodec() {}
+
+  /**
+   * Returns a worker's result as it will be read from the journal.
+   *
+   * @param result null or an empty optional for a success without a result
+   * @throws InvalidRequestException if it is too large, or would not arrive unchanged
+   */
+  public static Content content(String worker, @Nullable Object result) {
+    Optional<Object> read =
+        result == null ? Optional.empty() : PayloadWriter.throughJson(worker, result);
+    int bytes = read.map(value -> PayloadWriter.size(worker, value)).orElse(0);
+    return new Content(read, bytes, Optional.empty());
+  }
+
+  static GatherRecord read(String kind, FieldReader in) throws DamagedRecordException {
+    return switch (kind) {
+      case "start" -> new Start(in.id("op"), in.agent("agent"), in.moment());
+      case "deliver" ->
+          new Deliver(
+              in.id("op"),
+              in.agent("agent"),
+              in.value("payload"),
+              in.countOrZero("bytes"),
+              failure(in.findObject("failure")),
+              in.moment());
+      case "gather" ->
+          new Lead(in.id("op"), in.agent("agent"), in.optionalId("session"), plan(in), in.moment());
+      case "lose" ->
+          new Lose(
+              in.id("op"),
+              in.agent("agent"),
+              in.optionalId("start"),
+              in.text("reason"),
+              in.moment());
+      case "evidence" ->
+          new Evidence(in.id("op"), in.agent("agent"), CauseCodec.read(in), in.moment());
+      case "collect" -> new Collect(in.id("op"), in.agent("agent"), in.moment());
+      case "discard" -> new Discard(in.id("op"), in.id("after"), in.moment());
+      default -> throw new DamagedRecordException("is of an unknown kind");
+    };
+  }
+
+  private static Optional<WorkerFailure> failure(@Nullable FieldReader in)
+      throws DamagedRecordException {
+    return in == null
+        ? Optional.empty()
+        : Optional.of(
+            new WorkerFailure(
+                WorkerFailure.Kind.FAILED,
+                in.text("message"),
+                in.optionalText("exception"),
+                in.find("exitCode") instanceof Long code
+                    ? Optional.of(code.intValue())
+                    : Optional.empty(),
+                Optional.empty()));
+  }
+
+  private static GatherPlan plan(FieldReader in) throws DamagedRecordException {
+    Set<String> workers = in.optionalAgents("workers");
+    Optional<Integer> expected = in.optionalCount("expect");
+    if (workers.isEmpty() == expected.isEmpty()) {
+      throw new DamagedRecordException(
+          "must have exactly one of the fields \"workers\" and \"expect\"");
+    }
+    try {
+      return new GatherPlan(
+          workers,
+          expected.orElse(workers.size()),
+          in.optionalCount("atLeast"),
+          in.duration("timeoutMillis"));
+    } catch (InvalidRequestException e) {
+      throw new DamagedRecordException("has an invalid plan: " + e.getMessage());
+    }
+  }
+
+  static void write(FieldWriter out, GatherRecord record) {
+    if (record instanceof Start it) {
+      begin(out, "start", it).put("agent", it.agent());
+    } else if (record instanceof Deliver it) {
+      begin(out, "deliver", it).put("agent", it.agent()).put("payload", it.payload());
+      if (it.bytes() > 0) {
+        out.put("bytes", it.bytes());
+      }
+      it.failure().ifPresent(failure -> write(out, failure));
+    } else if (record instanceof Lead it) {
+      GatherPlan plan = it.plan();
+      begin(out, "gather", it).put("agent", it.agent()).put("session", it.session());
+      if (plan.workers().isEmpty()) {
+        out.put("expect", plan.size());
+      }
+      out.putIfAny("workers", plan.workers()).put("atLeast", plan.atLeast());
+      out.put("timeoutMillis", plan.timeout().toMillis());
+    } else if (record instanceof Lose it) {
+      begin(out, "lose", it).put("agent", it.agent());
+      out.put("start", it.start()).put("reason", it.reason());
+    } else if (record instanceof Evidence it) {
+      CauseCodec.write(begin(out, "evidence", it).put("agent", it.agent()), it.cause());
+    } else if (record instanceof Collect it) {
+      begin(out, "collect", it).put("agent", it.agent());
+    } else if (record instanceof Discard it) {
+      begin(out, "discard", it).put("after", it.after());
+    }
+    out.at(record.at());
+  }
+
+  private static void write(FieldWriter out, WorkerFailure failure) {
+    out.begin("failure").put("message", failure.message());
+    out.put("exception", failure.exception()).put("exitCode", failure.exitCode()).end();
+  }
+
+  private static FieldWriter begin(FieldWriter out, String kind, GatherRecord record) {
+    return out.put("kind", kind).put("op", record.op());
+  }
+}
