@@ -24,6 +24,7 @@ import io.agentsync.model.Cause;
 import io.agentsync.model.Check;
 import io.agentsync.model.CleanupOptions;
 import io.agentsync.model.CleanupReport;
+import io.agentsync.model.GatherStatus;
 import io.agentsync.model.Names;
 import io.agentsync.model.Problem;
 import io.agentsync.model.RegistrySurvey;
@@ -313,6 +314,18 @@ public final class StoreAdmin {
     return new GatherReader(store, time)
         .read(point(gatherId))
         .map(found -> new GatherOutcomes(found, this::located));
+  }
+
+  /**
+   * Returns the gather that a status stands for, or empty for an ordinary sync point. This does not
+   * read the store. It answers for the entries of this instance's last {@link #survey} or {@link
+   * #diagnoseAll}, and for what {@link #diagnose}, {@link #status} and {@link #findInAllRuns} have
+   * returned since.
+   */
+  public Optional<GatherStatus> gatherOf(SyncStatus status) {
+    return inspector
+        .gatherOf(Arguments.require("status", status))
+        .map(found -> new GatherOutcomes(found, this::located).status());
   }
 
   /** Adds the store's location to the advice of a cause. */

@@ -166,6 +166,7 @@ record SavedSyncPoints(
   static boolean fits(Subject subject) {
     SyncStatus status = subject.status();
     return status.state() == SyncState.COMPLETED
+        && !SeenGathers.isGather(subject)
         && status.arrived().equals(status.required())
         && status.arrived().equals(subject.seen().keySet())
         && status.excused().isEmpty()

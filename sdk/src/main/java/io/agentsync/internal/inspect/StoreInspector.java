@@ -9,8 +9,8 @@ import io.agentsync.internal.follow.SyncPointReader;
 import io.agentsync.internal.inspect.Examination.Examined;
 import io.agentsync.internal.inspect.Examination.SpaceReader;
 import io.agentsync.internal.inspect.SubjectReader.InSpace;
+import io.agentsync.internal.syncpoint.GatherSnapshot;
 import io.agentsync.internal.syncpoint.SyncPoint;
-import io.agentsync.internal.syncpoint.SyncStatuses;
 import io.agentsync.journal.JournalName;
 import io.agentsync.journal.JournalStore;
 import io.agentsync.journal.Space;
@@ -47,6 +47,7 @@ public final class StoreInspector {
   private final JournalHistory history;
   private final TimeSource time;
   private final SubjectReader subjects;
+  private final SeenGathers gathers = new SeenGathers();
 
   public StoreInspector(JournalStore store, TimeSource time) {
     this.store = store;
@@ -66,6 +67,11 @@ public final class StoreInspector {
     return status(point, reader.read(point).orElseThrow(() -> unknown(point)));
   }
 
+  /** Returns the gather behind a status that was read last, without its results. */
+  public Optional<GatherSnapshot> gatherOf(SyncStatus status) {
+    return gathers.of(status);
+  }
+
   /** Returns whether the newest generation of a sync point has ended. */
   public boolean hasEnded(JournalName point) {
     return reader
@@ -80,6 +86,7 @@ public final class StoreInspector {
     List<SyncStatus> found = new ArrayList<>();
     List<Cause> causes = new ArrayList<>();
     List<Problem> problems = new ArrayList<>();
+    List<Subject> seen = new ArrayList<>();
     examination(false)
         .examine(
             spaces,
@@ -90,7 +97,9 @@ public final class StoreInspector {
                 problems.addAll(subject.problems());
               }
               causes.addAll(read.causes());
+              read.subjects().stream().filter(SeenGathers::isGather).forEach(seen::add);
             });
+    gathers.replace(seen, time.now());
     List<Cause> sorted = worstFirst(causes);
     return new StoreSurvey(run, found, Blocker.among(sorted), problems, sorted);
   }
@@ -120,6 +129,7 @@ public final class StoreInspector {
         };
     Examined read = new Examination(store, time, ownLast).examine(point.space());
     Subject subject = read.subjects().get(read.subjects().size() - 1);
+    gathers.add(subject, time.now());
     List<Cause> causes =
         read.causes().stream().filter(cause -> cause.concerns(subject.status())).toList();
     return read.diagnoser().diagnose(subject, causes, cleanedUp.get());
@@ -176,6 +186,7 @@ public final class StoreInspector {
     List<SyncDiagnosis> found = new ArrayList<>();
     List<Cause> causes = new ArrayList<>();
     List<Problem> problems = new ArrayList<>();
+    List<Subject> seen = new ArrayList<>();
     examination(true)
         .examine(
             spaces,
@@ -183,7 +194,9 @@ public final class StoreInspector {
               problems.addAll(read.problems());
               causes.addAll(read.causes());
               found.addAll(diagnoseEach(read));
+              read.subjects().stream().filter(SeenGathers::isGather).forEach(seen::add);
             });
+    gathers.replace(seen, time.now());
     List<Cause> sorted = worstFirst(causes);
     return new StoreDiagnosis(found, Blocker.among(sorted), problems, sorted);
   }
@@ -227,8 +240,9 @@ public final class StoreInspector {
   }
 
   private Optional<SyncStatus> statusIfKnown(JournalName point, Reading<SyncPoint> reading) {
-    return SyncStatuses.status(point.id(), reading.state(), time.now())
-        .map(status -> status.inRun(point.space().run()));
+    Optional<Subject> subject = Subject.of(point, reading, time.now());
+    subject.ifPresent(it -> gathers.add(it, time.now()));
+    return subject.map(Subject::status);
   }
 
   private UnknownSyncPointException unknown(JournalName point) {

@@ -1,0 +1,82 @@
+package io.agentsync.admin;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.agentsync.AgentSynchronizer;
+import io.agentsync.model.GatherStatus;
+import io.agentsync.model.SyncStatus;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Telling gathers from sync points in what has already been read. */
+class GatherOfTest {
+
+  @TempDir Path store;
+  private AgentSynchronizer sync;
+
+  @BeforeEach
+  void open() {
+    sync = AgentSynchronizer.open(store);
+    sync.gathers().deliver("findings", "w1", "first");
+  }
+
+  @AfterEach
+  void close() {
+    sync.close();
+  }
+
+  @Test
+  void onlyTheGathersOfASurveyAreGathers() throws Exception {
+    sync.meet("plain", "a", Set.of("a"));
+    sync.inRun("job").gathers().deliver("plain", "w2", "second");
+
+    List<SyncStatus> all = sync.survey().syncPoints();
+
+    assertThat(all).hasSize(3);
+    assertThat(all.stream().flatMap(it -> sync.admin().gatherOf(it).stream()))
+        .flatMap(GatherStatus::succeeded)
+        .containsExactly("w1", "w2");
+  }
+
+  @Test
+  void theAnswerIsWhatWasReadLast() {
+    SyncStatus status = sync.diagnoseAll().syncPoints().get(0).status();
+    sync.gathers().deliver("findings", "w2", "second");
+    assertThat(sync.admin().gatherOf(status).orElseThrow().succeeded()).containsExactly("w1");
+
+    sync.diagnoseSyncIssues("findings");
+
+    assertThat(sync.admin().gatherOf(status).orElseThrow().succeeded()).containsExactly("w1", "w2");
+  }
+
+  @Tag("slow")
+  @Test
+  void aSavedSurveyDoesNotTurnAGatherIntoASyncPoint() throws Exception {
+    sync.agent("w1")
+        .run(
+            me -> {
+              me.gather("findings", String.class).expect(1).within(Duration.ofMinutes(1)).await();
+              for (int i = 0; i < 1_000; i++) {
+                sync.meet("step-" + i, "a", Set.of("a"));
+              }
+            });
+    Map<String, byte[]> saved = new HashMap<>();
+    sync.admin().saveSurveys(name -> new byte[0], saved::put);
+    sync.survey();
+    assertThat(saved).isNotEmpty();
+
+    try (AgentSynchronizer next = AgentSynchronizer.open(store)) {
+      next.admin().saveSurveys(saved::get, saved::put);
+      assertThat(next.admin().gatherOf(next.survey().syncPoints().get(0))).isPresent();
+    }
+  }
+}
