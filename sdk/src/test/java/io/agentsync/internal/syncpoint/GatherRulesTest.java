@@ -1,0 +1,334 @@
+package io.agentsync.internal.syncpoint;
+
+import static io.agentsync.internal.syncpoint.TestRecords.TIMEOUT;
+import static io.agentsync.internal.syncpoint.TestRecords.at;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.agentsync.internal.syncpoint.GatherRecord.Collect;
+import io.agentsync.internal.syncpoint.GatherRecord.Deliver;
+import io.agentsync.internal.syncpoint.GatherRecord.Discard;
+import io.agentsync.internal.syncpoint.GatherRecord.Lead;
+import io.agentsync.internal.syncpoint.GatherRecord.Lose;
+import io.agentsync.internal.syncpoint.GatherRecord.Start;
+import io.agentsync.internal.syncpoint.SyncRecord.Excuse;
+import io.agentsync.internal.syncpoint.SyncRecord.Head;
+import io.agentsync.internal.syncpoint.SyncRecord.Withdraw;
+import io.agentsync.model.Delivery.Status;
+import io.agentsync.model.SyncOutcome;
+import io.agentsync.model.SyncRepair;
+import io.agentsync.model.SyncState;
+import io.agentsync.model.WorkerFailure;
+import io.agentsync.model.WorkerFailure.Kind;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+
+/** The effect of each record of a gather at its place in the journal. */
+class GatherRulesTest {
+
+  private final SyncPoint point = SyncPoint.startingAt(Head.FIRST);
+  private int ops;
+
+  @Test
+  void g02_aGatherWithoutALeadHasNoDeadline() {
+    deliver("a", 1);
+
+    assertThat(gather().state()).isEqualTo(SyncState.READY);
+    assertThat(gather().deadlines()).isEmpty();
+  }
+
+  @Test
+  void g02_aRecordThatIsAppendedTwiceCountsOnce() {
+    lead(Optional.empty(), "a", "b");
+    Deliver failure = failure("a");
+    point.accept(failure);
+    deliver("a", 1);
+
+    point.accept(failure);
+
+    assertThat(gather().receipt(failure.op())).contains(Status.RECORDED);
+    assertThat(gather().succeeded()).containsExactly("a");
+  }
+
+  @Test
+  void g03_withANumberTheFirstWorkersCount_failuresIncluded() {
+    point.accept(failure("z"));
+    deliver("b", 1);
+    deliver("a", 2);
+
+    expect(2);
+
+    assertThat(gather().arrived()).containsExactly("b", "z");
+    assertThat(gather().unexpected()).containsExactly("a");
+  }
+
+  @Test
+  void g03_aWorkerThatHasOnlyStartedHoldsNoPlace() {
+    start("slow");
+    expect(1);
+    assertThat(gather().missing()).containsExactly("slow");
+
+    deliver("quick", 1);
+
+    assertThat(outcome()).contains(SyncOutcome.COMPLETED);
+    assertThat(gather().failures()).isEmpty();
+  }
+
+  @Test
+  void g03_aLeadWithOtherWorkersChangesNothing() {
+    lead(Optional.empty(), "a", "b");
+
+    String second = lead(Optional.empty(), "a");
+    deliver("a", 1);
+
+    assertThat(gather().receipt(second)).isEmpty();
+    assertThat(gather().missing()).containsExactly("b");
+  }
+
+  @Test
+  void g03_theDeadlineOutlastsTheLead() {
+    String lead = lead(Optional.empty(), "a");
+
+    point.accept(new Withdraw(op(), 1, gather().nonce(), lead, "lead", at(1)));
+
+    assertThat(gather().waitingLeads()).isEmpty();
+    assertThat(gather().deadlines()).extracting(Deadline::after).containsExactly(TIMEOUT);
+  }
+
+  @Test
+  void g04_aFailureDoesNotEndTheWaitForTheOthers() {
+    lead(Optional.empty(), "a", "b");
+    point.accept(failure("a"));
+    assertThat(outcome()).isEmpty();
+
+    deliver("b", 1);
+
+    assertThat(outcome()).contains(SyncOutcome.ABORTED);
+    assertThat(gather().payloads()).isEqualTo(Map.of("b", 1));
+  }
+
+  @Test
+  void g04_enoughResultsWaitForTheRest_andSucceedInSpiteOfAFailure() {
+    lead(Optional.of(1), "a", "b");
+    deliver("a", 1);
+    assertThat(outcome()).isEmpty();
+
+    point.accept(failure("b"));
+
+    assertThat(outcome()).contains(SyncOutcome.FORCED);
+  }
+
+  @Test
+  void g04_aResultThatOvertakesTheTimeoutCounts() {
+    lead(Optional.of(1), "a", "b");
+    SyncRecord timeout = timeout();
+    deliver("a", 1);
+
+    point.accept(timeout);
+
+    assertThat(outcome()).contains(SyncOutcome.FORCED);
+    assertThat(gather().failures().get("b").kind()).isEqualTo(Kind.MISSING);
+  }
+
+  @Test
+  void g04_tooFewResultsTimeOut() {
+    lead(Optional.of(2), "a", "b", "c");
+    deliver("a", 1);
+
+    point.accept(timeout());
+
+    assertThat(outcome()).contains(SyncOutcome.TIMED_OUT);
+  }
+
+  @Test
+  void g04_aGatherWithoutALeadCannotBeForced() {
+    deliver("a", 1);
+    RepairOperation force =
+        RepairOperation.of("g", "store", new SyncRepair.Force(Optional.empty()), "operator");
+
+    assertThatThrownBy(() -> force.next(point, at(1), op())).hasMessageContaining("no lead yet");
+  }
+
+  @Test
+  void g05_theFirstSuccessIsFinal() {
+    lead(Optional.empty(), "a", "b");
+    deliver("a", 1);
+
+    Status second = deliver("a", 2);
+    point.accept(failure("a"));
+
+    assertThat(second).isEqualTo(Status.ALREADY_DELIVERED);
+    assertThat(gather().payloads()).isEqualTo(Map.of("a", 1));
+  }
+
+  @Test
+  void g05_aSuccessReplacesAFailureALossAndAnExcuse() {
+    lead(Optional.empty(), "a", "b", "c", "d");
+    point.accept(failure("a"));
+    lose("b", Optional.empty());
+    excuse("c");
+
+    List.of("a", "b", "c", "d").forEach(worker -> deliver(worker, 1));
+
+    assertThat(outcome()).contains(SyncOutcome.COMPLETED);
+    assertThat(gather().failures()).isEmpty();
+  }
+
+  @Test
+  void g05_aFailureDoesNotUndoAnExcuse() {
+    lead(Optional.empty(), "a", "b");
+    excuse("a");
+    point.accept(failure("a"));
+
+    deliver("b", 1);
+
+    assertThat(outcome()).contains(SyncOutcome.COMPLETED);
+  }
+
+  @Test
+  void g06_theLastWorkerThatIsLostEndsTheGather() {
+    String start = start("a");
+    lead(Optional.empty(), "a");
+
+    lose("a", Optional.of(start));
+
+    assertThat(outcome()).contains(SyncOutcome.AGENT_LOST);
+    assertThat(gather().missing()).containsExactly("a");
+  }
+
+  @Test
+  void g06_aLossIsIgnoredAfterARestart() {
+    String first = start("a");
+    lead(Optional.empty(), "a");
+    start("a");
+
+    lose("a", Optional.of(first));
+
+    assertThat(outcome()).isEmpty();
+  }
+
+  @Test
+  void g07_aResultAfterTheEndIsLate() {
+    lead(Optional.empty(), "a");
+    point.accept(timeout());
+
+    assertThat(deliver("a", 1)).isEqualTo(Status.LATE);
+    assertThat(gather().late()).containsExactly("a");
+    assertThat(gather().payloads()).isEmpty();
+  }
+
+  @Test
+  void g07_nothingOpensAGatherAfterItsCleanup() {
+    deliver("a", 1);
+    lead(Optional.empty(), "a");
+    point.accept(point.closing(false, any -> true, op(), at(2)).orElseThrow());
+    SyncPoint next = SyncPoint.startingAt(point.successor());
+
+    next.accept(failure("a"));
+
+    assertThat(next.gather()).isEmpty();
+  }
+
+  @Test
+  void g08_aWorkerThatWasNotAskedForIsReported() {
+    lead(Optional.empty(), "writer");
+
+    assertThat(deliver("writter", 1)).isEqualTo(Status.UNEXPECTED);
+    assertThat(gather().unexpected()).containsExactly("writter");
+    assertThat(gather().missing()).containsExactly("writer");
+  }
+
+  @Test
+  void g09_workersThatAlsoLeadHaveToCollectOneByOne() {
+    deliver("a", 1);
+    deliver("b", 1);
+    expect(2);
+
+    point.accept(new Collect(op(), "a", at(1)));
+    assertThat(gather().collected()).isFalse();
+
+    point.accept(new Collect(op(), "b", at(1)));
+    assertThat(gather().collected()).isTrue();
+  }
+
+  @Test
+  void g09_aDiscardIsIgnoredAfterAnotherDelivery() {
+    deliver("a", 1);
+    Discard discard = new Discard(op(), gather().lastOp(), at(1));
+    deliver("b", 1);
+
+    point.accept(discard);
+
+    assertThat(outcome()).isEmpty();
+  }
+
+  @Test
+  void g10_aResultBeyondTheLimitIsAFailure() {
+    lead(Optional.of(1), "a", "b");
+    point.accept(
+        new Deliver(op(), "a", Optional.of(1), Gather.MOST_BYTES, Optional.empty(), at(1)));
+
+    assertThat(deliver("b", 2)).isEqualTo(Status.TOO_LARGE);
+    assertThat(gather().payloads()).containsOnlyKeys("a");
+    assertThat(gather().failures().get("b").message()).contains("16 MiB");
+  }
+
+  private Gather gather() {
+    return point.gather().orElseThrow();
+  }
+
+  private Optional<SyncOutcome> outcome() {
+    return gather().end().map(End::outcome);
+  }
+
+  private String op() {
+    return "op-" + ++ops;
+  }
+
+  private String start(String worker) {
+    Start start = new Start(op(), worker, at(0));
+    point.accept(start);
+    return start.op();
+  }
+
+  private Status deliver(String worker, int result) {
+    Deliver deliver = new Deliver(op(), worker, Optional.of(result), 1, Optional.empty(), at(1));
+    point.accept(deliver);
+    return gather().receipt(deliver.op()).orElseThrow();
+  }
+
+  private Deliver failure(String worker) {
+    Optional<WorkerFailure> failure = Optional.of(WorkerFailure.reported("no sources"));
+    return new Deliver(op(), worker, Optional.empty(), 0, failure, at(1));
+  }
+
+  private String lead(Optional<Integer> atLeast, String... workers) {
+    return lead(new GatherPlan(Set.of(workers), workers.length, atLeast, TIMEOUT));
+  }
+
+  private String lead(GatherPlan plan) {
+    Lead lead = new Lead(op(), "lead", Optional.empty(), plan, at(0));
+    point.accept(lead);
+    return lead.op();
+  }
+
+  private void expect(int workers) {
+    lead(new GatherPlan(Set.of(), workers, Optional.empty(), TIMEOUT));
+  }
+
+  private void lose(String worker, Optional<String> start) {
+    point.accept(new Lose(op(), worker, start, "its process has ended", at(20)));
+  }
+
+  private void excuse(String worker) {
+    point.accept(
+        new Excuse(op(), 1, gather().nonce(), worker, "operator", Optional.empty(), at(1)));
+  }
+
+  private SyncRecord timeout() {
+    return gather().endAtDeadline(gather().deadlines().get(0), op(), at(30));
+  }
+}
