@@ -698,7 +698,8 @@ public final class AgentSynchronizer implements AutoCloseable {
    * Removes a sync point that has ended. If it is used again, its generation numbers continue where
    * they left off.
    *
-   * @return true if this call removed the sync point, or false if it is open or does not exist
+   * @return true if this call removed the sync point, or false if it is open, does not exist, or is
+   *     a gather that no lead has collected
    */
   public boolean cleanupSyncPoint(String syncId) {
     return admin().remove(syncId);
@@ -712,6 +713,14 @@ public final class AgentSynchronizer implements AutoCloseable {
    */
   public CleanupReport cleanup(CleanupOptions options) {
     return admin().cleanup(options);
+  }
+
+  /**
+   * Like {@link #cleanup(CleanupOptions)}, but also removes the gathers that no lead has collected
+   * and whose last record is at least {@code uncollectedOlderThan} old.
+   */
+  public CleanupReport cleanup(CleanupOptions options, Duration uncollectedOlderThan) {
+    return admin().cleanup(options, uncollectedOlderThan);
   }
 
   /**

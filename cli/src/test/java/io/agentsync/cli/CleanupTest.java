@@ -66,6 +66,29 @@ class CleanupTest {
   }
 
   @Test
+  void g09_uncollectedGathersAreRemovedOnlyOnRequest() {
+    try (AgentSynchronizer sync = AgentSynchronizer.open(directory)) {
+      sync.gathers().deliver("findings", "w1", 1);
+    }
+    assertThat(tool.run("cleanup", "-o", "plain").out())
+        .contains("skipped\tsyncPoint\tfindings\tno lead has collected this gather");
+    assertThat(removed(tool.run("cleanup", "--uncollected-older-than", "1h", "--json"))).isEmpty();
+    assertThat(removed(tool.run("cleanup", "--uncollected-older-than", "0s", "--json")))
+        .containsExactly("findings");
+    assertThat(left()).isEmpty();
+  }
+
+  @Test
+  void manySkippedGathersAreSummarized() {
+    try (AgentSynchronizer sync = AgentSynchronizer.open(directory)) {
+      for (int i = 0; i < 60; i++) {
+        sync.gathers().deliver("job-" + i, "w1", 1);
+      }
+    }
+    assertThat(tool.run("cleanup").out()).containsPattern("skipped +sync point +and 58 more");
+  }
+
+  @Test
   void stateSelectsWhatIsRemoved() {
     points.completed("c").timedOut("e");
     assertThat(removed(tool.run("cleanup", "--state", "error", "--json"))).containsExactly("e");

@@ -7,6 +7,7 @@ import io.agentsync.internal.follow.ActivityReader;
 import io.agentsync.internal.follow.AgentReader;
 import io.agentsync.internal.follow.CombinedStore;
 import io.agentsync.internal.follow.SyncPointReader;
+import io.agentsync.internal.follow.SyncSpaces;
 import io.agentsync.internal.inspect.GatherReader;
 import io.agentsync.internal.inspect.OperatorRepairs;
 import io.agentsync.internal.inspect.StoreCheck;
@@ -14,6 +15,8 @@ import io.agentsync.internal.inspect.StoreCleanup;
 import io.agentsync.internal.inspect.StoreInspector;
 import io.agentsync.internal.session.ArrivalLog;
 import io.agentsync.internal.session.StoreHandle;
+import io.agentsync.internal.syncpoint.Gather;
+import io.agentsync.internal.syncpoint.Generation;
 import io.agentsync.journal.JournalName;
 import io.agentsync.journal.JournalStore;
 import io.agentsync.journal.Space;
@@ -49,6 +52,7 @@ import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
@@ -285,16 +289,30 @@ public final class StoreAdmin {
 
   /**
    * Removes sync points that have ended, along with anything that dead processes left behind. It
-   * never creates a store.
+   * keeps the gathers that no lead has collected, and never creates a store.
    *
    * @throws io.agentsync.model.StoreBusyException if another cleanup is running
    */
   public CleanupReport cleanup(CleanupOptions options) {
+    return cleanup(options, Optional.empty());
+  }
+
+  /**
+   * Like {@link #cleanup(CleanupOptions)}, but also removes the gathers that no lead has collected,
+   * whatever their state. A gather stays while a lead is waiting or its deadline is running.
+   *
+   * @param uncollectedOlderThan how old the last record of such a gather must be
+   */
+  public CleanupReport cleanup(CleanupOptions options, Duration uncollectedOlderThan) {
+    return cleanup(options, Optional.of(CleanupOptions.requireAge(uncollectedOlderThan)));
+  }
+
+  private CleanupReport cleanup(CleanupOptions options, Optional<Duration> uncollected) {
     Arguments.require("options", options);
     List<Space> spaces = spaces();
     // A script may have written journals by hand, without a store around them.
-    return store.exists() || spaces.stream().anyMatch(any -> !store.list(any).isEmpty())
-        ? new StoreCleanup(store, spaces, options, handle::session, time.now()).run()
+    return store.exists() || spaces.stream().anyMatch(any -> !combined.list(any).isEmpty())
+        ? new StoreCleanup(store, spaces, options, uncollected, handle::session, time.now()).run()
         : new CleanupReport(options.dryRun(), List.of(), List.of(), List.of(), List.of());
   }
 
@@ -364,11 +382,20 @@ public final class StoreAdmin {
     }
   }
 
-  /** Removes a sync point that has ended, and returns whether this call removed it. */
+  /**
+   * Removes a sync point that has ended or a gather that has been collected, and returns whether
+   * this call removed it.
+   */
   public boolean remove(String syncId) {
     JournalName point = point(syncId);
-    return inspector.hasEnded(point)
-        && handle.session().remove(point, generation -> true, REMOVAL_TIMEOUT);
+    Predicate<Generation> finished =
+        it -> !it.open() && it.asGather().map(Gather::collected).orElse(true);
+    return inspector
+        .newest(point)
+        .filter(finished)
+        .map(newest -> newest instanceof Gather ? SyncSpaces.gather(point) : point)
+        .filter(name -> handle.session().remove(name, finished, REMOVAL_TIMEOUT))
+        .isPresent();
   }
 
   /**

@@ -23,6 +23,9 @@ import picocli.CommandLine.Option;
         behind by dead processes. It never removes an open sync point, but it does end one whose
         deadline has passed.
 
+        A gather is removed like a sync point once a lead has collected its results. Any other
+        gather is reported as skipped, unless `--uncollected-older-than` selects it.
+
         Every duration needs a unit here, so that a value meant as 7 days cannot be read as 7
         seconds.
 
@@ -68,6 +71,15 @@ final class CleanupCommand extends Subcommand<ExitCode> {
               + " history counts from the run's last activity.")
   Optional<Duration> historyOlderThan = Optional.empty();
 
+  @Option(
+      names = "--uncollected-older-than",
+      paramLabel = "DURATION",
+      converter = DurationConverter.Age.class,
+      description =
+          "Also remove gathers that no lead has collected and that have not changed for DURATION,"
+              + " unless a lead is waiting or the deadline is running.")
+  Optional<Duration> uncollectedOlderThan = Optional.empty();
+
   @Option(names = "--dry-run", description = "Show what would be removed without removing it.")
   boolean dryRun;
 
@@ -86,7 +98,10 @@ final class CleanupCommand extends Subcommand<ExitCode> {
     CleanupOptions options =
         new CleanupOptions(olderThan, states, staleAgents, historyOlderThan, dryRun);
     try (AgentSynchronizer synchronizer = opened) {
-      CleanupReport cleanup = synchronizer.admin().cleanup(options);
+      CleanupReport cleanup =
+          uncollectedOlderThan
+              .map(age -> synchronizer.cleanup(options, age))
+              .orElseGet(() -> synchronizer.cleanup(options));
       // Under cron, any output becomes an email. The result of a dry run is always wanted.
       call.print(new CleanupSummary(synchronizer.location(), cleanup), dryRun);
       cleanup.warnings().forEach(warning -> call.printNote("Warning: " + warning));

@@ -19,13 +19,14 @@ public record CleanupSummary(String store, CleanupReport cleanup) implements Rep
     lines.add(style.plain("Store: " + store));
     if (!cleanup.removed().isEmpty() || !cleanup.skipped().isEmpty()) {
       Table table = new Table("ACTION", "KIND", "ID", "REASON");
-      boolean summary = cleanup.removed().size() > BusyStore.MOST_LISTED;
-      if (summary) {
-        cleanup.skipped().forEach(item -> row(table, "skipped", item));
-        Stream.of(Kind.values()).forEach(kind -> examples(table, kind));
+      boolean manyRemoved = cleanup.removed().size() > BusyStore.MOST_LISTED;
+      boolean summary = manyRemoved || cleanup.skipped().size() > BusyStore.MOST_LISTED;
+      if (manyRemoved) {
+        rows(table, "skipped", cleanup.skipped());
+        rows(table, removing(), cleanup.removed());
       } else {
-        cleanup.removed().forEach(item -> row(table, removing(), item));
-        cleanup.skipped().forEach(item -> row(table, "skipped", item));
+        rows(table, removing(), cleanup.removed());
+        rows(table, "skipped", cleanup.skipped());
       }
       lines.add("");
       lines.addAll(table.wrapped(style));
@@ -57,12 +58,20 @@ public record CleanupSummary(String store, CleanupReport cleanup) implements Rep
         .put("warnings", cleanup.warnings());
   }
 
-  /** Adds the first removed items of a kind, and one row that counts the others. */
-  private void examples(Table table, Kind kind) {
-    List<Item> items = cleanup.removed().stream().filter(item -> item.kind() == kind).toList();
-    items.stream().limit(EXAMPLES).forEach(item -> row(table, removing(), item));
+  private static void rows(Table table, String action, List<Item> items) {
+    if (items.size() > BusyStore.MOST_LISTED) {
+      Stream.of(Kind.values()).forEach(kind -> examples(table, action, items, kind));
+    } else {
+      items.forEach(item -> row(table, action, item));
+    }
+  }
+
+  /** Adds the first items of a kind, and one row that counts the others. */
+  private static void examples(Table table, String action, List<Item> all, Kind kind) {
+    List<Item> items = all.stream().filter(item -> item.kind() == kind).toList();
+    items.stream().limit(EXAMPLES).forEach(item -> row(table, action, item));
     if (items.size() > EXAMPLES) {
-      row(table, removing(), new Item(kind, "and %d more".formatted(items.size() - EXAMPLES), ""));
+      row(table, action, new Item(kind, "and %d more".formatted(items.size() - EXAMPLES), ""));
     }
   }
 

@@ -29,7 +29,7 @@ import java.util.function.Supplier;
 
 /**
  * Removes agents that have not been seen for long. An agent stays while its session may be alive or
- * its process runs, however old it is (R-4).
+ * its process runs, however old it is (R-4), and while an open gather awaits its result (G-6).
  */
 public final class AgentCleanup {
 
@@ -43,6 +43,7 @@ public final class AgentCleanup {
   private final boolean dryRun;
   private final Moment now;
   private final CleanupLog log;
+  private final StartedWorkers started;
 
   /**
    * Prepares a cleanup.
@@ -79,6 +80,7 @@ public final class AgentCleanup {
     this.dryRun = dryRun;
     this.now = now;
     this.log = log;
+    this.started = new StartedWorkers(store, log::unreadJournal);
   }
 
   /**
@@ -138,7 +140,7 @@ public final class AgentCleanup {
     states.forEach(
         (name, agent) -> {
           try {
-            if (wanted(name, agent, signs)) {
+            if (wanted(name, agent, signs) && !keptForAGather(name)) {
               stale.put(name, agent);
             } else {
               session(agent).ifPresent(log.sessionsInUse::add);
@@ -148,6 +150,17 @@ public final class AgentCleanup {
           }
         });
     return stale;
+  }
+
+  private boolean keptForAGather(JournalName agent) {
+    Optional<JournalName> gather = started.gatherOf(agent.id());
+    gather.ifPresent(
+        open ->
+            log.skipped(
+                Kind.AGENT,
+                agent.id(),
+                "it has started in the open gather " + open.id() + StoreCleanup.inRun(open)));
+    return gather.isPresent();
   }
 
   private void remove(Map<JournalName, AgentState> stale) {

@@ -2,6 +2,7 @@ package io.agentsync.internal.inspect;
 
 import io.agentsync.internal.follow.SyncPointJournals;
 import io.agentsync.internal.follow.SyncPointReader;
+import io.agentsync.internal.follow.SyncSpaces;
 import io.agentsync.internal.syncpoint.Generation;
 import io.agentsync.journal.JournalName;
 import io.agentsync.journal.JournalStore;
@@ -16,8 +17,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Finds the runs with agents that may still need the history: a sync point is open there, or one
- * has ended or was removed not long ago (SP-4).
+ * Finds the runs with agents that may still need the history: a sync point or gather is open there,
+ * or one has ended or was removed not long ago (SP-4).
  */
 final class RunsInUse {
 
@@ -43,7 +44,9 @@ final class RunsInUse {
 
   /** Returns whether a space belongs to a run in use; true if it cannot be read. */
   boolean contains(Space space) {
-    return space.run().isPresent() && known.computeIfAbsent(space, this::read);
+    return space.run().isPresent()
+        && known.computeIfAbsent(
+            SyncSpaces.syncPoints(space), run -> read(run) || read(SyncSpaces.gathers(run)));
   }
 
   private boolean read(Space space) {

@@ -7,11 +7,14 @@ import io.agentsync.internal.follow.JournalKind;
 import io.agentsync.internal.follow.JournalReader.Reading;
 import io.agentsync.internal.follow.SyncPointJournals;
 import io.agentsync.internal.follow.SyncPointReader;
+import io.agentsync.internal.follow.SyncSpaces;
 import io.agentsync.internal.session.EarlierBoots;
 import io.agentsync.internal.session.GroupRemoval;
 import io.agentsync.internal.session.StoreSession;
 import io.agentsync.internal.state.JournalState;
 import io.agentsync.internal.syncpoint.DeadlineClock;
+import io.agentsync.internal.syncpoint.DiscardOperation;
+import io.agentsync.internal.syncpoint.Gather;
 import io.agentsync.internal.syncpoint.Generation;
 import io.agentsync.internal.syncpoint.IsOpenOperation;
 import io.agentsync.internal.syncpoint.SyncPoint;
@@ -45,7 +48,7 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
- * Implements {@code sync-diag cleanup}: removes sync points that have ended, stale agents, old
+ * Implements {@code sync-diag cleanup}: removes finished sync points and gathers, stale agents, old
  * history, and whatever dead processes have left behind (W-3).
  *
  * <p>A cleanup can run while agents are using the store. It never removes an open sync point or
@@ -64,8 +67,9 @@ public final class StoreCleanup {
   private static final int DELETED_AT_ONCE = 2_000;
 
   private final JournalStore store;
-  private final Set<Space> spaces;
+  private final Set<Space> spaces = new LinkedHashSet<>();
   private final CleanupOptions options;
+  private final UncollectedGathers uncollected;
   private final Supplier<StoreSession> session;
   private final GroupRemoval together;
   private final Moment now;
@@ -73,20 +77,34 @@ public final class StoreCleanup {
   private final CleanupLog log = new CleanupLog();
   private final Set<String> warnings = new LinkedHashSet<>();
 
-  /**
-   * Prepares a cleanup.
-   *
-   * @param spaces the spaces of the sync points
-   * @param session gives the session of this process, once something has to be written
-   */
+  /** Prepares a cleanup that keeps all uncollected gathers. */
   public StoreCleanup(
       JournalStore store,
       List<Space> spaces,
       CleanupOptions options,
       Supplier<StoreSession> session,
       Moment now) {
+    this(store, spaces, options, Optional.empty(), session, now);
+  }
+
+  /**
+   * Prepares a cleanup.
+   *
+   * @param spaces the spaces of the sync points. The gathers of their runs are included.
+   * @param uncollectedOlderThan the age from which uncollected gathers are removed, if any
+   * @param session gives the session of this process, once something has to be written
+   */
+  public StoreCleanup(
+      JournalStore store,
+      List<Space> spaces,
+      CleanupOptions options,
+      Optional<Duration> uncollectedOlderThan,
+      Supplier<StoreSession> session,
+      Moment now) {
     this.store = store;
-    this.spaces = new LinkedHashSet<>(spaces);
+    this.spaces.addAll(spaces);
+    spaces.forEach(space -> this.spaces.add(SyncSpaces.gathers(space)));
+    this.uncollected = new UncollectedGathers(store, uncollectedOlderThan, now);
     this.options = options;
     this.session = session;
     this.together = new GroupRemoval(store, session);
@@ -182,20 +200,50 @@ public final class StoreCleanup {
 
   private void clean(JournalName name, Reading<SyncPoint> reading) {
     log.problems.addAll(reading.problems());
-    Optional<Generation> newest = reading.state().newest();
-    if (newest.isPresent() && newest.get().open()) {
-      keep(name, newest.get());
-    } else if (newest.filter(this::wanted).isPresent()) {
-      ended.put(name, newest.get());
-      if (!BatchedStore.paysOff(store) || ended.size() == GroupRemoval.SIZE) {
-        removeEnded();
-      }
+    Generation newest = reading.state().newest().orElse(null);
+    if (newest instanceof Gather gather && isUncollected(gather)) {
+      cleanUncollected(name, gather);
+    } else if (newest != null && newest.open()) {
+      keep(name, newest);
+    } else if (newest != null && wanted(newest)) {
+      remove(name, newest);
+    }
+  }
+
+  /** Returns whether a gather is left uncollected, as opposed to collected or in progress. */
+  private boolean isUncollected(Gather gather) {
+    return gather.open() ? uncollected.unattended(gather) : !gather.collected();
+  }
+
+  private void cleanUncollected(JournalName name, Gather gather) {
+    if (!uncollected.old(gather)) {
+      keepSessions(gather);
+      log.skipped(Kind.SYNC_POINT, name.id(), uncollected.describe(gather, inRun(name)));
+    } else if (!gather.open()
+        || options.dryRun()
+        || session.get().run(name, new DiscardOperation(gather.lastOp()))) {
+      remove(name, gather);
+    } else {
+      report(name, gather, false);
+    }
+  }
+
+  private void remove(JournalName name, Generation newest) {
+    ended.put(name, newest);
+    if (!BatchedStore.paysOff(store) || ended.size() == GroupRemoval.SIZE) {
+      removeEnded();
+    }
+  }
+
+  private void keepSessions(Generation generation) {
+    if (generation.open()) {
+      generation.claims().forEach(claim -> claim.session().ifPresent(log.sessionsInUse::add));
     }
   }
 
   /** Keeps an open generation, but ends it if it is overdue or from an earlier boot. */
   private void keep(JournalName name, Generation open) {
-    open.claims().forEach(claim -> claim.session().ifPresent(log.sessionsInUse::add));
+    keepSessions(open);
     boolean overdue = new DeadlineClock().judge(open, now).isPresent();
     boolean earlierBoot = new EarlierBoots(store).left(open, now);
     if (overdue || earlierBoot) {
@@ -225,28 +273,36 @@ public final class StoreCleanup {
     group.forEach(
         (name, newest) -> {
           try {
-            report(name, newest, options.dryRun() || removed.contains(name) || removeAlone(name));
+            boolean gone = options.dryRun() || removed.contains(name) || removeAlone(name, newest);
+            report(name, newest, gone);
           } catch (StoreException e) {
             log.unreadJournal(e);
           }
         });
   }
 
-  private boolean removeAlone(JournalName name) {
-    return session.get().remove(name, this::wanted, REMOVAL_TIMEOUT);
+  private boolean removeAlone(JournalName name, Generation seen) {
+    Predicate<Generation> still =
+        seen instanceof Gather ? newest -> GroupRemoval.unchanged(seen, newest) : this::wanted;
+    return session.get().remove(name, still, REMOVAL_TIMEOUT);
   }
 
   private void report(JournalName name, Generation newest, boolean removed) {
-    String run = name.space().run().map(it -> " in run " + it).orElse("");
-    if (removed) {
-      SyncOutcome outcome = newest.end().orElseThrow().outcome();
-      log.removed(
-          Kind.SYNC_POINT,
-          name.id(),
-          "generation %d ended with %s%s".formatted(newest.number(), outcome, run));
-    } else {
+    String run = inRun(name);
+    if (!removed) {
       log.skipped(Kind.SYNC_POINT, name.id(), "it is in use again" + run);
+    } else if (newest instanceof Gather gather && !gather.collected()) {
+      log.removed(Kind.SYNC_POINT, name.id(), uncollected.describe(gather, run));
+    } else {
+      SyncOutcome outcome = newest.end().orElseThrow().outcome();
+      String what = newest instanceof Gather ? "the gather" : "generation " + newest.number();
+      log.removed(Kind.SYNC_POINT, name.id(), "%s ended with %s%s".formatted(what, outcome, run));
     }
+  }
+
+  /** Returns the words that name the run of a journal, with a leading space, if it has a run. */
+  static String inRun(JournalName name) {
+    return name.space().run().map(it -> " in run " + it).orElse("");
   }
 
   private void removeSessions(List<SessionInfo> sessions) {

@@ -10,6 +10,7 @@ import io.agentsync.internal.inspect.Examination.Examined;
 import io.agentsync.internal.inspect.Examination.SpaceReader;
 import io.agentsync.internal.inspect.SubjectReader.InSpace;
 import io.agentsync.internal.syncpoint.GatherSnapshot;
+import io.agentsync.internal.syncpoint.Generation;
 import io.agentsync.internal.syncpoint.SyncPoint;
 import io.agentsync.journal.JournalName;
 import io.agentsync.journal.JournalStore;
@@ -72,13 +73,9 @@ public final class StoreInspector {
     return gathers.of(status);
   }
 
-  /** Returns whether the newest generation of a sync point has ended. */
-  public boolean hasEnded(JournalName point) {
-    return reader
-        .read(point)
-        .flatMap(reading -> reading.state().newest())
-        .filter(newest -> !newest.open())
-        .isPresent();
+  /** Returns the newest generation of a sync point as its journal has it. */
+  public Optional<Generation> newest(JournalName point) {
+    return reader.read(point).flatMap(reading -> reading.state().newest());
   }
 
   /** Returns the newest generations of all sync points in some spaces. */

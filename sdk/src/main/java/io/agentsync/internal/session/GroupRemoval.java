@@ -8,6 +8,7 @@ import io.agentsync.internal.follow.RemovableJournal;
 import io.agentsync.internal.follow.SyncPointJournals;
 import io.agentsync.internal.registry.AgentState;
 import io.agentsync.internal.state.JournalState;
+import io.agentsync.internal.syncpoint.Gather;
 import io.agentsync.internal.syncpoint.Generation;
 import io.agentsync.journal.JournalName;
 import io.agentsync.journal.JournalStore;
@@ -63,8 +64,17 @@ public final class GroupRemoval {
     return remove(
         SyncPointJournals.KIND,
         ended,
-        (seen, point) -> point.newest().filter(it -> it.nonce().equals(seen.nonce())).isPresent(),
+        (seen, point) -> point.newest().filter(it -> unchanged(seen, it)).isPresent(),
         (point, op, at) -> point.closing(false, any -> true, op, at));
+  }
+
+  /** Returns whether a generation is still the one for which a cleanup has decided (J-7, G-9). */
+  public static boolean unchanged(Generation seen, Generation newest) {
+    return newest.nonce().equals(seen.nonce())
+        && !(seen instanceof Gather before
+            && newest instanceof Gather after
+            && (!after.lastOp().equals(before.lastOp())
+                || (before.collected() && !after.collected())));
   }
 
   /**

@@ -1,0 +1,64 @@
+package io.agentsync.internal.inspect;
+
+import io.agentsync.internal.follow.BatchedStore;
+import io.agentsync.internal.follow.SyncPointReader;
+import io.agentsync.internal.follow.SyncSpaces;
+import io.agentsync.internal.syncpoint.Gather;
+import io.agentsync.journal.JournalName;
+import io.agentsync.journal.JournalStore;
+import io.agentsync.model.StoreException;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Finds the workers that have started in an open gather of any run, and have not delivered. A lead
+ * needs their registry entries to prove that they are lost (G-6). The gathers are read on first
+ * use. This class is not thread-safe.
+ */
+final class StartedWorkers {
+
+  private final JournalStore store;
+  private final Consumer<StoreException> unreadable;
+  private @Nullable Map<String, JournalName> gathers;
+
+  StartedWorkers(JournalStore store, Consumer<StoreException> unreadable) {
+    this.store = store;
+    this.unreadable = unreadable;
+  }
+
+  /** Returns one of the open gathers in which an agent has started. */
+  Optional<JournalName> gatherOf(String agent) {
+    if (gathers == null) {
+      gathers = read();
+    }
+    return Optional.ofNullable(gathers.get(agent));
+  }
+
+  private Map<String, JournalName> read() {
+    JournalStore view = BatchedStore.ofAll(store);
+    List<JournalName> names =
+        view.spaces(SyncSpaces.GATHERS).stream().flatMap(run -> view.list(run).stream()).toList();
+    SyncPointReader reader = new SyncPointReader(BatchedStore.of(view, names));
+    Map<String, JournalName> found = new HashMap<>();
+    for (JournalName name : names) {
+      try {
+        reader
+            .read(name)
+            .flatMap(reading -> reading.state().gather())
+            .filter(Gather::open)
+            .ifPresent(
+                open ->
+                    open.missing().stream()
+                        .filter(worker -> open.startOf(worker).isPresent())
+                        .forEach(worker -> found.put(worker, name)));
+      } catch (StoreException e) {
+        unreadable.accept(e);
+      }
+    }
+    return found;
+  }
+}
