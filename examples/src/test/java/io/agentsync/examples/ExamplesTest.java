@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -73,6 +74,34 @@ class ExamplesTest {
             "writer2 has passed all_done",
             "reader1 has passed all_done",
             "reader2 has passed all_done");
+  }
+
+  @Tag("slow")
+  @Test
+  void researchSupervisorReportsTheResultsTheExceptionAndTheEvidence() throws Exception {
+    assertThat(run(ResearchSupervisor.class))
+        .filteredOn(line -> !isWarning(line))
+        .map(line -> line.replaceAll("-\\p{XDigit}{8}\\b", ""))
+        .containsSequence(
+            "Results:",
+            "  solar: Finding[topic=solar, sources=5]",
+            "  tides: Finding[topic=tides, sources=5]",
+            "  wind: Finding[topic=wind, sources=4]",
+            "Failures:",
+            "  coal: FAILED: threw java.io.IOException: the search quota is used up")
+        .last()
+        .asString()
+        .startsWith("  fusion: MISSING: ")
+        .contains("researching fusion");
+  }
+
+  @Test
+  void anyAgentsPatternGivesEachAgentItsOwnShard() throws Exception {
+    assertThat(run(AnyAgentsPattern.class))
+        .filteredOn(line -> !isWarning(line))
+        .map(line -> line.replaceFirst("^pod-\\S+ ", ""))
+        .containsExactlyInAnyOrder(
+            "takes shard 1 of 3", "takes shard 2 of 3", "takes shard 3 of 3");
   }
 
   @Test
