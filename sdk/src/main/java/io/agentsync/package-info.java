@@ -48,6 +48,13 @@
  * io.agentsync.model.SyncResult#payloads}, or as instances of your own class with {@link
  * io.agentsync.Agent.Arrival#exchange}.
  *
+ * <h2 id="gathers">Gathers</h2>
+ *
+ * <p>For fan-out and fan-in, use a <em>gather</em> instead of a sync point. Each worker {@linkplain
+ * io.agentsync.Agent.Builder#deliver delivers} a result and exits, without knowing the others. A
+ * lead {@linkplain io.agentsync.Agent#gather gathers} the results, along with the reason why each
+ * other worker has none. {@link io.agentsync.Gathering} has an example.
+ *
  * <h2 id="runs">Runs</h2>
  *
  * <p>A {@linkplain io.agentsync.SynchronizerBuilder#run run} is an optional name for one execution
@@ -77,8 +84,9 @@
  * <h2 id="threads">Thread safety and errors</h2>
  *
  * <p>Synchronizers, agents and registries are thread-safe. Builders and {@link
- * io.agentsync.Agent.Arrival} are not. A blocking call occupies its thread until the generation
- * ends, so agents that share a process need one thread each.
+ * io.agentsync.Agent.Arrival} are not, and neither is {@link io.agentsync.Gathering}. A blocking
+ * call occupies its thread until the generation ends, so agents that share a process need one
+ * thread each.
  *
  * <p>The library's own exceptions are unchecked and extend {@link
  * io.agentsync.model.AgentSyncException}. An invalid argument, including {@code null} where it is
