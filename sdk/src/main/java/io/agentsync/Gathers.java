@@ -15,6 +15,9 @@ import io.agentsync.model.InvalidRequestException;
 import io.agentsync.model.Names;
 import io.agentsync.model.WorkerFailure;
 import io.agentsync.model.text.Payloads;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -49,6 +52,38 @@ public final class Gathers {
    */
   public Delivery start(String gatherId, String worker) {
     return write(gatherId, worker, Optional::empty);
+  }
+
+  /**
+   * Registers a worker and starts its command, as {@code sync-diag exec --deliver-to} does. Unlike
+   * with {@link SynchronizedAgentRegistry#startAgent}, the worker lives as long as <em>this</em>
+   * process, which has yet to deliver for it when the command ends. The caller deregisters the
+   * worker afterward, even if the command could not be started.
+   *
+   * @param registered runs after the registration and before the command, usually to call {@link
+   *     #start}. If it throws, the command is not started.
+   * @throws io.agentsync.model.AgentConflictException if another process is using the name
+   * @throws IOException if the command cannot be started
+   */
+  public Process supervise(String worker, String role, ProcessBuilder command, Runnable registered)
+      throws IOException {
+    return synchronizer.registry().commands.supervise(
+        Names.require("agent ID", worker),
+        SynchronizedAgentRegistry.profile(role, List.of(), Map.of()),
+        Arguments.require("command", command),
+        Arguments.require("registered", registered));
+  }
+
+  /**
+   * Returns the receipt for the last delivery of a worker, even after a cleanup.
+   *
+   * @return empty if the worker has delivered nothing since its newest {@linkplain #start start}
+   */
+  public Optional<Delivery> receipt(String gatherId, String worker) {
+    Names.require("agent ID", worker);
+    return synchronizer.admin().gather(gatherId)
+        .map(found -> found.gather().receipts().get(worker))
+        .map(status -> new Delivery(gatherId, worker, status));
   }
 
   /**

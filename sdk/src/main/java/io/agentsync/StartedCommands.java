@@ -57,7 +57,19 @@ final class StartedCommands {
   }
 
   Process start(String agent, Profile profile, ProcessBuilder builder) throws IOException {
-    Process process = handle.session().agents().start(agent, profile, builder);
+    return follow(agent, handle.session().agents().start(agent, profile, builder), builder);
+  }
+
+  /** See {@link Gathers#supervise}. */
+  Process supervise(String agent, Profile profile, ProcessBuilder builder, Runnable registered)
+      throws IOException {
+    Optional<AgentProcess> self = ProcessTable.describe(ProcessHandle.current().pid());
+    handle.session().agents().hold(agent, self.map(AgentProcess::asStarter), profile::or);
+    registered.run();
+    return follow(agent, builder.start(), builder);
+  }
+
+  private Process follow(String agent, Process process, ProcessBuilder builder) {
     ProcessProbe probe = ProcessProbe.ofPlatform();
     Registered target = new Registered(agent);
     CommandSampler sampler = new CommandSampler(probe, process.pid(), time, target);
@@ -130,7 +142,7 @@ final class StartedCommands {
           new JournalReader<>(AgentJournals.KIND, store)
               .read(AgentJournals.of(agent))
               .flatMap(reading -> reading.state().registration())
-              .filter(it -> it.session().isEmpty());
+              .filter(it -> it.session().isEmpty() || it.process().isPresent());
       Optional<Instant> first = since.or(() -> held.map(it -> it.since().wall()));
       since = first;
       return held.filter(it -> first.equals(Optional.of(it.since().wall())))

@@ -68,7 +68,7 @@ public final class SynchronizedAgentRegistry implements AutoCloseable {
   private final StoreHandle sessionHandle;
   private final StoreHandle leaseOwner;
   private final boolean ownsSession;
-  private final StartedCommands commands;
+  final StartedCommands commands;
 
   /**
    * Creates the registry of a store.
@@ -498,7 +498,7 @@ public final class SynchronizedAgentRegistry implements AutoCloseable {
     return sessionHandle.session().agents();
   }
 
-  private static Profile profile(
+  static Profile profile(
       String role, Collection<String> capabilities, Map<String, String> metadata) {
     Arguments.requireAll("metadata", Arguments.require("metadata", metadata).keySet());
     Arguments.requireAll("metadata", metadata.values());

@@ -46,6 +46,7 @@ public final class Main {
     for (String logger : List.of("session.WaitCauses", "evidence.PauseLog")) {
       System.getProperties().putIfAbsent(INTERNAL_LOG_LEVEL + logger, "off");
     }
+    System.getProperties().putIfAbsent("org.slf4j.simpleLogger.log.io.agentsync.Gathering", "off");
     Console console = Console.ofProcess();
     List<String> arguments = List.of(args);
     Main main = new Main(console, arguments);

@@ -17,7 +17,7 @@ final class UnparsedArrival {
   /** Records the rejection, if the command line was an attempt to arrive. */
   static void record(Console console, ParameterException failure, List<String> words) {
     TypedLine line = new TypedLine(failure.getCommandLine().getCommandSpec().root(), words);
-    if (!Set.of("sync", "arrive").contains(line.command.name())) {
+    if (!Set.of("sync", "arrive", "deliver").contains(line.command.name())) {
       return;
     }
     // Any other word may be a part of a payload that was not quoted, so it is not repeated.

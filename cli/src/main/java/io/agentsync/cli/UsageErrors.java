@@ -108,10 +108,13 @@ record UsageErrors(ErrorMessages errors) implements IParameterExceptionHandler {
       }
     }
     boolean arrives = name.equals("sync") || name.equals("arrive");
-    if ((arrives || name.equals("withdraw"))
+    if ((arrives || List.of("withdraw", "deliver", "gather").contains(name))
         && !line.has("--agent")
         && errors.console().environment().getOrDefault("AGENT_SYNC_AGENT", "").isEmpty()) {
       line = line.with(line.replace(line.end, line.end, "--agent", "AGENT"));
+    }
+    if (name.equals("gather") && !line.has("--from") && !line.has("--expect")) {
+      return line.replace(line.end, line.end, "--from", "WORKERS");
     }
     boolean needsOthers =
         line.has("--timeout") || line.has("--quorum") || typed.arguments.isEmpty();

@@ -1,11 +1,9 @@
 package io.agentsync.cli.command;
 
-import io.agentsync.cli.render.JsonText;
 import io.agentsync.model.ArrivalStatus;
 import io.agentsync.model.InvalidRequestException;
 import io.agentsync.model.Names;
 import io.agentsync.model.SyncOptions;
-import java.io.File;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -105,7 +103,7 @@ final class ArrivalOptions {
 
   /** Converts the options for the SDK, rejecting combinations that would have no effect. */
   SyncOptions.Builder checked(Invocation call) {
-    others.forEach(this::checkOther);
+    others.forEach(name -> checkListed(spec, "--with", name));
     requireOthersFor("--timeout", timeout, "timeout");
     if (round.isPresent() && call.run().isEmpty()) {
       throw CommandException.usage(
@@ -120,38 +118,23 @@ final class ArrivalOptions {
     return options;
   }
 
-  /** Reads the payload. A file name without {@code @}, or text without quotes, gets a hint. */
   private Object readPayload(Invocation call, String given) {
-    if (status.equals(Optional.of(ArrivalStatus.FAILED))) {
-      return new PayloadSource(call, given).readForFailure();
-    }
     PayloadSource source = new PayloadSource(call, given);
+    if (status.equals(Optional.of(ArrivalStatus.FAILED))) {
+      return source.readForFailure();
+    }
     try {
-      return source.read();
+      return source.readWithHint(spec);
     } catch (CommandException e) {
       payloadRejection = Optional.of(source.rejection());
-      boolean file =
-          given.matches("(?i)[^@{\\[\"].*\\.json")
-              || (!given.startsWith("@")
-                  && new File(call.directory().toAbsolutePath().toFile(), given).isFile())
-              || (given.startsWith("/") && new File(given).isFile());
-      if (!file && (given.equals("null") || !given.matches("\\p{L}.*"))) {
-        throw e;
-      }
-      String meant = file ? "@" + given : JsonText.write(given);
-      throw CommandException.usage(
-          "--payload must be JSON or @FILE, but \"%s\" is neither%s"
-              .formatted(
-                  SuggestedCommand.shown(given),
-                  SuggestedCommand.question(
-                      SuggestedCommand.withValue(spec, "--payload", any -> meant))));
+      throw e;
     }
   }
 
   /**
-   * Rejects an invalid ID in {@code --with}, with a hint if it is a list with the wrong separator.
+   * Rejects an invalid ID in a list, with a hint if the list has the wrong separator.
    */
-  private void checkOther(String name) {
+  static void checkListed(CommandSpec spec, String option, String name) {
     try {
       Names.require("agent ID", name);
     } catch (InvalidRequestException e) {
@@ -161,7 +144,7 @@ final class ArrivalOptions {
       }
       String list = String.join(",", parts);
       List<String> words =
-          SuggestedCommand.withValue(spec, "--with", value -> value.replace(name, list));
+          SuggestedCommand.withValue(spec, option, value -> value.replace(name, list));
       throw CommandException.usage(
           "%s To name several agents, separate them with commas: %s"
               .formatted(e.getMessage(), SuggestedCommand.of(words)));

@@ -29,6 +29,8 @@ public final class CommandTree {
           "arrive",
           "wait",
           "withdraw",
+          "deliver",
+          "gather",
           "force",
           "abort",
           "excuse",
@@ -110,6 +112,8 @@ public final class CommandTree {
       case "arrive" -> new ArriveCommand(call);
       case "wait" -> new WaitCommand(call);
       case "withdraw" -> new WithdrawCommand(call);
+      case "deliver" -> new DeliverCommand(call);
+      case "gather" -> new GatherCommand(call);
       case "force" -> new RepairCommand.Force(call);
       case "abort" -> new RepairCommand.Abort(call);
       case "excuse" -> new RepairCommand.Excuse(call);

@@ -8,6 +8,7 @@ import io.agentsync.model.AgentInfo;
 import io.agentsync.model.AgentStatus;
 import io.agentsync.model.AgentSyncException;
 import io.agentsync.model.Liveness;
+import io.agentsync.model.Names;
 import java.io.File;
 import java.io.IOException;
 import java.time.Instant;
@@ -41,6 +42,12 @@ import picocli.CommandLine.Spec;
         $$AGENT_SYNC_RUN, so it can call `sync` without naming the agent or the store.
 
         Exits with the command's exit code, or with 126 or 127 if the command cannot be started.
+
+        With --deliver-to, the command is a worker of a gather. When it has ended, exec delivers the
+        file of --payload. It delivers a failure instead if the exit code is not 0, or if the file
+        is missing, invalid, too large or left over from before the command. If the command
+        succeeds but its result does not count, exec exits with 1. The command is not run if the
+        gather has ended, already has a result from this agent, or does not ask for this agent.
         """)
 final class ExecCommand extends Subcommand<Integer> {
 
@@ -69,31 +76,67 @@ final class ExecCommand extends Subcommand<Integer> {
       description = "Free-text description of the agent's role.")
   String role = "";
 
+  @Option(
+      names = "--deliver-to",
+      paramLabel = "ID",
+      description = "Deliver the command's result or failure to this gather.")
+  Optional<String> gatherId = Optional.empty();
+
+  @Option(
+      names = "--payload",
+      paramLabel = "@FILE",
+      description =
+          "JSON file to which the command writes its result. Without it, exit code 0 is a success"
+              + " without a result. Requires --deliver-to.")
+  Optional<String> payload = Optional.empty();
+
   ExecCommand(Invocation call) {
     super(call);
   }
 
   @Override
   public Integer call() throws InterruptedException {
+    Optional<ResultFile> file = payload.map(this::resultFile);
+    gatherId.ifPresent(id -> Names.require("gather ID", id));
     CompletableFuture<Process> started = new CompletableFuture<>();
     try (AgentSynchronizer synchronizer = call.openOrCreate();
         SignalHandlers unused = SignalHandlers.forwardingTo(started)) {
       SynchronizedAgentRegistry registry = synchronizer.registry();
-      Process process = registry.startAgent(agent, role, builder());
+      Optional<ExecWorker> worker =
+          gatherId.map(id -> new ExecWorker(call, synchronizer, id, agent, file));
+      Process process =
+          worker.isPresent()
+              ? worker.get().start(role, builder())
+              : registry.startAgent(agent, role, builder());
       started.complete(process);
       Optional<Instant> since = registeredAt(registry);
       while (!process.waitFor(HEARTBEAT_SECONDS, TimeUnit.SECONDS)) {
         sendHeartbeat(registry, since);
       }
+      // The delivery comes first, so that a lead never finds the worker gone without it.
+      int code = worker.map(it -> it.deliver(process.exitValue())).orElse(process.exitValue());
       recordEnd(registry, since, process);
       if (process.exitValue() == NOT_FOUND) {
         explainShellSyntax();
       }
-      return process.exitValue();
+      return code;
     } catch (IOException e) {
       call.printError("cannot start the command: " + e.getMessage());
       return CANNOT_RUN;
     }
+  }
+
+  private ResultFile resultFile(String given) {
+    if (gatherId.isEmpty()) {
+      throw CommandException.usage(
+          "--payload needs --deliver-to ID, which names the gather that receives the result");
+    }
+    if (!given.startsWith("@") || given.equals("@") || given.equals("@-")) {
+      throw CommandException.usage(
+          "--payload must name the file that the command writes, as in @result.json, but is \"%s\""
+              .formatted(SuggestedCommand.shown(given)));
+    }
+    return new ResultFile(call, given.substring(1));
   }
 
   /** Suggests another command if the program looks like a whole command line. */

@@ -13,6 +13,7 @@ final class HelpExamples {
       sync-diag monitor                          Watch sync points and agents live
       sync-diag sync build --agent a --with b,c  As agent a, wait for b and c
       sync-diag exec a -- make test              Run a command as agent a
+      sync-diag gather job --agent a --from b,c  Collect the results of b and c
       sync-diag diagnose build                   Find out why build is stuck
       sync-diag explain build                    Show the history of build
       sync-diag excuse build b                   Stop waiting for agent b at build
@@ -64,6 +65,14 @@ final class HelpExamples {
       sync-diag wait 'build#3' --timeout 5m
       Cancel the arrival of agent a at generation 3 of build
       sync-diag withdraw 'build#3' --agent a
+      As worker w1, hand in the result in w1.json
+      sync-diag deliver findings --agent w1 --payload @w1.json
+      Tell the lead that w2 has failed
+      sync-diag deliver findings --agent w2 --fail 'no sources found'
+      Collect the results of three workers, two of which are enough
+      sync-diag gather findings --agent lead --from w1,w2,w3 --at-least 2
+      Wait up to 10 minutes for any five workers, and print JSON
+      sync-diag gather findings --agent lead --expect 5 --timeout 10m --json
       Preview the effect
       sync-diag force build --dry-run
       Release the agents that are waiting at build
@@ -92,6 +101,8 @@ final class HelpExamples {
       sync-diag deregister a
       Run "make test" as agent a
       sync-diag exec a -- make test
+      Run a worker, and deliver the file that it writes to the gather findings
+      sync-diag exec w1 --deliver-to findings --payload @w1.json -- ./research.py
       Start the server, as an MCP client does
       sync-diag mcp
       Preview the changes

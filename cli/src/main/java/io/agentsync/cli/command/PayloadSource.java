@@ -2,6 +2,7 @@ package io.agentsync.cli.command;
 
 import io.agentsync.cli.render.JsonText;
 import java.io.BufferedInputStream;
+import java.io.File;
 import java.io.FileInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -11,6 +12,7 @@ import java.nio.charset.Charset;
 import java.nio.charset.CoderResult;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.InvalidPathException;
+import picocli.CommandLine.Model.CommandSpec;
 
 /** Reads the value of {@code --payload}: JSON, {@code @FILE}, or {@code -} for standard input. */
 final class PayloadSource {
@@ -49,6 +51,29 @@ final class PayloadSource {
           "the other agents could not distinguish null from no payload; omit --payload, or wrap null in an object, as in {\"result\":null}");
     }
     return payload;
+  }
+
+  /** Like {@link #read}. A file name without {@code @}, or text without quotes, gets a hint. */
+  Object readWithHint(CommandSpec spec) {
+    try {
+      return read();
+    } catch (CommandException e) {
+      boolean file =
+          given.matches("(?i)[^@{\\[\"].*\\.json")
+              || (!given.startsWith("@")
+                  && new File(call.directory().toAbsolutePath().toFile(), given).isFile())
+              || (given.startsWith("/") && new File(given).isFile());
+      if (!file && (given.equals("null") || !given.matches("\\p{L}.*"))) {
+        throw e;
+      }
+      String meant = file ? "@" + given : JsonText.write(given);
+      throw CommandException.usage(
+          "--payload must be JSON or @FILE, but \"%s\" is neither%s"
+              .formatted(
+                  SuggestedCommand.shown(given),
+                  SuggestedCommand.question(
+                      SuggestedCommand.withValue(spec, "--payload", any -> meant))));
+    }
   }
 
   /**

@@ -1,7 +1,9 @@
 package io.agentsync.cli.command;
 
 import io.agentsync.AgentSynchronizer;
+import io.agentsync.cli.render.GatherReport;
 import io.agentsync.cli.render.SyncReport;
+import io.agentsync.model.GatherStatus;
 import io.agentsync.model.ReadOnlyStoreException;
 import io.agentsync.model.SyncDiagnosis;
 import io.agentsync.model.SyncResult;
@@ -22,12 +24,14 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "wait",
     aliases = "--wait",
-    description = "Wait for the outcome of a sync point without arriving.",
+    description = "Wait for the outcome of a sync point or gather without arriving.",
     footer =
         """
         Exits with 0 if the outcome is COMPLETED or FORCED, and with 1 for any other outcome.
         Exits with 6 if the generation is still open when the timeout expires; you can then wait
         again. Interrupting the command does not affect the agents.
+
+        For a gather, prints the same results and failures as `gather`, even after a cleanup.
         """)
 final class WaitCommand extends Subcommand<ExitCode> {
 
@@ -51,6 +55,9 @@ final class WaitCommand extends Subcommand<ExitCode> {
               + " for a sync point that does not exist yet.")
   Optional<Duration> timeout = Optional.empty();
 
+  /** The gather as it was at first, if the ID is that of a gather. */
+  private Optional<GatherStatus> gather = Optional.empty();
+
   WaitCommand(Invocation call) {
     super(call);
   }
@@ -65,6 +72,7 @@ final class WaitCommand extends Subcommand<ExitCode> {
       TimelyRead reads = new TimelyRead(synchronizer, rest);
       SyncStatus first =
           call.ask(synchronizer, id.syncId(), () -> awaitFirstArrival(synchronizer, reads, rest));
+      gather = reads.of(() -> synchronizer.gathers().status(id.syncId())).flatMap(found -> found);
       Optional<SyncResult> result;
       try {
         result =
@@ -76,7 +84,7 @@ final class WaitCommand extends Subcommand<ExitCode> {
       }
       Duration waited = maxWait.minus(rest.get());
       if (result.isPresent()) {
-        return call.printOutcome(
+        return print(synchronizer,
             SyncReport.of(
                 synchronizer.location(), synchronizer.run(), Optional.empty(), result.get()));
       }
@@ -94,11 +102,18 @@ final class WaitCommand extends Subcommand<ExitCode> {
         reads
             .of(() -> synchronizer.diagnoseSyncIssues(id.syncId()))
             .orElseGet(() -> new SyncDiagnosis(first, List.of(), List.of(), List.of()));
-    return call.printOutcome(
+    return print(synchronizer,
         id.named() && id.generation() > diagnosis.status().generation()
             ? SyncReport.notBegun(
                 synchronizer.location(), diagnosis.status(), id.generation(), waited)
             : SyncReport.stillOpen(synchronizer.location(), diagnosis, waited));
+  }
+
+  private ExitCode print(AgentSynchronizer synchronizer, SyncReport report) {
+    return gather
+        .map(found -> synchronizer.gathers().status(id.syncId()).orElse(found))
+        .map(status -> GatherOutput.print(call, new GatherReport(report, status)))
+        .orElseGet(() -> call.printOutcome(report));
   }
 
   /** Returns the latest generation. With {@code --timeout}, waits for the sync point to exist. */
@@ -137,9 +152,9 @@ final class WaitCommand extends Subcommand<ExitCode> {
       AgentSynchronizer synchronizer, SyncStatus newest, Duration rest) {
     GenerationId meant = id.named() ? id : new GenerationId(id.syncId(), newest.generation());
     if (meant.generation() == newest.generation() && newest.open() && !newest.missing().isEmpty()) {
-      call.printProgress("Waiting at %s for %s".formatted(id, String.join(", ", newest.missing())));
+      call.printProgress("Waiting at %s for %s".formatted(id, WaitingNotice.names(newest.missing())));
       call.variable(Invocation.AGENT_VARIABLE)
-          .filter(newest.missing()::contains)
+          .filter(agent -> gather.isEmpty() && newest.missing().contains(agent))
           .ifPresent(this::warnOfWaitingForItself);
     }
     Duration time =

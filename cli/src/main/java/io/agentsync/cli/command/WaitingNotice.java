@@ -1,6 +1,7 @@
 package io.agentsync.cli.command;
 
 import io.agentsync.AgentSynchronizer;
+import io.agentsync.cli.render.SentenceParts;
 import io.agentsync.model.AgentSyncException;
 import io.agentsync.model.SyncStatus;
 import java.util.Set;
@@ -11,6 +12,7 @@ import java.util.concurrent.TimeUnit;
 final class WaitingNotice implements AutoCloseable {
 
   private static final long REFRESH_MILLIS = 500;
+  private static final int MOST_NAMES = 20;
 
   private final Invocation call;
   private final AgentSynchronizer synchronizer;
@@ -57,8 +59,13 @@ final class WaitingNotice implements AutoCloseable {
   private synchronized void show(SyncStatus status) {
     Set<String> missing = status.missing();
     if (closed.getCount() > 0 && status.open() && !missing.isEmpty() && !missing.equals(shown)) {
-      call.printProgress("Waiting at %s for %s".formatted(syncId, String.join(", ", missing)));
+      call.printProgress("Waiting at %s for %s".formatted(syncId, names(missing)));
       shown = missing;
     }
+  }
+
+  /** Lists the missing agents, of which a gather may have thousands. */
+  static String names(Set<String> missing) {
+    return SentenceParts.list(missing, MOST_NAMES);
   }
 }

@@ -267,7 +267,7 @@ public record SyncReport(
     };
   }
 
-  private String outcome(TextStyle style) {
+  String outcome(TextStyle style) {
     if (outcome.isEmpty()) {
       return style.paint(Tone.WAITING, (style.unicode() ? "◐" : "~") + " still open");
     }

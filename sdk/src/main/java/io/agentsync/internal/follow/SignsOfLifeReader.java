@@ -103,7 +103,8 @@ public final class SignsOfLifeReader {
                     Optional.of(lives.computeIfAbsent(session, id -> words(life(id)))),
                     Optional.empty(),
                     Optional.empty(),
-                    ProcessLife.UNKNOWN))
+                    // Only the session proves life. A process beside it lets its children in.
+                    registration.process().map(ProcessTable::life).filter(life -> life == ProcessLife.OWN).orElse(ProcessLife.UNKNOWN)))
         .or(() -> registration.process().map(it -> SignsOfLife.of(it, ProcessTable.life(it))))
         .orElse(SignsOfLife.NO_SESSION)
         .onOneMachine(store.onOneMachine());

@@ -122,17 +122,19 @@ public final class RegisteredAgents {
    * @throws io.agentsync.model.AgentConflictException if another session that may be alive holds it
    */
   public Registration register(String agent, Profile profile) {
-    return hold(agent, any -> profile);
+    return hold(agent, Optional.empty(), any -> profile);
   }
 
-  private Registration hold(String agent, UnaryOperator<Profile> profile) {
+  /** Registers an agent as held by this session. The children of {@code process} may take over. */
+  public Registration hold(
+      String agent, Optional<AgentProcess> process, UnaryOperator<Profile> profile) {
     moveToPresentSession();
     int slot = slots.take();
     boolean used = false;
     try {
-      Holder holder = new Holder(session.id(), slot);
+      Optional<Holder> holder = Optional.of(new Holder(session.id(), slot));
       Registration made =
-          run(agent, RegisterAgent.of(agent, store.location(), Optional.of(holder), profile));
+          run(agent, RegisterAgent.of(agent, store.location(), holder, process, profile));
       used = made.slot().filter(taken -> taken == slot).isPresent();
       notifications.listenFor(this);
       heartbeats.hold(agent, made);
@@ -227,7 +229,7 @@ public final class RegisteredAgents {
     }
     boolean registered = false;
     try {
-      Registration made = hold(agent, profile);
+      Registration made = hold(agent, Optional.empty(), profile);
       heartbeats.setAutomatic(agent, true);
       registered = true;
       return made;
@@ -437,7 +439,7 @@ public final class RegisteredAgents {
       Optional<Holder> holder = held.slot().map(slot -> new Holder(present, slot));
       heartbeats.hold(
           agent,
-          run(agent, RegisterAgent.of(agent, store.location(), holder, any -> held.profile())));
+          run(agent, RegisterAgent.of(agent, store.location(), holder, held.process(), any -> held.profile())));
       run(agent, UpdateAgent.repeat(held));
       sampled.registeredAgain(agent);
     } catch (AgentConflictException e) {

@@ -62,6 +62,9 @@ public final class Gather extends Generation {
   /** What became of each record of a worker or lead, by {@code op}. */
   private final Map<String, Status> receipts = new HashMap<>();
 
+  /** The receipt for the last delivery of each worker that has not started again since. */
+  final Map<String, Status> lastReceipts = new HashMap<>();
+
   private final Map<String, CauseFacts> evidence = new HashMap<>();
   private final Set<String> leads = new HashSet<>();
   private final Set<String> collectors = new HashSet<>();
@@ -254,6 +257,7 @@ public final class Gather extends Generation {
   void start(Start record) {
     if (receipts.putIfAbsent(record.op(), receiptFor(record.agent())) == null && open()) {
       workers.start(record.agent(), record.op());
+      lastReceipts.remove(record.agent());
       changed(record.op(), record.at());
     }
   }
@@ -268,6 +272,7 @@ public final class Gather extends Generation {
     Optional<WorkerFailure> failure = fits ? record.failure() : Optional.of(NO_ROOM);
     boolean tooLarge = receipt == Status.RECORDED && failure.equals(Optional.of(NO_ROOM));
     receipts.put(record.op(), tooLarge ? Status.TOO_LARGE : receipt);
+    lastReceipts.put(worker, tooLarge ? Status.TOO_LARGE : receipt);
     if (!open()) {
       late.add(worker);
     } else if (workers.hasSucceeded(worker)) {

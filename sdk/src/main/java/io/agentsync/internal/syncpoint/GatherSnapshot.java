@@ -1,5 +1,6 @@
 package io.agentsync.internal.syncpoint;
 
+import io.agentsync.model.Delivery;
 import io.agentsync.model.GatherStatus;
 import io.agentsync.model.Moment;
 import io.agentsync.model.SyncResult;
@@ -16,13 +17,20 @@ import java.util.Optional;
  * @param cause the cause of the end
  * @param evidence what was recorded about the workers that have no result
  * @param due when the wait was over, or else when the copy was made
+ * @param receipts the receipt for each worker's last delivery since its newest start
  */
 public record GatherSnapshot(
     GatherStatus status,
     Optional<SyncResult> result,
     Optional<CauseFacts> cause,
     Map<String, CauseFacts> evidence,
-    Instant due) {
+    Instant due,
+    Map<String, Delivery.Status> receipts) {
+
+  /** Creates a copy without receipts. */
+  public GatherSnapshot(GatherStatus status, Optional<SyncResult> result, Optional<CauseFacts> cause, Map<String, CauseFacts> evidence, Instant due) {
+    this(status, result, cause, evidence, due, Map.of());
+  }
 
   /** Copies a gather. */
   public static GatherSnapshot of(String id, Optional<String> run, Gather gather, Moment now) {
@@ -47,6 +55,7 @@ public record GatherSnapshot(
         gather.end().map(end -> SyncResults.of(id, gather)),
         gather.cause(),
         evidence,
-        gather.end().map(End::due).orElse(now.wall()));
+        gather.end().map(End::due).orElse(now.wall()),
+ Map.copyOf(gather.lastReceipts));
   }
 }

@@ -1,0 +1,102 @@
+package io.agentsync.cli.command;
+
+import io.agentsync.AgentSynchronizer;
+import io.agentsync.Gathers;
+import io.agentsync.cli.render.DeliveryReport;
+import io.agentsync.model.Delivery;
+import io.agentsync.model.WorkerFailure;
+import java.util.Optional;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** Hands in a worker's result or failure from a shell. */
+@Command(
+    name = "deliver",
+    aliases = "--deliver",
+    description = "Hand in a worker's result to a gather, without waiting.",
+    footer =
+        """
+        A worker may deliver before or after the lead has started `gather`. Its first result is
+        final, and replaces any failure that it has delivered before.
+
+        Exits with 0 if the delivery counts, even if it is a failure. Exits with 1 if the gather has
+        already ended or has no room left, and with 3 if the lead did not ask for this worker.
+        """)
+final class DeliverCommand extends Subcommand<ExitCode> {
+
+  @Spec CommandSpec spec = CommandSpec.create();
+
+  @Parameters(paramLabel = "ID", description = "Gather to deliver to.")
+  String id = "";
+
+  @Option(
+      names = "--agent",
+      paramLabel = "AGENT",
+      description = "Name of the worker (default: $$AGENT_SYNC_AGENT).")
+  Optional<String> agent = Optional.empty();
+
+  @Option(
+      names = "--payload",
+      paramLabel = "JSON",
+      description =
+          "Result for the lead. Use @FILE to read it from a file, or - to read it from stdin."
+              + " Without it, the worker succeeds without a result.")
+  Optional<String> payload = Optional.empty();
+
+  @Option(
+      names = "--fail",
+      paramLabel = "REASON",
+      description = "Deliver a failure, so that the lead stops waiting for this worker.")
+  Optional<String> failure = Optional.empty();
+
+  DeliverCommand(Invocation call) {
+    super(call);
+  }
+
+  @Override
+  public ExitCode call() {
+    String worker = call.agent(agent);
+    if (payload.isPresent() && failure.isPresent()) {
+      throw CommandException.usage(
+          "--payload conflicts with --fail, because a failure has no result; use only one of them");
+    }
+    Optional<Object> result = payload.map(this::read);
+    try (AgentSynchronizer synchronizer = call.openOrCreate()) {
+      synchronizer.admin().recordArrivalsOf(worker);
+      Gathers gathers = synchronizer.gathers();
+      Delivery delivery =
+          failure.isPresent()
+              ? gathers.fail(id, worker, WorkerFailure.reported(failure.get()))
+              : gathers.deliver(id, worker, result.orElse(null));
+      if (delivery.counts() || !call.forPeople()) {
+        call.print(new DeliveryReport(synchronizer.location(), synchronizer.run(), delivery, failure.isPresent()), false);
+      }
+      if (!delivery.counts()) {
+        call.printError(delivery.message());
+      }
+      return codeOf(delivery);
+    }
+  }
+
+  /** Reads the payload. If it is invalid, a lead that waits for this worker learns why. */
+  private Object read(String given) {
+    PayloadSource source = new PayloadSource(call, given);
+    try {
+      return source.readWithHint(spec);
+    } catch (CommandException e) {
+      RejectedArrivals.record(call, id, agent, source.rejection());
+      throw e;
+    }
+  }
+
+  static ExitCode codeOf(Delivery delivery) {
+    return switch (delivery.status()) {
+      case RECORDED, ALREADY_DELIVERED -> ExitCode.DONE;
+      case LATE, TOO_LARGE -> ExitCode.FINDINGS;
+      case UNEXPECTED -> ExitCode.UNKNOWN;
+    };
+  }
+}

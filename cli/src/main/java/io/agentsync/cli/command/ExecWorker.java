@@ -1,0 +1,143 @@
+package io.agentsync.cli.command;
+
+import io.agentsync.AgentSynchronizer;
+import io.agentsync.Gathers;
+import io.agentsync.model.AgentSyncException;
+import io.agentsync.model.Delivery;
+import io.agentsync.model.InvalidRequestException;
+import io.agentsync.model.WorkerFailure;
+import java.io.IOException;
+import java.util.Optional;
+
+/** Speaks for a command that {@code exec --deliver-to} runs as a worker of a gather (G-6). */
+final class ExecWorker {
+
+  /** The JDK, like a shell, reports a death by a signal as this plus the signal's number. */
+  private static final int SIGNAL_BASE = 128;
+
+  private static final int LAST_SIGNAL = 31;
+
+  private final Invocation call;
+  private final AgentSynchronizer synchronizer;
+  private final Gathers gathers;
+  private final String id;
+  private final String agent;
+  private final Optional<ResultFile> file;
+
+  ExecWorker(Invocation call, AgentSynchronizer synchronizer, String id, String agent, Optional<ResultFile> file) {
+    this.call = call;
+    this.synchronizer = synchronizer;
+    this.gathers = synchronizer.gathers();
+    this.id = id;
+    this.agent = agent;
+    this.file = file;
+  }
+
+  /**
+   * Registers the worker, records its start, and starts its command.
+   *
+   * @throws CommandException if the command was not started because its result could not count
+   */
+  Process start(String role, ProcessBuilder command) throws IOException, InterruptedException {
+    if (file.isPresent()) {
+      file.get().beforeCommand();
+    }
+    try {
+      return gathers.supervise(agent, role, command, this::recordStart);
+    } catch (IOException e) {
+      fail(WorkerFailure.reported("its command could not be started: " + e.getMessage()));
+      deregister();
+      throw e;
+    }
+  }
+
+  private void recordStart() {
+    try {
+      Delivery start = gathers.start(id, agent);
+      if (start.status() == Delivery.Status.UNEXPECTED) {
+        // This shows the lead the name, which is probably a typo (G-8).
+        fail(WorkerFailure.reported("its command was not run, because the lead did not ask for it"));
+      }
+      if (start.status() != Delivery.Status.RECORDED) {
+        throw new CommandException(
+            DeliverCommand.codeOf(start), start.message() + " The command was not run.");
+      }
+    } catch (CommandException | InvalidRequestException e) {
+      deregister();
+      throw e;
+    }
+  }
+
+  /** Delivers for the command that has ended, unless it did so itself. Returns exec's exit code. */
+  int deliver(int exitCode) {
+    ExitCode delivered;
+    try {
+      delivered = gathers.receipt(id, agent).map(this::judgeOwn).orElseGet(() -> handIn(exitCode));
+    } catch (AgentSyncException e) {
+      call.printError("cannot deliver for %s to %s: %s".formatted(agent, id, e.getMessage()));
+      delivered = ExitCode.STORE;
+    }
+    return exitCode == 0 ? delivered.code() : exitCode;
+  }
+
+  /** Judges what the command has delivered itself, for which it has had its own receipt. */
+  private ExitCode judgeOwn(Delivery own) {
+    if (own.counts() && gathers.status(id).filter(it -> it.succeeded().contains(agent)).isEmpty()) {
+      call.printError("%s has delivered a failure to \"%s\".".formatted(agent, id));
+      return ExitCode.FINDINGS;
+    }
+    return judge(own);
+  }
+
+  private ExitCode handIn(int exitCode) {
+    if (exitCode != 0) {
+      return judge(gathers.fail(id, agent, WorkerFailure.exited(exitCode, describe(exitCode))));
+    }
+    try {
+      return judge(gathers.deliver(id, agent, file.map(ResultFile::read).orElse(null)));
+    } catch (CommandException | InvalidRequestException e) {
+      String reason = "exited with code 0 but has no result: " + e.getMessage();
+      call.printError(agent + " " + reason);
+      judge(gathers.fail(id, agent, WorkerFailure.exited(0, reason)));
+      return ExitCode.FINDINGS;
+    }
+  }
+
+  private ExitCode judge(Delivery delivery) {
+    if (delivery.counts()) {
+      return ExitCode.DONE;
+    }
+    call.printError(delivery.message());
+    return ExitCode.FINDINGS;
+  }
+
+  private static String describe(int exitCode) {
+    int signal = exitCode - SIGNAL_BASE;
+    return "exited with code "
+        + exitCode
+        + switch (exitCode) {
+          case 126 -> " (the command could not be run)";
+          case 127 -> " (command not found)";
+          case 130 -> " (killed by SIGINT)";
+          case 137 -> " (killed by SIGKILL, possibly for lack of memory)";
+          case 143 -> " (killed by SIGTERM)";
+          default -> signal > 0 && signal <= LAST_SIGNAL ? " (killed by signal " + signal + ")" : "";
+        };
+  }
+
+  private void fail(WorkerFailure failure) {
+    try {
+      gathers.fail(id, agent, failure);
+    } catch (AgentSyncException e) {
+      call.printError("cannot deliver for %s to %s: %s".formatted(agent, id, e.getMessage()));
+    }
+  }
+
+  private void deregister() {
+    try {
+      synchronizer.registry().deregisterAgent(agent);
+    } catch (AgentSyncException e) {
+      // The agent ends with this process anyway, and the caller reports the first error.
+    }
+  }
+}

@@ -1,0 +1,158 @@
+package io.agentsync.cli.render;
+
+import io.agentsync.model.Cause;
+import io.agentsync.model.GatherStatus;
+import io.agentsync.model.SyncOutcome;
+import io.agentsync.model.WorkerFailure;
+import io.agentsync.model.text.FreeText;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+
+/**
+ * The outcome of a gather: the results that came, and the reason for each other worker.
+ *
+ * @param outcome the part that a gather has in common with a sync point; its payloads are the results
+ */
+public record GatherReport(SyncReport outcome, GatherStatus status) implements Report {
+
+  // These keep the table readable with hundreds of workers. The other formats are complete.
+  private static final int MOST_NAMES = 10;
+  private static final int MOST_REASONS = 10;
+  private static final int LONGEST_REASON = 1_000;
+
+  @Override
+  public List<String> table(TextStyle style) {
+    List<String> lines = new ArrayList<>();
+    lines.add(
+        style.paint(Tone.STRONG, outcome.syncId())
+            + style.plain(outcome.run().map(name -> "  run " + name).orElse(""))
+            + "  "
+            + outcome.outcome(style)
+            + (outcome.late() || (outcome.agent().isEmpty() && !outcome.open())
+                ? ""
+                : "  after waiting " + TimeText.length(outcome.waited())));
+    String of = status.expected().map(count -> " of " + count).orElse("");
+    lines.add(style.plain("Succeeded (%d%s): %s".formatted(status.succeeded().size(), of, names(status.succeeded()))));
+    failureLines().forEach(line -> lines.add(style.plain(line)));
+    if (outcome.open()) {
+      addNames(lines, style, "Waiting for", status.point().missing());
+    } else if (unnamed() > 0) {
+      lines.add("Missing: %s that never started".formatted(SentenceParts.count(unnamed(), "worker")));
+    }
+    addNames(lines, style, "Not asked for", status.unexpected());
+    addNames(lines, style, "Too late", status.late());
+    if (outcome.success() && outcome.actor().isPresent()) {
+      lines.add(style.plain("By: " + outcome.actor().get()));
+      outcome.reason().ifPresent(text -> lines.add(style.plain("Reason: " + text)));
+    }
+    List<String> page = new ArrayList<>(List.of(style.plain("Store: " + outcome.store())));
+    lines.forEach(line -> page.addAll(style.wrap(line, 2)));
+    // Results are not wrapped, so that they stay valid JSON when they are copied.
+    outcome.payloads().forEach((from, data) -> page.add(style.plain("Result from " + from + ": " + JsonText.write(data))));
+    return page;
+  }
+
+  private int unnamed() {
+    return status.point().open() ? 0 : status.unnamed();
+  }
+
+  private static void addNames(List<String> lines, TextStyle style, String label, Set<String> names) {
+    if (!names.isEmpty()) {
+      lines.add(style.plain(label + ": " + names(names)));
+    }
+  }
+
+  /** Returns one line for each distinct reason, with the workers that share it. */
+  private List<String> failureLines() {
+    Map<WorkerFailure, List<String>> byReason = new LinkedHashMap<>();
+    status.failures().forEach(
+        (worker, failure) ->
+            byReason.computeIfAbsent(WorkerFailure.of(failure.kind(), failure.message()), any -> new ArrayList<>()).add(worker));
+    List<String> lines = new ArrayList<>();
+    List<String> others = new ArrayList<>();
+    byReason.forEach(
+        (failure, workers) -> {
+          if (lines.size() < MOST_REASONS) {
+            lines.add("%s %s: %s".formatted(failure.kind(), names(workers), FreeText.truncate(failure.message(), LONGEST_REASON)));
+          } else {
+            others.addAll(workers);
+          }
+        });
+    if (!others.isEmpty()) {
+      lines.add("Also without a result: %s (for the reasons, use -o plain)".formatted(names(others)));
+    }
+    return lines;
+  }
+
+  private static String names(Collection<String> names) {
+    return names.isEmpty() ? "none" : SentenceParts.list(names, MOST_NAMES);
+  }
+
+  /** Returns a line for each worker: the ID, the name, its state, exit code, result and reason. */
+  @Override
+  public List<String> plain() {
+    Map<String, String> lines = new TreeMap<>();
+    Optional<WorkerFailure> none = Optional.empty();
+    status.late().forEach(worker -> lines.put(worker, line(worker, "LATE", none)));
+    status.unexpected().forEach(worker -> lines.put(worker, line(worker, "UNEXPECTED", none)));
+    status.point().missing().forEach(worker -> lines.put(worker, line(worker, "AWAITED", none)));
+    status.succeeded().forEach(worker -> lines.put(worker, line(worker, "SUCCEEDED", none)));
+    status.failures().forEach((worker, why) -> lines.put(worker, line(worker, why.kind().name(), Optional.of(why))));
+    return List.copyOf(lines.values());
+  }
+
+  private String line(String worker, String state, Optional<WorkerFailure> failure) {
+    return PlainLine.of(
+        outcome.syncId(),
+        worker,
+        state,
+        Optional.ofNullable(outcome.payloads().get(worker)).map(JsonText::write),
+        failure.flatMap(WorkerFailure::exitCode),
+        failure.map(WorkerFailure::message));
+  }
+
+  @Override
+  public JsonFields json() {
+    return outcome.json().all(GatherFields.outcome(outcome.payloads(), status.failures(), status));
+  }
+
+  /** Returns what has gone wrong, why, and what to do. Returns no lines if all is well. */
+  public List<String> trouble() {
+    List<String> why = outcome.cause().filter(Cause::urgent).map(Cause::summary).orElse(List.of());
+    List<String> lines = new ArrayList<>();
+    if (!outcome.success()) {
+      lines.add(failure());
+      lines.addAll(why);
+    } else if (!why.isEmpty()) {
+      lines.addAll(List.of("warning: " + why.get(0), why.get(1)));
+    }
+    // If every worker has succeeded, another delivery is no sign of a typo.
+    if (!status.unexpected().isEmpty() && !status.failures().isEmpty()) {
+      lines.add(
+          "%s%s delivered, but the lead did not ask for that. Check the names for a typo."
+              .formatted(lines.isEmpty() ? "warning: " : "", names(status.unexpected())));
+    }
+    return lines;
+  }
+
+  private String failure() {
+    String id = outcome.syncId();
+    SyncOutcome end = outcome.outcome().orElse(null);
+    if (end == null) {
+      return "%s is still open after %s%s"
+          .formatted(id, TimeText.length(outcome.waited()), status.expected().isEmpty() ? ", because no lead has started `gather` yet" : "");
+    }
+    return (end == SyncOutcome.MISMATCH ? "the gather at %s was refused with %s%s%s" : "%s ended with %s%s%s")
+        .formatted(
+            id,
+            end,
+            outcome.actor().filter(any -> end != SyncOutcome.MISMATCH).map(name -> " by " + name).orElse(""),
+            outcome.reason().map(text -> ": " + text).orElse(""));
+  }
+}
