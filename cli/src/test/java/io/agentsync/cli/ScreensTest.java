@@ -10,6 +10,7 @@ import io.agentsync.cli.monitor.PollResult;
 import io.agentsync.cli.monitor.ScreenSize;
 import io.agentsync.cli.monitor.ViewControls;
 import io.agentsync.cli.render.DiagnosesReport;
+import io.agentsync.cli.render.GatherIndex;
 import io.agentsync.cli.render.ListReport;
 import io.agentsync.cli.render.ProgressMark;
 import io.agentsync.cli.render.RegistryReport;
@@ -48,7 +49,8 @@ class ScreensTest {
       List<AgentInfo> agents = store.admin().agents().agents();
       ProgressMark progress = new ProgressReader(store.admin(), ScreenStore.NOW).ofAgents(agents);
       PollResult.Snapshot seen =
-          new PollResult.Snapshot(ScreenStore.NOW, survey, agents, progress, Optional.empty());
+          new PollResult.Snapshot(
+              ScreenStore.NOW, survey, agents, progress, Optional.empty(), GatherIndex.NONE);
       for (ScreenSize size : List.of(size(40, 10), size(80, 24), size(120, 40), size(200, 60))) {
         OptionalInt width = OptionalInt.of(size.columns());
         check(points, size, "", new TextStyle(false, true, width), seen, diagnosis);

@@ -4,6 +4,7 @@ import io.agentsync.AgentSynchronizer;
 import io.agentsync.cli.live.ProgressReader;
 import io.agentsync.cli.render.DiagnosesReport;
 import io.agentsync.cli.render.DiagnosisReport;
+import io.agentsync.cli.render.GatherIndex;
 import io.agentsync.cli.render.ProgressMark;
 import io.agentsync.cli.render.SyncPointOrder;
 import io.agentsync.cli.render.UnreadableReport;
@@ -31,7 +32,8 @@ import picocli.CommandLine.Parameters;
     description = "Explain why agents are waiting, and what to do about it.",
     footer =
         """
-        With -v, shows every sampled frame of a blocked Java agent's stack.
+        With -v, shows every sampled frame of a blocked Java agent's stack, and every worker of
+        a large gather.
 
         Exits with 1 if a sync point, or the generation that you named, is unhealthy.
         """)
@@ -83,11 +85,12 @@ final class DiagnoseCommand extends Subcommand<ExitCode> {
       if (earlier) {
         diagnosis = generation(synchronizer, latest, wanted.generation());
       }
+      GatherIndex gathers = GatherIndex.ofDiagnoses(synchronizer.admin(), List.of(diagnosis));
       ProgressMark progress =
           new ProgressReader(synchronizer.admin(), call.now()).ofDiagnoses(List.of(diagnosis));
       call.print(
           new DiagnosisReport(
-              synchronizer.location(), call.now(), diagnosis, progress, call.verbose()));
+              synchronizer.location(), call.now(), diagnosis, progress, call.verbose(), gathers));
       if (earlier) {
         call.printNote("The latest generation of %s is %d.".formatted(syncId, latest.generation()));
       }
@@ -118,6 +121,7 @@ final class DiagnoseCommand extends Subcommand<ExitCode> {
     Instant now = call.now();
     List<SyncDiagnosis> inOrder =
         SyncPointOrder.PROBLEMS.sort(found.syncPoints(), SyncDiagnosis::status, now);
+    GatherIndex gathers = GatherIndex.ofDiagnoses(synchronizer.admin(), inOrder);
     DiagnosesReport report =
         new DiagnosesReport(
             synchronizer.location(),
@@ -127,7 +131,8 @@ final class DiagnoseCommand extends Subcommand<ExitCode> {
             inOrder,
             found.problems(),
             new ProgressReader(synchronizer.admin(), call.now()).ofDiagnoses(inOrder),
-            call.verbose());
+            call.verbose(),
+            gathers);
     call.print(report);
     if (inOrder.isEmpty()) {
       call.printNote("No sync points in " + synchronizer.location());

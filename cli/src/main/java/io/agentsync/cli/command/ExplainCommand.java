@@ -59,8 +59,13 @@ final class ExplainCommand extends Subcommand<ExitCode> {
                 CommandException.usage(
                     "explain needs the ID of a sync point; use -o html for a report on all sync points"));
     try (AgentSynchronizer synchronizer = call.open()) {
+      SyncStory story = story(synchronizer, wanted);
       StoryReport report =
-          new StoryReport(synchronizer.location(), synchronizer.run(), story(synchronizer, wanted));
+          new StoryReport(
+              synchronizer.location(),
+              synchronizer.run(),
+              story,
+              synchronizer.gathers().status(story.syncId()));
       call.print(report);
       call.printProblems(report.problems());
       return code(report);

@@ -38,6 +38,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.ParseResult;
@@ -195,7 +196,8 @@ final class Invocation {
     String run = synchronizer.run().map(name -> "run " + name + " of ").orElse("");
     boolean here =
         !storeLocation().given()
-            && Files.isDirectory(directory().resolve(USUAL_NAME).resolve("syncpoints"));
+            && Stream.of("syncpoints", "gathers")
+                .anyMatch(kind -> Files.isDirectory(directory().resolve(USUAL_NAME).resolve(kind)));
     return "No sync points in %s%s%s"
         .formatted(
             run,

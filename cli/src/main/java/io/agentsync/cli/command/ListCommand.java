@@ -1,9 +1,12 @@
 package io.agentsync.cli.command;
 
 import io.agentsync.AgentSynchronizer;
+import io.agentsync.admin.StoreAdmin;
 import io.agentsync.cli.render.BusyStore;
+import io.agentsync.cli.render.GatherIndex;
 import io.agentsync.cli.render.ListReport;
 import io.agentsync.cli.render.SyncPointOrder;
+import io.agentsync.model.GatherStatus;
 import io.agentsync.model.Names;
 import io.agentsync.model.StoreSurvey;
 import io.agentsync.model.SyncState;
@@ -71,12 +74,19 @@ final class ListCommand extends Subcommand<ExitCode> {
       if (byProblems && call.forPeople()) {
         sorted = new BusyStore(sorted).openFirst(sorted);
       }
-      List<SyncStatus> matching = sorted.stream().filter(this::wanted).toList();
+      List<SyncStatus> matching =
+          sorted.stream().filter(point -> wanted(point, synchronizer.admin())).toList();
       List<SyncStatus> shown = matching.subList(0, Math.min(most(), matching.size()));
       boolean summarize = byProblems && states.isEmpty() && limit.isEmpty();
       ListReport list =
           new ListReport(
-              synchronizer.location(), now, survey.causes(), shown, survey.problems(), summarize);
+              synchronizer.location(),
+              now,
+              survey.causes(),
+              shown,
+              survey.problems(),
+              summarize,
+              GatherIndex.of(synchronizer.admin(), shown));
       call.print(list);
       if (shown.size() < matching.size()) {
         call.printNote(
@@ -92,14 +102,24 @@ final class ListCommand extends Subcommand<ExitCode> {
     }
   }
 
+  private static boolean involves(GatherStatus gather, String name) {
+    return gather.leads().contains(name)
+        || gather.unexpected().contains(name)
+        || gather.late().contains(name);
+  }
+
   private int most() {
     return limit.orElse(Integer.MAX_VALUE);
   }
 
-  private boolean wanted(SyncStatus point) {
+  private boolean wanted(SyncStatus point, StoreAdmin admin) {
     return (states.isEmpty() || states.contains(point.state()))
         && agent
-            .map(name -> point.required().contains(name) || point.arrived().contains(name))
+            .map(
+                name ->
+                    point.required().contains(name)
+                        || point.arrived().contains(name)
+                        || admin.gatherOf(point).filter(it -> involves(it, name)).isPresent())
             .orElse(true);
   }
 }

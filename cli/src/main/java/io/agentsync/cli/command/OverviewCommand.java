@@ -2,6 +2,7 @@ package io.agentsync.cli.command;
 
 import io.agentsync.AgentSynchronizer;
 import io.agentsync.cli.live.ProgressReader;
+import io.agentsync.cli.render.GatherIndex;
 import io.agentsync.cli.render.ListReport;
 import io.agentsync.cli.render.OverviewReport;
 import io.agentsync.cli.render.ProgressMark;
@@ -44,13 +45,26 @@ final class OverviewCommand extends Subcommand<ExitCode> {
       Instant now = call.now();
       List<SyncStatus> points =
           SyncPointOrder.PROBLEMS.sort(survey.syncPoints(), survey.causes(), now);
+      GatherIndex gathers = GatherIndex.of(synchronizer.admin(), points);
       ListReport list =
-          new ListReport(synchronizer.location(), now, survey.causes(), points, survey.problems());
+          new ListReport(
+              synchronizer.location(),
+              now,
+              survey.causes(),
+              points,
+              survey.problems(),
+              true,
+              gathers);
       ProgressMark progress =
           new ProgressReader(synchronizer.admin(), call.now()).ofCauses(survey.causes());
       StatsReport stats =
           StatsCommand.report(
-              synchronizer, synchronizer.admin().agents(), survey.causes(), Optional.empty(), call);
+              synchronizer,
+              synchronizer.admin().agents(),
+              survey.causes(),
+              Optional.empty(),
+              gathers,
+              call);
       call.print(new OverviewReport(stats, list, progress));
       return new ListFooter(call, list).print(call.noSyncPoints(synchronizer), stats.problems());
     }

@@ -2,10 +2,12 @@ package io.agentsync.cli.command;
 
 import io.agentsync.AgentSynchronizer;
 import io.agentsync.admin.StoreAdmin;
+import io.agentsync.cli.render.GatherIndex;
 import io.agentsync.cli.render.RepairSummary;
 import io.agentsync.model.RepairReport;
 import io.agentsync.model.SyncRepair;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -51,7 +53,13 @@ abstract class RepairCommand extends Subcommand<ExitCode> {
                       ? admin.previewRepair(id.syncId(), id.generation(), repair)
                       : admin.repair(id.syncId(), id.generation(), repair));
       RepairSummary summary =
-          new RepairSummary(synchronizer.location(), repair, dryRun, report, call.now());
+          new RepairSummary(
+              synchronizer.location(),
+              repair,
+              dryRun,
+              report,
+              call.now(),
+              GatherIndex.of(admin, List.of(report.before())));
       if (!call.forPeople() || report.effective()) {
         call.print(summary, dryRun);
       }
@@ -69,7 +77,7 @@ abstract class RepairCommand extends Subcommand<ExitCode> {
       footer =
           """
           The generation ends as FORCED, which the waiting agents treat as success. Exits with 1
-          if it has already ended.
+          if it has already ended. The lead of a gather gets the results that have been delivered.
           """)
   static final class Force extends RepairCommand {
     Force(Invocation call) {
@@ -88,7 +96,8 @@ abstract class RepairCommand extends Subcommand<ExitCode> {
       description = "End the wait as a failure for all agents.",
       footer =
           """
-          The generation ends as ABORTED. Exits with 1 if it has already ended.
+          The generation ends as ABORTED. Exits with 1 if it has already ended. A gather keeps the
+          results that have been delivered.
           """)
   static final class Abort extends RepairCommand {
     Abort(Invocation call) {

@@ -3,6 +3,7 @@ package io.agentsync.cli.command;
 import io.agentsync.AgentSynchronizer;
 import io.agentsync.cli.live.ProgressReader;
 import io.agentsync.cli.render.AgentRoles;
+import io.agentsync.cli.render.GatherIndex;
 import io.agentsync.cli.render.HealthProblem;
 import io.agentsync.cli.render.HealthProblem.WaitLimits;
 import io.agentsync.cli.render.HealthSummary;
@@ -15,6 +16,7 @@ import io.agentsync.model.Cause;
 import io.agentsync.model.Problem;
 import io.agentsync.model.RegistrySurvey;
 import io.agentsync.model.StoreDiagnosis;
+import io.agentsync.model.StoreSurvey;
 import io.agentsync.model.SyncStatistics;
 import io.agentsync.model.text.ShellWord;
 import java.time.Duration;
@@ -89,11 +91,17 @@ final class StatsCommand extends Subcommand<Object> {
       Optional<StoreDiagnosis> diagnosis =
           checks ? Optional.of(synchronizer.admin().diagnoseAll()) : Optional.empty();
       Optional<List<HealthProblem>> checked = diagnosis.map(found -> unhealthy(found, agents));
-      List<Cause> causes =
-          diagnosis
-              .map(StoreDiagnosis::causes)
-              .orElseGet(() -> synchronizer.admin().survey().causes());
-      StatsReport report = report(synchronizer, agents, causes, checked, call);
+      List<Cause> causes;
+      GatherIndex gathers;
+      if (diagnosis.isPresent()) {
+        causes = diagnosis.get().causes();
+        gathers = GatherIndex.ofDiagnoses(synchronizer.admin(), diagnosis.get().syncPoints());
+      } else {
+        StoreSurvey survey = synchronizer.admin().survey();
+        causes = survey.causes();
+        gathers = GatherIndex.of(synchronizer.admin(), survey.syncPoints());
+      }
+      StatsReport report = report(synchronizer, agents, causes, checked, gathers, call);
       List<HealthProblem> unhealthy = checked.orElse(List.of());
       if (checks && call.quiet() && call.forPeople()) {
         printUnhealthy(synchronizer.location(), unhealthy);
@@ -152,6 +160,7 @@ final class StatsCommand extends Subcommand<Object> {
       RegistrySurvey agents,
       List<Cause> causes,
       Optional<List<HealthProblem>> unhealthy,
+      GatherIndex gathers,
       Invocation call) {
     SyncStatistics generations = synchronizer.admin().statistics();
     Set<Problem> problems = new LinkedHashSet<>(generations.problems());
@@ -167,6 +176,7 @@ final class StatsCommand extends Subcommand<Object> {
             : ProgressMark.NONE,
         causes,
         List.copyOf(problems),
-        unhealthy);
+        unhealthy,
+        gathers);
   }
 }

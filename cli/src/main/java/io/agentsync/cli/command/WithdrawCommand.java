@@ -51,7 +51,14 @@ final class WithdrawCommand extends Subcommand<ExitCode> {
               synchronizer,
               id.syncId(),
               () -> {
-                synchronizer.getSyncStatus(id.syncId());
+                if (synchronizer
+                    .admin()
+                    .gatherOf(synchronizer.admin().status(id.syncId()))
+                    .isPresent()) {
+                  throw CommandException.usage(
+                      "\"%s\" is a gather, which has no arrivals, and a delivery cannot be withdrawn. To end the gather, use `abort`."
+                          .formatted(id.syncId()));
+                }
                 return synchronizer.withdraw(id.syncId(), id.generation(), agent);
               });
       String sentence =

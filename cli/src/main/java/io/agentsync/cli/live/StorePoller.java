@@ -3,6 +3,7 @@ package io.agentsync.cli.live;
 import io.agentsync.AgentSynchronizer;
 import io.agentsync.cli.monitor.PollResult;
 import io.agentsync.cli.monitor.SyncPointId;
+import io.agentsync.cli.render.GatherIndex;
 import io.agentsync.cli.render.ProgressMark;
 import io.agentsync.model.AgentInfo;
 import io.agentsync.model.AgentSyncException;
@@ -51,6 +52,7 @@ public final class StorePoller {
   private PollResult read(Optional<SyncPointId> focus) {
     try {
       StoreSurvey survey = synchronizer.admin().survey();
+      GatherIndex gathers = GatherIndex.of(synchronizer.admin(), survey.syncPoints());
       // Checked after reading: a store that vanishes meanwhile would seem empty.
       boolean exists = synchronizer.admin().locationExists();
       if (existed && !exists) {
@@ -61,7 +63,8 @@ public final class StorePoller {
       List<AgentInfo> agents = synchronizer.admin().agents().agents();
       ProgressMark progress =
           new ProgressReader(synchronizer.admin(), time.now().wall()).ofAgents(agents);
-      return new PollResult.Snapshot(time.now().wall(), survey, agents, progress, diagnosis);
+      return new PollResult.Snapshot(
+          time.now().wall(), survey, agents, progress, diagnosis, gathers);
     } catch (StoreException e) {
       return new PollResult.Failure(time.now().wall(), new Problem(e.place(), e.reason()));
     } catch (AgentSyncException e) {

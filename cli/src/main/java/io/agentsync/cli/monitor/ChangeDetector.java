@@ -1,11 +1,13 @@
 package io.agentsync.cli.monitor;
 
 import io.agentsync.cli.monitor.StoreChange.Kind;
+import io.agentsync.cli.render.GatherText;
 import io.agentsync.cli.render.ModelFields;
 import io.agentsync.cli.render.SentenceParts;
 import io.agentsync.cli.render.SyncPointMark;
 import io.agentsync.cli.render.TimeText;
 import io.agentsync.model.AgentInfo;
+import io.agentsync.model.GatherStatus;
 import io.agentsync.model.Liveness;
 import io.agentsync.model.Problem;
 import io.agentsync.model.StoreSurvey;
@@ -127,14 +129,12 @@ final class ChangeDetector {
       begun(current, current.generation() - old.generation() - 1 + (old.open() ? 1 : 0));
       return;
     }
-    Set<String> arrived = difference(current.arrived(), old.arrived());
-    if (!arrived.isEmpty()) {
-      add(Kind.ARRIVED, current, arrived, arrival(current, arrived));
-    }
-    Set<String> withdrawn = difference(old.arrived(), current.arrived());
-    if (!withdrawn.isEmpty()) {
-      String words = "%s withdrew (%s)".formatted(names(withdrawn), ModelFields.arrivals(current));
-      add(Kind.WITHDREW, current, withdrawn, words);
+    Optional<GatherChanges> gather =
+        gather(current).map(now -> new GatherChanges(before.gathers().find(old), now, at));
+    if (gather.isEmpty()) {
+      compareArrivals(old, current);
+    } else if (old.open()) {
+      changes.addAll(gather.get().beforeTheEnd());
     }
     Set<String> excused = difference(current.excused(), old.excused());
     if (!excused.isEmpty()) {
@@ -145,17 +145,35 @@ final class ChangeDetector {
     } else if (SyncPointMark.overdue(current, at) && !SyncPointMark.overdue(old, before.at())) {
       overdue(current);
     }
+    gather.ifPresent(it -> changes.addAll(it.afterTheEnd()));
+  }
+
+  private void compareArrivals(SyncStatus old, SyncStatus current) {
+    Set<String> arrived = difference(current.arrived(), old.arrived());
+    if (!arrived.isEmpty()) {
+      add(Kind.ARRIVED, current, arrived, arrival(current, arrived));
+    }
+    Set<String> withdrawn = difference(old.arrived(), current.arrived());
+    if (!withdrawn.isEmpty()) {
+      String words = "%s withdrew (%s)".formatted(names(withdrawn), ModelFields.arrivals(current));
+      add(Kind.WITHDREW, current, withdrawn, words);
+    }
   }
 
   private void found(SyncStatus point) {
-    String missing =
-        point.open() && !point.missing().isEmpty() ? ", waiting for " + names(point.missing()) : "";
+    String missing = point.open() ? missing(", waiting for ", point) : "";
     String state = SyncPointMark.of(point, at).word(point);
     add(
         Kind.FOUND,
         point,
         Set.of(),
-        "%s (%s)%s".formatted(state, ModelFields.arrivals(point), missing));
+        "%s (%s)%s"
+            .formatted(
+                state,
+                gather(point)
+                    .map(it -> new GatherText(it).summary())
+                    .orElse(ModelFields.arrivals(point)),
+                missing));
   }
 
   /** Reports a new generation, and how many others ended between the snapshots. */
@@ -164,22 +182,24 @@ final class ChangeDetector {
       ended(point, unseen);
       return;
     }
-    String words =
-        point.arrived().isEmpty()
-            ? "declared; waiting for " + names(point.missing())
-            : "opened; " + arrival(point, point.arrived());
-    add(Kind.OPENED, point, point.arrived(), words + unseen(unseen));
+    Optional<GatherStatus> gather = gather(point);
+    if (gather.isPresent()) {
+      add(Kind.OPENED, point, Set.of(), "opened as a gather");
+      changes.addAll(new GatherChanges(Optional.empty(), gather.get(), at).beforeTheEnd());
+    } else {
+      String words =
+          point.arrived().isEmpty()
+              ? "declared; waiting for " + names(point.missing())
+              : "opened; " + arrival(point, point.arrived());
+      add(Kind.OPENED, point, point.arrived(), words + unseen(unseen));
+    }
     if (SyncPointMark.overdue(point, at)) {
       overdue(point);
     }
   }
 
   private void overdue(SyncStatus point) {
-    add(
-        Kind.OVERDUE,
-        point,
-        point.missing(),
-        "overdue; still waiting for " + names(point.missing()));
+    add(Kind.OVERDUE, point, point.missing(), "overdue" + missing("; still waiting for ", point));
   }
 
   private void ended(SyncStatus point, long unseen) {
@@ -188,7 +208,8 @@ final class ChangeDetector {
         point.outcome().map(SentenceParts::outcome).orElse("ended")
             + " after "
             + TimeText.length(point.waited())
-            + (point.missing().isEmpty() ? "" : " without " + names(point.missing()))
+            + gather(point).map(it -> " (" + new GatherText(it).tally() + ")").orElse("")
+            + missing(" without ", point)
             + point.actor().map(actor -> ", by " + actor).orElse("")
             // The reason of a timeout would only repeat the missing agents.
             + point.reason().filter(reason -> !timedOut).map(reason -> ": " + reason).orElse("");
@@ -196,7 +217,22 @@ final class ChangeDetector {
   }
 
   private void add(Kind kind, SyncStatus point, Set<String> agents, String words) {
-    changes.add(StoreChange.of(at, kind, point, agents, words));
+    changes.add(StoreChange.of(at, kind, point, gather(point), agents, words));
+  }
+
+  private Optional<GatherStatus> gather(SyncStatus point) {
+    return after.gathers().find(point).or(() -> before.gathers().find(point));
+  }
+
+  /** Returns a prefix and the missing agents, or nothing if none is missing. */
+  private String missing(String prefix, SyncStatus point) {
+    Optional<GatherStatus> gather = gather(point);
+    return point.missing().isEmpty() && gather.map(GatherStatus::unnamed).orElse(0) == 0
+        ? ""
+        : prefix
+            + gather
+                .map(it -> GatherText.missing(it, point, MAX_NAMES))
+                .orElse(names(point.missing()));
   }
 
   private static String arrival(SyncStatus point, Set<String> agents) {

@@ -1,5 +1,6 @@
 package io.agentsync.cli.monitor;
 
+import io.agentsync.cli.render.GatherIndex;
 import io.agentsync.cli.render.ProgressMark;
 import io.agentsync.model.AgentInfo;
 import io.agentsync.model.Cause;
@@ -67,7 +68,8 @@ public record MonitorState(
                         snapshot.survey(),
                         snapshot.agents(),
                         snapshot.progress(),
-                        later.diagnosis())),
+                        later.diagnosis(),
+                        snapshot.gathers())),
             failed,
             changes,
             log)
@@ -87,6 +89,10 @@ public record MonitorState(
   /** Returns the registered agents. */
   List<AgentInfo> agents() {
     return seen.map(PollResult.Snapshot::agents).orElse(List.of());
+  }
+
+  GatherIndex gathers() {
+    return seen.map(PollResult.Snapshot::gathers).orElse(GatherIndex.NONE);
   }
 
   ProgressMark progress() {

@@ -1,6 +1,7 @@
 package io.agentsync.cli.monitor;
 
 import io.agentsync.cli.render.BusyStore;
+import io.agentsync.cli.render.DiagnosisReport;
 import io.agentsync.cli.render.DiagnosisText;
 import io.agentsync.cli.render.ListColumns;
 import io.agentsync.cli.render.SyncPointMark;
@@ -29,7 +30,7 @@ public final class MonitorView {
   private static final int MIN_COLUMNS_FOR_WAITING = 36;
 
   /** The columns that a narrow screen drops, in order. A live view keeps LEFT longer than SINCE. */
-  private static final String[] DISPENSABLE = {"SINCE", "GEN", "LEFT", "RUN"};
+  private static final String[] DISPENSABLE = {"SINCE", "GEN", "LEFT", "RUN", "LEAD"};
 
   private final MonitorState state;
   private final ViewControls controls;
@@ -137,7 +138,7 @@ public final class MonitorView {
     int position = controls.position(ids(points));
     int top = Math.max(0, position - room + 1);
     List<SyncStatus> visible = window(points, top, room);
-    WaitingFor waits = new WaitingFor(state.points(), state.causes());
+    WaitingFor waits = new WaitingFor(state.points(), state.causes(), state.gathers());
     List<ListColumns.Row> rows = new ArrayList<>();
     List<String> margins = new ArrayList<>(List.of(" ".repeat(marginWidth())));
     for (SyncStatus point : visible) {
@@ -214,9 +215,10 @@ public final class MonitorView {
   private List<String> details() {
     Optional<SyncDiagnosis> diagnosis = controls.selected().flatMap(state::diagnosisOf);
     if (diagnosis.isPresent()) {
-      return DiagnosisText.lines(
-              diagnosis.get(), state.progress(), false, now, style.within(size.columns()))
-          .stream()
+      DiagnosisReport report =
+          new DiagnosisReport(
+              state.store(), now, diagnosis.get(), state.progress(), false, state.gathers());
+      return DiagnosisText.lines(report, style.within(size.columns())).stream()
           .flatMap(line -> TextWrapper.of(line, size.columns()).stream())
           .toList();
     }

@@ -8,6 +8,7 @@ import io.agentsync.cli.render.SyncPointMark;
 import io.agentsync.cli.render.TextStyle;
 import io.agentsync.cli.render.Tone;
 import io.agentsync.model.AgentInfo;
+import io.agentsync.model.GatherStatus;
 import io.agentsync.model.Problem;
 import io.agentsync.model.SyncStatus;
 import java.time.Instant;
@@ -20,6 +21,7 @@ import java.util.Set;
  * A change between two snapshots.
  *
  * @param point the sync point after the change, or before its removal; empty if it is about none
+ * @param gather present if that sync point is a gather
  * @param agents the agents concerned; may be empty
  * @param problem what became unreadable or readable
  * @param words what happened, in a few words that do not repeat the ID
@@ -28,6 +30,7 @@ public record StoreChange(
     Instant at,
     Kind kind,
     Optional<SyncStatus> point,
+    Optional<GatherStatus> gather,
     Set<String> agents,
     Optional<Problem> problem,
     String words)
@@ -39,6 +42,13 @@ public record StoreChange(
     FOUND(Tone.MUTED),
     OPENED(Tone.PLAIN),
     ARRIVED(Tone.PLAIN),
+    /** A lead started to wait for a gather. */
+    LED(Tone.PLAIN),
+    DELIVERED(Tone.PLAIN),
+    /** A worker failed or was lost. */
+    FAILED(Tone.BAD),
+    UNEXPECTED(Tone.WAITING),
+    LATE(Tone.WAITING),
     WITHDREW(Tone.WAITING),
     EXCUSED(Tone.WAITING),
     OVERDUE(Tone.BAD),
@@ -61,8 +71,14 @@ public record StoreChange(
     }
   }
 
-  static StoreChange of(Instant at, Kind kind, SyncStatus point, Set<String> agents, String words) {
-    return new StoreChange(at, kind, Optional.of(point), agents, Optional.empty(), words);
+  static StoreChange of(
+      Instant at,
+      Kind kind,
+      SyncStatus point,
+      Optional<GatherStatus> gather,
+      Set<String> agents,
+      String words) {
+    return new StoreChange(at, kind, Optional.of(point), gather, agents, Optional.empty(), words);
   }
 
   static StoreChange of(Instant at, Kind kind, Problem problem) {
@@ -70,13 +86,15 @@ public record StoreChange(
         kind == Kind.READABLE
             ? "readable again: " + problem.path()
             : problem.path() + ": " + problem.reason();
-    return new StoreChange(at, kind, Optional.empty(), Set.of(), Optional.of(problem), words);
+    return new StoreChange(
+        at, kind, Optional.empty(), Optional.empty(), Set.of(), Optional.of(problem), words);
   }
 
   static StoreChange ofDeath(Instant at, AgentInfo agent) {
     return new StoreChange(
         at,
         Kind.DIED,
+        Optional.empty(),
         Optional.empty(),
         Set.of(agent.agentId()),
         Optional.empty(),
@@ -100,7 +118,8 @@ public record StoreChange(
 
   @Override
   public List<String> table(TextStyle style) {
-    String number = point.map(it -> " #" + it.generation()).orElse("");
+    String number =
+        point.filter(any -> gather.isEmpty()).map(it -> " #" + it.generation()).orElse("");
     return List.of(
         style.paint(Tone.MUTED, JsonFields.iso(at))
             + "  "
@@ -133,7 +152,7 @@ public record StoreChange(
         .put("generation", point.map(SyncStatus::generation))
         .names("agents", agents)
         .put("message", words)
-        .put("syncPoint", point.map(ModelFields::json))
+        .put("syncPoint", point.map(it -> ModelFields.json(it, gather)))
         .put("problem", problem.map(ModelFields::json));
   }
 }

@@ -15,6 +15,7 @@ import java.util.stream.Stream;
  * @param most how many causes the text shows in full
  * @param problems what kept further sync points from being diagnosed
  * @param verbose whether to show whole stacks
+ * @param gathers the gathers among the sync points
  */
 public record DiagnosesReport(
     String store,
@@ -24,10 +25,24 @@ public record DiagnosesReport(
     List<SyncDiagnosis> diagnoses,
     List<Problem> problems,
     ProgressMark progress,
-    boolean verbose)
+    boolean verbose,
+    GatherIndex gathers)
     implements Report {
 
   private static final int MOST_HEADLINES = 10;
+
+  /** Creates a report on sync points among which there is no gather. */
+  public DiagnosesReport(
+      String store,
+      Instant now,
+      List<Cause> causes,
+      int most,
+      List<SyncDiagnosis> diagnoses,
+      List<Problem> problems,
+      ProgressMark progress,
+      boolean verbose) {
+    this(store, now, causes, most, diagnoses, problems, progress, verbose, GatherIndex.NONE);
+  }
 
   @Override
   public List<String> table(TextStyle style) {
@@ -58,6 +73,13 @@ public record DiagnosesReport(
         lines.addAll(DiagnosisText.notes(diagnosis, style));
         lines.add("");
       }
+    }
+    GatherNotes notes = new GatherNotes(store, gathers.all(), now, style);
+    List<String> paragraphs =
+        Stream.concat(notes.inProgress().stream(), notes.lines().stream()).skip(1).toList();
+    if (!paragraphs.isEmpty()) {
+      lines.addAll(paragraphs);
+      lines.add("");
     }
     lines.add(style.paint(verdict().tone(), verdict().sentence()));
     return lines;
@@ -91,7 +113,7 @@ public record DiagnosesReport(
 
   private List<DiagnosisReport> each() {
     return diagnoses.stream()
-        .map(diagnosis -> new DiagnosisReport(store, now, diagnosis, progress, verbose))
+        .map(diagnosis -> new DiagnosisReport(store, now, diagnosis, progress, verbose, gathers))
         .toList();
   }
 }

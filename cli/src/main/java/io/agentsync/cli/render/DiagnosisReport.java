@@ -10,16 +10,28 @@ import java.util.List;
 /**
  * The diagnosis of one sync point. The last line is the verdict.
  *
- * @param verbose whether to show whole stacks
+ * @param verbose whether to show whole stacks, and every worker of a gather
+ * @param gathers says whether the sync point is a gather
  */
 public record DiagnosisReport(
-    String store, Instant now, SyncDiagnosis diagnosis, ProgressMark progress, boolean verbose)
+    String store,
+    Instant now,
+    SyncDiagnosis diagnosis,
+    ProgressMark progress,
+    boolean verbose,
+    GatherIndex gathers)
     implements Report {
+
+  /** Creates a report on a sync point that is not a gather. */
+  public DiagnosisReport(
+      String store, Instant now, SyncDiagnosis diagnosis, ProgressMark progress, boolean verbose) {
+    this(store, now, diagnosis, progress, verbose, GatherIndex.NONE);
+  }
 
   @Override
   public List<String> table(TextStyle style) {
     List<String> lines = style.pageOf(store);
-    lines.addAll(DiagnosisText.lines(diagnosis, progress, verbose, now, style));
+    lines.addAll(DiagnosisText.lines(this, style));
     lines.add("");
     Verdict verdict = Verdict.of(diagnosis.causes(), List.of(diagnosis));
     lines.add(style.paint(verdict.tone(), verdict.sentence()));
@@ -54,7 +66,7 @@ public record DiagnosisReport(
 
   JsonFields content() {
     return new JsonFields()
-        .put("syncPoint", ModelFields.json(diagnosis.status()))
+        .put("syncPoint", gathers.json(diagnosis.status()))
         .put("healthy", diagnosis.healthy())
         .put("findings", diagnosis.findings().stream().map(DiagnosisReport::finding).toList())
         .put("issues", diagnosis.issues())

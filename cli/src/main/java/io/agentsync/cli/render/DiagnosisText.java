@@ -3,15 +3,19 @@ package io.agentsync.cli.render;
 import io.agentsync.model.AgentInfo;
 import io.agentsync.model.Cause;
 import io.agentsync.model.Finding;
+import io.agentsync.model.GatherStatus;
 import io.agentsync.model.Liveness;
 import io.agentsync.model.Participant;
 import io.agentsync.model.SyncDiagnosis;
 import io.agentsync.model.SyncStatus;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 
 /** One diagnosis for people: state, participants and findings. */
 public final class DiagnosisText {
@@ -36,6 +40,12 @@ public final class DiagnosisText {
           "missing-agents",
           "damaged-records");
 
+  /** A gather may have a cause for each of a thousand workers. */
+  private static final int MOST_CAUSES_OF_GATHER = 5;
+
+  private final String store;
+  private final Optional<GatherStatus> gather;
+  private final boolean verbose;
   private final SyncDiagnosis diagnosis;
   private final SyncStatus point;
   private final ProgressMark progress;
@@ -43,28 +53,21 @@ public final class DiagnosisText {
   private final Instant now;
   private final TextStyle style;
 
-  private DiagnosisText(
-      SyncDiagnosis diagnosis,
-      ProgressMark progress,
-      boolean verbose,
-      Instant now,
-      TextStyle style) {
-    this.diagnosis = diagnosis;
+  private DiagnosisText(DiagnosisReport report, TextStyle style) {
+    this.store = report.store();
+    this.diagnosis = report.diagnosis();
     this.point = diagnosis.status();
-    this.progress = progress;
+    this.gather = report.gathers().find(point);
+    this.verbose = report.verbose();
+    this.progress = report.progress();
     this.stacks = new StackLines(progress, verbose);
-    this.now = now;
+    this.now = report.now();
     this.style = style;
   }
 
   /** Returns the lines of one diagnosis, wrapped if the style has a width. */
-  public static List<String> lines(
-      SyncDiagnosis diagnosis,
-      ProgressMark progress,
-      boolean verbose,
-      Instant now,
-      TextStyle style) {
-    return new DiagnosisText(diagnosis, progress, verbose, now, style).lines();
+  public static List<String> lines(DiagnosisReport report, TextStyle style) {
+    return new DiagnosisText(report, style).lines();
   }
 
   private List<String> heading() {
@@ -72,8 +75,7 @@ public final class DiagnosisText {
     lines.add(
         style.paint(Tone.STRONG, point.syncId())
             + style.plain(point.run().map(run -> "  run " + run).orElse(""))
-            + "  generation "
-            + point.generation()
+            + (gather.isPresent() ? "  gather" : "  generation " + point.generation())
             + "  "
             + SyncPointMark.of(point, new WaitingFor(List.of(point), diagnosis.causes()), now)
                 .painted(point, style));
@@ -87,12 +89,23 @@ public final class DiagnosisText {
 
   private List<String> lines() {
     List<String> lines = new ArrayList<>(heading());
-    for (Cause cause : diagnosis.causes()) {
+    List<Cause> causes = diagnosis.causes();
+    int full =
+        gather.isEmpty() || verbose
+            ? causes.size()
+            : Math.min(causes.size(), MOST_CAUSES_OF_GATHER);
+    for (Cause cause : causes.subList(0, full)) {
       lines.add("");
       lines.addAll(CauseLines.full(cause, stacks, now, style));
     }
+    if (full < causes.size()) {
+      lines.add("");
+      lines.addAll(
+          CauseLines.headlines(
+              causes.subList(full, causes.size()), BusyStore.EXAMPLES, now, style));
+    }
     lines.add("");
-    lines.addAll(participants());
+    lines.addAll(gather.map(this::workers).orElseGet(this::participants));
     List<String> notes = notes(diagnosis, style);
     if (!notes.isEmpty()) {
       lines.add("");
@@ -103,7 +116,13 @@ public final class DiagnosisText {
 
   private String facts() {
     List<String> facts = new ArrayList<>();
-    facts.add(ModelFields.arrivals(point) + " arrived");
+    facts.add(
+        gather
+            .map(it -> new GatherText(it).summary())
+            .orElse(ModelFields.arrivals(point) + " arrived"));
+    gather
+        .flatMap(GatherStatus::atLeast)
+        .ifPresent(least -> facts.add("at least " + least + " needed"));
     point.startedAt().ifPresent(start -> facts.add("started " + TimeText.ago(start, now)));
     String by = point.actor().map(actor -> " by " + actor).orElse("");
     point.endedAt().ifPresent(end -> facts.add("ended " + TimeText.ago(end, now) + by));
@@ -114,8 +133,25 @@ public final class DiagnosisText {
               ? "deadline passed " + TimeText.ago(deadline, now)
               : "deadline " + TimeText.until(deadline, now));
     }
-    facts.add("timeout " + TimeText.length(point.timeout()));
+    if (gather.map(it -> it.expected().isPresent()).orElse(true)) {
+      facts.add("timeout " + TimeText.length(point.timeout()));
+    }
     return String.join(", ", facts);
+  }
+
+  private List<String> workers(GatherStatus status) {
+    Map<String, Participant> byName = new HashMap<>();
+    diagnosis.participants().forEach(each -> byName.put(each.agent(), each));
+    Function<String, Table.Cell> awaited =
+        worker ->
+            Optional.ofNullable(byName.get(worker)).map(this::registration).orElse(Table.cell("-"));
+    List<String> lines = new ArrayList<>(new WorkerRows(status, awaited, verbose).lines(style));
+    if (new GatherText(status).uncollected()) {
+      lines.add("");
+      lines.add(style.plain("No lead has collected these deliveries."));
+      lines.addAll(new GatherNotes(store, List.of(status), now, style).advice(List.of(status)));
+    }
+    return lines;
   }
 
   /** Returns one row per agent. The REGISTRY column is omitted if the registry is not in use. */

@@ -6,12 +6,13 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
 
 /**
  * Defines the table of sync points that {@code list} and {@code monitor} share, so that both show
  * the same columns in the same way. To add a column for people, add it here; the fields for
- * programs are in {@link ModelFields}. RUN and GEN appear only if some sync point needs them.
+ * programs are in {@link ModelFields}. RUN, GEN and LEAD appear only if some sync point needs them.
  *
  * @param points all sync points, including those that have no row on the screen
  */
@@ -36,7 +37,11 @@ public record ListColumns(List<SyncStatus> points, WaitingFor waits, Instant now
     if (points.stream().anyMatch(point -> point.generation() > 1)) {
       columns.add(column("GEN", point -> Table.cell(Long.toString(point.generation()))));
     }
-    columns.add(column("ARRIVED", point -> Table.cell(ModelFields.arrivals(point))));
+    if (points.stream().anyMatch(point -> gather(point).isPresent())) {
+      columns.add(
+          column("LEAD", point -> gather(point).map(GatherText::leadCell).orElse(Table.cell("-"))));
+    }
+    columns.add(column("ARRIVED", this::arrived));
     columns.add(column("WAITING FOR", waits::cell));
     columns.add(column("SINCE", point -> Table.cell(since(point))));
     columns.add(column("LEFT", point -> Table.cell(left(point))));
@@ -45,6 +50,16 @@ public record ListColumns(List<SyncStatus> points, WaitingFor waits, Instant now
 
   private static Column<Row> column(String header, Function<SyncStatus, Table.Cell> cell) {
     return new Column<>(header, row -> cell.apply(row.alike().get(0)));
+  }
+
+  private Optional<GatherText> gather(SyncStatus point) {
+    return waits.gathers().find(point).map(GatherText::new);
+  }
+
+  private Table.Cell arrived(SyncStatus point) {
+    return gather(point)
+        .map(GatherText::tallyCell)
+        .orElseGet(() -> Table.cell(ModelFields.arrivals(point)));
   }
 
   private static Table.Cell ids(Row row) {

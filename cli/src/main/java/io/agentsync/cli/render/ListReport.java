@@ -20,6 +20,7 @@ import java.util.Optional;
  * @param points the sync points to show, in order
  * @param problems what could not be read
  * @param summarize whether the table may summarize the ended sync points if there are many
+ * @param gathers the gathers among the sync points
  */
 public record ListReport(
     String store,
@@ -27,7 +28,8 @@ public record ListReport(
     List<Cause> causes,
     List<SyncStatus> points,
     List<Problem> problems,
-    boolean summarize)
+    boolean summarize,
+    GatherIndex gathers)
     implements Report {
 
   private static final int MOST_CAUSES = 3;
@@ -36,10 +38,12 @@ public record ListReport(
   private static final int SUMMARY_WIDTH = 120;
 
   /** The columns that a narrow terminal drops, in order. The missing agents matter most. */
-  private static final String[] DISPENSABLE = {"LEFT", "RUN", "SINCE", "STATE"};
+  private static final String[] DISPENSABLE = {"LEFT", "RUN", "SINCE", "STATE", "LEAD"};
 
   /** The same for a summary, where the run is often all that tells two rows apart. */
-  private static final String[] DISPENSABLE_IN_SUMMARY = {"GEN", "LEFT", "SINCE", "STATE", "RUN"};
+  private static final String[] DISPENSABLE_IN_SUMMARY = {
+    "GEN", "LEFT", "SINCE", "STATE", "LEAD", "RUN"
+  };
 
   /** Creates a report whose table summarizes the ended sync points if there are many. */
   public ListReport(
@@ -48,7 +52,7 @@ public record ListReport(
       List<Cause> causes,
       List<SyncStatus> points,
       List<Problem> problems) {
-    this(store, now, causes, points, problems, true);
+    this(store, now, causes, points, problems, true, GatherIndex.NONE);
   }
 
   @Override
@@ -71,6 +75,7 @@ public record ListReport(
     }
     lines.add("");
     lines.addAll(style.wrap(style.plain(new StateCounts(points).sentence())));
+    lines.addAll(new GatherNotes(store, gathers.all(), now, style).lines());
     return lines;
   }
 
@@ -146,26 +151,26 @@ public record ListReport(
   @Override
   public List<JsonFields> jsonLines() {
     List<JsonFields> lines = new ArrayList<>();
-    points.forEach(point -> lines.add(JsonFields.ofLine("syncPoint").all(ModelFields.json(point))));
+    points.forEach(point -> lines.add(JsonFields.ofLine("syncPoint").all(gathers.json(point))));
     problems.forEach(problem -> lines.add(ModelFields.line(problem)));
     return lines;
   }
 
   @Override
   public Metrics metrics(Optional<String> run) {
-    return new Metrics(store, run).ofSyncPoints(points, problems, now);
+    return new Metrics(store, run).ofSyncPoints(points, gathers, problems, now);
   }
 
   JsonFields addTo(JsonFields answer) {
     answer.text.ensureCapacity(300 * points.size());
     return answer
         // One after the other, as there may be very many.
-        .put("syncPoints", points.stream().map(ModelFields::json).iterator())
+        .put("syncPoints", points.stream().map(gathers::json).iterator())
         .put("problems", ModelFields.json(problems));
   }
 
   private List<String> table(List<SyncStatus> shown, String[] dispensable, TextStyle style) {
-    WaitingFor waits = new WaitingFor(points, causes);
+    WaitingFor waits = new WaitingFor(points, causes, gathers);
     List<ListColumns.Row> rows =
         alike(shown, waits, style).stream()
             .map(alike -> new ListColumns.Row(alike, Tone.STRONG))
@@ -196,7 +201,7 @@ public record ListReport(
     Map<Object, List<SyncStatus>> rows = new LinkedHashMap<>();
     for (SyncStatus point : shown) {
       Object row =
-          point.missing().isEmpty()
+          point.missing().isEmpty() || gathers.find(point).isPresent()
               ? point.syncId() + " " + point.run()
               : List.of(
                   SyncPointMark.of(point, waits, now),

@@ -4,6 +4,7 @@ import io.agentsync.model.AgentInfo;
 import io.agentsync.model.AgentStatus;
 import io.agentsync.model.Cause;
 import io.agentsync.model.CauseKind;
+import io.agentsync.model.GatherStatus;
 import io.agentsync.model.Liveness;
 import io.agentsync.model.Problem;
 import io.agentsync.model.RegistryStats;
@@ -12,6 +13,7 @@ import io.agentsync.model.SyncOutcome;
 import io.agentsync.model.SyncState;
 import io.agentsync.model.SyncStatistics;
 import io.agentsync.model.SyncStatus;
+import io.agentsync.model.WorkerFailure;
 import java.math.BigDecimal;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -45,7 +47,8 @@ public final class Metrics {
   }
 
   /** Returns the metrics of single sync points. */
-  Metrics ofSyncPoints(List<SyncStatus> points, List<Problem> problems, Instant now) {
+  Metrics ofSyncPoints(
+      List<SyncStatus> points, GatherIndex gathers, List<Problem> problems, Instant now) {
     Family counts = gauge("sync_points", "Number of sync points, by state.");
     for (SyncState state : SyncState.values()) {
       long number = points.stream().filter(point -> point.state() == state).count();
@@ -54,9 +57,18 @@ public final class Metrics {
     gauge("generation", "The latest generation number of the sync point.")
         .samples(points, SyncStatus::generation);
     gauge("required_agents", "Number of agents that the sync point requires.")
-        .samples(points, point -> point.required().size());
+        .samples(
+            points,
+            point ->
+                gathers
+                    .find(point)
+                    .flatMap(GatherStatus::expected)
+                    .orElse(point.required().size()));
     gauge("missing_agents", "Number of required agents that have not arrived.")
-        .samples(points, point -> point.missing().size());
+        .samples(
+            points,
+            point ->
+                point.missing().size() + gathers.find(point).map(GatherStatus::unnamed).orElse(0));
     gauge("failed", "1 if the latest generation failed, 0 otherwise.")
         .samples(points, point -> point.state() == SyncState.ERROR ? 1 : 0);
     gauge("overdue", "1 if the deadline has passed, 0 otherwise.")
@@ -68,6 +80,27 @@ public final class Metrics {
         .forEach(point -> waiting.sample(JsonFields.seconds(point.waited()), labels(point)));
     gauge("unreadable_sync_points", "Number of sync point files and records that cannot be read.")
         .sample(problems.size());
+    if (!gathers.all().isEmpty()) {
+      Family results = gauge("gather_results", "Number of workers whose results count.");
+      gathers.all().forEach(it -> results.sample(it.succeeded().size(), labels(it.point())));
+      Family failures =
+          gauge("gather_failures", "Number of workers that have failed or been lost.");
+      for (GatherStatus gather : gathers.all()) {
+        GatherText text = new GatherText(gather);
+        failures.sample(
+            text.count(WorkerFailure.Kind.FAILED) + text.count(WorkerFailure.Kind.LOST),
+            labels(gather.point()));
+      }
+    }
+    return this;
+  }
+
+  /** Adds the number of uncollected gathers, if the store has any gathers. */
+  Metrics withGathers(GatherIndex gathers) {
+    if (!gathers.all().isEmpty()) {
+      gauge("uncollected_gathers", "Number of gathers with deliveries that no lead has collected.")
+          .sample(gathers.uncollected().size());
+    }
     return this;
   }
 

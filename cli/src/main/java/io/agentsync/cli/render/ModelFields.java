@@ -1,6 +1,7 @@
 package io.agentsync.cli.render;
 
 import io.agentsync.model.AgentInfo;
+import io.agentsync.model.GatherStatus;
 import io.agentsync.model.Problem;
 import io.agentsync.model.Proposal;
 import io.agentsync.model.SyncStatus;
@@ -31,6 +32,13 @@ public final class ModelFields {
         .seconds("timeoutSeconds", point.timeout())
         .put("reason", point.reason())
         .put("actor", point.actor());
+  }
+
+  /** Returns all fields of a sync point, and a {@code gather} object if it is a gather. */
+  public static JsonFields json(SyncStatus point, Optional<GatherStatus> gather) {
+    JsonFields fields = json(point);
+    gather.ifPresent(it -> fields.put("gather", GatherFields.json(it)));
+    return fields;
   }
 
   static Object[] plain(SyncStatus point) {

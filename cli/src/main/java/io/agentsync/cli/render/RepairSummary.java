@@ -14,10 +14,22 @@ import java.util.TreeSet;
  *
  * @param how the requested repair
  * @param report the generation before and after it
+ * @param gathers says whether it is a gather, and describes the gather before the repair
  */
 public record RepairSummary(
-    String store, SyncRepair how, boolean dryRun, RepairReport report, Instant now)
+    String store,
+    SyncRepair how,
+    boolean dryRun,
+    RepairReport report,
+    Instant now,
+    GatherIndex gathers)
     implements Report {
+
+  /** Creates the summary for a sync point that is not a gather. */
+  public RepairSummary(
+      String store, SyncRepair how, boolean dryRun, RepairReport report, Instant now) {
+    this(store, how, dryRun, report, now, GatherIndex.NONE);
+  }
 
   @Override
   public List<String> table(TextStyle style) {
@@ -61,13 +73,15 @@ public record RepairSummary(
         .put("ended", report.ended())
         .put("actor", report.actor())
         .put("agent", excused())
-        .put("before", ModelFields.json(report.before()))
+        .put("before", gathers.json(report.before()))
         .put("after", ModelFields.json(report.after()));
   }
 
   /** Returns the effect, or the reason why there is none, in one sentence. */
   public String sentence() {
-    return new RepairText(how, dryRun, report, now).sentence();
+    Optional<GatherRepairText> gather =
+        gathers.find(report.before()).map(before -> new GatherRepairText(before, report.after()));
+    return new RepairText(how, dryRun, report, gather, now).sentence();
   }
 
   private boolean done() {

@@ -13,7 +13,12 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /** Says in one sentence what a repair did, or why it had no effect. A dry run says "would". */
-record RepairText(SyncRepair repair, boolean dryRun, RepairReport report, Instant now) {
+record RepairText(
+    SyncRepair repair,
+    boolean dryRun,
+    RepairReport report,
+    Optional<GatherRepairText> gather,
+    Instant now) {
 
   String sentence() {
     return report.effective() ? effect() : refusal();
@@ -47,6 +52,9 @@ record RepairText(SyncRepair repair, boolean dryRun, RepairReport report, Instan
       return "%s from %s%s"
           .formatted(excused, generation(), after().open() ? rest() : endedSince());
     }
+    if (gather.isPresent()) {
+      return "%s, which ends %s as %s%s".formatted(excused, generation(), outcome(), consequence());
+    }
     if (success()) {
       return "%s, which completes %s%s".formatted(excused, generation(), consequence());
     }
@@ -57,6 +65,9 @@ record RepairText(SyncRepair repair, boolean dryRun, RepairReport report, Instan
 
   /** Returns what an open generation is still waiting for. */
   private String rest() {
+    if (gather.isPresent()) {
+      return gather.get().rest();
+    }
     if (after().missing().isEmpty()) {
       return "; every agent is now excused, so use force to end the generation";
     }
@@ -67,6 +78,9 @@ record RepairText(SyncRepair repair, boolean dryRun, RepairReport report, Instan
 
   /** Returns what the end of the generation means to the waiting agents. */
   private String consequence() {
+    if (gather.isPresent()) {
+      return gather.get().consequence();
+    }
     Set<String> absent = new TreeSet<>(after().missing());
     absent.addAll(after().excused());
     if (after().arrived().isEmpty()) {
@@ -87,12 +101,15 @@ record RepairText(SyncRepair repair, boolean dryRun, RepairReport report, Instan
 
   /** Another operator or agent may end the generation before the report is made. */
   private String endedSince() {
-    return "; the generation has since ended as " + ending();
+    return "; the %s has since ended as %s"
+        .formatted(gather.isPresent() ? "gather" : "generation", ending());
   }
 
   private String refusal() {
     if (after().open()) {
-      return refusalWhileOpen();
+      return gather
+          .flatMap(it -> it.refusal(repair, generation()))
+          .orElseGet(this::refusalWhileOpen);
     }
     if (!report.before().open()) {
       return "%s has already ended as %s".formatted(generation(), ending());
@@ -152,9 +169,9 @@ record RepairText(SyncRepair repair, boolean dryRun, RepairReport report, Instan
   }
 
   private String generation() {
-    return "generation %d of %s%s"
+    return "%s %s%s"
         .formatted(
-            after().generation(),
+            gather.isPresent() ? "the gather" : "generation " + after().generation() + " of",
             after().syncId(),
             after().run().map(run -> " in run " + run).orElse(""));
   }

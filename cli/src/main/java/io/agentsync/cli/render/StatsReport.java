@@ -17,6 +17,7 @@ import java.util.Optional;
  * @param causes why agents are waiting, or why their waits failed
  * @param problems what could not be read
  * @param unhealthy unhealthy sync points and agents; empty if health was not checked
+ * @param gathers the gathers that have not been cleaned up
  */
 public record StatsReport(
     String store,
@@ -27,7 +28,8 @@ public record StatsReport(
     ProgressMark progress,
     List<Cause> causes,
     List<Problem> problems,
-    Optional<List<HealthProblem>> unhealthy)
+    Optional<List<HealthProblem>> unhealthy,
+    GatherIndex gathers)
     implements Report {
 
   @Override
@@ -44,6 +46,10 @@ public record StatsReport(
     lines.add("");
     lines.addAll(new AgentNumbers(agents.stats()).lines(style));
     lines.add("");
+    if (!gathers.all().isEmpty()) {
+      lines.addAll(style.wrap(style.plain(gatherCounts())));
+      lines.add("");
+    }
     lines.addAll(style.wrap(storeNumbers().lines(style)));
     unhealthy.ifPresent(found -> lines.addAll(verdict(found, style)));
     return lines;
@@ -72,7 +78,8 @@ public record StatsReport(
   public Metrics metrics(Optional<String> run) {
     return new Metrics(store, run)
         .ofStore(generations, agents.stats(), causes, problems, unhealthy.map(List::size), now)
-        .withProgress(agents.agents(), progress);
+        .withProgress(agents.agents(), progress)
+        .withGathers(gathers);
   }
 
   JsonFields content() {
@@ -83,6 +90,15 @@ public record StatsReport(
         .put("healthy", unhealthy.map(List::isEmpty))
         .put("unhealthy", unhealthy.map(found -> found.stream().map(StatsReport::json).toList()))
         .put("problems", ModelFields.json(problems));
+  }
+
+  private String gatherCounts() {
+    long open = gathers.all().stream().filter(gather -> gather.point().open()).count();
+    return "%s: %d open, %d with deliveries that no lead has collected"
+        .formatted(
+            SentenceParts.count(gathers.all().size(), "gather"),
+            open,
+            gathers.uncollected().size());
   }
 
   private StoreNumbers storeNumbers() {

@@ -1,6 +1,7 @@
 package io.agentsync.cli.render;
 
 import io.agentsync.model.FailedGeneration;
+import io.agentsync.model.GatherStatus;
 import io.agentsync.model.Problem;
 import io.agentsync.model.StoryLine;
 import io.agentsync.model.SyncOutcome;
@@ -14,8 +15,11 @@ import java.util.Optional;
  * The history of a sync point, one line per record.
  *
  * @param run empty if the sync point is in no run
+ * @param gather present if the sync point is a gather
  */
-public record StoryReport(String store, Optional<String> run, SyncStory story) implements Report {
+public record StoryReport(
+    String store, Optional<String> run, SyncStory story, Optional<GatherStatus> gather)
+    implements Report {
 
   /** On a narrower terminal, full timestamps would leave too little room for MEANING. */
   private static final int WIDE = 120;
@@ -110,10 +114,12 @@ public record StoryReport(String store, Optional<String> run, SyncStory story) i
   private String sentence() {
     long ignored =
         story.lines().stream().filter(line -> !line.counts() && line.at().isPresent()).count();
-    return "%s: the latest generation %s%s%s"
+    return "%s: the %s %s%s%s%s"
         .formatted(
             story.syncId(),
+            gather.isPresent() ? "gather" : "latest generation",
             story.outcome().map(outcome -> "ended with " + outcome).orElse("is still open"),
+            gather.map(it -> "; " + new GatherText(it).summary()).orElse(""),
             ignored == 0 ? "" : "; %s ignored".formatted(SentenceParts.count(ignored, "record")),
             story.damaged().isEmpty()
                 ? ""

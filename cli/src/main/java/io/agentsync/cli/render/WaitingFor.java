@@ -2,6 +2,7 @@ package io.agentsync.cli.render;
 
 import io.agentsync.model.Cause;
 import io.agentsync.model.CauseKind;
+import io.agentsync.model.GatherStatus;
 import io.agentsync.model.Severity;
 import io.agentsync.model.SyncState;
 import io.agentsync.model.SyncStatus;
@@ -31,13 +32,20 @@ public final class WaitingFor {
   private final Map<List<Object>, String> reasons = new HashMap<>();
   private final Set<List<Object>> blocked = new HashSet<>();
   private final Set<List<Object>> culprits = new HashSet<>();
+  private final GatherIndex gathers;
+
+  /** Indexes the causes of sync points among which there is no gather. */
+  public WaitingFor(Collection<SyncStatus> points, List<Cause> causes) {
+    this(points, causes, GatherIndex.NONE);
+  }
 
   /**
    * Indexes the causes by sync point and by agent.
    *
    * @param causes the causes, the worst first
    */
-  public WaitingFor(Collection<SyncStatus> points, List<Cause> causes) {
+  public WaitingFor(Collection<SyncStatus> points, List<Cause> causes, GatherIndex gathers) {
+    this.gathers = gathers;
     for (Cause cause : causes) {
       order.put(cause, order.size());
       cause.syncIds().forEach(id -> worst.putIfAbsent(place(cause.run(), id), cause));
@@ -52,11 +60,16 @@ public final class WaitingFor {
     }
     for (SyncStatus point : points) {
       if (point.open()) {
-        for (String agent : point.arrived()) {
+        // A worker that has delivered waits for no one.
+        for (String agent : gathers.find(point).map(GatherStatus::leads).orElse(point.arrived())) {
           reasons.putIfAbsent(place(point.run(), agent), "at " + point.syncId());
         }
       }
     }
+  }
+
+  GatherIndex gathers() {
+    return gathers;
   }
 
   /** Returns whether a sync point is held up by a deadlock. */
@@ -99,6 +112,11 @@ public final class WaitingFor {
     if (TextWidth.of(full) <= columns) {
       return full;
     }
+    int unnamed = gathers.find(point).map(GatherStatus::unnamed).orElse(0);
+    if (unnamed > 0 || point.missing().isEmpty()) {
+      String number = SentenceParts.count(unnamed + point.missing().size(), "worker");
+      return TextWidth.withoutEnd(unnamed > 0 ? number : full, columns);
+    }
     // The agent that is to blame matters more than the names of the others.
     String others = point.missing().size() > 1 ? ", +" + (point.missing().size() - 1) : "";
     return point.missing().stream()
@@ -118,9 +136,6 @@ public final class WaitingFor {
 
   /** Returns text such as {@code b (not seen yet), c (at q)}. */
   String sentence(SyncStatus point) {
-    if (point.missing().isEmpty()) {
-      return "-";
-    }
     Map<String, TreeSet<String>> byReason = new LinkedHashMap<>();
     for (String agent : point.missing()) {
       byReason.computeIfAbsent(reason(point, agent), its -> new TreeSet<>()).add(agent);
@@ -131,7 +146,17 @@ public final class WaitingFor {
             parts.add(
                 SentenceParts.list(agents, MOST_NAMES)
                     + (reason.isEmpty() ? "" : " (" + reason + ")")));
-    return String.join(", ", parts);
+    gathers
+        .find(point)
+        .map(GatherText::new)
+        .ifPresent(
+            gather -> {
+              gather.unnamed().ifPresent(parts::add);
+              if (parts.isEmpty() && gather.uncollected()) {
+                parts.add("a lead to collect");
+              }
+            });
+    return parts.isEmpty() ? "-" : String.join(", ", parts);
   }
 
   /**

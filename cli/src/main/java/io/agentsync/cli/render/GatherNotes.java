@@ -1,0 +1,114 @@
+package io.agentsync.cli.render;
+
+import io.agentsync.model.GatherStatus;
+import io.agentsync.model.SyncStatus;
+import io.agentsync.model.text.ShellWord;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.function.Function;
+import java.util.function.Predicate;
+
+/**
+ * What a table of sync points cannot show about its gathers: deliveries that did not count, and
+ * deliveries that no lead has collected. Each paragraph starts with an empty line.
+ */
+record GatherNotes(String store, List<GatherStatus> gathers, Instant now, TextStyle style) {
+
+  private static final String INDENT = "  ";
+  private static final int MOST_NAMES = 4;
+
+  /** Returns all notes. */
+  List<String> lines() {
+    List<String> lines = new ArrayList<>();
+    lines.addAll(
+        paragraph(
+            "Unexpected workers, whose deliveries do not count (check for a typo):",
+            latest(it -> !it.unexpected().isEmpty()),
+            it -> SentenceParts.list(it.unexpected(), MOST_NAMES)));
+    lines.addAll(
+        paragraph(
+            "Late workers, which delivered after the end:",
+            latest(it -> !it.late().isEmpty()),
+            it -> SentenceParts.list(it.late(), MOST_NAMES)));
+    lines.addAll(uncollected());
+    return lines;
+  }
+
+  /** Returns how far the gathers are that a lead is waiting for. */
+  List<String> inProgress() {
+    return paragraph(
+        "Gathers in progress:",
+        latest(it -> it.point().open() && !it.leads().isEmpty()),
+        it -> new GatherText(it).summary());
+  }
+
+  private List<String> uncollected() {
+    List<GatherStatus> found = latest(it -> new GatherText(it).uncollected());
+    List<String> lines =
+        paragraph(
+            "Deliveries that no lead has collected:",
+            found,
+            it -> new GatherText(it).tally() + "; " + age(it));
+    lines.addAll(advice(found));
+    return lines;
+  }
+
+  /** Returns how to get or remove the deliveries of the given gathers, which are uncollected. */
+  List<String> advice(List<GatherStatus> found) {
+    List<String> advice = new ArrayList<>();
+    String tool = "sync-diag --store " + ShellWord.of(store);
+    found.stream()
+        .map(GatherStatus::point)
+        .filter(point -> !point.open())
+        .findFirst()
+        .ifPresent(
+            point -> advice.add("To get the results: %s wait %s".formatted(tool, id(point))));
+    if (found.stream().anyMatch(it -> it.point().open())) {
+      advice.add("An open gather keeps its results until you start its lead.");
+    }
+    if (!found.isEmpty()) {
+      advice.add("To remove old ones: %s cleanup --uncollected-older-than 7d".formatted(tool));
+    }
+    return advice.stream().flatMap(line -> AdviceLines.of(INDENT, line, style).stream()).toList();
+  }
+
+  private static String id(SyncStatus point) {
+    return point.syncId() + point.run().map(run -> " --run " + run).orElse("");
+  }
+
+  private String age(GatherStatus gather) {
+    return gather
+        .point()
+        .endedAt()
+        .map(end -> "ended " + TimeText.ago(end, now))
+        .orElseGet(() -> "open, last changed " + TimeText.ago(gather.changedAt(), now));
+  }
+
+  private List<GatherStatus> latest(Predicate<GatherStatus> wanted) {
+    return gathers.stream()
+        .filter(wanted)
+        .sorted(Comparator.comparing(GatherStatus::changedAt).reversed())
+        .toList();
+  }
+
+  private List<String> paragraph(
+      String heading, List<GatherStatus> found, Function<GatherStatus, String> text) {
+    List<String> lines = new ArrayList<>();
+    if (found.isEmpty()) {
+      return lines;
+    }
+    lines.add("");
+    lines.add(style.plain(heading));
+    for (GatherStatus gather : found.subList(0, Math.min(found.size(), BusyStore.EXAMPLES))) {
+      String name = HealthProblem.id(gather.point().syncId(), gather.point().run());
+      lines.add(INDENT + style.paint(Tone.STRONG, name) + style.plain(": " + text.apply(gather)));
+    }
+    if (found.size() > BusyStore.EXAMPLES) {
+      String rest = SentenceParts.count(found.size() - BusyStore.EXAMPLES, "older gather");
+      lines.add(INDENT + style.paint(Tone.MUTED, "and " + rest + " (list --json shows them all)"));
+    }
+    return new ArrayList<>(style.wrap(lines));
+  }
+}

@@ -1,0 +1,95 @@
+package io.agentsync.cli.render;
+
+import io.agentsync.model.GatherStatus;
+import io.agentsync.model.SyncStatus;
+import io.agentsync.model.WorkerFailure;
+import io.agentsync.model.WorkerFailure.Kind;
+import java.util.Optional;
+
+/** The phrases that describe a gather, worded the same way on every screen. None is escaped. */
+public record GatherText(GatherStatus gather) {
+
+  private static final int MOST_LEADS = 3;
+
+  /** Keeps a stack trace or a log in a failure's message from filling the screen. */
+  private static final int MOST_COLUMNS = 300;
+
+  /** Returns text such as {@code 3 of 5 delivered, 1 failed}. Only results count as delivered. */
+  public String tally() {
+    return gather.succeeded().size()
+        + gather.expected().map(all -> " of " + all).orElse("")
+        + " delivered"
+        + some(Kind.FAILED, "failed")
+        + some(Kind.LOST, "lost")
+        + some(Kind.EXCUSED, "excused");
+  }
+
+  /** Returns the tally for a table, which shortens it to {@code 3/5, 1 failed} or {@code 3/5}. */
+  Table.Cell tallyCell() {
+    String fraction =
+        gather.succeeded().size() + "/" + gather.expected().map(String::valueOf).orElse("?");
+    String brief = fraction + some(Kind.FAILED, "failed") + some(Kind.LOST, "lost");
+    return new Table.Cell(
+        Tone.PLAIN,
+        tally(),
+        columns -> brief.length() <= columns ? brief : TextWidth.withoutEnd(fraction, columns),
+        brief.length());
+  }
+
+  /** Returns text such as {@code led by boss}, or empty if an ended gather had no waiting lead. */
+  public Optional<String> lead() {
+    if (!gather.leads().isEmpty()) {
+      return Optional.of("led by " + SentenceParts.list(gather.leads(), MOST_LEADS));
+    }
+    return Optional.of(gather.expected().isEmpty() ? "no lead yet" : "no lead is waiting")
+        .filter(any -> gather.point().open());
+  }
+
+  Table.Cell leadCell() {
+    return gather.leads().isEmpty()
+        ? Table.cell(Tone.MUTED, "(none)")
+        : Table.names(gather.leads()).atLeast(8);
+  }
+
+  /** Returns the tally and the lead. */
+  public String summary() {
+    return tally() + lead().map(lead -> ", " + lead).orElse("");
+  }
+
+  /** Returns whether workers have delivered something that no lead has or is waiting for. */
+  boolean uncollected() {
+    return !gather.collected()
+        && !gather.point().arrived().isEmpty()
+        && (!gather.point().open() || gather.leads().isEmpty());
+  }
+
+  /** Returns the missing workers of a gather in a given state, as in {@code a, b, 2 unnamed}. */
+  public static String missing(GatherStatus gather, SyncStatus point, int most) {
+    String named = SentenceParts.list(point.missing(), most);
+    return new GatherText(gather)
+        .unnamed()
+        .map(rest -> point.missing().isEmpty() ? rest : named + ", " + rest)
+        .orElse(named);
+  }
+
+  /** Returns text such as {@code 2 unnamed workers} if the lead is short of that many names. */
+  Optional<String> unnamed() {
+    return Optional.of(gather.unnamed())
+        .filter(number -> number > 0)
+        .map(number -> SentenceParts.count(number, "unnamed worker"));
+  }
+
+  /** Returns the start of a failure's message. */
+  public static String brief(WorkerFailure failure) {
+    return TextWidth.withoutEnd(failure.message(), MOST_COLUMNS);
+  }
+
+  long count(Kind kind) {
+    return gather.failures().values().stream().filter(it -> it.kind() == kind).count();
+  }
+
+  private String some(Kind kind, String word) {
+    long number = count(kind);
+    return number == 0 ? "" : ", " + number + " " + word;
+  }
+}
