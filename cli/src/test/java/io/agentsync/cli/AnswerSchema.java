@@ -9,8 +9,8 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -68,15 +68,16 @@ record AnswerSchema(String name) {
         }
       }
       if (schema.has("properties")) {
-        assertThat(schema.get("properties").propertyNames())
+        List<String> names = new ArrayList<>(schema.get("properties").propertyNames());
+        // The only optional field, which an ordinary sync point does not have.
+        assertThat(names.stream().filter(name -> !name.equals("gather")))
             .as("%s: required and properties", where)
             .containsExactlyElementsOf(texts(schema.get("required")));
-        assertThat(value.propertyNames())
-            .as(where)
-            .containsExactlyElementsOf(schema.get("properties").propertyNames());
-        for (Map.Entry<String, JsonNode> each : schema.get("properties").properties()) {
-          part(each.getValue())
-              .assertComplete(value.get(each.getKey()), where + "." + each.getKey());
+        names.removeIf(name -> name.equals("gather") && !value.has(name));
+        assertThat(value.propertyNames()).as(where).containsExactlyElementsOf(names);
+        for (String name : names) {
+          part(schema.get("properties").get(name))
+              .assertComplete(value.get(name), where + "." + name);
         }
       }
       if (schema.has("items")) {

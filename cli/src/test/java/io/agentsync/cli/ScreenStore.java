@@ -74,7 +74,7 @@ final class ScreenStore {
     return AgentSynchronizer.builder().store(directory.toString()).time(TIME).build();
   }
 
-  private static Moment at(long ago) {
+  static Moment at(long ago) {
     Instant wall = NOW.minusSeconds(ago);
     return new Moment(
         wall, Optional.of(Domain.ofProcess("screens")), wall.getEpochSecond() * 1_000_000_000);

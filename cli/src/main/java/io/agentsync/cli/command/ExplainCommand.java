@@ -2,6 +2,7 @@ package io.agentsync.cli.command;
 
 import io.agentsync.AgentSynchronizer;
 import io.agentsync.cli.live.ProgressReader;
+import io.agentsync.cli.render.GatherIndex;
 import io.agentsync.cli.render.ProgressMark;
 import io.agentsync.cli.render.StoryReport;
 import io.agentsync.cli.render.TimelinePage;
@@ -87,6 +88,12 @@ final class ExplainCommand extends Subcommand<ExitCode> {
           survey.causes().stream()
               .filter(cause -> !cause.over() && syncId.map(cause.syncIds()::contains).orElse(true))
               .toList();
+      GatherIndex gathers =
+          GatherIndex.of(
+              synchronizer.admin(),
+              survey.syncPoints().stream()
+                  .filter(point -> syncId.map(point.syncId()::equals).orElse(true))
+                  .toList());
       List<AgentInfo> agents = agents(synchronizer, syncId, open, survey);
       ProgressMark progress = new ProgressReader(synchronizer.admin(), call.now()).ofAgents(agents);
       call.write(
@@ -98,7 +105,8 @@ final class ExplainCommand extends Subcommand<ExitCode> {
                   open,
                   agents,
                   StatsCommand.roles(synchronizer, timeline.statistics()),
-                  progress)
+                  progress,
+                  gathers)
               .text());
       return call.printProblems(timeline.statistics().problems());
     }

@@ -35,11 +35,10 @@ public final class GatherIndex {
 
   /** Returns the gather that a status stands for, or empty for an ordinary sync point. */
   public Optional<GatherStatus> find(SyncStatus point) {
-    return find(point.syncId(), point.run());
-  }
 
-  Optional<GatherStatus> find(String id, Optional<String> run) {
-    return all.isEmpty() ? Optional.empty() : Optional.ofNullable(byPlace.get(List.of(run, id)));
+    return all.isEmpty()
+        ? Optional.empty()
+        : Optional.ofNullable(byPlace.get(List.of(point.run(), point.syncId())));
   }
 
   List<GatherStatus> all() {

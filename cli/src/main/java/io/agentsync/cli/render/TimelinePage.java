@@ -24,6 +24,7 @@ import java.util.stream.Stream;
  * @param open the causes of open waits, the worst first
  * @param agents the registered agents that the page concerns
  * @param roles the roles by which the agents that arrived last are grouped
+ * @param gathers the gathers that the page concerns
  */
 public record TimelinePage(
     String template,
@@ -33,7 +34,8 @@ public record TimelinePage(
     List<Cause> open,
     List<AgentInfo> agents,
     AgentRoles roles,
-    ProgressMark progress) {
+    ProgressMark progress,
+    GatherIndex gathers) {
 
   private static final int PROBLEMS_SHOWN = 3;
 
@@ -45,15 +47,26 @@ public record TimelinePage(
     }
     Map<String, Html> parts =
         Map.of(
-            "{title}", Html.of("%s", title),
-            "{verdict}", Html.of("%s", verdict()),
-            "{urgency}", new Html(open.stream().anyMatch(Cause::urgent) ? "STUCK" : ""),
-            "{range}", range(entries),
-            "{numbers}", numbers(),
-            "{problems}", problems(),
-            "{causes}", new TimelineCauses(open, timeline.statistics(), roles, entries).html(),
-            "{agents}", new TimelineAgents(agents, progress, now).html(),
-            "{chart}", entries.isEmpty() ? Html.NONE : new TimelineChart(entries).html());
+            "{title}",
+            Html.of("%s", title),
+            "{verdict}",
+            Html.of("%s", verdict()),
+            "{urgency}",
+            new Html(open.stream().anyMatch(Cause::urgent) ? "STUCK" : ""),
+            "{range}",
+            range(entries),
+            "{numbers}",
+            numbers(),
+            "{problems}",
+            problems(),
+            "{causes}",
+            new TimelineCauses(open, timeline.statistics(), roles, entries).html(),
+            "{gathers}",
+            new TimelineGathers(gathers, now).html(),
+            "{agents}",
+            new TimelineAgents(agents, progress, now).html(),
+            "{chart}",
+            entries.isEmpty() ? Html.NONE : new TimelineChart(entries).html());
     StringBuilder page = new StringBuilder();
     // A name in braces may also be part of what is filled in, such as a path.
     for (String piece : template.split("(?=\\{[a-z]+})", -1)) {
