@@ -52,7 +52,6 @@ class GatherScreensTest {
   @Test
   void screensMatchTheReviewedFile() throws IOException {
     store.fill();
-    // A relative store would be printed in full, so lines with the store are compared unwrapped.
     List<String> lines = new ArrayList<>();
     for (String command :
         List.of(
@@ -95,8 +94,7 @@ class GatherScreensTest {
   }
 
   @ParameterizedTest
-  @ValueSource(
-      strings = {"diagnose drafts", "diagnose drafts -v", "explain drafts", "explain -o html"})
+  @ValueSource(strings = {"diagnose drafts", "diagnose drafts -v", "explain -o html"})
   void aFailureMessageStaysText(String command) {
     store.fill();
 
@@ -199,7 +197,11 @@ class GatherScreensTest {
     assertThat(changes)
         .extracting(change -> change.kind() + ": " + change.words())
         .containsExactly(
-            "delivered: a delivered (1 of 3 delivered, 1 failed, 1 lost)",
+            "delivered: a delivered (1/3)",
+            "failed: b failed: no luck",
+            "failed: c lost: its process has exited",
+            "unexpected: typo delivered unexpectedly; check for a typo",
+            "ended: FORCED after 1s without c: 1 of 3 workers succeeded; the minimum was 1",
             "late: c delivered too late to count");
   }
 

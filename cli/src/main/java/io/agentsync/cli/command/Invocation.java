@@ -260,8 +260,7 @@ final class Invocation {
     try {
       return arrival.get();
     } catch (UnknownSyncPointException e) {
-      throw new CommandException(
-          ExitCode.UNKNOWN, new UnknownSyncPoint(this, synchronizer, syncId).lineForArrival());
+      throw new UnknownSyncPoint(this, synchronizer, syncId).forArrival();
     }
   }
 

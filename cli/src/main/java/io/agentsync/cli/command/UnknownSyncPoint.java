@@ -33,11 +33,18 @@ record UnknownSyncPoint(Invocation call, AgentSynchronizer synchronizer, String 
     return "no sync point named \"%s\" %s%s".formatted(syncId, here(), hint);
   }
 
-  String lineForArrival() {
+  CommandException forArrival() {
+    if (synchronizer.gathers().status(syncId).isPresent()) {
+      return CommandException.usage(
+          "\"%s\" %s is the ID of a gather, so a sync point cannot use it. Choose another ID, or use deliver and gather."
+              .formatted(syncId, here()));
+    }
     String line = line();
-    return line
-        + (line.endsWith("?") ? "" : ".")
-        + " To create it, name the other agents with --with.";
+    return new CommandException(
+        ExitCode.UNKNOWN,
+        line
+            + (line.endsWith("?") ? "" : ".")
+            + " To create it, name the other agents with --with.");
   }
 
   private String here() {

@@ -208,11 +208,14 @@ final class ChangeDetector {
         point.outcome().map(SentenceParts::outcome).orElse("ended")
             + " after "
             + TimeText.length(point.waited())
-            + gather(point).map(it -> " (" + new GatherText(it).tally() + ")").orElse("")
             + missing(" without ", point)
             + point.actor().map(actor -> ", by " + actor).orElse("")
-            // The reason of a timeout would only repeat the missing agents.
-            + point.reason().filter(reason -> !timedOut).map(reason -> ": " + reason).orElse("");
+            // The reason of a sync point's timeout would only repeat the missing agents.
+            + point
+                .reason()
+                .filter(reason -> !timedOut || gather(point).isPresent())
+                .map(reason -> ": " + reason)
+                .orElse("");
     add(Kind.ENDED, point, Set.of(), words + unseen(unseen));
   }
 

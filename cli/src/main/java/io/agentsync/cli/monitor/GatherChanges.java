@@ -23,14 +23,18 @@ record GatherChanges(Optional<GatherStatus> old, GatherStatus current, Instant a
   /** Returns what has counted toward the gather, or was meant to. */
   List<StoreChange> beforeTheEnd() {
     List<StoreChange> changes = new ArrayList<>();
-    String tally = " (" + new GatherText(current).tally() + ")";
+    String tally =
+        " (%d%s)"
+            .formatted(
+                current.succeeded().size(),
+                current.expected().map(all -> "/" + all).orElse(" so far"));
     add(changes, Kind.LED, added(GatherStatus::leads), " started to wait as a lead");
     Set<String> left = new TreeSet<>(old.map(GatherStatus::leads).orElse(Set.of()));
     left.removeAll(current.leads());
     add(changes, Kind.WITHDREW, left, " stopped waiting, which does not end the gather");
     add(changes, Kind.DELIVERED, added(GatherStatus::succeeded), " delivered" + tally);
-    failed(changes, WorkerFailure.Kind.FAILED, " failed" + tally);
-    failed(changes, WorkerFailure.Kind.LOST, " lost" + tally);
+    failed(changes, WorkerFailure.Kind.FAILED, " failed");
+    failed(changes, WorkerFailure.Kind.LOST, " lost");
     add(
         changes,
         Kind.UNEXPECTED,

@@ -49,6 +49,10 @@ record LogView(List<StoreChange> log, ScreenSize size, TextStyle style) {
   }
 
   private static String number(StoreChange change) {
-    return change.point().map(point -> "#" + point.generation()).orElse("");
+    return change
+        .point()
+        .filter(any -> change.gather().isEmpty())
+        .map(point -> "#" + point.generation())
+        .orElse("");
   }
 }

@@ -6,6 +6,7 @@ import io.agentsync.model.Finding;
 import io.agentsync.model.GatherStatus;
 import io.agentsync.model.Liveness;
 import io.agentsync.model.Participant;
+import io.agentsync.model.Severity;
 import io.agentsync.model.SyncDiagnosis;
 import io.agentsync.model.SyncStatus;
 import java.time.Instant;
@@ -39,6 +40,15 @@ public final class DiagnosisText {
           "root-blocker",
           "missing-agents",
           "damaged-records");
+
+  /** The findings that only repeat the rows of a gather's workers, unless they are warnings. */
+  private static final Set<String> IN_WORKER_ROWS =
+      Set.of(
+          "failed-workers",
+          "unexpected-workers",
+          "late-deliveries",
+          "uncollected-results",
+          "forced-through");
 
   /** A gather may have a cause for each of a thousand workers. */
   private static final int MOST_CAUSES_OF_GATHER = 5;
@@ -106,7 +116,15 @@ public final class DiagnosisText {
     }
     lines.add("");
     lines.addAll(gather.map(this::workers).orElseGet(this::participants));
-    List<String> notes = notes(diagnosis, style);
+    List<String> notes =
+        unexplained(diagnosis).stream()
+            .filter(
+                finding ->
+                    gather.isEmpty()
+                        || finding.severity() != Severity.INFO
+                        || !IN_WORKER_ROWS.contains(finding.code()))
+            .flatMap(finding -> note(finding, style).stream())
+            .toList();
     if (!notes.isEmpty()) {
       lines.add("");
       lines.addAll(notes);

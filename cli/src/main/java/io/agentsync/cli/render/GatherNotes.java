@@ -39,7 +39,7 @@ record GatherNotes(String store, List<GatherStatus> gathers, Instant now, TextSt
   /** Returns how far the gathers are that a lead is waiting for. */
   List<String> inProgress() {
     return paragraph(
-        "Gathers in progress:",
+        "Gathers in progress (diagnose ID shows each worker):",
         latest(it -> it.point().open() && !it.leads().isEmpty()),
         it -> new GatherText(it).summary());
   }

@@ -19,19 +19,30 @@ public record GatherText(GatherStatus gather) {
     return gather.succeeded().size()
         + gather.expected().map(all -> " of " + all).orElse("")
         + " delivered"
-        + some(Kind.FAILED, "failed")
-        + some(Kind.LOST, "lost")
-        + some(Kind.EXCUSED, "excused");
+        + others();
+  }
+
+  private String others() {
+    return some(Kind.FAILED, "failed") + some(Kind.LOST, "lost") + some(Kind.EXCUSED, "excused");
+  }
+
+  /** Returns the number of workers that have failed or been lost. */
+  long failedOrLost() {
+    return count(Kind.FAILED) + count(Kind.LOST);
   }
 
   /** Returns the tally for a table, which shortens it to {@code 3/5, 1 failed} or {@code 3/5}. */
   Table.Cell tallyCell() {
     String fraction =
         gather.succeeded().size() + "/" + gather.expected().map(String::valueOf).orElse("?");
-    String brief = fraction + some(Kind.FAILED, "failed") + some(Kind.LOST, "lost");
+    String brief =
+        fraction
+            + (count(Kind.FAILED) == 0
+                ? some(Kind.LOST, "lost")
+                : ", " + failedOrLost() + " failed");
     return new Table.Cell(
         Tone.PLAIN,
-        tally(),
+        fraction + " delivered" + others(),
         columns -> brief.length() <= columns ? brief : TextWidth.withoutEnd(fraction, columns),
         brief.length());
   }
@@ -84,7 +95,7 @@ public record GatherText(GatherStatus gather) {
     return TextWidth.withoutEnd(failure.message(), MOST_COLUMNS);
   }
 
-  long count(Kind kind) {
+  private long count(Kind kind) {
     return gather.failures().values().stream().filter(it -> it.kind() == kind).count();
   }
 

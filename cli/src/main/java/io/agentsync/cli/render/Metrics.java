@@ -13,7 +13,6 @@ import io.agentsync.model.SyncOutcome;
 import io.agentsync.model.SyncState;
 import io.agentsync.model.SyncStatistics;
 import io.agentsync.model.SyncStatus;
-import io.agentsync.model.WorkerFailure;
 import java.math.BigDecimal;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -85,12 +84,9 @@ public final class Metrics {
       gathers.all().forEach(it -> results.sample(it.succeeded().size(), labels(it.point())));
       Family failures =
           gauge("gather_failures", "Number of workers that have failed or been lost.");
-      for (GatherStatus gather : gathers.all()) {
-        GatherText text = new GatherText(gather);
-        failures.sample(
-            text.count(WorkerFailure.Kind.FAILED) + text.count(WorkerFailure.Kind.LOST),
-            labels(gather.point()));
-      }
+      gathers
+          .all()
+          .forEach(it -> failures.sample(new GatherText(it).failedOrLost(), labels(it.point())));
     }
     return this;
   }
