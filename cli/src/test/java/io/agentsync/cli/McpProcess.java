@@ -6,6 +6,8 @@ import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.Writer;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import tools.jackson.databind.JsonNode;
@@ -19,9 +21,20 @@ final class McpProcess implements AutoCloseable {
   private final BufferedReader output;
 
   McpProcess(Path store) throws IOException {
-    process = new ProcessBuilder(Tool.command(store, "mcp")).start();
+    this(Tool.command(store, "mcp"));
+  }
+
+  private McpProcess(List<String> command) throws IOException {
+    process = new ProcessBuilder(command).start();
     input = process.outputWriter();
     output = process.inputReader();
+  }
+
+  /** Starts a server whose client is a process of its own, so that {@link #close} kills both. */
+  static McpProcess withOwnClient(Path store) throws IOException {
+    List<String> command = new ArrayList<>(List.of("sh", "-c", "\"$@\"; :", "client"));
+    command.addAll(Tool.command(store, "mcp"));
+    return new McpProcess(command);
   }
 
   void begin(String tool, Map<String, ?> arguments) throws IOException {
@@ -41,9 +54,19 @@ final class McpProcess implements AutoCloseable {
 
   /** Returns the facts in the answer of a tool. */
   JsonNode facts() throws IOException {
+    return result().get("structuredContent");
+  }
+
+  /** Calls a tool, and returns the text of its answer. */
+  String ask(String tool, Map<String, ?> arguments) throws IOException {
+    begin(tool, arguments);
+    return result().at("/content/0/text").asString();
+  }
+
+  private JsonNode result() throws IOException {
     String line = output.readLine();
     assertThat(line).as("the server has ended").isNotNull();
-    return JsonMapper.shared().readTree(line).get("result").get("structuredContent");
+    return JsonMapper.shared().readTree(line).get("result");
   }
 
   /** Ends the input, and returns all that the server has printed. */
@@ -63,6 +86,8 @@ final class McpProcess implements AutoCloseable {
 
   @Override
   public void close() {
-    process.destroyForcibly();
+    List<ProcessHandle> children = process.children().toList();
+    process.destroyForcibly().onExit().join();
+    children.forEach(ProcessHandle::destroyForcibly);
   }
 }

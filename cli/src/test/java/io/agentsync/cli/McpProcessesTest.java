@@ -13,6 +13,8 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 
@@ -87,6 +89,37 @@ class McpProcessesTest {
           assertThat(answer.get("after").asLong()).isEqualTo(1);
         }
       }
+    }
+  }
+
+  @Tag("slow")
+  @Test
+  @EnabledOnOs(OS.LINUX)
+  void sp13_aLeadGetsTheResultOfAWorkerThatHasQuit_andLosesOneThatIsKilled() throws Exception {
+    Map<String, Object> gather =
+        new HashMap<>(Map.of("sync_point", "found", "agent", "lead", "from", "a,b", "at_least", 1));
+    try (McpProcess a = McpProcess.withOwnClient(directory);
+        McpProcess lead = new McpProcess(directory)) {
+      try (McpProcess b = McpProcess.withOwnClient(directory)) {
+        b.ask("check_in", Map.of("agent", "b"));
+        a.ask("deliver", Map.of("sync_point", "found", "agent", "a", "result", "result A"));
+        a.end();
+        gather.put("wait_seconds", 0);
+        lead.begin("gather", gather);
+        gather.put("cursor", lead.facts().get("cursor").asString());
+      }
+      gather.put("wait_seconds", 50);
+      // The death may end one call early, before the grace period is over.
+      lead.begin("gather", gather);
+      JsonNode answer = lead.facts();
+      if (answer.get("outcome").isNull()) {
+        lead.begin("gather", gather);
+        answer = lead.facts();
+      }
+
+      assertThat(answer.get("outcome").asString("")).as("%s", answer).isEqualTo("FORCED");
+      assertThat(answer.at("/results/a").asString()).isEqualTo("result A");
+      assertThat(answer.at("/failures/b/kind").asString()).isEqualTo("LOST");
     }
   }
 

@@ -122,7 +122,7 @@ final class SetupCommand extends Subcommand<ExitCode> {
     if (offered && allowed) {
       call.printNote("This allows %s to %s.".formatted(client.title(), PERMITTED));
     } else if (offered) {
-      call.printNote("You will be asked to approve the first call to the meet tool.");
+      call.printNote("You will be asked to approve the first call to each tool.");
       call.printNote("Use --allow to let %s %s.".formatted(client.title(), PERMITTED));
     } else if (allowed && !client.needsPermission()) {
       call.printNote(

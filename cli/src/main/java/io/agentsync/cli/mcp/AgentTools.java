@@ -15,6 +15,7 @@ import io.agentsync.model.AgentConflictException;
 import io.agentsync.model.AgentInfo;
 import io.agentsync.model.AgentSyncException;
 import io.agentsync.model.Cause;
+import io.agentsync.model.GatherStatus;
 import io.agentsync.model.InvalidRequestException;
 import io.agentsync.model.Liveness;
 import io.agentsync.model.Problem;
@@ -32,6 +33,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
@@ -46,6 +48,7 @@ final class AgentTools implements AutoCloseable {
   private final TimeSource time;
   private final ClientAgents agents;
   private final MeetTool meet;
+  private final GatherTool gather;
   private final ProposeTool propose;
 
   /**
@@ -62,7 +65,9 @@ final class AgentTools implements AutoCloseable {
     this.synchronizer = synchronizer;
     this.time = time;
     this.agents = new ClientAgents(synchronizer.registry());
-    this.meet = new MeetTool(synchronizer, agents, time, progressInterval);
+    NewsWait waits = new NewsWait(synchronizer, time, progressInterval);
+    this.meet = new MeetTool(synchronizer, agents, time, waits);
+    this.gather = new GatherTool(synchronizer, agents, time, waits, commands);
     this.propose = new ProposeTool(synchronizer, agents, commands);
   }
 
@@ -84,7 +89,9 @@ final class AgentTools implements AutoCloseable {
                     arguments.has("sync_point") ? diagnose(arguments) : diagnoseAll(), arguments));
         case "extend" -> extend(arguments);
         case "propose" -> propose.call(call);
-        case "check_in" -> new CheckInTool(agents).call(call);
+        case "check_in" -> new CheckInTool(synchronizer.gathers(), agents).call(call);
+        case "deliver" -> new DeliverTool(synchronizer.gathers(), agents).call(call);
+        case "gather" -> gather.call(call);
         default ->
             throw McpException.invalidParameters(call.request(), "Unknown tool \"" + tool + "\"");
       };
@@ -140,7 +147,7 @@ final class AgentTools implements AutoCloseable {
   private String howToEnd(String conversation, String agent) {
     String state =
         synchronizer.admin().survey().syncPoints().stream()
-            .filter(point -> point.open() && point.arrived().contains(agent))
+            .filter(point -> point.open() && waitingAt(point).contains(agent))
             .findFirst()
             .map(
                 point ->
@@ -150,6 +157,15 @@ final class AgentTools implements AutoCloseable {
                 "If that was you before /clear or a restart, retry this call: an idle conversation ends one minute after its window is closed. If the name is still in use,");
     return "%s ask your user to end that conversation: run `codex resume %s`, press Esc and type /quit. The name is released one minute after /quit or /clear, and you can then retry this call."
         .formatted(state, ShellWord.of(conversation));
+  }
+
+  /** At a gather, the agents that have arrived are workers, and only the leads wait. */
+  private Set<String> waitingAt(SyncStatus point) {
+    return synchronizer
+        .gathers()
+        .status(point.syncId())
+        .map(GatherStatus::leads)
+        .orElse(point.arrived());
   }
 
   /** Puts the notes on a line of their own, so that a table keeps its columns. */

@@ -1,26 +1,45 @@
 package io.agentsync.cli.mcp;
 
+import io.agentsync.Gathers;
 import io.agentsync.cli.render.MeetAnswer;
 import io.agentsync.model.Cause;
 import io.agentsync.model.CauseKind;
+import io.agentsync.model.Delivery;
 import io.agentsync.model.Remedy;
 import io.agentsync.model.Severity;
 import io.agentsync.model.SyncDiagnosis;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * The {@code check_in} tool, with which an agent announces its name when its task begins. A model
- * may skip that call, and is then unknown until its first {@code meet}.
+ * may skip that call, and is then unknown until its first other call. A worker can also name its
+ * gather, which records its start (G-6).
  */
-record CheckInTool(ClientAgents agents) {
+record CheckInTool(Gathers gathers, ClientAgents agents) {
 
   ToolAnswer call(ToolCall call) {
-    String agent = call.arguments().name("agent");
+    ToolArguments arguments = call.arguments();
+    String agent = arguments.name("agent");
+    Optional<String> gatherId =
+        arguments.nonBlank("deliver_to").map(any -> arguments.name("deliver_to"));
     agents.register(agent, call, MeetTool.MAX_WAIT);
     return ToolAnswer.of(
-        "%sYou are checked in as %s, so the other agents can see that you are at work. Call meet when your part is finished."
-            .formatted(call.arguments().notes(), agent));
+        "%sYou are checked in as %s, so the other agents can see that you are at work. %s"
+            .formatted(
+                arguments.notes(),
+                agent,
+                gatherId
+                    .map(id -> nextStep(gathers.start(id, agent)))
+                    .orElse(
+                        "Call meet when your part is finished, or deliver if you work for a lead.")));
+  }
+
+  private static String nextStep(Delivery start) {
+    return start.status() == Delivery.Status.RECORDED
+        ? "Call deliver with sync_point=%s when your part is finished.".formatted(start.gatherId())
+        : start.message() + " Tell your user before you start working.";
   }
 
   /**

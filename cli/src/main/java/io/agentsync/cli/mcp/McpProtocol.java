@@ -32,7 +32,9 @@ record McpProtocol(String version, Object tools) {
           + " Call `meet` when your work depends on agents in other sessions, or when theirs depends on"
           + " yours. The call waits until they arrive, so do not poll or sleep. If the call moves to"
           + " the background or becomes a task, end your turn, even if you are told that you can keep"
-          + " working. Continue your work only when the result of `meet` says \"Go on\".";
+          + " working. Continue your work only when the result of `meet` says \"Go on\"."
+          + " If a lead collects results from workers, each worker calls `deliver` and the lead calls"
+          + " `gather`, instead of `meet`.";
 
   /** The extension by which Codex tells a shared server that a conversation has ended. */
   private static final String LEASES = "codex/connection-lease";

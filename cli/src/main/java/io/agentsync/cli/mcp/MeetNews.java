@@ -11,8 +11,8 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Decides which causes end one agent's {@code meet} calls early, during one generation. Each urgent
- * cause does so once, and again only if it goes away and comes back.
+ * Decides which causes end one agent's {@code meet} or {@code gather} calls early, during one
+ * generation. Each urgent cause does so once, and again only if it goes away and comes back.
  *
  * <p>This class is thread-safe.
  */

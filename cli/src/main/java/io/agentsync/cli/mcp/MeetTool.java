@@ -15,16 +15,13 @@ import io.agentsync.model.UnknownSyncPointException;
 import io.agentsync.model.WhichGenerationException;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayDeque;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Consumer;
 
 /**
  * The {@code meet} tool. It records an agent's arrival, then waits until the generation ends, the
@@ -39,8 +36,6 @@ final class MeetTool {
   /** The time allowed for reading an outcome that has already been recorded. */
   private static final Duration TIME_TO_READ = Duration.ofSeconds(5);
 
-  private static final Duration SHORTEST_WAIT = Duration.ofMillis(1);
-
   /** Deadlines that differ by less than this count as the same. */
   private static final Duration PRECISION = Duration.ofSeconds(1);
 
@@ -50,7 +45,7 @@ final class MeetTool {
   private final AgentSynchronizer synchronizer;
   private final ClientAgents agents;
   private final TimeSource time;
-  private final Duration progressInterval;
+  private final NewsWait waits;
 
   /** What each waiting agent has already been told. */
   private final Map<Arrival, MeetNews> news = new ConcurrentHashMap<>();
@@ -63,20 +58,11 @@ final class MeetTool {
 
   private record Arrival(String agent, String syncId, long generation) {}
 
-  /**
-   * Creates the tool.
-   *
-   * @param progressInterval the time between progress messages, and between checks for news
-   */
-  MeetTool(
-      AgentSynchronizer synchronizer,
-      ClientAgents agents,
-      TimeSource time,
-      Duration progressInterval) {
+  MeetTool(AgentSynchronizer synchronizer, ClientAgents agents, TimeSource time, NewsWait waits) {
     this.synchronizer = synchronizer;
     this.agents = agents;
     this.time = time;
-    this.progressInterval = progressInterval;
+    this.waits = waits;
   }
 
   ToolAnswer call(ToolCall call) {
@@ -163,7 +149,7 @@ final class MeetTool {
   }
 
   private State currentState(MeetTask task) {
-    Optional<SyncResult> result = await(task.syncId(), task.generation(), SHORTEST_WAIT);
+    Optional<SyncResult> result = await(task.syncId(), task.generation(), NewsWait.SHORTEST_WAIT);
     if (result.isEmpty()) {
       SyncStatus newest = synchronizer.getSyncStatus(task.syncId());
       if (newest.open() && newest.generation() == task.generation()) {
@@ -244,58 +230,18 @@ final class MeetTool {
   /** Waits for the end of a generation, or for a cause that the agent should know about. */
   private Optional<SyncResult> awaitNews(
       SyncStatus point, String agent, Duration maxWait, ToolCall.Progress progress) {
-    MeetNews its = news(agent, point);
-    Queue<Thread> waiting = new ArrayDeque<>(List.of(Thread.currentThread()));
-    Consumer<Cause> wake =
-        cause -> {
-          synchronized (waiting) {
-            if (!waiting.isEmpty() && its.claim(cause)) {
-              waiting.remove().interrupt();
-            }
-          }
-        };
-    try {
-      return synchronizer
-          .admin()
-          .tellingCauses(point.syncId(), wake, () -> await(point, its, maxWait, progress));
-    } finally {
-      synchronized (waiting) {
-        waiting.clear();
-        Thread.interrupted();
-      }
-    }
+    NewsWait.Awaited<SyncResult> end =
+        new NewsWait.Awaited<>(
+            point.syncId(),
+            limit -> synchronizer.awaitSyncPoint(point.syncId(), point.generation(), limit),
+            () -> delay(point));
+    return waits.await(end, news(agent, point), maxWait, progress);
   }
 
-  /** Waits for the end of a generation; returns empty if there is news or an interrupt, too. */
-  private Optional<SyncResult> await(
-      SyncStatus point, MeetNews its, Duration maxWait, ToolCall.Progress progress) {
-    long start = System.nanoTime();
-    Duration waited = Duration.ZERO;
-    try {
-      while (true) {
-        Duration rest = maxWait.minus(waited);
-        Duration next = rest.compareTo(progressInterval) < 0 ? rest : progressInterval;
-        Optional<SyncResult> result =
-            synchronizer.awaitSyncPoint(
-                point.syncId(),
-                point.generation(),
-                next.compareTo(SHORTEST_WAIT) < 0 ? SHORTEST_WAIT : next);
-        waited = Duration.ofNanos(System.nanoTime() - start);
-        if (result.isPresent() || waited.compareTo(maxWait) >= 0) {
-          return result;
-        }
-        SyncDiagnosis diagnosis = diagnose(point);
-        if (isStillOpen(point, diagnosis)) {
-          if (its.isAmong(diagnosis.causes(), now())) {
-            return Optional.empty();
-          }
-          progress.report(waited, MeetAnswer.progress(diagnosis.status(), diagnosis.causes()));
-        }
-      }
-    } catch (InterruptedException e) {
-      // A cause was found, the call was cancelled, or the server is exiting. The arrival stays.
-      return Optional.empty();
-    }
+  private Optional<NewsWait.Delay> delay(SyncStatus point) {
+    return Optional.of(diagnose(point))
+        .filter(found -> isStillOpen(point, found))
+        .map(it -> new NewsWait.Delay(it.causes(), MeetAnswer.progress(it.status(), it.causes())));
   }
 
   private MeetNews news(String agent, SyncStatus point) {

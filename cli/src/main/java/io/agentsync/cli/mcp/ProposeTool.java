@@ -33,14 +33,15 @@ record ProposeTool(
             point.syncId(), point.run(), point.generation(), without, arguments.text("reason"));
     if (!point.open() || !point.missing().contains(without)) {
       return ToolAnswer.failure(
-          "%sNothing was done: %s is not waiting for %s.%s Call meet again."
+          "%sNothing was done: %s is not waiting for %s.%s Call %s again."
               .formatted(
                   arguments.notes(),
                   generation(proposal),
                   without,
                   point.missing().isEmpty() || !point.open()
                       ? ""
-                      : " Missing: %s.".formatted(String.join(", ", point.missing()))));
+                      : " Missing: %s.".formatted(String.join(", ", point.missing())),
+                  waitingTool(proposal)));
     }
     agents.register(agent, call);
     synchronizer.registry().propose(agent, proposal);
@@ -64,8 +65,8 @@ record ProposeTool(
   private String follow(String choice, String agent, Proposal proposal) {
     String without = proposal.without();
     if (choice.equals(WAIT)) {
-      return "Your user chose to keep waiting for %s. Do not go on yet: call meet again."
-          .formatted(without);
+      return "Your user chose to keep waiting for %s. Do not go on yet: call %s again."
+          .formatted(without, waitingTool(proposal));
     }
     if (choice.equals(continueWithout(proposal))) {
       SyncRepair excuse =
@@ -75,16 +76,21 @@ record ProposeTool(
           synchronizer.admin().repair(proposal.syncId(), proposal.generation(), excuse).effective();
       return (excused ? "Your user has excused %s from %s." : "%s is no longer missing from %s.")
               .formatted(without, generation(proposal))
-          + " Call meet again to find out whether to go on.";
+          + " Call %s again to find out whether to go on.".formatted(waitingTool(proposal));
     }
     return commands.apply(
-        ("Your proposal was recorded. Tell your user about it, then call meet again. %1$s keeps"
+        ("Your proposal was recorded. Tell your user about it, then call %4$s again. %1$s keeps"
                 + " waiting for %2$s unless your user accepts the proposal. Do not run the command"
                 + " yourself; give it to your user: sync-diag excuse '%1$s' %2$s%3$s")
             .formatted(
                 generation(proposal),
                 without,
-                proposal.run().map(name -> " --run " + name).orElse("")));
+                proposal.run().map(name -> " --run " + name).orElse(""),
+                waitingTool(proposal)));
+  }
+
+  private String waitingTool(Proposal proposal) {
+    return synchronizer.gathers().status(proposal.syncId()).isPresent() ? "gather" : "meet";
   }
 
   /** Returns the question. It has no default, and its harmless answer comes first. */

@@ -96,6 +96,16 @@ final class ToolArguments {
     return decimal(field, "a whole number").map(BigDecimal::longValue);
   }
 
+  /** Returns a number of agents. */
+  Optional<Integer> count(String field) {
+    try {
+      return decimal(field, "a whole number").map(BigDecimal::intValueExact);
+    } catch (ArithmeticException e) {
+      throw new InvalidRequestException(
+          "`%s` must be a whole number of workers, not \"%s\".".formatted(field, text(field)));
+    }
+  }
+
   Optional<Duration> seconds(String field) {
     return decimal(field, "a number of seconds")
         .map(seconds -> Duration.ofMillis(seconds.movePointRight(3).longValue()));
@@ -122,6 +132,11 @@ final class ToolArguments {
 
   Optional<Object> value(String field) {
     return McpMessage.field(values, field);
+  }
+
+  /** Returns a value, unless it is a blank string, which models pass for "none". */
+  Optional<Object> nonBlank(String field) {
+    return value(field).filter(value -> !(value instanceof String text && text.isBlank()));
   }
 
   /** Returns the payload. Models pass null for "none", but it may also be meant as a value. */

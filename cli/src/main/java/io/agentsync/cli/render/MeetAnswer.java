@@ -4,12 +4,10 @@ import static java.util.stream.Collectors.joining;
 
 import io.agentsync.model.Cause;
 import io.agentsync.model.CauseKind;
-import io.agentsync.model.Durations;
 import io.agentsync.model.SyncOutcome;
 import io.agentsync.model.SyncResult;
 import io.agentsync.model.SyncStatus;
 import io.agentsync.model.WhichGenerationException;
-import io.agentsync.model.text.CauseTraits;
 import io.agentsync.model.text.Payloads;
 import java.time.Duration;
 import java.time.Instant;
@@ -42,7 +40,7 @@ public record MeetAnswer(
     Instant now) {
 
   /** Keeps a large team from filling the model's context. */
-  private static final int MOST_CAUSES = 5;
+  static final int MOST_CAUSES = 5;
 
   /** Matches the advice for a failed wait that more time would have helped. */
   private static final Pattern LONGER_TIMEOUT = Pattern.compile("\\b[Uu]se a longer timeout");
@@ -138,10 +136,10 @@ public record MeetAnswer(
   /** Puts urgent causes first, because they determine what the agent should do. */
   private String message() {
     return missed.map(generation -> generation.text(now) + " ").orElse("")
-        + shown().filter(this::needsAction).map(MeetAnswer::withAdvice).collect(joining())
+        + shown().filter(this::needsAction).map(ModelAdvice::withAdvice).collect(joining())
         + state()
-        + extension()
-        + proposal();
+        + ModelAdvice.extension(shown().toList())
+        + ModelAdvice.proposal(shown().toList(), missing());
   }
 
   /** Returns the causes, without those that only repeat what happened to a missed generation. */
@@ -154,49 +152,6 @@ public record MeetAnswer(
 
   private boolean needsAction(Cause cause) {
     return cause.urgent() || result.isPresent();
-  }
-
-  private static String withAdvice(Cause cause) {
-    List<String> summary = cause.summary();
-    return summary.get(1).isEmpty()
-        ? summary.get(0) + " "
-        : "%s Advice for your user: %s ".formatted(summary.get(0), summary.get(1));
-  }
-
-  /** Suggests {@code extend} if a remedy does, which takes a sign of progress. */
-  private String extension() {
-    return shown()
-        .flatMap(cause -> cause.remedies().stream())
-        .flatMap(remedy -> asCallOfExtend(remedy.command()).stream())
-        .findFirst()
-        .orElse("");
-  }
-
-  /** Translates {@code sync-diag [--store STORE] extend POINT DURATION}. */
-  private static Optional<String> asCallOfExtend(List<String> command) {
-    int at = command.indexOf("--store") == 1 ? 3 : 1;
-    if (command.size() < at + 3 || !command.get(at).equals("extend")) {
-      return Optional.empty();
-    }
-    return Durations.parse(command.get(at + 2))
-        .map(
-            by ->
-                " To allow more time, call extend with sync_point=%s and by_seconds=%d."
-                    .formatted(command.get(at + 1), by.toSeconds()));
-  }
-
-  /** Suggests {@code propose} for the agents that are missing here and are not going to arrive. */
-  private String proposal() {
-    List<String> absent =
-        shown()
-            .filter(why -> CauseTraits.of(why.kind()).is(CauseTraits.Trait.NOT_COMING))
-            .filter(why -> why.fix().isPresent())
-            .flatMap(why -> why.agents().stream())
-            .filter(missing()::contains)
-            .toList();
-    return absent.isEmpty()
-        ? ""
-        : " If the team can continue without %s, call propose first.".formatted(inProse(absent));
   }
 
   private String state() {

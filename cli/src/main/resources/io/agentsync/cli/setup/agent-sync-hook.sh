@@ -319,10 +319,14 @@ agents='
 
 waits='
   # Sets longest_wait to a sentence about the agents that are waiting for this one, wait_point to their
-  # sync point, and wait_id to the ID of their first arrival. Sets arrived if this agent is itself waiting.
+  # sync point or gather, wait_id to the ID of their first record, and wait_tool to the tool that would end
+  # their wait. Sets arrived if this agent is itself waiting.
   function find_waits(agent,  journals, file) {
-    journals = "cd \"$STORE\" && find syncpoints runs/*/syncpoints -name \"*.jsonl\" -mtime -7"
-    while ((journals | getline file) > 0) read_sync_point(ENVIRON["STORE"] "/" file, agent)
+    journals = "cd \"$STORE\" && find syncpoints runs/*/syncpoints gathers runs/*/gathers -name \"*.jsonl\" -mtime -7"
+    while ((journals | getline file) > 0) {
+      if (file ~ /gathers\/[^\/]*$/) read_gather(ENVIRON["STORE"] "/" file, agent)
+      else read_sync_point(ENVIRON["STORE"] "/" file, agent)
+    }
     close(journals)
   }
 
@@ -361,13 +365,44 @@ waits='
     }
     if (first == "" || since > limit) return
     if (agent in seen) arrived = 1
-    else if (since >= longest) {
-      longest = since
-      wait_point = id_of(file)
-      wait_id = first_op
-      longest_wait = first (others ? " and " others (others > 1 ? " others" : " other") " have" : " has") \
-        " been waiting for " agent " at " id_of(file) " for " duration(since)
+    else {
+      first = first (others ? " and " others (others > 1 ? " others" : " other") " have" : " has")
+      note_wait(file, agent, first, since, first_op, "meet")
     }
+  }
+
+  # A lead counts as waiting for its workers between its calls, too, until the deadline.
+  function read_gather(file, agent,  line, kind, plan, limit, leading, claim, started, done, since) {
+    while ((getline line < file) > 0) {
+      sub(/"payload".*"at"/, "\"at\"", line)
+      kind = word(line, "kind")
+      if (kind ~ /^(ended|removed)$/) break
+      if (kind == "gather" && plan == "") plan = line
+      if (kind == "extend") limit += field(line, "byMillis", "[0-9]+") / 1000
+      if (word(line, "agent") != agent) continue
+      if (kind == "gather") leading[word(line, "op")] = 1
+      if (kind == "withdraw") delete leading[word(line, "claim")]
+      if (kind == "start") started = 1
+      if (kind ~ /^(deliver|excuse)$/) done = 1
+    }
+    close(file)
+    if (plan == "" || kind ~ /^(ended|removed)$/) return
+    since = seconds(now()) - seconds(word(plan, "at"))
+    if (since > limit + field(plan, "timeoutMillis", "[0-9]+") / 1000) return
+    for (claim in leading) arrived = 1
+    if (done) return
+    if (field(plan, "expect", "[0-9]+") != "" ? started : index(field(plan, "workers", "[^]]*"), "\"" agent "\"")) {
+      note_wait(file, agent, text(plan, "agent") " has", since, word(plan, "op"), "deliver")
+    }
+  }
+
+  function note_wait(file, agent, who, since, op, tool) {
+    if (since < longest) return
+    longest = since
+    wait_point = id_of(file)
+    wait_id = op
+    wait_tool = tool
+    longest_wait = who " been waiting for " agent " at " wait_point " for " duration(since)
   }
 
   # Formats a number of seconds as 45s, 4m or 2h5m.
@@ -476,7 +511,7 @@ turns='
   }
 
   function reminder() {
-    return "agent-sync: " longest_wait ". If your part is finished, call meet now, as agent " reminded \
+    return "agent-sync: " longest_wait ". If your part is finished, call " wait_tool " now, as agent " reminded \
       " at sync_point " wait_point ". Otherwise, continue your work or end your turn. You will not be reminded again."
   }
 '
@@ -515,9 +550,10 @@ main='
     if (event ~ /^(Stop|AfterAgent)$/) return ""
     if (longest_wait != "") return "{\"systemMessage\":\"agent-sync: " longest_wait ".\"}"
     # Claude Code has just told its model to keep working, and shows it nothing that the server said.
-    if (event == "PostToolUse" && input ~ /"MCP tool \\"agent-sync\/meet\\"[^"]* moved to the background/) {
+    if (event == "PostToolUse" && input ~ /"MCP tool \\"agent-sync\/(meet|gather)\\"[^"]* moved to the background/) {
       return "{\"hookSpecificOutput\":{\"hookEventName\":\"PostToolUse\",\"additionalContext\":" \
-        "\"The other agents have not arrived yet. End your turn now. The result of meet will tell you whether to go on.\"}}"
+        "\"The other agents have not arrived yet. End your turn now. The result of " \
+        (input ~ /agent-sync\/gather/ ? "gather" : "meet") " will tell you whether to go on.\"}}"
     }
     return ""
   }
@@ -529,7 +565,7 @@ main='
       return
     }
     if (notice == "idle_prompt") {
-      # An agent is expected to be idle while its meet call is in the background.
+      # An agent is expected to be idle while its meet or gather call is in the background.
       find_waits(id_of(file))
       if ((!arrived || longest_wait != "") && needing[file] !~ /^(help|an answer)/) set_status(file, "ACTIVE", needs)
       return

@@ -88,9 +88,10 @@ class McpServerTest {
   void theListOfToolsIsShort_andAlwaysTheSame() {
     JsonNode list = client.request("tools/list", "{}").get("result");
 
-    assertThat(list.toString()).hasSizeLessThan(6_000);
+    assertThat(list.toString()).hasSizeLessThan(7_000);
     assertThat(list.get("tools").valueStream().map(tool -> tool.get("name").asString()))
-        .containsExactly("meet", "status", "diagnose", "extend", "propose", "check_in");
+        .containsExactly(
+            "meet", "status", "diagnose", "extend", "propose", "check_in", "deliver", "gather");
     assertThat(client.request("tools/list", "{}").get("result")).isEqualTo(list);
   }
 

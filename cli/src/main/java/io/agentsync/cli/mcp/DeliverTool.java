@@ -1,0 +1,56 @@
+package io.agentsync.cli.mcp;
+
+import io.agentsync.Gathers;
+import io.agentsync.model.Delivery;
+import io.agentsync.model.InvalidRequestException;
+import io.agentsync.model.WorkerFailure;
+import java.util.Optional;
+
+/** The {@code deliver} tool, which hands in a worker's result or failure and waits for no one. */
+record DeliverTool(Gathers gathers, ClientAgents agents) {
+
+  ToolAnswer call(ToolCall call) {
+    ToolArguments arguments = call.arguments();
+    String id = arguments.syncPoint();
+    String worker = arguments.name("agent");
+    Optional<Object> result = arguments.nonBlank("result");
+    Optional<Object> failure = arguments.nonBlank("failure");
+    // A success is final (G-5), so a misnamed argument must not deliver an empty one.
+    if (result.isPresent() == failure.isPresent()) {
+      throw new InvalidRequestException(
+          "Nothing was delivered. Pass exactly one of `result` (if you succeeded) and `failure` (if you did not).");
+    }
+    agents.register(worker, call, MeetTool.MAX_WAIT);
+    Delivery receipt =
+        result.isPresent()
+            ? gathers.deliver(id, worker, result.get())
+            : gathers.fail(id, worker, WorkerFailure.reported(arguments.text("failure")));
+    return new ToolAnswer(
+        arguments.notes() + text(receipt, result.isPresent()), Optional.empty(), !receipt.counts());
+  }
+
+  private String text(Delivery receipt, boolean success) {
+    return switch (receipt.status()) {
+      case RECORDED ->
+          "Your %s was delivered to %s. You do not have to wait for the lead."
+              .formatted(success ? "result" : "failure", receipt.gatherId());
+      case ALREADY_DELIVERED -> receipt.message() + " This call changed nothing.";
+      case LATE -> receipt.message() + " No lead will get this delivery. " + afterTheEnd(receipt);
+      case UNEXPECTED -> receipt.message() + " Tell your user, and do not guess another name.";
+      case TOO_LARGE -> receipt.message();
+    };
+  }
+
+  /** Outside a run, even the repetition of a delivery that has counted is late (G-7). */
+  private String afterTheEnd(Delivery receipt) {
+    boolean counted =
+        gathers
+            .status(receipt.gatherId())
+            .filter(status -> status.succeeded().contains(receipt.worker()))
+            .isPresent();
+    return counted
+        ? "An earlier result of %s did count. Unless you were repeating that call, tell your user."
+            .formatted(receipt.worker())
+        : "Tell your user.";
+  }
+}

@@ -1,0 +1,231 @@
+package io.agentsync.cli.mcp;
+
+import io.agentsync.AgentSynchronizer;
+import io.agentsync.Gathering;
+import io.agentsync.cli.render.GatherAnswer;
+import io.agentsync.cli.render.OpenGather;
+import io.agentsync.cli.render.ResultPage;
+import io.agentsync.model.Cause;
+import io.agentsync.model.GatherStatus;
+import io.agentsync.model.Gathered;
+import io.agentsync.model.InvalidRequestException;
+import io.agentsync.model.SyncOutcome;
+import io.agentsync.model.TimeSource;
+import io.agentsync.model.WorkerFailure;
+import io.agentsync.model.text.Payloads;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.UnaryOperator;
+
+/**
+ * The {@code gather} tool. It waits as a lead until the gather ends, the maximum wait passes, or
+ * there is a cause that the agent should act on. A call with a {@link GatherCursor} resumes the
+ * wait, or returns another page of the outcome.
+ */
+final class GatherTool {
+
+  /** The same as for {@code meet}. The synchronizer's default is too short for a model's task. */
+  private static final Duration TIMEOUT = Duration.ofMinutes(30);
+
+  /** Together, these give even a call that does not want to wait 5 s to record its plan. */
+  private static final Duration JOIN_PAUSE = Duration.ofMillis(50);
+
+  private static final int JOIN_CHECKS = 100;
+
+  private final AgentSynchronizer synchronizer;
+  private final ClientAgents agents;
+  private final TimeSource time;
+  private final NewsWait waits;
+  private final UnaryOperator<String> commands;
+
+  /** The leads that have waited without getting the outcome, and what each has been told. */
+  private final Map<Lead, MeetNews> unanswered = new ConcurrentHashMap<>();
+
+  private record Lead(String agent, String gatherId, Optional<String> conversation) {
+    GatherCursor cursor() {
+      return new GatherCursor(gatherId, agent, 1);
+    }
+  }
+
+  /**
+   * Creates the tool.
+   *
+   * @param commands adds the store to the commands in a text
+   */
+  GatherTool(
+      AgentSynchronizer synchronizer,
+      ClientAgents agents,
+      TimeSource time,
+      NewsWait waits,
+      UnaryOperator<String> commands) {
+    this.synchronizer = synchronizer;
+    this.agents = agents;
+    this.time = time;
+    this.waits = waits;
+    this.commands = commands;
+  }
+
+  ToolAnswer call(ToolCall call) {
+    ToolArguments arguments = call.arguments();
+    String id = arguments.syncPoint();
+    Lead lead = new Lead(arguments.name("agent"), id, call.request().conversation());
+    Optional<GatherCursor> cursor =
+        arguments
+            .nonBlank("cursor")
+            .map(any -> GatherCursor.parse(arguments.text("cursor"), id, lead.agent()));
+    if (cursor.isPresent() && cursor.get().page() > 1) {
+      agents.register(lead.agent(), call, MeetTool.MAX_WAIT);
+      return page(ended(id), cursor.get(), arguments.notes());
+    }
+    Gathering<Object> gathering = gathering(lead, arguments);
+    Duration maxWait = arguments.seconds("wait_seconds").orElse(MeetTool.MAX_WAIT);
+    maxWait = maxWait.minus(agents.register(lead.agent(), call, maxWait));
+    String notes =
+        arguments.notes()
+            + (cursor.isEmpty() && arguments.duration("timeout").isPresent() && open(id).isPresent()
+                ? "Your timeout has no effect, because an earlier call has set the deadline. "
+                : "");
+    MeetNews news = unanswered.getOrDefault(lead, new MeetNews(synchronizer.registry()));
+    LeadThread thread = new LeadThread(cursor.isPresent() ? gathering.resume() : gathering);
+    try {
+      Optional<OpenGather> open;
+      Optional<Gathered<Object>> gathered;
+      try {
+        open = await(thread, lead, news, maxWait, call.progress());
+      } finally {
+        gathered = thread.stop();
+      }
+      return gathered.isPresent()
+          ? outcome(gathered.get(), lead, notes)
+          : stillWaiting(open, lead, news, notes);
+    } catch (InvalidRequestException e) {
+      GatherStatus spent = status(id).filter(it -> !it.point().open()).orElseThrow(() -> e);
+      return ToolAnswer.failure(notes + refusal(lead, spent, cursor.isPresent()));
+    }
+  }
+
+  private Gathering<Object> gathering(Lead lead, ToolArguments arguments) {
+    Gathering<Object> gathering =
+        synchronizer.gathers().gather(lead.gatherId(), lead.agent(), Object.class);
+    Set<String> workers = arguments.names("from");
+    Optional<Integer> count = arguments.count("expect");
+    if (workers.isEmpty() ? count.isEmpty() : count.orElse(workers.size()) != workers.size()) {
+      throw new InvalidRequestException(
+          "Nothing was done. Pass exactly one of `from` (the names of the workers) and `expect` (their number).");
+    }
+    arguments.count("at_least").ifPresent(gathering::atLeast);
+    gathering.within(arguments.duration("timeout").orElse(TIMEOUT));
+    return workers.isEmpty() ? gathering.expect(count.orElseThrow()) : gathering.from(workers);
+  }
+
+  /** Waits, and then explains the gather if the lead is still waiting. */
+  private Optional<OpenGather> await(
+      LeadThread thread, Lead lead, MeetNews news, Duration maxWait, ToolCall.Progress progress) {
+    String id = lead.gatherId();
+    NewsWait.Awaited<LeadThread> end =
+        new NewsWait.Awaited<>(
+            id,
+            thread::awaitEnd,
+            () ->
+                joined(lead)
+                    .map(this::explained)
+                    .map(it -> new NewsWait.Delay(it.causes(), it.progress())));
+    boolean over = waits.await(end, news, maxWait, progress).isPresent();
+    try {
+      for (int check = 0; !over && check < JOIN_CHECKS; check++) {
+        Optional<GatherStatus> status = joined(lead);
+        if (status.isPresent()) {
+          return status.map(this::explained);
+        }
+        over = thread.awaitEnd(JOIN_PAUSE).isPresent();
+      }
+    } catch (InterruptedException e) {
+      // The call was cancelled, or the server is exiting.
+    }
+    return Optional.empty();
+  }
+
+  private Optional<GatherStatus> joined(Lead lead) {
+    return open(lead.gatherId()).filter(status -> status.leads().contains(lead.agent()));
+  }
+
+  private ToolAnswer stillWaiting(
+      Optional<OpenGather> open, Lead lead, MeetNews news, String notes) {
+    unanswered.put(lead, news);
+    open.ifPresent(it -> news.markReported(it.causes()));
+    return answer(GatherAnswer.waiting(open, lead.cursor().text(), now()), notes);
+  }
+
+  private ToolAnswer outcome(Gathered<Object> gathered, Lead lead, String notes) {
+    if (gathered.result().outcome() == SyncOutcome.MISMATCH) {
+      return ToolAnswer.failure(
+          "%sNothing was done: %s.".formatted(notes, gathered.result().reason().orElseThrow()));
+    }
+    unanswered.remove(lead);
+    return page(gathered, lead.cursor(), notes);
+  }
+
+  /** Refuses a gather that had ended before the call, and may belong to another job (G-7). */
+  private String refusal(Lead lead, GatherStatus spent, boolean resumed) {
+    Optional<String> cursor =
+        Optional.of(lead.cursor().text()).filter(any -> !resumed && unanswered.containsKey(lead));
+    return commands.apply(GatherAnswer.spent(spent.point(), cursor, now()));
+  }
+
+  private Gathered<Object> ended(String id) {
+    return synchronizer
+        .gathers()
+        .result(id, Object.class)
+        .orElseThrow(
+            () ->
+                new InvalidRequestException(
+                    "Nothing was done: %s has no outcome to read. Call gather without `cursor`."
+                        .formatted(id)));
+  }
+
+  private ToolAnswer page(Gathered<Object> gathered, GatherCursor cursor, String notes) {
+    Map<String, WorkerFailure> failures = new TreeMap<>(gathered.failures());
+    failures.replaceAll(
+        (worker, failure) ->
+            CheckInTool.allowingForUnknownAgents(failure.cause().stream().toList()).stream()
+                .findFirst()
+                .map(failure::withCause)
+                .orElse(failure));
+    List<ResultPage> pages = ResultPage.of(Payloads.exact(gathered.result().payloads()), failures);
+    if (cursor.page() > pages.size()) {
+      throw new InvalidRequestException(
+          "There is no page %d: the outcome of %s ends with page %d."
+              .formatted(cursor.page(), cursor.gatherId(), pages.size()));
+    }
+    return answer(
+        GatherAnswer.ended(gathered, pages, cursor.page(), cursor.next().text(), now()), notes);
+  }
+
+  private static ToolAnswer answer(GatherAnswer answer, String notes) {
+    return new ToolAnswer(notes + answer.text(), Optional.of(answer.json(notes)), false);
+  }
+
+  private OpenGather explained(GatherStatus status) {
+    List<Cause> causes = synchronizer.diagnoseSyncIssues(status.point().syncId()).causes();
+    return new OpenGather(status, CheckInTool.allowingForUnknownAgents(causes));
+  }
+
+  /** Returns the state of a gather that has a plan and has not ended. */
+  private Optional<GatherStatus> open(String id) {
+    return status(id).filter(it -> it.point().open() && it.expected().isPresent());
+  }
+
+  private Optional<GatherStatus> status(String id) {
+    return synchronizer.gathers().status(id);
+  }
+
+  private Instant now() {
+    return time.now().wall();
+  }
+}

@@ -1,0 +1,34 @@
+package io.agentsync.cli.render;
+
+import io.agentsync.model.Cause;
+import io.agentsync.model.GatherStatus;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * A gather that a coding agent is waiting for.
+ *
+ * @param causes why workers are missing, the worst first
+ */
+public record OpenGather(GatherStatus status, List<Cause> causes) {
+
+  /** Returns the message of a progress notification: who is missing, and the worst cause. */
+  public String progress() {
+    return "Waiting for %s. %s%s"
+        .formatted(
+            awaited(),
+            GatherAnswer.tally(status),
+            causes.stream().findFirst().map(cause -> " " + cause.summary().get(0)).orElse(""));
+  }
+
+  /** Returns who is awaited and where. With a number of workers, names are only candidates. */
+  String awaited() {
+    Set<String> missing = status.point().missing();
+    int places = status.expected().orElse(0) - status.succeeded().size() - status.failures().size();
+    String who =
+        missing.size() == places
+            ? GatherAnswer.names(missing)
+            : SentenceParts.count(places, "worker");
+    return who + " at " + status.point().syncId();
+  }
+}

@@ -1,0 +1,150 @@
+package io.agentsync.cli.render;
+
+import static java.util.stream.Collectors.joining;
+
+import io.agentsync.model.WorkerFailure;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * As many of a gather's results and failures as a coding agent's client shows without truncating
+ * them. Every value is written as JSON on one line, so it cannot pass for a part of the response.
+ */
+public final class ResultPage {
+
+  /** Leaves room for the message within 10 KB, which is all that Codex shows some models. */
+  private static final int MOST_BYTES = 8_000;
+
+  /** An upper bound for the words and field names around a value, apart from the worker's name. */
+  private static final int LABEL_BYTES = 100;
+
+  private final List<Entry> entries = new ArrayList<>();
+  private int bytes;
+
+  /**
+   * A result or the message of a failure, or a part of one.
+   *
+   * @param part which part the value is, if it had to be split
+   */
+  private record Entry(
+      String worker, Optional<WorkerFailure> failure, Object value, Optional<String> part) {
+
+    int bytes() {
+      return labelBytes() + bytesOf(value);
+    }
+
+    int labelBytes() {
+      return LABEL_BYTES + 2 * worker.length();
+    }
+
+    /** Splits the value if it fits no page. A value that is not a string is split as JSON text. */
+    List<Entry> parts() {
+      if (bytes() <= MOST_BYTES) {
+        return List.of(this);
+      }
+      List<String> pieces =
+          split(
+              value instanceof String text ? text : JsonText.write(value),
+              MOST_BYTES - labelBytes());
+      List<Entry> parts = new ArrayList<>();
+      for (String piece : pieces) {
+        String which =
+            "part %d of %d%s"
+                .formatted(
+                    parts.size() + 1, pieces.size(), value instanceof String ? "" : " of its JSON");
+        parts.add(new Entry(worker, failure, piece, Optional.of(which)));
+      }
+      return parts;
+    }
+
+    String line() {
+      return "\n%s%s: %s"
+          .formatted(
+              failure
+                  .map(it -> "Failure of %s (%s)".formatted(worker, it.kind()))
+                  .orElse("Result from " + worker),
+              part.map(which -> ", " + which).orElse(""),
+              JsonText.write(value));
+    }
+  }
+
+  private ResultPage() {}
+
+  /** Returns at least one page. Results come first, so that late evidence cannot move them. */
+  public static List<ResultPage> of(
+      Map<String, Object> results, Map<String, WorkerFailure> failures) {
+    List<Entry> all = new ArrayList<>();
+    results.forEach(
+        (worker, result) ->
+            all.addAll(new Entry(worker, Optional.empty(), result, Optional.empty()).parts()));
+    failures.forEach(
+        (worker, why) ->
+            all.addAll(
+                new Entry(worker, Optional.of(why), why.message(), Optional.empty()).parts()));
+    ResultPage page = new ResultPage();
+    List<ResultPage> pages = new ArrayList<>(List.of(page));
+    for (Entry entry : all) {
+      int size = entry.bytes();
+      if (!page.entries.isEmpty() && page.bytes + size > MOST_BYTES) {
+        page = new ResultPage();
+        pages.add(page);
+      }
+      page.entries.add(entry);
+      page.bytes += size;
+    }
+    return pages;
+  }
+
+  /** Cuts a text into pieces that fit as JSON strings, but never within a surrogate pair. */
+  private static List<String> split(String text, int mostBytes) {
+    List<String> pieces = new ArrayList<>();
+    for (int start = 0; start < text.length(); ) {
+      String piece = text.substring(start, Math.min(text.length(), start + mostBytes));
+      for (int size = bytesOf(piece); size > mostBytes; size = bytesOf(piece)) {
+        piece = piece.substring(0, piece.length() * mostBytes / size);
+      }
+      if (piece.length() > 1 && Character.isHighSurrogate(piece.charAt(piece.length() - 1))) {
+        piece = piece.substring(0, piece.length() - 1);
+      }
+      pieces.add(piece);
+      start += piece.length();
+    }
+    return pieces;
+  }
+
+  private static int bytesOf(Object value) {
+    return JsonText.write(value).getBytes(StandardCharsets.UTF_8).length;
+  }
+
+  /** Returns a line for each entry, each preceded by a line break. */
+  String text() {
+    return entries.stream().map(Entry::line).collect(joining());
+  }
+
+  JsonFields json() {
+    JsonFields results = new JsonFields();
+    JsonFields failures = new JsonFields();
+    JsonFields parts = new JsonFields();
+    for (Entry entry : entries) {
+      entry.part().ifPresent(which -> parts.put(entry.worker(), which));
+      entry
+          .failure()
+          .ifPresentOrElse(
+              why ->
+                  failures.put(
+                      entry.worker(),
+                      new JsonFields()
+                          .put("kind", why.kind().name())
+                          .put("message", entry.value())
+                          .put("exitCode", why.exitCode())),
+              () -> results.put(entry.worker(), entry.value()));
+    }
+    JsonFields fields = new JsonFields().put("results", results).put("failures", failures);
+    return entries.stream().anyMatch(it -> it.part().isPresent())
+        ? fields.put("parts", parts)
+        : fields;
+  }
+}
