@@ -5,6 +5,8 @@ import static io.agentsync.internal.diagnosis.Phrases.listOr;
 
 import io.agentsync.internal.diagnosis.RecordExplainer.Explanation;
 import io.agentsync.internal.syncpoint.End;
+import io.agentsync.internal.syncpoint.Gather;
+import io.agentsync.internal.syncpoint.GatherRecord;
 import io.agentsync.internal.syncpoint.Generation;
 import io.agentsync.internal.syncpoint.SyncPoint;
 import io.agentsync.internal.syncpoint.SyncRecord;
@@ -100,7 +102,11 @@ public final class JournalExplainer {
 
   private void explain(SyncRecord record) {
     closed = point.removed().isPresent();
-    if (record instanceof Arrive it) {
+    if (record instanceof GatherRecord it) {
+      GatherExplainer.Event event = new GatherExplainer(point).explain(it);
+      firstArrivals.putIfAbsent(Gather.NUMBER, it.at());
+      add(event.what(), Gather.NUMBER, event.who().orElse(null), it.at(), event.explanation());
+    } else if (record instanceof Arrive it) {
       Explanation arrival = records.arrive(it);
       if (arrival.counts()) {
         firstArrivals.putIfAbsent(it.generation(), it.at());
@@ -155,6 +161,19 @@ public final class JournalExplainer {
   }
 
   private void explainEnd(Generation generation, End end) {
+    String meaning =
+        generation instanceof Gather gather
+            ? GatherExplainer.outcome(gather, end)
+            : outcome(generation, end);
+    add(
+        "outcome",
+        generation.number(),
+        end.actor().orElse(null),
+        end.at(),
+        Explanation.effect(end.outcome() + ": " + meaning));
+  }
+
+  private static String outcome(Generation generation, End end) {
     String arrived = listOr("no agent", generation.arrived()) + " arrived";
     Set<String> missing = generation.missing();
     String reason =
@@ -164,26 +183,17 @@ public final class JournalExplainer {
             .orElse("");
     String absent = missing.isEmpty() ? "" : ", %s missing".formatted(list(missing));
     // The reason for an abort comes first, because the missing agents did not cause it.
-    String meaning =
-        end.outcome() == SyncOutcome.ABORTED
-            ? end.reason().map(given -> given + "; ").orElse("") + arrived + absent
-            : arrived + absent + reason;
-    add(
-        "outcome",
-        generation.number(),
-        end.actor().orElse(null),
-        end.at(),
-        Explanation.effect(end.outcome() + ": " + meaning));
+    return end.outcome() == SyncOutcome.ABORTED
+        ? end.reason().map(given -> given + "; ").orElse("") + arrived + absent
+        : arrived + absent + reason;
   }
 
   private void explainOpen(Generation open, Moment now) {
-    String missing = listOr("no agent", open.missing());
-    add(
-        "open",
-        open.number(),
-        null,
-        now,
-        Explanation.effect("still open, %s missing".formatted(missing)));
+    String meaning =
+        open instanceof Gather gather
+            ? GatherExplainer.stillOpen(gather)
+            : "still open, %s missing".formatted(listOr("no agent", open.missing()));
+    add("open", open.number(), null, now, Explanation.effect(meaning));
   }
 
   /**

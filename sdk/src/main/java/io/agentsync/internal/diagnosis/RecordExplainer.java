@@ -7,6 +7,7 @@ import static io.agentsync.internal.diagnosis.RecordExplainer.Explanation.ignore
 
 import io.agentsync.internal.syncpoint.CompletionRule;
 import io.agentsync.internal.syncpoint.Deadline;
+import io.agentsync.internal.syncpoint.Gather;
 import io.agentsync.internal.syncpoint.Generation;
 import io.agentsync.internal.syncpoint.Spec;
 import io.agentsync.internal.syncpoint.SyncPoint;
@@ -68,7 +69,7 @@ record RecordExplainer(SyncPoint point) {
       return effect(
           record.rotated()
               ? "closed this journal because of its size; the sync point continues in the next journal"
-              : "removed the sync point");
+              : point.gather().isPresent() ? "removed the gather" : "removed the sync point");
     }
     return ignored(
         point
@@ -173,6 +174,11 @@ record RecordExplainer(SyncPoint point) {
             .map(Arrive::op)
             .anyMatch(record.claim()::equals);
     point.accept(record);
+    if (point.gather().isPresent()) {
+      return arrived
+          ? effect("stopped waiting; the gather stays open")
+          : ignored("this lead was not waiting");
+    }
     if (arrived) {
       return effect(
           generation
@@ -218,14 +224,17 @@ record RecordExplainer(SyncPoint point) {
         "let the waiting agents continue"
             + after(generation, record.deadline())
             + why(record.reason()),
-        "the deadline no longer applied, or too few agents were left");
+        point.gather().isPresent()
+            ? "no lead had come yet"
+            : "the deadline no longer applied, or too few agents were left");
   }
 
   Explanation abort(Abort record) {
     return ending(
         record,
         generation(record.generation(), record.nonce()),
-        "aborted the generation" + why(record.reason()),
+        (point.gather().isPresent() ? "aborted the gather" : "aborted the generation")
+            + why(record.reason()),
         "one of the arrivals that it refers to had been withdrawn");
   }
 
@@ -255,7 +264,7 @@ record RecordExplainer(SyncPoint point) {
           boolean needed =
               open.spec().required().contains(agent) && !open.excused().contains(agent);
           point.accept(record);
-          return needed
+          return (open instanceof Gather gather ? gather.lastOp().equals(record.op()) : needed)
               ? effect("excused %s%s".formatted(agent, why(record.reason())))
               : ignored("the generation was not waiting for " + agent);
         });

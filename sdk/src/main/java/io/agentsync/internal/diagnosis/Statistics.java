@@ -1,6 +1,7 @@
 package io.agentsync.internal.diagnosis;
 
 import io.agentsync.internal.syncpoint.End;
+import io.agentsync.internal.syncpoint.Gather;
 import io.agentsync.internal.syncpoint.Generation;
 import io.agentsync.internal.syncpoint.SyncPoint;
 import io.agentsync.internal.syncpoint.SyncRecord.Arrive;
@@ -51,11 +52,12 @@ public final class Statistics {
     for (Generation generation : journal.generations()) {
       if (seen.add(generation.nonce())) {
         byState.merge(generation.state(), 1L, Long::sum);
-        generation
-            .end()
-            .ifPresentOrElse(
-                end -> count(generation, end),
-                () -> generation.first().ifPresent(first -> openSince.add(first.at().wall())));
+        if (generation.end().isPresent()) {
+          count(generation, generation.end().get());
+        } else if (!generation.claims().isEmpty()) {
+          // A gather stays open after its leads have gone, but then no one is waiting.
+          generation.first().ifPresent(first -> openSince.add(first.at().wall()));
+        }
       }
     }
   }
@@ -77,9 +79,23 @@ public final class Statistics {
   private void count(Generation generation, End end) {
     byOutcome.merge(end.outcome(), 1L, Long::sum);
     generation.first().ifPresent(first -> waits.add(first.at().elapsedUntil(end.at())));
-    if (end.outcome() == SyncOutcome.COMPLETED) {
+    if (end.outcome() != SyncOutcome.COMPLETED) {
+      return;
+    }
+    if (generation instanceof Gather gather) {
+      countLastWorker(gather);
+    } else {
       countStraggler(generation);
     }
+  }
+
+  /** Counts the time that the last worker cost the leads. The other workers wait for no one. */
+  private void countLastWorker(Gather gather) {
+    int leads = Math.max(1, gather.waitingLeads().size());
+    gather
+        .finalDelivery()
+        .map(last -> new Straggler(last.worker(), 1, last.took().multipliedBy(leads)))
+        .ifPresent(straggler -> stragglers.merge(straggler.agent(), straggler, Statistics::sum));
   }
 
   /** Counts the time that the last agent cost: all others waited for it since the one before. */

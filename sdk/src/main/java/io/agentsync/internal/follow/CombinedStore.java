@@ -22,6 +22,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -37,7 +38,7 @@ import java.util.stream.Stream;
 public final class CombinedStore extends ReadOnlyView {
 
   /** Which names were gathers in the last {@link #listAll}, which saves asking for both kinds. */
-  private volatile Map<JournalName, Boolean> listedAsGather = Map.of();
+  private volatile Map<JournalName, Boolean> listedAsGather = new ConcurrentHashMap<>();
 
   public CombinedStore(JournalStore store) {
     super(store);
@@ -105,11 +106,13 @@ public final class CombinedStore extends ReadOnlyView {
         : Stream.of(isGather ? gather(name) : name);
   }
 
+  /** Passes on the names that have vanished since the last listing after all others. */
   @Override
   public void readAll(List<JournalName> names, boolean withHistory, Consumer<Contents> reader) {
     List<JournalName> asked = names.stream().flatMap(this::places).toList();
     Set<JournalName> all = new HashSet<>(asked);
     Set<JournalName> answered = new HashSet<>();
+    List<JournalName> gone = new ArrayList<>();
     store.readAll(
         asked,
         withHistory,
@@ -117,10 +120,17 @@ public final class CombinedStore extends ReadOnlyView {
           JournalName name = syncPoint(it.name());
           boolean hasOtherPlace = combines(it.name().space()) && all.contains(gather(name));
           boolean used = it.journal().isPresent() || it.tombstone().isPresent();
-          if ((used || !hasOtherPlace) && answered.add(name)) {
+          if (!used && listedAsGather.remove(name) != null) {
+            gone.add(name);
+          } else if ((used || !hasOtherPlace) && answered.add(name)) {
             reader.accept(new Contents(name, it.journal(), it.tombstone(), it.history()));
           }
         });
+    // Since the listing, the ID may have been freed and taken by the other kind.
+    gone.removeAll(answered);
+    if (!gone.isEmpty()) {
+      readAll(gone, withHistory, reader);
+    }
   }
 
   @Override
@@ -160,7 +170,7 @@ public final class CombinedStore extends ReadOnlyView {
     if (own.isEmpty() || !kind.equals(SYNC_POINTS)) {
       return own;
     }
-    Map<JournalName, Boolean> kinds = new HashMap<>();
+    Map<JournalName, Boolean> kinds = new ConcurrentHashMap<>();
     own.get().forEach(it -> kinds.put(it.name(), false));
     List<Listing> more = new ArrayList<>();
     for (Listing it : store.listAll(GATHERS).orElse(List.of())) {

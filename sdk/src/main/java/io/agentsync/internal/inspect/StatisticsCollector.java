@@ -5,6 +5,7 @@ import io.agentsync.internal.follow.BatchedStore;
 import io.agentsync.internal.follow.JournalReader.Reading;
 import io.agentsync.internal.follow.SyncPointReader;
 import io.agentsync.internal.syncpoint.End;
+import io.agentsync.internal.syncpoint.Gather;
 import io.agentsync.internal.syncpoint.Generation;
 import io.agentsync.internal.syncpoint.SyncPoint;
 import io.agentsync.internal.syncpoint.SyncRecord.Arrive;
@@ -163,9 +164,16 @@ public final class StatisticsCollector {
 
   static GenerationTimes times(JournalName name, Generation generation) {
     Map<String, Instant> arrivals = new LinkedHashMap<>();
+    Optional<Gather> gather = generation.asGather();
+    // The wait at a gather begins with the first lead, even if that lead has since gone.
+    gather.flatMap(Gather::first).ifPresent(lead -> arrivals.put(lead.agent(), lead.at().wall()));
     for (Arrive claim : generation.claims()) {
       arrivals.putIfAbsent(claim.agent(), claim.at().wall());
     }
+    // An arrival counts as waiting until the end, so the only worker among them is the last one.
+    gather
+        .flatMap(Gather::finalDelivery)
+        .ifPresent(last -> arrivals.putIfAbsent(last.worker(), last.at().wall()));
     return new GenerationTimes(
         name.id(),
         name.space().run(),

@@ -3,6 +3,7 @@ package io.agentsync.internal.inspect;
 import io.agentsync.internal.clock.StoreClock;
 import io.agentsync.internal.follow.BatchedStore;
 import io.agentsync.internal.follow.SyncPointJournals;
+import io.agentsync.internal.follow.SyncSpaces;
 import io.agentsync.internal.syncpoint.SyncPoint;
 import io.agentsync.journal.JournalName;
 import io.agentsync.journal.JournalStore;
@@ -22,9 +23,11 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Checks whether a store is fit to be shared: its place, the clock, and whether all that it holds
@@ -43,7 +46,9 @@ public record StoreCheck(JournalStore store, String kind, TimeSource time) {
     List<Check> checks = new ArrayList<>(place());
     checks.add(clock());
     checks.add(journals());
-    checks.add(tombstones());
+    JournalStore view = BatchedStore.ofAll(store);
+    checks.add(tombstones(view));
+    sharedIds(view).ifPresent(checks::add);
     checks.add(sessions());
     checks.add(
         readable(
@@ -105,8 +110,9 @@ public record StoreCheck(JournalStore store, String kind, TimeSource time) {
     List<Problem> problems = new ArrayList<>();
     List<String> empty = new ArrayList<>();
     int names = 0;
+    int gathers = 0;
     try {
-      for (Space space : view.spaces(kind)) {
+      for (Space space : spaces(view)) {
         Set<JournalName> known = new TreeSet<>(view.list(space, problems::add));
         known.addAll(view.archived(space));
         for (JournalName name : known) {
@@ -114,7 +120,8 @@ public record StoreCheck(JournalStore store, String kind, TimeSource time) {
           problems.addAll(found.unreadable());
           problems.addAll(found.damaged());
           empty.addAll(found.empty());
-          names++;
+          names += SyncSpaces.isGather(name) ? 0 : 1;
+          gathers += SyncSpaces.isGather(name) ? 1 : 0;
         }
       }
     } catch (StoreException e) {
@@ -127,20 +134,52 @@ public record StoreCheck(JournalStore store, String kind, TimeSource time) {
               .formatted(empty.get(0)),
           "nothing to do; the next agent to arrive will write the record");
     }
+    String more = gathers == 0 ? "" : ", %d gather%s".formatted(gathers, gathers == 1 ? "" : "s");
     return readable(
         "journals",
-        "all readable, including their history (%d sync point%s)"
-            .formatted(names, names == 1 ? "" : "s"),
+        "all readable, including their history (%d sync point%s%s)"
+            .formatted(names, names == 1 ? "" : "s", more),
         problems,
         "sync-diag explain ID shows the affected records; find out which other program is writing to the store");
   }
 
-  private Check tombstones() {
-    JournalStore view = BatchedStore.ofAll(store);
+  private List<Space> spaces(JournalStore view) {
+    return Stream.of(kind, SyncSpaces.GATHERS).flatMap(it -> view.spaces(it).stream()).toList();
+  }
+
+  /** Finds the IDs that both kinds use, which only a race or an older version allows (G-1). */
+  private Optional<Check> sharedIds(JournalStore view) {
+    List<JournalName> shared = new ArrayList<>();
+    try {
+      for (Space space : view.spaces(SyncSpaces.GATHERS)) {
+        Space points = SyncSpaces.syncPoints(space);
+        Set<JournalName> used = new TreeSet<>(view.list(points));
+        used.addAll(view.tombstones(points));
+        view.list(space).stream()
+            .filter(gather -> used.contains(SyncSpaces.syncPoint(gather)))
+            .forEach(shared::add);
+      }
+    } catch (StoreException e) {
+      // The checks of the journals and tombstones report what cannot be listed.
+      return Optional.empty();
+    }
+    String more = shared.size() > 1 ? ", and so are %d more".formatted(shared.size() - 1) : "";
+    return shared.stream()
+        .findFirst()
+        .map(
+            first ->
+                Check.warning(
+                    "ids",
+                    "\"%s\"%s is the ID of both a gather and a sync point%s; reports show only the sync point"
+                        .formatted(first.id(), StoreCleanup.inRun(first), more),
+                    "give one of the two another ID, and upgrade every agent that uses the store"));
+  }
+
+  private Check tombstones(JournalStore view) {
     List<Problem> problems = new ArrayList<>();
     int known = 0;
     try {
-      for (Space space : view.spaces(kind)) {
+      for (Space space : spaces(view)) {
         for (JournalName name : view.tombstones(space)) {
           try {
             SyncPoint next =

@@ -69,6 +69,7 @@ public final class Gather extends Generation {
   private final Set<String> leads = new HashSet<>();
   private final Set<String> collectors = new HashSet<>();
   private final Set<String> late = new HashSet<>();
+  private @Nullable LastDelivery last;
   private long bytes;
   private String lastOp;
   private Moment changedAt;
@@ -192,6 +193,16 @@ public final class Gather extends Generation {
     return changedAt;
   }
 
+  /** Returns the delivery that ended this gather, if one did. */
+  public Optional<LastDelivery> finalDelivery() {
+    return Optional.ofNullable(last).filter(it -> end != null && end.op().equals(it.op()));
+  }
+
+  /** Frees the results, for a reader that keeps a gather only for its state. */
+  public void forgetResults() {
+    workers.forgetResults();
+  }
+
   /** Returns what became of a {@link Start}, {@link Deliver} or {@link Lead}, once it is read. */
   public Optional<Status> receipt(String op) {
     return Optional.ofNullable(receipts.get(op));
@@ -280,6 +291,10 @@ public final class Gather extends Generation {
     } else if (failure.isEmpty() || !workers.isExcused(worker)) {
       workers.set(
           worker, new Fate(failure.isEmpty() ? record.payload() : Optional.empty(), failure));
+      if (first().isPresent() && workers.hasPlace(worker)) {
+        Moment since = last == null ? first().get().at() : last.at();
+        last = new LastDelivery(record.op(), worker, record.at(), since.elapsedUntil(record.at()));
+      }
     }
     bytes += fits ? record.bytes() : 0;
     counted(record.op(), record.at(), Optional.empty());

@@ -70,6 +70,10 @@ final class Workers {
     }
   }
 
+  void forgetResults() {
+    fates.replaceAll((worker, fate) -> new Fate(Optional.empty(), fate.failure()));
+  }
+
   /** Returns false if the plan names other workers. */
   boolean isWanted(String worker) {
     return plan == null || plan.admits(worker);
