@@ -23,6 +23,7 @@ class PublishedTextTest {
   @ParameterizedTest
   @CsvSource({
     "syncpoint-record, Record kinds",
+    "gather-record, Gather journals",
     "agent-record, Agent journals",
     "activity-record, Activity journals"
   })

@@ -1,0 +1,157 @@
+package io.agentsync.internal.codec;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.agentsync.internal.syncpoint.CauseFacts;
+import io.agentsync.internal.syncpoint.GatherPlan;
+import io.agentsync.internal.syncpoint.GatherRecord;
+import io.agentsync.internal.syncpoint.GatherRecord.Collect;
+import io.agentsync.internal.syncpoint.GatherRecord.Deliver;
+import io.agentsync.internal.syncpoint.GatherRecord.Discard;
+import io.agentsync.internal.syncpoint.GatherRecord.Evidence;
+import io.agentsync.internal.syncpoint.GatherRecord.Lead;
+import io.agentsync.internal.syncpoint.GatherRecord.Lose;
+import io.agentsync.internal.syncpoint.GatherRecord.Start;
+import io.agentsync.internal.syncpoint.SyncRecord;
+import io.agentsync.model.CauseKind;
+import io.agentsync.model.Domain;
+import io.agentsync.model.Moment;
+import io.agentsync.model.WorkerFailure;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Conversion of the records of a gather to JSON and back, and their published schema. */
+class GatherRecordCodecTest {
+
+  private static final PublishedSchema SCHEMA = PublishedSchema.of("gather-record");
+  private static final Duration TIMEOUT = Duration.ofSeconds(30);
+  private static final Moment AT =
+      new Moment(
+          Instant.parse("2026-01-31T12:00:00.123Z"),
+          Optional.of(new Domain("boot", Optional.of("402"))),
+          987_654_321L);
+
+  static Stream<GatherRecord> records() {
+    Object payload = Map.of("topics", List.of("a \"b\"\n", true));
+    return Stream.of(
+        new Start("o", "w", AT),
+        new Deliver("o", "w", Optional.of(payload), 29, Optional.empty(), AT),
+        new Deliver("o", "w", Optional.empty(), 0, Optional.empty(), AT),
+        failed(WorkerFailure.reported("no \"data\"")),
+        failed(WorkerFailure.threw(new IOException("disk"))),
+        failed(WorkerFailure.exited(-1, "exited")),
+        new Lead(
+            "o",
+            "lead",
+            Optional.of("s"),
+            new GatherPlan(Set.of("a", "b"), 2, Optional.of(1), TIMEOUT),
+            AT),
+        new Lead(
+            "o",
+            "lead",
+            Optional.empty(),
+            new GatherPlan(Set.of(), 5, Optional.empty(), TIMEOUT),
+            AT),
+        new Lose("o", "w", Optional.of("s"), "it died", AT),
+        new Lose("o", "w", Optional.empty(), "it died", AT),
+        new Evidence("o", "w", Optional.of(CauseFacts.of(CauseKind.DIED, Set.of("w"))), AT),
+        new Collect("o", "lead", AT),
+        new Discard("o", "last", AT));
+  }
+
+  private static Deliver failed(WorkerFailure failure) {
+    return new Deliver("o", "w", Optional.empty(), 0, Optional.of(failure), AT);
+  }
+
+  @ParameterizedTest
+  @MethodSource("records")
+  void j04_aRecordIsReadAsItWasWritten(GatherRecord record) throws Exception {
+    assertThat(decode(encode(record))).isEqualTo(record);
+  }
+
+  @ParameterizedTest
+  @MethodSource("records")
+  void j04_anotherLayoutAndUnknownFieldsChangeNothing(GatherRecord record) throws Exception {
+    assertThat(decode("{ \"new\": [1], " + encode(record).substring(1))).isEqualTo(record);
+  }
+
+  @ParameterizedTest
+  @MethodSource("records")
+  void theSchemaAcceptsWrittenRecords(GatherRecord record) {
+    SCHEMA.assertAccepts(encode(record));
+  }
+
+  @ParameterizedTest
+  @MethodSource("records")
+  void j05_aTornRecordIsDamaged(GatherRecord record) {
+    String whole = encode(record);
+    for (int length = 1; length < whole.length(); length++) {
+      assertDamaged(whole.substring(0, length));
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "'kind':'start'",
+        "'kind':'start','agent':'../w'",
+        "'kind':'deliver','agent':'w','bytes':-1",
+        "'kind':'deliver','agent':'w','bytes':'many'",
+        "'kind':'deliver','agent':'w','failure':'text'",
+        "'kind':'deliver','agent':'w','failure':{}",
+        "'kind':'gather','agent':'l','timeoutMillis':1",
+        "'kind':'gather','agent':'l','timeoutMillis':1,'workers':[]",
+        "'kind':'gather','agent':'l','timeoutMillis':1,'workers':['w'],'expect':1",
+        "'kind':'gather','agent':'l','timeoutMillis':1,'expect':0",
+        "'kind':'gather','agent':'l','timeoutMillis':1,'expect':1,'atLeast':0",
+        "'kind':'gather','agent':'l','timeoutMillis':0,'expect':1",
+        "'kind':'gather','agent':'l','expect':1",
+        "'kind':'lose','agent':'w'",
+        "'kind':'evidence'",
+        "'kind':'collect'",
+        "'kind':'discard'"
+      })
+  void j05_theCodecAndTheSchemaRefuseAnInvalidField(String fields) {
+    assertDamaged(line(fields));
+    SCHEMA.assertRefuses(line(fields));
+  }
+
+  @Test
+  void j05_aPlanThatNeedsMoreResultsThanWorkersIsDamaged() {
+    assertDamaged(line("'kind':'gather','agent':'l','timeoutMillis':1,'expect':2,'atLeast':3"));
+  }
+
+  @Test
+  void g11_anUnknownCauseDoesNotDamageItsRecord() throws Exception {
+    assertThat(decode(line("'kind':'evidence','agent':'w','cause':{'kind':'NEW'}")))
+        .isInstanceOfSatisfying(Evidence.class, it -> assertThat(it.cause()).isEmpty());
+  }
+
+  private static String line(String fields) {
+    return ("{" + fields + ",'op':'o','at':'2026-01-31T12:00:00Z'}").replace('\'', '"');
+  }
+
+  private static void assertDamaged(String line) {
+    assertThatThrownBy(() -> decode(line)).as(line).isInstanceOf(DamagedRecordException.class);
+  }
+
+  private static String encode(GatherRecord record) {
+    return new String(SyncRecordCodec.encode(record), UTF_8);
+  }
+
+  private static SyncRecord decode(String line) throws Exception {
+    return SyncRecordCodec.decode(line.getBytes(UTF_8));
+  }
+}
