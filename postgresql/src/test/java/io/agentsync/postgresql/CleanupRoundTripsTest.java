@@ -41,6 +41,28 @@ class CleanupRoundTripsTest {
 
   @ParameterizedTest
   @EnumSource
+  void eachCollectedGatherTakesAtMostFive_andAnUncollectedOneNone(Layout layout) {
+    LargeStore store =
+        new LargeStore(layout).withCollectedGathers(MANY).withUncollectedGathers(2_000);
+
+    CleanupReport report = store.within(50 + 5 * MANY, it -> it.cleanup(CleanupOptions.COMPLETED));
+
+    assertThat(removed(report, Kind.SYNC_POINT)).isEqualTo(MANY);
+    assertThat(report.skipped()).hasSize(2_000);
+  }
+
+  @Test
+  void eachDiscardedGatherTakesAtMostTen() {
+    LargeStore store = new LargeStore(Layout.ONE_SPACE).withUncollectedGathers(MANY);
+
+    CleanupReport report =
+        store.within(50 + 10 * MANY, it -> it.cleanup(CleanupOptions.COMPLETED, Duration.ZERO));
+
+    assertThat(removed(report, Kind.SYNC_POINT)).isEqualTo(MANY);
+  }
+
+  @ParameterizedTest
+  @EnumSource
   void whatStaysTakesNone(Layout layout) {
     LargeStore store =
         new LargeStore(layout).withDeadAgents(MANY).withFailed(MANY).withOpen(MANY, "b");

@@ -1,8 +1,10 @@
 package io.agentsync.postgresql;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 
 import io.agentsync.AgentSynchronizer;
+import io.agentsync.Gathering;
 import io.agentsync.SynchronizerBuilder;
 import io.agentsync.model.SyncOptions;
 import io.agentsync.testkit.SlowLink;
@@ -54,6 +56,23 @@ final class LargeStore {
         sync -> {
           arrive(sync, "failed-0", "a", Set.of("a", "b"));
           sync.abortSync("failed-0", "canceled");
+        });
+  }
+
+  /** Adds gathers that have a result but no lead, the first of which is {@code results-0}. */
+  LargeStore withUncollectedGathers(int count) {
+    return with("results-0", count, sync -> sync.gathers().deliver("results-0", "w", 1));
+  }
+
+  /** Adds gathers that a lead has collected, the first of which is {@code collected-0}. */
+  LargeStore withCollectedGathers(int count) {
+    return with(
+        "collected-0",
+        count,
+        sync -> {
+          sync.gathers().deliver("collected-0", "w", 1);
+          Gathering<Integer> lead = sync.gathers().gather("collected-0", "lead", Integer.class);
+          assertThatCode(lead.from("w")::await).doesNotThrowAnyException();
         });
   }
 

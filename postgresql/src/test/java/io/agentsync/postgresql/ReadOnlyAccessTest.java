@@ -83,6 +83,25 @@ class ReadOnlyAccessTest {
 
   @ParameterizedTest
   @EnumSource
+  void itInspectsAGatherAndGetsItsResults(Restriction restriction) throws Exception {
+    arriveAndRestrict(restriction);
+    writer.gathers().deliver("g", "w", "found");
+    assertThat(reader.syncPointIds()).containsExactly("g", "p");
+    assertThat(reader.admin().gatherOf(reader.diagnoseSyncIssues("g").status())).isPresent();
+    assertThat(reader.awaitSyncPoint("g", Duration.ofMillis(1))).isEmpty();
+    FutureTask<SyncResult> waiting = new FutureTask<>(() -> reader.awaitSyncPoint("g"));
+    new Thread(waiting).start();
+
+    writer.gathers().gather("g", "lead", String.class).from("w").await();
+
+    assertThat(waiting.get().payloads()).containsEntry("w", "found");
+    assertThat(writer.cleanupSyncPoint("g")).isTrue();
+    assertThat(reader.awaitSyncPoint("g").payloads()).containsEntry("w", "found");
+    assertThat(reader.story("g").lines()).anyMatch(line -> line.what().equals("collect"));
+  }
+
+  @ParameterizedTest
+  @EnumSource
   void itGetsAnOutcomeFromTheHistory(Restriction restriction) throws Exception {
     arriveAndRestrict(restriction);
     writer.arrive("p", "b", TEAM, SyncOptions.none());

@@ -17,6 +17,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -118,6 +119,19 @@ class SurveyRoundTripsTest {
   @EnumSource
   void waitingAgents(Layout layout) {
     troubled(layout).within(50, sync -> sync.admin().waitingAgents());
+  }
+
+  @Tag("slow")
+  @ParameterizedTest
+  @EnumSource
+  void twoThousandGathers(Layout layout) {
+    LargeStore store =
+        new LargeStore(layout).withCollectedGathers(1_000).withUncollectedGathers(1_000);
+
+    assertThat(store.within(50, AgentSynchronizer::survey).syncPoints()).hasSize(2_000);
+    assertThat(store.within(50, AgentSynchronizer::diagnoseAll).syncPoints()).hasSize(2_000);
+    assertThat(store.within(100, SurveyRoundTripsTest::stats).store().journals()).isEqualTo(2_000);
+    assertThat(store.within(50, AgentSynchronizer::checkUp).toString()).contains("2000 gathers");
   }
 
   @Test
