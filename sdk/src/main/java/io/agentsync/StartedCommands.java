@@ -64,7 +64,7 @@ final class StartedCommands {
   Process supervise(String agent, Profile profile, ProcessBuilder builder, Runnable registered)
       throws IOException {
     Optional<AgentProcess> self = ProcessTable.describe(ProcessHandle.current().pid());
-    handle.session().agents().hold(agent, self.map(AgentProcess::asStarter), profile::or);
+    handle.session().agents().hold(agent, self, profile::or);
     registered.run();
     return follow(agent, builder.start(), builder);
   }

@@ -74,6 +74,8 @@ class FormatsTest {
     return switch (mode) {
       case "sync" -> "sync p --agent a".split(" ", -1);
       case "arrive" -> "arrive p --agent a".split(" ", -1);
+      case "deliver" -> "deliver g --agent !".split(" ", -1);
+      case "gather" -> "gather g --agent a".split(" ", -1);
       case "withdraw" -> "withdraw p#1 --agent a".split(" ", -1);
       case "status" -> "status a active".split(" ", -1);
       case "monitor" -> "monitor --count 1".split(" ", -1);

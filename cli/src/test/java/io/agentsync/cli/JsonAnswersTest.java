@@ -86,6 +86,11 @@ class JsonAnswersTest {
     "sync alone --agent a --with b --timeout 1ms, sync",
     "--run nightly sync mine --agent a --with a, sync",
     "arrive fresh --agent a --with b, sync",
+    "deliver job --agent b --payload 1, deliver",
+    "deliver job --agent b --fail why, deliver",
+    "gather job --agent a --from w, gather",
+    "gather job --agent a --expect 3 --at-least 2 --timeout 1ms, gather",
+    "wait job --timeout 1ms, gather",
     "withdraw stuck#1 --agent z, agent",
     "force stuck --reason why, repair",
     "abort declared, repair",
@@ -103,6 +108,8 @@ class JsonAnswersTest {
       changing.ready("declared").waiting("stuck").timedOut("late");
       Tool there = Tool.on(other);
       there.run("register", "b", "-q");
+      there.run("deliver", "job", "--agent", "w", "--payload", "1");
+      there.run("deliver", "job", "--agent", "x", "--fail", "why");
       assertDescribed(schema, there.run(words(call)));
     }
   }

@@ -43,7 +43,12 @@ class LocationTest {
 
   private static final List<String> CREATING =
       List.of(
-          "sync p --agent a --with a", "arrive p --agent a --with b", "register a", "exec a true");
+          "sync p --agent a --with a",
+          "arrive p --agent a --with b",
+          "register a",
+          "exec a true",
+          "deliver g --agent a",
+          "gather g --agent a --from b --timeout 1ms");
 
   static final Set<String> READ_ONLY_CALLS = READ_ONLY.keySet();
 
@@ -84,10 +89,12 @@ class LocationTest {
   @FieldSource("CREATING")
   void modesForAgentsCreateTheStore(String call) {
     Ran named = run(Map.of(), call, "--store", nowhere().toString());
-    assertThat(named.code()).as(named.err()).isZero();
+    // A gather in a new store has no results.
+    int code = call.startsWith("gather") ? 1 : 0;
+    assertThat(named.code()).as(named.err()).isEqualTo(code);
     assertThat(nowhere().resolve("settings")).exists();
     Path home = directory.resolve("home");
-    assertThat(run(Map.of("XDG_STATE_HOME", home.toString()), call).code()).isZero();
+    assertThat(run(Map.of("XDG_STATE_HOME", home.toString()), call).code()).isEqualTo(code);
     assertThat(home.resolve("agent-sync").resolve("settings")).exists();
   }
 

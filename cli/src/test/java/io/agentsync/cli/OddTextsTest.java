@@ -82,6 +82,12 @@ class OddTextsTest {
       Set.of(
           "--agent",
           "--with",
+          "--from",
+          "--deliver-to",
+          "exec --payload",
+          // Their texts are in the lead's answer, which GatherCommandTest checks.
+          "deliver --payload",
+          "deliver --fail",
           "--run",
           "--store",
           "--notify",

@@ -247,6 +247,8 @@ final class RotatedStore implements AutoCloseable {
     run("sync done --agent z --with z --json");
     run("arrive fails --agent a --with never --after 4 --json");
     run("diagnose --all --json");
+    run("deliver job --agent a --payload 1 --json");
+    run("gather job --agent z --from a --json");
   }
 
   private void interruptRotations(Rotation rotation) {

@@ -55,6 +55,8 @@ class SpellingTest {
     "extend stuck, --extend stuck",
     "sync p --agent !, --sync p --agent !",
     "arrive p --agent !, --arrive p --agent !",
+    "deliver p --agent !, --deliver p --agent !",
+    "gather p --agent a, --gather=p --agent a",
     "withdraw p#1 --agent a, --withdraw=p#1 --agent a",
     "stats --json, --json --stats",
     "stats --check, --check --stats",

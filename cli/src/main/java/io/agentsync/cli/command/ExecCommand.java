@@ -11,7 +11,6 @@ import io.agentsync.model.Liveness;
 import io.agentsync.model.Names;
 import java.io.File;
 import java.io.IOException;
-import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -109,13 +108,13 @@ final class ExecCommand extends Subcommand<Integer> {
               ? worker.get().start(role, builder())
               : registry.startAgent(agent, role, builder());
       started.complete(process);
-      Optional<Instant> since = registeredAt(registry);
+      Optional<AgentInfo> first = registration(registry);
       while (!process.waitFor(HEARTBEAT_SECONDS, TimeUnit.SECONDS)) {
-        sendHeartbeat(registry, since);
+        sendHeartbeat(registry, first);
       }
       // The delivery comes first, so that a lead never finds the worker gone without it.
       int code = worker.map(it -> it.deliver(process.exitValue())).orElse(process.exitValue());
-      recordEnd(registry, since, process);
+      recordEnd(registry, first, process);
       if (process.exitValue() == NOT_FOUND) {
         explainShellSyntax();
       }
@@ -158,9 +157,9 @@ final class ExecCommand extends Subcommand<Integer> {
   }
 
   /** Sends a heartbeat, unless the command has taken over the registration and sends its own. */
-  private void sendHeartbeat(SynchronizedAgentRegistry registry, Optional<Instant> since) {
+  private void sendHeartbeat(SynchronizedAgentRegistry registry, Optional<AgentInfo> first) {
     try {
-      if (since.isPresent() && registeredAt(registry).equals(since)) {
+      if (registration(registry).filter(info -> isOwn(info, first)).isPresent()) {
         registry.heartbeat(agent);
       }
     } catch (AgentSyncException e) {
@@ -168,9 +167,9 @@ final class ExecCommand extends Subcommand<Integer> {
     }
   }
 
-  private Optional<Instant> registeredAt(SynchronizedAgentRegistry registry) {
+  private Optional<AgentInfo> registration(SynchronizedAgentRegistry registry) {
     try {
-      return registry.getAgent(agent).map(AgentInfo::registeredAt);
+      return registry.getAgent(agent);
     } catch (AgentSyncException e) {
       // The command is already running, so a store failure must not stop the wait for it.
       return Optional.empty();
@@ -178,10 +177,10 @@ final class ExecCommand extends Subcommand<Integer> {
   }
 
   private void recordEnd(
-      SynchronizedAgentRegistry registry, Optional<Instant> since, Process process) {
+      SynchronizedAgentRegistry registry, Optional<AgentInfo> first, Process process) {
     int code = process.exitValue();
     try {
-      Optional<AgentInfo> left = registry.getAgent(agent).filter(info -> isOver(info, since));
+      Optional<AgentInfo> left = registry.getAgent(agent).filter(info -> isOver(info, first));
       if (left.isEmpty()) {
         return;
       }
@@ -199,8 +198,19 @@ final class ExecCommand extends Subcommand<Integer> {
   }
 
   /** Returns false if another process, such as a daemon, has since taken over the agent ID. */
-  private static boolean isOver(AgentInfo info, Optional<Instant> since) {
-    return info.liveness() == Liveness.DEAD
-        || since.filter(info.registeredAt()::equals).isPresent();
+  private boolean isOver(AgentInfo info, Optional<AgentInfo> first) {
+    return info.liveness() == Liveness.DEAD || isOwn(info, first);
+  }
+
+  /** A worker whose command has updated its profile is registered anew, but still as exec. */
+  private boolean isOwn(AgentInfo info, Optional<AgentInfo> first) {
+    return first
+        .filter(
+            it ->
+                it.registeredAt().equals(info.registeredAt())
+                    || (gatherId.isPresent()
+                        && it.process().isPresent()
+                        && it.process().equals(info.process())))
+        .isPresent();
   }
 }

@@ -4,7 +4,6 @@ import io.agentsync.AgentSynchronizer;
 import io.agentsync.Gathering;
 import io.agentsync.cli.command.SyncCommand.LossGrace;
 import io.agentsync.cli.render.GatherReport;
-import io.agentsync.cli.render.SyncReport;
 import io.agentsync.model.Gathered;
 import java.time.Duration;
 import java.util.Optional;
@@ -113,9 +112,10 @@ final class GatherCommand extends Subcommand<ExitCode> {
                 .formatted(id, GatherOutput.howToGetResults(call, id)));
         return ExitCode.INTERRUPTED;
       }
-      SyncReport outcome =
-          SyncReport.of(synchronizer.location(), synchronizer.run(), Optional.of(lead), gathered.result());
-      return GatherOutput.print(call, new GatherReport(outcome, gathered.status()));
+      return GatherOutput.print(
+          call,
+          GatherReport.of(
+              synchronizer.location(), synchronizer.run(), Optional.of(lead), gathered));
     }
   }
 
@@ -129,7 +129,8 @@ final class GatherCommand extends Subcommand<ExitCode> {
   }
 
   /** Returns the outcome, or nothing if the process is exiting. */
-  private Optional<Gathered<Object>> await(AgentSynchronizer synchronizer, Gathering<Object> gathering) {
+  private Optional<Gathered<Object>> await(
+      AgentSynchronizer synchronizer, Gathering<Object> gathering) {
     try (WaitingNotice unused = WaitingNotice.start(call, synchronizer, id)) {
       return gathering.poll(FOREVER);
     } catch (InterruptedException e) {

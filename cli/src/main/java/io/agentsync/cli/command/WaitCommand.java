@@ -84,7 +84,8 @@ final class WaitCommand extends Subcommand<ExitCode> {
       }
       Duration waited = maxWait.minus(rest.get());
       if (result.isPresent()) {
-        return print(synchronizer,
+        return print(
+            synchronizer,
             SyncReport.of(
                 synchronizer.location(), synchronizer.run(), Optional.empty(), result.get()));
       }
@@ -102,18 +103,29 @@ final class WaitCommand extends Subcommand<ExitCode> {
         reads
             .of(() -> synchronizer.diagnoseSyncIssues(id.syncId()))
             .orElseGet(() -> new SyncDiagnosis(first, List.of(), List.of(), List.of()));
-    return print(synchronizer,
+    return print(
+        synchronizer,
         id.named() && id.generation() > diagnosis.status().generation()
             ? SyncReport.notBegun(
                 synchronizer.location(), diagnosis.status(), id.generation(), waited)
             : SyncReport.stillOpen(synchronizer.location(), diagnosis, waited));
   }
 
+  /** Prints the report of a sync point, or the same as {@code gather} does for a gather. */
   private ExitCode print(AgentSynchronizer synchronizer, SyncReport report) {
-    return gather
-        .map(found -> synchronizer.gathers().status(id.syncId()).orElse(found))
-        .map(status -> GatherOutput.print(call, new GatherReport(report, status)))
-        .orElseGet(() -> call.printOutcome(report));
+    if (gather.isEmpty() || report.generation() != gather.get().point().generation()) {
+      return call.printOutcome(report);
+    }
+    GatherReport gathered =
+        synchronizer
+            .gathers()
+            .result(id.syncId(), Object.class)
+            .map(ended -> GatherReport.of(report.store(), report.run(), Optional.empty(), ended))
+            .orElseGet(
+                () ->
+                    new GatherReport(
+                        report, synchronizer.gathers().status(id.syncId()).orElse(gather.get())));
+    return GatherOutput.print(call, gathered);
   }
 
   /** Returns the latest generation. With {@code --timeout}, waits for the sync point to exist. */
@@ -152,7 +164,8 @@ final class WaitCommand extends Subcommand<ExitCode> {
       AgentSynchronizer synchronizer, SyncStatus newest, Duration rest) {
     GenerationId meant = id.named() ? id : new GenerationId(id.syncId(), newest.generation());
     if (meant.generation() == newest.generation() && newest.open() && !newest.missing().isEmpty()) {
-      call.printProgress("Waiting at %s for %s".formatted(id, WaitingNotice.names(newest.missing())));
+      call.printProgress(
+          "Waiting at %s for %s".formatted(id, WaitingNotice.names(newest.missing())));
       call.variable(Invocation.AGENT_VARIABLE)
           .filter(agent -> gather.isEmpty() && newest.missing().contains(agent))
           .ifPresent(this::warnOfWaitingForItself);

@@ -2,6 +2,7 @@ package io.agentsync.cli.render;
 
 import io.agentsync.model.Cause;
 import io.agentsync.model.GatherStatus;
+import io.agentsync.model.Gathered;
 import io.agentsync.model.SyncOutcome;
 import io.agentsync.model.WorkerFailure;
 import io.agentsync.model.text.FreeText;
@@ -17,7 +18,8 @@ import java.util.TreeMap;
 /**
  * The outcome of a gather: the results that came, and the reason for each other worker.
  *
- * @param outcome the part that a gather has in common with a sync point; its payloads are the results
+ * @param outcome the part that a gather has in common with a sync point; its payloads are the
+ *     results
  */
 public record GatherReport(SyncReport outcome, GatherStatus status) implements Report {
 
@@ -25,6 +27,12 @@ public record GatherReport(SyncReport outcome, GatherStatus status) implements R
   private static final int MOST_NAMES = 10;
   private static final int MOST_REASONS = 10;
   private static final int LONGEST_REASON = 1_000;
+
+  /** Reports the outcome that a lead has received or, without one, that a user waited for. */
+  public static GatherReport of(
+      String store, Optional<String> run, Optional<String> lead, Gathered<?> gathered) {
+    return new GatherReport(SyncReport.of(store, run, lead, gathered.result()), gathered.status());
+  }
 
   @Override
   public List<String> table(TextStyle style) {
@@ -37,13 +45,38 @@ public record GatherReport(SyncReport outcome, GatherStatus status) implements R
             + (outcome.late() || (outcome.agent().isEmpty() && !outcome.open())
                 ? ""
                 : "  after waiting " + TimeText.length(outcome.waited())));
+    if (!refused()) {
+      addWorkers(lines, style);
+    }
+    List<String> page = new ArrayList<>(List.of(style.plain("Store: " + outcome.store())));
+    lines.forEach(line -> page.addAll(style.wrap(line, 2)));
+    // Results are not wrapped, so that they stay valid JSON when they are copied.
+    outcome
+        .payloads()
+        .forEach(
+            (from, data) ->
+                page.add(style.plain("Result from " + from + ": " + JsonText.write(data))));
+    return page;
+  }
+
+  /** Returns whether the caller asked for other workers, so that the state is not about its own. */
+  private boolean refused() {
+    return outcome.outcome().equals(Optional.of(SyncOutcome.MISMATCH));
+  }
+
+  private void addWorkers(List<String> lines, TextStyle style) {
     String of = status.expected().map(count -> " of " + count).orElse("");
-    lines.add(style.plain("Succeeded (%d%s): %s".formatted(status.succeeded().size(), of, names(status.succeeded()))));
+    lines.add(
+        style.plain(
+            "Succeeded (%d%s): %s"
+                .formatted(status.succeeded().size(), of, names(status.succeeded()))));
     failureLines().forEach(line -> lines.add(style.plain(line)));
     if (outcome.open()) {
       addNames(lines, style, "Waiting for", status.point().missing());
-    } else if (unnamed() > 0) {
-      lines.add("Missing: %s that never started".formatted(SentenceParts.count(unnamed(), "worker")));
+    } else if (status.unnamed() > 0) {
+      lines.add(
+          "Missing: %s that never reported"
+              .formatted(SentenceParts.count(status.unnamed(), "worker")));
     }
     addNames(lines, style, "Not asked for", status.unexpected());
     addNames(lines, style, "Too late", status.late());
@@ -51,18 +84,10 @@ public record GatherReport(SyncReport outcome, GatherStatus status) implements R
       lines.add(style.plain("By: " + outcome.actor().get()));
       outcome.reason().ifPresent(text -> lines.add(style.plain("Reason: " + text)));
     }
-    List<String> page = new ArrayList<>(List.of(style.plain("Store: " + outcome.store())));
-    lines.forEach(line -> page.addAll(style.wrap(line, 2)));
-    // Results are not wrapped, so that they stay valid JSON when they are copied.
-    outcome.payloads().forEach((from, data) -> page.add(style.plain("Result from " + from + ": " + JsonText.write(data))));
-    return page;
   }
 
-  private int unnamed() {
-    return status.point().open() ? 0 : status.unnamed();
-  }
-
-  private static void addNames(List<String> lines, TextStyle style, String label, Set<String> names) {
+  private static void addNames(
+      List<String> lines, TextStyle style, String label, Set<String> names) {
     if (!names.isEmpty()) {
       lines.add(style.plain(label + ": " + names(names)));
     }
@@ -71,21 +96,33 @@ public record GatherReport(SyncReport outcome, GatherStatus status) implements R
   /** Returns one line for each distinct reason, with the workers that share it. */
   private List<String> failureLines() {
     Map<WorkerFailure, List<String>> byReason = new LinkedHashMap<>();
-    status.failures().forEach(
-        (worker, failure) ->
-            byReason.computeIfAbsent(WorkerFailure.of(failure.kind(), failure.message()), any -> new ArrayList<>()).add(worker));
+    status
+        .failures()
+        .forEach(
+            (worker, failure) ->
+                byReason
+                    .computeIfAbsent(
+                        WorkerFailure.of(failure.kind(), failure.message()),
+                        any -> new ArrayList<>())
+                    .add(worker));
     List<String> lines = new ArrayList<>();
     List<String> others = new ArrayList<>();
     byReason.forEach(
         (failure, workers) -> {
           if (lines.size() < MOST_REASONS) {
-            lines.add("%s %s: %s".formatted(failure.kind(), names(workers), FreeText.truncate(failure.message(), LONGEST_REASON)));
+            lines.add(
+                "%s %s: %s"
+                    .formatted(
+                        failure.kind(),
+                        names(workers),
+                        FreeText.truncate(failure.message(), LONGEST_REASON)));
           } else {
             others.addAll(workers);
           }
         });
     if (!others.isEmpty()) {
-      lines.add("Also without a result: %s (for the reasons, use -o plain)".formatted(names(others)));
+      lines.add(
+          "Also without a result: %s (for the reasons, use -o plain)".formatted(names(others)));
     }
     return lines;
   }
@@ -97,13 +134,19 @@ public record GatherReport(SyncReport outcome, GatherStatus status) implements R
   /** Returns a line for each worker: the ID, the name, its state, exit code, result and reason. */
   @Override
   public List<String> plain() {
+    if (refused()) {
+      return List.of();
+    }
     Map<String, String> lines = new TreeMap<>();
     Optional<WorkerFailure> none = Optional.empty();
     status.late().forEach(worker -> lines.put(worker, line(worker, "LATE", none)));
     status.unexpected().forEach(worker -> lines.put(worker, line(worker, "UNEXPECTED", none)));
     status.point().missing().forEach(worker -> lines.put(worker, line(worker, "AWAITED", none)));
     status.succeeded().forEach(worker -> lines.put(worker, line(worker, "SUCCEEDED", none)));
-    status.failures().forEach((worker, why) -> lines.put(worker, line(worker, why.kind().name(), Optional.of(why))));
+    status
+        .failures()
+        .forEach(
+            (worker, why) -> lines.put(worker, line(worker, why.kind().name(), Optional.of(why))));
     return List.copyOf(lines.values());
   }
 
@@ -146,13 +189,22 @@ public record GatherReport(SyncReport outcome, GatherStatus status) implements R
     SyncOutcome end = outcome.outcome().orElse(null);
     if (end == null) {
       return "%s is still open after %s%s"
-          .formatted(id, TimeText.length(outcome.waited()), status.expected().isEmpty() ? ", because no lead has started `gather` yet" : "");
+          .formatted(
+              id,
+              TimeText.length(outcome.waited()),
+              status.expected().isEmpty() ? ", because no lead has started `gather` yet" : "");
     }
-    return (end == SyncOutcome.MISMATCH ? "the gather at %s was refused with %s%s%s" : "%s ended with %s%s%s")
+    return (end == SyncOutcome.MISMATCH
+            ? "the gather at %s was refused with %s%s%s"
+            : "%s ended with %s%s%s")
         .formatted(
             id,
             end,
-            outcome.actor().filter(any -> end != SyncOutcome.MISMATCH).map(name -> " by " + name).orElse(""),
+            outcome
+                .actor()
+                .filter(any -> end != SyncOutcome.MISMATCH)
+                .map(name -> " by " + name)
+                .orElse(""),
             outcome.reason().map(text -> ": " + text).orElse(""));
   }
 }

@@ -139,7 +139,9 @@ public record RegisterAgent(
         liveness.liveness() == Liveness.DEAD
             || (held.session().isEmpty() && liveness.liveness() == Liveness.SUSPECT);
     Profile next = profile.apply(held.profile());
-    if (!gone && isMine(held) && process.isEmpty() && next.conversation().isEmpty()) {
+    // A script that updates its profile under exec stays tied to the process of exec.
+    boolean mayUpdate = isMine(held) || (holder.isEmpty() && session.named() == ProcessLife.OWN);
+    if (!gone && mayUpdate && process.isEmpty() && next.conversation().isEmpty()) {
       return replacing(held, held.process(), next.inConversation(held.profile().conversation()));
     }
     if (gone || isSameAgent(held, session, next)) {
