@@ -105,7 +105,10 @@ final class GatherTool {
           ? outcome(gathered.get(), lead, notes)
           : stillWaiting(open, lead, news, notes);
     } catch (InvalidRequestException e) {
-      GatherStatus spent = status(id).filter(it -> !it.point().open()).orElseThrow(() -> e);
+      GatherStatus spent =
+          status(id)
+              .filter(it -> !it.point().open() && it.point().run().isEmpty())
+              .orElseThrow(() -> e);
       return ToolAnswer.failure(notes + refusal(lead, spent, cursor.isPresent()));
     }
   }
