@@ -1,5 +1,7 @@
 package io.agentsync.testkit;
 
+import io.agentsync.AgentSynchronizer;
+import io.agentsync.SynchronizerBuilder;
 import io.agentsync.journal.Engines;
 import io.agentsync.journal.JournalStore;
 import io.agentsync.journal.JournalStore.Session;
@@ -25,11 +27,13 @@ import org.jspecify.annotations.Nullable;
 public final class ClientMain {
 
   private final JournalStore store;
+  private final String location;
   private final TimeSource time;
   private final List<AutoCloseable> held = new ArrayList<>();
   private @Nullable Session session;
 
-  private ClientMain(JournalStore store) {
+  private ClientMain(JournalStore store, String location) {
+    this.location = location;
     this.store = store;
     this.time =
         SimulatedMachine.canUse(store)
@@ -47,7 +51,7 @@ public final class ClientMain {
     PrintStream out = new PrintStream(System.out, true, StandardCharsets.UTF_8);
     BufferedReader in =
         new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
-    ClientMain client = new ClientMain(Engines.open(args[0], Durability.valueOf(args[1])));
+    ClientMain client = new ClientMain(Engines.open(args[0], Durability.valueOf(args[1])), args[0]);
     out.println("ready");
     String line = in.readLine();
     while (line != null) {
@@ -71,15 +75,40 @@ public final class ClientMain {
         case "delete" -> delete(words.get(1));
         case "lock" -> lock(words.get(1));
         case "probe" -> store.probe(words.get(1)).name();
+        case "start" -> start(words.get(1), words.get(2));
+        case "gather" -> gather(words.get(1), words.get(2));
         default -> "unknown: " + line;
       };
-    } catch (RuntimeException e) {
+    } catch (RuntimeException | InterruptedException e) {
       return "failed: " + e;
     }
   }
 
   private String append(String point, String writer, int count) {
     return String.join(",", RecordWriter.write(store, Records.point(point), writer, count));
+  }
+
+  /** Registers a worker that starts and never delivers. */
+  private String start(String gather, String worker) {
+    AgentSynchronizer sync = synchronizer();
+    held.add(sync.agent(worker).join());
+    return sync.gathers().start(gather, worker).status().name();
+  }
+
+  private String gather(String gather, String worker) throws InterruptedException {
+    return synchronizer()
+        .agent("lead")
+        .call(me -> me.gather(gather, String.class).from(worker).await().values().toString());
+  }
+
+  private AgentSynchronizer synchronizer() {
+    SynchronizerBuilder builder = AgentSynchronizer.builder().store(location);
+    if (time instanceof SimulatedMachine) {
+      builder.time(time);
+    }
+    AgentSynchronizer sync = builder.build();
+    held.add(sync);
+    return sync;
   }
 
   private String session() {

@@ -4,6 +4,8 @@ import static io.agentsync.testkit.Records.POINT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.agentsync.AgentSynchronizer;
+import io.agentsync.Gathering;
 import io.agentsync.journal.Engines;
 import io.agentsync.journal.Journal;
 import io.agentsync.journal.JournalStore;
@@ -12,6 +14,9 @@ import io.agentsync.journal.JournalStore.Session;
 import io.agentsync.journal.JournalStore.SessionInfo;
 import io.agentsync.journal.JournalStore.StoreLock;
 import io.agentsync.model.Durability;
+import io.agentsync.model.Gathered;
+import io.agentsync.model.SyncOutcome;
+import io.agentsync.model.WorkerFailure;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -229,5 +234,74 @@ public interface MultiProcessContract extends StoreOpener {
       assertThat(Duration.ofNanos(System.nanoTime() - start)).isLessThan(Duration.ofSeconds(5));
       assertThat(Eventually.so(() -> listener.received(POINT))).isTrue();
     }
+  }
+
+  /** A lead gets the result of a worker in another process. */
+  @Test
+  default void g02_aLeadGetsAResultFromAnotherProcess() throws Exception {
+    try (ClientPool clients = new ClientPool(location(), durability(), 1);
+        AgentSynchronizer sync = openSynchronizer()) {
+      startLead(clients.get(0), sync);
+
+      sync.gathers().deliver("g", "worker", "found");
+
+      assertThat(clients.get(0).answer()).isEqualTo("{worker=found}");
+    }
+  }
+
+  /** A gather stays open when its lead is killed, and another lead gets the results. */
+  @Test
+  default void g03_aKilledLeadEndsNothing() throws Exception {
+    try (ClientPool clients = new ClientPool(location(), durability(), 1);
+        JournalStore store = open();
+        AgentSynchronizer sync = openSynchronizer()) {
+      startLead(clients.get(0), sync);
+      clients.get(0).kill();
+      assertThat(
+              Eventually.so(() -> store.sessions().stream().anyMatch(it -> it.life() == Life.DEAD)))
+          .isTrue();
+
+      Gathering<String> next =
+          sync.gathers()
+              .gather("g", "next", String.class)
+              .from("worker")
+              .lossGrace(Duration.ofMillis(1));
+      // This is long enough for the new lead to check who is alive.
+      assertThat(next.poll(Duration.ofSeconds(2))).isEmpty();
+      sync.gathers().deliver("g", "worker", "found");
+
+      assertThat(next.await().values()).containsEntry("worker", "found");
+    }
+  }
+
+  /** A worker that has started is lost if it was killed, even before the lead came. */
+  @Test
+  default void g06_aKilledWorkerThatHadStartedIsLost() throws Exception {
+    try (ClientPool clients = new ClientPool(location(), durability(), 1);
+        AgentSynchronizer sync = openSynchronizer()) {
+      assertThat(clients.get(0).ask("start g worker")).isEqualTo("RECORDED");
+      clients.get(0).kill();
+
+      Gathered<String> found =
+          sync.gathers()
+              .gather("g", "lead", String.class)
+              .from("worker")
+              .lossGrace(Duration.ofMillis(200))
+              .within(Duration.ofMinutes(1))
+              .awaitOutcome();
+
+      assertThat(found.result().outcome()).isEqualTo(SyncOutcome.AGENT_LOST);
+      assertThat(found.failures().get("worker"))
+          .returns(WorkerFailure.Kind.LOST, WorkerFailure::kind);
+    }
+  }
+
+  private AgentSynchronizer openSynchronizer() {
+    return AgentSynchronizer.builder().store(location()).durability(durability()).build();
+  }
+
+  private static void startLead(ClientProcess client, AgentSynchronizer observer) {
+    client.say("gather g worker");
+    assertThat(Eventually.so(() -> observer.gathers().status("g").isPresent())).isTrue();
   }
 }
