@@ -38,6 +38,20 @@ final class FinishedJobsMain {
         meet(view, "writer-" + id, "reviewer-" + id);
         reviewer.get();
       }
+    },
+    GATHERS {
+      @Override
+      void run(AgentSynchronizer view, String id, ExecutorService threads) throws Exception {
+        List<String> names = List.of("first-" + id, "second-" + id, "third-" + id);
+        List<Future<?>> workers = new ArrayList<>();
+        for (String name : names) {
+          workers.add(threads.submit(() -> view.agent(name).deliver("findings", me -> name)));
+        }
+        view.agent("lead-" + id).run(me -> me.gather("findings", String.class).from(names).await());
+        for (Future<?> worker : workers) {
+          worker.get();
+        }
+      }
     };
 
     /** Runs one job, with more threads for its other agents. */
