@@ -2,19 +2,12 @@ package io.agentsync.testkit;
 
 import io.agentsync.Agent;
 import io.agentsync.AgentSynchronizer;
-import io.agentsync.internal.thread.Threads;
 import io.agentsync.model.AgentSyncException;
 import io.agentsync.model.ArrivalStatus;
-import io.agentsync.model.CleanupOptions;
-import io.agentsync.model.StoreBusyException;
-import io.agentsync.model.StoreException;
-import io.agentsync.model.StoreUnreachableException;
 import io.agentsync.model.SyncFailedException;
 import io.agentsync.model.SyncOptions;
 import io.agentsync.model.SyncOutcome;
 import io.agentsync.model.SyncResult;
-import io.agentsync.model.SyncState;
-import io.agentsync.model.UnknownSyncPointException;
 import io.agentsync.testkit.AgentCall.Result;
 import java.time.Duration;
 import java.util.Optional;
@@ -24,22 +17,13 @@ import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.concurrent.locks.LockSupport;
-import org.jspecify.annotations.Nullable;
 
 /**
  * An agent that calls at one sync point again and again. It may be late, fail, give up or be
  * interrupted. Now and then it acts as an operator.
  */
 final class TortureAgent implements Runnable {
-
-  private static final CleanupOptions EVERYTHING =
-      new CleanupOptions(
-          Duration.ZERO,
-          Set.of(SyncState.COMPLETED, SyncState.ERROR),
-          Optional.of(Duration.ZERO),
-          false);
 
   private final TortureProcessMain process;
   private final TortureSyncPoint point;
@@ -60,7 +44,7 @@ final class TortureAgent implements Runnable {
       Optional<String> run = point.run();
       AgentSynchronizer synchronizer = process.synchronizer(run);
       if (oneIn(20)) {
-        operate(synchronizer);
+        new TortureOperator(process, random, false).operate(synchronizer, point.id(), agent);
       }
       Duration timeout = point.timeout().dividedBy(1 + random.nextInt(2));
       String id = agent + "/" + point.id() + "/" + number;
@@ -79,26 +63,9 @@ final class TortureAgent implements Runnable {
     } catch (InterruptedException | CancellationException e) {
       // The agent has given up.
     } catch (ExecutionException | AgentSyncException e) {
-      Throwable failure = e instanceof ExecutionException ? e.getCause() : e;
-      if (ranOutOfTime(failure)) {
-        process.log("slow", System.nanoTime(), String.valueOf(failure));
-      } else if (cutOff(e) || cutOff(e.getCause())) {
-        process.log("outage", System.nanoTime());
-      } else if (!(failure instanceof TimeoutException)) {
-        process.logFailure(e);
-      }
+      process.logFailedCall(e);
     }
     return new Result(System.nanoTime(), 0, SyncOutcome.WITHDRAWN, Set.of(), Set.of());
-  }
-
-  /** The server was too slow for the call to end on time with a result (SP-12). */
-  private static boolean ranOutOfTime(@Nullable Throwable failure) {
-    return failure instanceof StoreException && failure.getCause() instanceof TimeoutException;
-  }
-
-  /** A suspended process may have lost the connection that some engines need. */
-  private static boolean cutOff(@Nullable Throwable failure) {
-    return failure instanceof StoreUnreachableException;
   }
 
   private SyncResult result(AgentSynchronizer synchronizer, Duration timeout)
@@ -149,42 +116,6 @@ final class TortureAgent implements Runnable {
       options.status(oneIn(2) ? ArrivalStatus.FAILED : ArrivalStatus.ABSTAIN);
     }
     return options.build();
-  }
-
-  private void operate(AgentSynchronizer synchronizer) {
-    String id = point.id();
-    String reason = "torture";
-    try {
-      switch (random.nextInt(7)) {
-        case 0 -> synchronizer.forceCompleteSync(id, reason);
-        case 1 -> synchronizer.abortSync(id, reason);
-        case 2 -> synchronizer.excuseAgent(id, agent, reason);
-        // Short, since it may prolong a wait.
-        case 3 -> synchronizer.extendSync(id, Duration.ofMillis(100), reason);
-        case 4 -> synchronizer.cleanupSyncPoint(id);
-        case 5 -> Threads.daemon("testkit-cleanup", () -> cleanUp(synchronizer)).start();
-        default -> process.interruptOne(random);
-      }
-    } catch (UnknownSyncPointException | StoreBusyException e) {
-      // The sync point has just been cleaned up, or is being cleaned up.
-    } catch (AgentSyncException e) {
-      if (!cutOff(e)) {
-        process.logFailure(e);
-      }
-    }
-  }
-
-  /** Reads every payload, which can take a minute at a distance, so the agent does not wait. */
-  private void cleanUp(AgentSynchronizer synchronizer) {
-    try {
-      synchronizer.admin().cleanup(EVERYTHING);
-    } catch (StoreBusyException e) {
-      // Another cleanup is running.
-    } catch (AgentSyncException e) {
-      if (!cutOff(e) && !process.isEnding()) {
-        process.logFailure(e);
-      }
-    }
   }
 
   private boolean oneIn(int chances) {

@@ -15,9 +15,10 @@ import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * A randomized stress test. Agents in five processes use many sync points while processes are
- * killed, suspended and shut down, agents give up, and operators repair and clean up. All agents
- * must still get the same outcomes, on time.
+ * A randomized stress test. Agents in five processes use many sync points and gathers while
+ * processes are killed, suspended and shut down, agents give up, and operators repair and clean up.
+ * All agents must still get the same outcomes, on time. No worker's result may be lost, changed,
+ * counted twice or counted for another gather.
  *
  * <p>If the engine has a {@linkplain JournalStore#serverClock server clock}, each process is on a
  * {@link SimulatedMachine} of its own, and reaches a server on the loopback address through a
@@ -59,16 +60,20 @@ public interface TortureContract {
         while (completed && System.nanoTime() - end < 0) {
           processes.disturb(Duration.ofNanos(end - System.nanoTime()));
         }
+        boolean killedInGathers = completed && processes.killLeadAndWorker();
         completed = completed && processes.allComplete();
         processes.endAll();
-        List<String> violations = processes.violations(store);
+        List<String> violations = processes.violations(store, declaring);
         // One defect may cause thousands.
         assertThat(violations.stream().limit(20))
             .as(
                 "%d violations, seed %d, store %s, logs %s",
                 violations.size(), seed, location(), logs)
             .isEmpty();
-        assertThat(completed).as("all sync points complete; logs in %s", logs).isTrue();
+        assertThat(completed).as("sync points and gathers complete; logs in %s", logs).isTrue();
+        assertThat(killedInGathers)
+            .as("a lead and a worker were killed; logs in %s", logs)
+            .isTrue();
         if (network.hasSeveralMachines() && duration().toMinutes() >= 5) {
           assertThat(processes.waitsEndedByKills()).as("AGENT_LOST after a kill").isPositive();
         }

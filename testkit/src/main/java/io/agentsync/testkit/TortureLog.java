@@ -26,6 +26,7 @@ import java.util.Optional;
  * outage AT
  * slow AT TEXT
  * failed AT TEXT
+ * gather ...
  * }</pre>
  */
 final class TortureLog {
@@ -41,6 +42,7 @@ final class TortureLog {
   private final List<String> violations = new ArrayList<>();
   private final List<Long> outages = new ArrayList<>();
   private final List<SlowCall> tooSlow = new ArrayList<>();
+  private final GatherLog gathers = new GatherLog();
 
   private record SlowCall(long at, String line) {}
 
@@ -62,6 +64,10 @@ final class TortureLog {
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
+  }
+
+  GatherLog gathers() {
+    return gathers;
   }
 
   Collection<Call> calls() {
@@ -134,6 +140,7 @@ final class TortureLog {
           violations.add(name + ": " + line);
         }
       }
+      case "gather" -> gathers.take(line);
       case "ran" -> ran.add(new long[] {Long.parseLong(words[1]), Long.parseLong(words[2])});
       case "outage" -> outages.add(Long.parseLong(words[1]));
       case "slow" -> tooSlow.add(new SlowCall(Long.parseLong(words[1]), line));

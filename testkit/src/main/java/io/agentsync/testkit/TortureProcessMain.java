@@ -4,7 +4,10 @@ import io.agentsync.Agent;
 import io.agentsync.AgentSynchronizer;
 import io.agentsync.SynchronizerBuilder;
 import io.agentsync.model.AgentConflictException;
+import io.agentsync.model.StoreException;
+import io.agentsync.model.StoreUnreachableException;
 import io.agentsync.model.TimeSource;
+import io.agentsync.testkit.TortureJob.Series;
 import java.io.FileOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -21,13 +24,15 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeoutException;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The child process that {@link TortureContract} starts. Its agents use sync points until standard
- * input is closed. Engine tests do not need to call it.
+ * The child process that {@link TortureContract} starts. Its agents use sync points and gathers
+ * until standard input is closed. Engine tests do not need to call it.
  */
 public final class TortureProcessMain {
 
@@ -110,6 +115,21 @@ public final class TortureProcessMain {
     }
   }
 
+  /** Logs the exception of a call, which is a violation unless the server was slow or cut off. */
+  void logFailedCall(Exception e) {
+    Throwable failure = e instanceof ExecutionException ? e.getCause() : e;
+    if (failure instanceof StoreException && failure.getCause() instanceof TimeoutException) {
+      // The server was too slow for the call to end on time with a result (SP-12).
+      log("slow", System.nanoTime(), failure);
+    } else if (e instanceof StoreUnreachableException
+        || e.getCause() instanceof StoreUnreachableException) {
+      // A suspended process may have lost the connection that some engines need.
+      log("outage", System.nanoTime());
+    } else if (!(failure instanceof TimeoutException)) {
+      logFailure(e);
+    }
+  }
+
   void logFailure(Throwable failure) {
     StringBuilder causes = new StringBuilder();
     for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
@@ -148,6 +168,14 @@ public final class TortureProcessMain {
         if (point.agents().contains(agent)) {
           threads.add(new Thread(new TortureAgent(this, point, agent, seed + threads.size())));
         }
+      }
+    }
+    for (Series series : Series.values()) {
+      threads.add(
+          new Thread(new TortureGatherer(this, number, series, seed + threads.size())::work));
+      if (series.hasLeadIn(number)) {
+        threads.add(
+            new Thread(new TortureGatherer(this, number, series, seed + threads.size())::lead));
       }
     }
     threads.forEach(Thread::start);

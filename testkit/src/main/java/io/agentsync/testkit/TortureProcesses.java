@@ -1,5 +1,6 @@
 package io.agentsync.testkit;
 
+import io.agentsync.AgentSynchronizer;
 import io.agentsync.journal.JournalName;
 import io.agentsync.journal.JournalStore;
 import io.agentsync.model.SyncOutcome;
@@ -24,17 +25,24 @@ final class TortureProcesses implements AutoCloseable {
 
   private static final Duration MAX_WAIT = Duration.ofMinutes(1);
 
+  /** The exit code after SIGKILL. */
+  private static final int KILLED = 137;
+
   /** Longer than a session timeout and a grace period, so that agents are reported as lost. */
   private static final Duration DOWNTIME = Duration.ofSeconds(15);
 
   /** A busy machine makes a few calls run out of time, whereas a defect affects many. */
   private static final int TOO_SLOW_PERCENT = 2;
 
+  /** A well-timed kill rarely misses, but a busy machine may delay the signal. */
+  private static final int MOST_AIMED_KILLS = 10;
+
   private final TortureNetwork network;
   private final Path logs;
   private final Random random;
   private final List<Member> present = new ArrayList<>();
   private final List<TortureLog> past = new ArrayList<>();
+  private final List<GatherLog> killed = new ArrayList<>();
   private final List<String> violations = new ArrayList<>();
   private final List<Downtime> downtimes = new ArrayList<>();
   private int started;
@@ -85,7 +93,7 @@ final class TortureProcesses implements AutoCloseable {
     if (how < 2) {
       long now = System.nanoTime();
       process.signal(how == 0 ? "KILL" : "TERM");
-      end(present.get(number), now, how == 0 ? 137 : 143);
+      end(present.get(number), now, how == 0 ? KILLED : 143);
       if (how == 0 && timeLeft.compareTo(MAX_WAIT) > 0 && random.nextInt(4) == 0) {
         Thread.sleep(DOWNTIME.toMillis());
         downtimes.add(new Downtime(number, now, System.nanoTime()));
@@ -94,11 +102,45 @@ final class TortureProcesses implements AutoCloseable {
     }
   }
 
-  /** Waits until all agents have completed a generation of each of their sync points. */
+  /**
+   * Kills processes at the right moment, unless random kills have already hit a waiting lead and a
+   * started worker. Returns whether both have been hit.
+   */
+  boolean killLeadAndWorker() throws IOException, InterruptedException {
+    for (int kills = 0; kills < MOST_AIMED_KILLS && !hasKilledLeadAndWorker(); kills++) {
+      int number = random.nextInt(present.size());
+      Member victim = present.get(number);
+      long begin = System.nanoTime();
+      while (!isLeadingAndWorking(victim) && System.nanoTime() - begin < MAX_WAIT.toNanos() / 10) {
+        pause(200);
+      }
+      long now = System.nanoTime();
+      victim.process().kill();
+      end(victim, now, KILLED);
+      present.set(number, start(number));
+    }
+    return hasKilledLeadAndWorker();
+  }
+
+  private static boolean isLeadingAndWorking(Member member) {
+    GatherLog log = new TortureLog(member.log(), Long.MAX_VALUE).gathers();
+    return log.endsWhileLeading() && log.endsWhileWorking();
+  }
+
+  private boolean hasKilledLeadAndWorker() {
+    return killed.stream().anyMatch(GatherLog::endsWhileLeading)
+        && killed.stream().anyMatch(GatherLog::endsWhileWorking);
+  }
+
+  /**
+   * Waits until all agents have completed a generation of each of their sync points, and a lead has
+   * received enough results.
+   */
   boolean allComplete() {
     long begin = System.nanoTime();
     int all = TortureSyncPoint.ALL.stream().mapToInt(point -> point.agents().size()).sum();
-    while (completedSince(begin).size() < all) {
+    long gathered = gathered();
+    while (completedSince(begin).size() < all || gathered() == gathered) {
       if (System.nanoTime() - begin > MAX_WAIT.toNanos()) {
         return false;
       }
@@ -117,7 +159,7 @@ final class TortureProcesses implements AutoCloseable {
   }
 
   /** Returns what went wrong. For use after {@link #endAll}. */
-  List<String> violations(JournalStore store) {
+  List<String> violations(JournalStore store, AgentSynchronizer sync) {
     Map<JournalName, List<AgentCall>> calls = new TreeMap<>();
     for (TortureLog life : past) {
       violations.addAll(life.violations());
@@ -135,6 +177,8 @@ final class TortureProcesses implements AutoCloseable {
         (point, there) ->
             HistoryChecker.violations(store, point, there)
                 .forEach(violation -> violations.add(point + ": " + violation)));
+    violations.addAll(
+        GatherAudit.violations(sync, past.stream().map(TortureLog::gathers).toList()));
     return violations;
   }
 
@@ -150,6 +194,14 @@ final class TortureProcesses implements AutoCloseable {
   @Override
   public void close() {
     present.forEach(member -> member.process().close());
+  }
+
+  /** Counts the successful gathers with several results that the present leads have received. */
+  private long gathered() {
+    return present.stream()
+        .flatMap(it -> new TortureLog(it.log(), Long.MAX_VALUE).gathers().outcomes().stream())
+        .filter(it -> it.outcome().success() && it.results().size() > 1)
+        .count();
   }
 
   private Set<String> completedSince(long begin) {
@@ -183,7 +235,11 @@ final class TortureProcesses implements AutoCloseable {
           "%s exited with code %d:%n%s"
               .formatted(member.log(), process.exitCode(), process.output()));
     }
-    past.add(new TortureLog(member.log(), ending));
+    TortureLog log = new TortureLog(member.log(), ending);
+    past.add(log);
+    if (exitCode == KILLED) {
+      killed.add(log.gathers());
+    }
   }
 
   private Member start(int number) throws IOException {
