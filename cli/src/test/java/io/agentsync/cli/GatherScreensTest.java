@@ -31,6 +31,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /** The subcommands that show and repair waits, on gathers. */
 class GatherScreensTest {
@@ -94,7 +95,8 @@ class GatherScreensTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"diagnose drafts", "diagnose drafts -v", "explain -o html"})
+  @ValueSource(
+      strings = {"diagnose drafts", "diagnose drafts -v", "explain drafts", "explain -o html"})
   void aFailureMessageStaysText(String command) {
     store.fill();
 
@@ -175,6 +177,40 @@ class GatherScreensTest {
             "agent_sync_gather_results" + shards + 2);
     assertThat(pipe.run("stats", "-o", "prometheus").lines())
         .contains("agent_sync_uncollected_gathers{store=\"" + directory + "\"} 2");
+  }
+
+  @Test
+  void theRegistryShowsTheLeadAsWaitingButNotItsWorkers() {
+    store.lead("boss", Set.of("w1", "w2"), 2, 2).deliver("w1").write("g");
+    pipe.run("register", "boss");
+    pipe.run("register", "w1");
+
+    JsonNode agents = pipe.run("registry", "--json").json().get("agents");
+
+    assertThat(agents.findValues("waitingAt"))
+        .map(JsonNode::toString)
+        .containsExactly("\"g\"", "null");
+  }
+
+  @Test
+  void fixDoesNotEndAGatherThatHasNoLeadYet() {
+    store.deliver("w1").write("early");
+
+    assertThat(pipe.run("diagnose", "--fix", "--yes").err()).contains("found nothing");
+    assertThat(pipe.run("list", "-o", "plain").out()).startsWith("early\tREADY");
+  }
+
+  @Test
+  void theMonitorsEventsHaveAGatherObject() {
+    store.fill();
+
+    List<JsonNode> events =
+        pipe.run("monitor", "--count", "1", "-o", "jsonl").lines().stream()
+            .map(JsonMapper.shared()::readTree)
+            .toList();
+
+    events.forEach(new AnswerSchema("monitor")::assertDescribes);
+    assertThat(events).filteredOn(event -> event.path("syncPoint").has("gather")).hasSize(5);
   }
 
   @Test

@@ -28,7 +28,7 @@ record GatherChanges(Optional<GatherStatus> old, GatherStatus current, Instant a
             .formatted(
                 current.succeeded().size(),
                 current.expected().map(all -> "/" + all).orElse(" so far"));
-    add(changes, Kind.LED, added(GatherStatus::leads), " started to wait as a lead");
+    add(changes, Kind.LED, added(GatherStatus::leads), " started to wait for the workers");
     Set<String> left = new TreeSet<>(old.map(GatherStatus::leads).orElse(Set.of()));
     left.removeAll(current.leads());
     add(changes, Kind.WITHDREW, left, " stopped waiting, which does not end the gather");
