@@ -296,7 +296,7 @@ class GatherScreensTest {
     try (AgentSynchronizer sync =
         AgentSynchronizer.builder().store(directory.toString()).time(ScreenStore.TIME).build()) {
       StoreSurvey survey = sync.admin().survey();
-      GatherIndex gathers = GatherIndex.of(sync.admin(), survey.syncPoints());
+      GatherIndex gathers = GatherIndex.of(sync.admin()::gatherOf, survey.syncPoints());
       return new PollResult.Snapshot(
           ScreenStore.NOW, survey, List.of(), ProgressMark.NONE, Optional.empty(), gathers);
     }

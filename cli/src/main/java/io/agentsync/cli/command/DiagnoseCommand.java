@@ -85,7 +85,8 @@ final class DiagnoseCommand extends Subcommand<ExitCode> {
       if (earlier) {
         diagnosis = generation(synchronizer, latest, wanted.generation());
       }
-      GatherIndex gathers = GatherIndex.ofDiagnoses(synchronizer.admin(), List.of(diagnosis));
+      GatherIndex gathers =
+          GatherIndex.ofDiagnoses(synchronizer.admin()::gatherOf, List.of(diagnosis));
       ProgressMark progress =
           new ProgressReader(synchronizer.admin(), call.now()).ofDiagnoses(List.of(diagnosis));
       call.print(
@@ -121,7 +122,7 @@ final class DiagnoseCommand extends Subcommand<ExitCode> {
     Instant now = call.now();
     List<SyncDiagnosis> inOrder =
         SyncPointOrder.PROBLEMS.sort(found.syncPoints(), SyncDiagnosis::status, now);
-    GatherIndex gathers = GatherIndex.ofDiagnoses(synchronizer.admin(), inOrder);
+    GatherIndex gathers = GatherIndex.ofDiagnoses(synchronizer.admin()::gatherOf, inOrder);
     DiagnosesReport report =
         new DiagnosesReport(
             synchronizer.location(),

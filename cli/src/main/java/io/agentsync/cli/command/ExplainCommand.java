@@ -90,7 +90,7 @@ final class ExplainCommand extends Subcommand<ExitCode> {
               .toList();
       GatherIndex gathers =
           GatherIndex.of(
-              synchronizer.admin(),
+              synchronizer.admin()::gatherOf,
               survey.syncPoints().stream()
                   .filter(point -> syncId.map(point.syncId()::equals).orElse(true))
                   .toList());

@@ -86,7 +86,7 @@ final class ListCommand extends Subcommand<ExitCode> {
               shown,
               survey.problems(),
               summarize,
-              GatherIndex.of(synchronizer.admin(), shown));
+              GatherIndex.of(synchronizer.admin()::gatherOf, shown));
       call.print(list);
       if (shown.size() < matching.size()) {
         call.printNote(

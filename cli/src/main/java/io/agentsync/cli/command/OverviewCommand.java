@@ -45,7 +45,7 @@ final class OverviewCommand extends Subcommand<ExitCode> {
       Instant now = call.now();
       List<SyncStatus> points =
           SyncPointOrder.PROBLEMS.sort(survey.syncPoints(), survey.causes(), now);
-      GatherIndex gathers = GatherIndex.of(synchronizer.admin(), points);
+      GatherIndex gathers = GatherIndex.of(synchronizer.admin()::gatherOf, points);
       ListReport list =
           new ListReport(
               synchronizer.location(),

@@ -59,7 +59,7 @@ abstract class RepairCommand extends Subcommand<ExitCode> {
               dryRun,
               report,
               call.now(),
-              GatherIndex.of(admin, List.of(report.before())));
+              GatherIndex.of(admin::gatherOf, List.of(report.before())));
       if (!call.forPeople() || report.effective()) {
         call.print(summary, dryRun);
       }

@@ -95,11 +95,12 @@ final class StatsCommand extends Subcommand<Object> {
       GatherIndex gathers;
       if (diagnosis.isPresent()) {
         causes = diagnosis.get().causes();
-        gathers = GatherIndex.ofDiagnoses(synchronizer.admin(), diagnosis.get().syncPoints());
+        gathers =
+            GatherIndex.ofDiagnoses(synchronizer.admin()::gatherOf, diagnosis.get().syncPoints());
       } else {
         StoreSurvey survey = synchronizer.admin().survey();
         causes = survey.causes();
-        gathers = GatherIndex.of(synchronizer.admin(), survey.syncPoints());
+        gathers = GatherIndex.of(synchronizer.admin()::gatherOf, survey.syncPoints());
       }
       StatsReport report = report(synchronizer, agents, causes, checked, gathers, call);
       List<HealthProblem> unhealthy = checked.orElse(List.of());

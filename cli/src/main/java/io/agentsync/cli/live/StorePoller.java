@@ -52,7 +52,7 @@ public final class StorePoller {
   private PollResult read(Optional<SyncPointId> focus) {
     try {
       StoreSurvey survey = synchronizer.admin().survey();
-      GatherIndex gathers = GatherIndex.of(synchronizer.admin(), survey.syncPoints());
+      GatherIndex gathers = GatherIndex.of(synchronizer.admin()::gatherOf, survey.syncPoints());
       // Checked after reading: a store that vanishes meanwhile would seem empty.
       boolean exists = synchronizer.admin().locationExists();
       if (existed && !exists) {

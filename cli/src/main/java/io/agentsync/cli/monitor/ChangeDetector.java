@@ -1,7 +1,7 @@
 package io.agentsync.cli.monitor;
 
 import io.agentsync.cli.monitor.StoreChange.Kind;
-import io.agentsync.cli.render.GatherText;
+import io.agentsync.cli.render.GatherPhrases;
 import io.agentsync.cli.render.ModelFields;
 import io.agentsync.cli.render.SentenceParts;
 import io.agentsync.cli.render.SyncPointMark;
@@ -171,7 +171,7 @@ final class ChangeDetector {
             .formatted(
                 state,
                 gather(point)
-                    .map(it -> new GatherText(it).summary())
+                    .map(it -> new GatherPhrases(it).summary())
                     .orElse(ModelFields.arrivals(point)),
                 missing));
   }
@@ -234,7 +234,7 @@ final class ChangeDetector {
         ? ""
         : prefix
             + gather
-                .map(it -> GatherText.missing(it, point, MAX_NAMES))
+                .map(it -> GatherPhrases.missing(it, point, MAX_NAMES))
                 .orElse(names(point.missing()));
   }
 

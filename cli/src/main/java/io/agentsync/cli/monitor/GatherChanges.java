@@ -1,7 +1,7 @@
 package io.agentsync.cli.monitor;
 
 import io.agentsync.cli.monitor.StoreChange.Kind;
-import io.agentsync.cli.render.GatherText;
+import io.agentsync.cli.render.GatherPhrases;
 import io.agentsync.cli.render.SentenceParts;
 import io.agentsync.model.GatherStatus;
 import io.agentsync.model.WorkerFailure;
@@ -60,7 +60,7 @@ record GatherChanges(Optional<GatherStatus> old, GatherStatus current, Instant a
               // The evidence in a message may be worded differently in each snapshot.
               WorkerFailure earlier = known.get(worker);
               if (failure.kind() == kind && (earlier == null || earlier.kind() != kind)) {
-                reasons.put(worker, GatherText.brief(failure));
+                reasons.put(worker, GatherPhrases.brief(failure));
               }
             });
     boolean shared = Set.copyOf(reasons.values()).size() == 1;

@@ -136,7 +136,7 @@ public final class DiagnosisText {
     List<String> facts = new ArrayList<>();
     facts.add(
         gather
-            .map(it -> new GatherText(it).summary())
+            .map(it -> new GatherPhrases(it).summary())
             .orElse(ModelFields.arrivals(point) + " arrived"));
     gather
         .flatMap(GatherStatus::atLeast)
@@ -164,7 +164,7 @@ public final class DiagnosisText {
         worker ->
             Optional.ofNullable(byName.get(worker)).map(this::registration).orElse(Table.cell("-"));
     List<String> lines = new ArrayList<>(new WorkerRows(status, awaited, verbose).lines(style));
-    if (new GatherText(status).uncollected()) {
+    if (new GatherPhrases(status).uncollected()) {
       lines.add("");
       lines.add(style.plain("No lead has collected these deliveries."));
       lines.addAll(new GatherNotes(store, List.of(status), now, style).advice(List.of(status)));

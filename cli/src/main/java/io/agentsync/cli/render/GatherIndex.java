@@ -1,6 +1,5 @@
 package io.agentsync.cli.render;
 
-import io.agentsync.admin.StoreAdmin;
 import io.agentsync.model.GatherStatus;
 import io.agentsync.model.SyncDiagnosis;
 import io.agentsync.model.SyncStatus;
@@ -8,6 +7,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 
 /** Says which of the sync points on a screen are gathers. It is immutable. */
 public final class GatherIndex {
@@ -23,14 +23,20 @@ public final class GatherIndex {
     all.forEach(it -> byPlace.put(List.of(it.point().run(), it.point().syncId()), it));
   }
 
-  /** Finds the gathers among the sync points that {@code admin} has just read. */
-  public static GatherIndex of(StoreAdmin admin, List<SyncStatus> points) {
-    return new GatherIndex(points.stream().flatMap(it -> admin.gatherOf(it).stream()).toList());
+  /**
+   * Finds the gathers among the sync points that were just read, with {@code StoreAdmin.gatherOf}.
+   */
+  public static GatherIndex of(
+      Function<SyncStatus, Optional<GatherStatus>> gatherOf, List<SyncStatus> points) {
+    return new GatherIndex(points.stream().flatMap(it -> gatherOf.apply(it).stream()).toList());
   }
 
-  /** Finds the gathers among the diagnoses that {@code admin} has just made. */
-  public static GatherIndex ofDiagnoses(StoreAdmin admin, List<SyncDiagnosis> diagnoses) {
-    return of(admin, diagnoses.stream().map(SyncDiagnosis::status).toList());
+  /**
+   * Finds the gathers among the diagnoses that were just made, with {@code StoreAdmin.gatherOf}.
+   */
+  public static GatherIndex ofDiagnoses(
+      Function<SyncStatus, Optional<GatherStatus>> gatherOf, List<SyncDiagnosis> diagnoses) {
+    return of(gatherOf, diagnoses.stream().map(SyncDiagnosis::status).toList());
   }
 
   /** Returns the gather that a status stands for, or empty for an ordinary sync point. */
@@ -47,7 +53,7 @@ public final class GatherIndex {
 
   /** Returns the gathers with deliveries that no lead has collected or is waiting for. */
   List<GatherStatus> uncollected() {
-    return all.stream().filter(it -> new GatherText(it).uncollected()).toList();
+    return all.stream().filter(it -> new GatherPhrases(it).uncollected()).toList();
   }
 
   /** Returns all fields of a sync point, and a {@code gather} object if it is a gather. */

@@ -41,16 +41,16 @@ record GatherNotes(String store, List<GatherStatus> gathers, Instant now, TextSt
     return paragraph(
         "Gathers in progress (diagnose ID shows each worker):",
         latest(it -> it.point().open() && !it.leads().isEmpty()),
-        it -> new GatherText(it).summary());
+        it -> new GatherPhrases(it).summary());
   }
 
   private List<String> uncollected() {
-    List<GatherStatus> found = latest(it -> new GatherText(it).uncollected());
+    List<GatherStatus> found = latest(it -> new GatherPhrases(it).uncollected());
     List<String> lines =
         paragraph(
             "Deliveries that no lead has collected:",
             found,
-            it -> new GatherText(it).tally() + "; " + age(it));
+            it -> new GatherPhrases(it).tally() + "; " + age(it));
     lines.addAll(advice(found));
     return lines;
   }

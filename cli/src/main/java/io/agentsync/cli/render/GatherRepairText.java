@@ -42,7 +42,7 @@ record GatherRepairText(GatherStatus before, SyncStatus after) {
 
   /** Returns which workers the open gather is still waiting for. */
   String rest() {
-    return "; still missing: " + GatherText.missing(before, after, MOST_NAMES);
+    return "; still missing: " + GatherPhrases.missing(before, after, MOST_NAMES);
   }
 
   /** Returns why a repair had no effect on the open gather, if the reason is specific to it. */

@@ -39,7 +39,8 @@ public record ListColumns(List<SyncStatus> points, WaitingFor waits, Instant now
     }
     if (points.stream().anyMatch(point -> gather(point).isPresent())) {
       columns.add(
-          column("LEAD", point -> gather(point).map(GatherText::leadCell).orElse(Table.cell("-"))));
+          column(
+              "LEAD", point -> gather(point).map(GatherPhrases::leadCell).orElse(Table.cell("-"))));
     }
     columns.add(column("ARRIVED", this::arrived));
     columns.add(column("WAITING FOR", waits::cell));
@@ -52,13 +53,13 @@ public record ListColumns(List<SyncStatus> points, WaitingFor waits, Instant now
     return new Column<>(header, row -> cell.apply(row.alike().get(0)));
   }
 
-  private Optional<GatherText> gather(SyncStatus point) {
-    return waits.gathers().find(point).map(GatherText::new);
+  private Optional<GatherPhrases> gather(SyncStatus point) {
+    return waits.gathers().find(point).map(GatherPhrases::new);
   }
 
   private Table.Cell arrived(SyncStatus point) {
     return gather(point)
-        .map(GatherText::tallyCell)
+        .map(GatherPhrases::tallyCell)
         .orElseGet(() -> Table.cell(ModelFields.arrivals(point)));
   }
 

@@ -86,7 +86,7 @@ public final class Metrics {
           gauge("gather_failures", "Number of workers that have failed or been lost.");
       gathers
           .all()
-          .forEach(it -> failures.sample(new GatherText(it).failedOrLost(), labels(it.point())));
+          .forEach(it -> failures.sample(new GatherPhrases(it).failedOrLost(), labels(it.point())));
     }
     return this;
   }

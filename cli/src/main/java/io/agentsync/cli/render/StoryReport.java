@@ -119,7 +119,7 @@ public record StoryReport(
             story.syncId(),
             gather.isPresent() ? "gather" : "latest generation",
             story.outcome().map(outcome -> "ended with " + outcome).orElse("is still open"),
-            gather.map(it -> "; " + new GatherText(it).summary()).orElse(""),
+            gather.map(it -> "; " + new GatherPhrases(it).summary()).orElse(""),
             ignored == 0 ? "" : "; %s ignored".formatted(SentenceParts.count(ignored, "record")),
             story.damaged().isEmpty()
                 ? ""

@@ -41,7 +41,7 @@ record TimelineGathers(GatherIndex gathers, Instant now) {
 
   private Html card(GatherStatus gather) {
     SyncStatus point = gather.point();
-    GatherText text = new GatherText(gather);
+    GatherPhrases text = new GatherPhrases(gather);
     boolean awaits = point.open() && (!point.missing().isEmpty() || gather.unnamed() > 0);
     return Html.of(
         "<article class='%s'><h3>%s</h3><dl>%s%s%s%s%s</dl></article>",
@@ -54,7 +54,7 @@ record TimelineGathers(GatherIndex gathers, Instant now) {
             "State",
             SyncPointMark.of(point, now).word(point)
                 + (text.uncollected() ? "; no lead has collected the deliveries" : "")),
-        awaits ? item("Awaited", GatherText.missing(gather, point, SHOWN)) : Html.NONE,
+        awaits ? item("Awaited", GatherPhrases.missing(gather, point, SHOWN)) : Html.NONE,
         failures(gather),
         names("Unexpected", gather.unexpected()),
         names("Late", gather.late()));
@@ -71,7 +71,7 @@ record TimelineGathers(GatherIndex gathers, Instant now) {
                         "<p><b>%s</b> (%s): %s</p>",
                         it.getKey(),
                         it.getValue().kind().name().toLowerCase(Locale.ROOT),
-                        GatherText.brief(it.getValue())))
+                        GatherPhrases.brief(it.getValue())))
             .toList();
     return each.isEmpty()
         ? Html.NONE

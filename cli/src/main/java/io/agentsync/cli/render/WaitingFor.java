@@ -148,7 +148,7 @@ public final class WaitingFor {
                     + (reason.isEmpty() ? "" : " (" + reason + ")")));
     gathers
         .find(point)
-        .map(GatherText::new)
+        .map(GatherPhrases::new)
         .ifPresent(
             gather -> {
               gather.unnamed().ifPresent(parts::add);

@@ -83,7 +83,7 @@ final class WorkerRows {
 
   private Table.Cell reason(String worker) {
     WorkerFailure failure = failure(worker);
-    String text = verbose ? failure.message() : GatherText.brief(failure);
+    String text = verbose ? failure.message() : GatherPhrases.brief(failure);
     shortened |= !text.equals(failure.message());
     return Table.cell(text);
   }

@@ -7,7 +7,7 @@ import io.agentsync.model.WorkerFailure.Kind;
 import java.util.Optional;
 
 /** The phrases that describe a gather, worded the same way on every screen. None is escaped. */
-public record GatherText(GatherStatus gather) {
+public record GatherPhrases(GatherStatus gather) {
 
   private static final int MOST_LEADS = 3;
 
@@ -77,7 +77,7 @@ public record GatherText(GatherStatus gather) {
   /** Returns the missing workers of a gather in a given state, as in {@code a, b, 2 unnamed}. */
   public static String missing(GatherStatus gather, SyncStatus point, int most) {
     String named = SentenceParts.list(point.missing(), most);
-    return new GatherText(gather)
+    return new GatherPhrases(gather)
         .unnamed()
         .map(rest -> point.missing().isEmpty() ? rest : named + ", " + rest)
         .orElse(named);
