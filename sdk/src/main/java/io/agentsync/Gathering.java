@@ -1,6 +1,5 @@
 package io.agentsync;
 
-import io.agentsync.internal.diagnosis.GatherOutcomes;
 import io.agentsync.internal.session.LeadCall;
 import io.agentsync.internal.session.StoreSession;
 import io.agentsync.internal.syncpoint.GatherPlan;
@@ -212,9 +211,7 @@ public final class Gathering<T> {
       return Optional.empty();
     }
     Duration waited = start.elapsedUntil(gathers.shared.time.now());
-    Gathered<T> gathered =
-        new GatherOutcomes(answer.gather(), gathers.synchronizer.admin()::located)
-            .forLead(lead, answer, waited, type);
+    Gathered<T> gathered = gathers.explained(answer.gather()).forLead(lead, answer, waited, type);
     log(gathered);
     gathers.handle.tell(lead, gathered.result());
     return Optional.of(gathered);

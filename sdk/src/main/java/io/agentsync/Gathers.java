@@ -1,10 +1,13 @@
 package io.agentsync;
 
 import io.agentsync.internal.codec.GatherRecordCodec;
+import io.agentsync.internal.diagnosis.GatherOutcomes;
+import io.agentsync.internal.evidence.WorkerEvidence;
 import io.agentsync.internal.follow.SyncSpaces;
 import io.agentsync.internal.session.StoreHandle;
 import io.agentsync.internal.syncpoint.DeliverOperation;
 import io.agentsync.internal.syncpoint.DeliverOperation.Content;
+import io.agentsync.internal.syncpoint.GatherSnapshot;
 import io.agentsync.journal.JournalName;
 import io.agentsync.journal.Space;
 import io.agentsync.model.Arguments;
@@ -67,11 +70,14 @@ public final class Gathers {
    */
   public Process supervise(String worker, String role, ProcessBuilder command, Runnable registered)
       throws IOException {
-    return synchronizer.registry().commands.supervise(
-        Names.require("agent ID", worker),
-        SynchronizedAgentRegistry.profile(role, List.of(), Map.of()),
-        Arguments.require("command", command),
-        Arguments.require("registered", registered));
+    return synchronizer
+        .registry()
+        .commands
+        .supervise(
+            Names.require("agent ID", worker),
+            SynchronizedAgentRegistry.profile(role, List.of(), Map.of()),
+            Arguments.require("command", command),
+            Arguments.require("registered", registered));
   }
 
   /**
@@ -81,7 +87,9 @@ public final class Gathers {
    */
   public Optional<Delivery> receipt(String gatherId, String worker) {
     Names.require("agent ID", worker);
-    return synchronizer.admin().gather(gatherId)
+    return synchronizer
+        .admin()
+        .gather(gatherId)
         .map(found -> found.gather().receipts().get(worker))
         .map(status -> new Delivery(gatherId, worker, status));
   }
@@ -122,7 +130,7 @@ public final class Gathers {
 
   /** Returns the state of a gather, even after a cleanup, or empty if there is no such gather. */
   public Optional<GatherStatus> status(String gatherId) {
-    return synchronizer.admin().gather(gatherId).map(outcomes -> outcomes.status());
+    return read(gatherId).map(GatherOutcomes::status);
   }
 
   /**
@@ -133,10 +141,19 @@ public final class Gathers {
    */
   public <T> Optional<Gathered<T>> result(String gatherId, Class<T> type) {
     Arguments.require("type", type);
-    return synchronizer
-        .admin()
-        .gather(gatherId)
+    return read(gatherId)
         .flatMap(it -> it.result().map(result -> new Gathered<>(result, it.status(), type)));
+  }
+
+  private Optional<GatherOutcomes> read(String gatherId) {
+    return synchronizer.admin().gather(gatherId).map(found -> explained(found.gather()));
+  }
+
+  /** Returns a gather with the evidence about its workers, even if none was stored in time. */
+  GatherOutcomes explained(GatherSnapshot gather) {
+    return new GatherOutcomes(
+        new WorkerEvidence(shared.store, shared.time).completed(gather),
+        synchronizer.admin()::located);
   }
 
   JournalName name(String gatherId) {

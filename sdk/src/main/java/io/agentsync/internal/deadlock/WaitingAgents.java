@@ -35,6 +35,11 @@ public record WaitingAgents(
     claims = Set.copyOf(claims);
   }
 
+  /** Returns the same wait as if it could do without none of the missing agents. */
+  public WaitingAgents needingAll() {
+    return new WaitingAgents(syncId, nonce, waiting, blocked, missing, 0, claims);
+  }
+
   /** Returns the waiting agents of a generation; empty if none waits, or none is missing. */
   public static Optional<WaitingAgents> of(String syncId, Generation generation) {
     return generation.open() ? asOf(syncId, generation, Instant.MAX) : Optional.empty();
@@ -48,7 +53,9 @@ public record WaitingAgents(
     Set<String> missing = new HashSet<>(generation.missing());
     for (Arrive claim : generation.claims()) {
       if (claim.at().wall().isAfter(time)) {
-        missing.add(claim.agent());
+        if (generation.asGather().isEmpty()) {
+          missing.add(claim.agent());
+        }
         continue;
       }
       waiting.add(claim.agent());

@@ -35,6 +35,10 @@ final class AbsentAgents {
           EarlierWaitRules::cameEarlier,
           UnknownAgentRules::atOtherSpelling,
           UnknownAgentRules::inOtherRun,
+          GatherRules::awaitsItself,
+          GatherRules::underAnotherName,
+          GatherRules::underAnotherId,
+          GatherRules::inAnotherRun,
           // Something is known to be wrong with the agent.
           FailedBlockRules::passedOn,
           EndedAgentRules::failed,
@@ -44,6 +48,7 @@ final class AbsentAgents {
           RunningAgentRules::stuck,
           RunningAgentRules::silent,
           EndedAgentRules::diedElsewhere,
+          GatherRules::notStartedAgain,
           EndedAgentRules::left,
           EarlierWaitRules::withdrew,
           // The agent may still arrive.
@@ -94,8 +99,12 @@ final class AbsentAgents {
    */
   Absence reason(String id, Facts at, boolean ending) {
     MissingAgent agent = new MissingAgent(id, at, points, sightings, horizon);
+    return GatherRules.labeled(agent, refinedReason(agent, ending));
+  }
+
+  private Absence refinedReason(MissingAgent agent, boolean ending) {
     Absence found = reasonInThisRun(agent, ending);
-    if (!found.cause().agents().equals(Set.of(id)) || !found.cause().waits().isEmpty()) {
+    if (!found.cause().agents().equals(Set.of(agent.id())) || !found.cause().waits().isEmpty()) {
       // The cause lies with other agents, and was refined when their wait failed.
       return found;
     }

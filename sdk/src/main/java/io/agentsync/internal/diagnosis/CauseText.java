@@ -30,15 +30,25 @@ import java.util.Optional;
  * @param now the current time, or the end of the wait if it is over, so that the text for a failed
  *     wait never changes
  * @param over whether the wait has ended
+ * @param spent whether that wait was a gather, which cannot be retried (G-7)
  */
 record CauseText(
-    CauseFacts cause, Severity severity, Optional<String> run, Instant now, boolean over) {
+    CauseFacts cause,
+    Severity severity,
+    Optional<String> run,
+    Instant now,
+    boolean over,
+    boolean spent) {
+
+  CauseText(CauseFacts cause, Severity severity, Optional<String> run, Instant now, boolean over) {
+    this(cause, severity, run, now, over, false);
+  }
 
   /** The three parts of the text for one kind. The advice has no final period yet. */
   record Wording(String message, String evidence, String advice) {}
 
   private Wording wording() {
-    Wording usual = wordingOfKind();
+    Wording usual = has(Fact.GATHER) ? GatherText.adapted(this, wordingOfKind()) : wordingOfKind();
     return has(Fact.POOL) && !has(Fact.LATE) ? ThreadPoolText.queued(this, usual) : usual;
   }
 
@@ -86,6 +96,9 @@ record CauseText(
   /** Returns the next step, or an empty string if only a command can help. */
   String advice() {
     String step = wording().advice();
+    if (spent && severity == Severity.ERROR) {
+      return (step.isEmpty() ? "" : step + ". ") + GatherText.SPENT;
+    }
     return step.isEmpty()
         ? ""
         : step + (over && severity == Severity.ERROR ? ", then retry." : ".");
@@ -132,9 +145,22 @@ record CauseText(
                   over ? "waited" : wait.arrived().size() == 1 ? "is waiting" : "are waiting",
                   wait.syncId(),
                   WaitInOtherRun.place(this, sentences.size()),
-                  some(wait.missing())));
+                  wait.missing().isEmpty() ? "more workers" : some(wait.missing())));
     }
     return sentences;
+  }
+
+  /** Returns what the missing agents have to do: arrive or, in a gather, deliver. */
+  String arrive() {
+    return has(Fact.GATHER) ? "deliver" : "arrive";
+  }
+
+  String arrived() {
+    return has(Fact.GATHER) ? "delivered" : "arrived";
+  }
+
+  String arriving() {
+    return has(Fact.GATHER) ? "delivering" : "arriving";
   }
 
   boolean sameTeam() {

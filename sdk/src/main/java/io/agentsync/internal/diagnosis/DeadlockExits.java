@@ -52,13 +52,13 @@ final class DeadlockExits {
     List<String> stuck = status.missing().stream().filter(agents::contains).toList();
     boolean excuse = stuck.size() == 1 && !point.quorum();
     String words =
-        "%s %s continue without %s at %s (%s):"
+        "%s %s continue without %s at %s%s:"
             .formatted(
                 let,
                 some(status.arrived()),
                 some(excuse ? stuck : status.missing()),
                 status.syncId(),
-                passes(point));
+                point.gather().isPresent() ? "" : " (" + passes(point) + ")");
     return excuse
         ? Remedies.command(words, "excuse", status, stuck.get(0))
         : Remedies.command(words, "force", status);

@@ -44,7 +44,7 @@ public final class Diagnosis {
   public static SyncDiagnosis of(Facts facts, List<Cause> found) {
     List<Cause> causes = RootCauses.worstFirst(found, facts.now());
     List<Cause> shown =
-        facts.status().state() == SyncState.READY
+        facts.status().state() == SyncState.READY && facts.gather().isEmpty()
             ? RootCauses.beforeFirstArrival(facts)
             : causes.stream().filter(cause -> cause.kind() != CauseKind.DAMAGED).toList();
     Map<String, Finding> byCode = new LinkedHashMap<>();
@@ -71,7 +71,7 @@ public final class Diagnosis {
     List<Problem> problems = new ArrayList<>(facts.problems());
     List<Participant> participants = facts.participants();
     problems.addAll(facts.registry().problems());
-    return new SyncDiagnosis(facts.status(), participants, causes, findings, problems);
+    return new SyncDiagnosis(facts.shown(), participants, causes, findings, problems);
   }
 
   /** Merges two findings, because programs expect each code to occur only once. */
@@ -109,7 +109,8 @@ public final class Diagnosis {
     if (traits.is(Trait.CIRCULAR)) {
       return arrivedHere ? traits.code().orElseThrow() : "can-never-complete";
     }
-    if (!missingHere && !traits.is(Trait.SAME_CODE_DOWNSTREAM)) {
+    boolean unnamed = cause.agents().isEmpty() && facts.unnamed() > 0;
+    if (!missingHere && !unnamed && !traits.is(Trait.SAME_CODE_DOWNSTREAM)) {
       boolean ended = traits.is(Trait.NOT_RUNNING) && !traits.is(Trait.NEVER_SEEN);
       return ended ? "can-never-complete" : "root-blocker";
     }
@@ -131,14 +132,16 @@ public final class Diagnosis {
     Cause first = causes.get(0);
     String remedy = remedy(first);
     String waited =
-        status.arrived().isEmpty()
-            ? "no agent has arrived in generation %d".formatted(status.generation())
-            : "%s %s been waiting for %s in generation %d"
-                .formatted(
-                    some(status.arrived()),
-                    status.arrived().size() == 1 ? "has" : "have",
-                    time(status.waited()),
-                    status.generation());
+        facts.gather().isPresent()
+            ? GatherRemarks.waited(status)
+            : status.arrived().isEmpty()
+                ? "no agent has arrived in generation %d".formatted(status.generation())
+                : "%s %s been waiting for %s in generation %d"
+                    .formatted(
+                        some(status.arrived()),
+                        status.arrived().size() == 1 ? "has" : "have",
+                        time(status.waited()),
+                        status.generation());
     String left = time(facts.untilDeadline().orElse(Duration.ZERO));
     boolean unlikely =
         first.urgent()
@@ -166,6 +169,7 @@ public final class Diagnosis {
     }
     if (!first.circular()
         && first.syncIds().size() > 1
+        && !first.agents().isEmpty()
         && first.kind() != CauseKind.DIED_WAITING
         && !code(first, facts).equals("can-never-complete")) {
       String blocks =
@@ -180,12 +184,14 @@ public final class Diagnosis {
               first.agents()));
     }
     String missing =
-        "%s missing: %d of %s %s arrived"
-            .formatted(
-                list(status.missing(), "is", "are"),
-                status.arrived().size(),
-                Phrases.count(status.required().size(), "agent"),
-                status.arrived().size() == 1 || status.required().size() == 1 ? "has" : "have");
+        facts.gather().isPresent()
+            ? GatherRemarks.missing(facts)
+            : "%s missing: %d of %s %s arrived"
+                .formatted(
+                    list(status.missing(), "is", "are"),
+                    status.arrived().size(),
+                    Phrases.count(status.required().size(), "agent"),
+                    status.arrived().size() == 1 || status.required().size() == 1 ? "has" : "have");
     state.add(new Finding("missing-agents", severity, missing, waited, remedy, status.missing()));
     return state;
   }

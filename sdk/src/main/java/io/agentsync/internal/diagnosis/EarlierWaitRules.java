@@ -1,5 +1,6 @@
 package io.agentsync.internal.diagnosis;
 
+import io.agentsync.internal.diagnosis.Sightings.Sighting;
 import io.agentsync.internal.registry.AgentLiveness;
 import io.agentsync.internal.syncpoint.CauseFacts;
 import io.agentsync.internal.syncpoint.CauseFacts.Fact;
@@ -89,7 +90,7 @@ final class EarlierWaitRules {
         .filter(
             seen ->
                 ended.filter(seen.waitedUntil().plus(MissingAgent.REACTION)::isBefore).isEmpty())
-        .flatMap(seen -> seen.generation().flatMap(Generation::end).flatMap(End::cause))
+        .flatMap(Sighting::causeOfEnd)
         // That an agent of this wait was missing there explains nothing, except in a deadlock.
         .filter(
             cause ->
@@ -113,7 +114,7 @@ final class EarlierWaitRules {
         CauseFacts.of(CauseKind.GONE_ON, Set.of(agent))
             .with(Fact.POINT, syncId)
             .with(Fact.GENERATION, generation.number());
-    if (!generation.arrived().contains(agent)) {
+    if (!generation.waiting().contains(agent)) {
       return Absence.warning(
           gone.with(Fact.OUTCOME, SyncOutcome.WITHDRAWN)
               .with(Fact.SINCE, generation.left(agent).map(Moment::wall)));

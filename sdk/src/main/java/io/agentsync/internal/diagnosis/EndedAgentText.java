@@ -65,7 +65,7 @@ final class EndedAgentText {
   static Wording left(CauseText text) {
     if (text.has(Fact.EXITS)) {
       return new Wording(
-          text.agents() + keeps(text) + " exiting without arriving",
+          text.agents() + keeps(text) + " exiting without " + text.arriving(),
           "%s %s %s times during this wait, most recently%s%s%s"
               .formatted(
                   text.first(),
@@ -77,12 +77,12 @@ final class EndedAgentText {
           "Restarting has not helped. Check the log of %s for a crash or an early exit"
               .formatted(text.agents()));
     }
-    String message = text.agents() + " left without arriving";
+    String message = text.agents() + " left without " + text.arriving();
     String evidence =
         text.first() + " was deregistered" + text.when(Fact.SINCE) + text.lastAction();
     String advice =
         "Restart %s and make sure that %s before exiting"
-            .formatted(text.agents(), text.agree("it arrives", "they arrive"));
+            .formatted(text.agents(), text.agree("it %ss", "they %s").formatted(text.arrive()));
     return new Wording(message, evidence, advice);
   }
 

@@ -2,15 +2,18 @@ package io.agentsync.internal.diagnosis;
 
 import io.agentsync.internal.deadlock.WaitingAgents;
 import io.agentsync.internal.registry.AgentFailure;
+import io.agentsync.internal.syncpoint.Gather;
 import io.agentsync.internal.syncpoint.Generation;
 import io.agentsync.internal.syncpoint.SyncRecord.Excuse;
 import io.agentsync.internal.syncpoint.SyncRecord.Extend;
 import io.agentsync.internal.syncpoint.SyncRecord.Mismatch;
+import io.agentsync.internal.syncpoint.SyncStatuses;
 import io.agentsync.model.AgentActivity;
 import io.agentsync.model.AgentInfo;
 import io.agentsync.model.Liveness;
 import io.agentsync.model.Participant;
 import io.agentsync.model.Problem;
+import io.agentsync.model.SyncState;
 import io.agentsync.model.SyncStatus;
 import java.time.Duration;
 import java.time.Instant;
@@ -23,7 +26,7 @@ import java.util.TreeSet;
 /**
  * All that is known of a sync point at one moment.
  *
- * @param status its newest generation
+ * @param status its newest generation; in a gather, the waiting leads stand for the arrived agents
  * @param cleanedUp whether the sync point was removed, and its status comes from the history
  * @param untilDeadline the time left, negative if the deadline has passed; empty if none runs
  * @param arrivals the time when each agent arrived
@@ -39,6 +42,7 @@ import java.util.TreeSet;
  * @param past what its earlier generations show
  * @param died the agents that have arrived, and have died since
  * @param now that moment
+ * @param gather the gather, if this is one
  */
 public record Facts(
     SyncStatus status,
@@ -55,7 +59,8 @@ public record Facts(
     boolean quorum,
     TrackRecord past,
     Set<String> died,
-    Instant now) {
+    Instant now,
+    Optional<Gather> gather) {
 
   private static final int NEAR_PERCENT = 80;
 
@@ -126,6 +131,24 @@ public record Facts(
     }
   }
 
+  /** Returns the status as users see it: in a gather, the workers that have delivered. */
+  SyncStatus shown() {
+    return gather.map(it -> SyncStatuses.withWaiting(status, it.arrived())).orElse(status);
+  }
+
+  /** Returns how many workers a lead has asked for whose names are still unknown. */
+  int unnamed() {
+    return gather
+        .flatMap(Gather::plan)
+        .map(plan -> Math.max(0, plan.size() - status.required().size()))
+        .orElse(0);
+  }
+
+  /** Returns whether agents are awaited here. A gather stays open without its lead (G-3). */
+  boolean awaits() {
+    return waiting.isPresent() || (gather.isPresent() && status.state() == SyncState.SYNCING);
+  }
+
   /** Returns whether the deadline has passed. */
   boolean overdue() {
     return untilDeadline.filter(Duration::isNegative).isPresent();
@@ -145,8 +168,9 @@ public record Facts(
   /** Returns the agents that are required or have arrived, sorted. */
   List<Participant> participants() {
     TreeSet<String> agents = new TreeSet<>(status.required());
-    agents.addAll(status.arrived());
-    return agents.stream().map(this::participant).toList();
+    Set<String> arrived = shown().arrived();
+    agents.addAll(arrived);
+    return agents.stream().map(id -> participant(id, arrived.contains(id))).toList();
   }
 
   /** Returns whether an agent is proven dead. */
@@ -176,7 +200,7 @@ public record Facts(
     return all;
   }
 
-  private Participant participant(String id) {
+  private Participant participant(String id, boolean arrived) {
     Optional<AgentInfo> registered = registry.agent(id);
     Optional<Instant> departed =
         registered.isEmpty() && status.missing().contains(id)
@@ -184,11 +208,6 @@ public record Facts(
             : Optional.empty();
     boolean never = registryIsComplete() && registered.isEmpty() && departed.isEmpty();
     return new Participant(
-        id,
-        status.arrived().contains(id),
-        Optional.ofNullable(arrivals.get(id)),
-        registered,
-        departed,
-        never);
+        id, arrived, Optional.ofNullable(arrivals.get(id)), registered, departed, never);
   }
 }

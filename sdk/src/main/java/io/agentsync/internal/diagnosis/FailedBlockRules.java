@@ -51,16 +51,20 @@ public final class FailedBlockRules {
     return agent
         .lastWait()
         .filter(seen -> point.equals(Optional.of(seen.syncId())))
-        .flatMap(seen -> seen.endBy(agent.horizon()))
-        .filter(
-            failed ->
-                failed.cause().stream()
-                    .flatMap(cause -> cause.agents().stream())
-                    .noneMatch(
-                        culprit ->
-                            agent.here().arrived().contains(culprit)
-                                || agent.other(culprit).startedAfter(failed.due())))
-        .flatMap(End::cause);
+        .flatMap(
+            seen ->
+                seen.endBy(agent.horizon())
+                    .flatMap(
+                        failed ->
+                            seen.causeOfEnd().filter(cause -> stillHolds(cause, failed, agent))));
+  }
+
+  private static boolean stillHolds(CauseFacts cause, End failed, MissingAgent agent) {
+    return cause.agents().stream()
+        .noneMatch(
+            culprit ->
+                agent.here().arrived().contains(culprit)
+                    || agent.other(culprit).startedAfter(failed.due()));
   }
 
   /** Returns how the agent has ended, if that was a failure that concerns this wait. */

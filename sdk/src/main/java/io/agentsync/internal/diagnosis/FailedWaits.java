@@ -5,6 +5,7 @@ import static io.agentsync.internal.diagnosis.Phrases.some;
 import io.agentsync.internal.syncpoint.CauseFacts;
 import io.agentsync.internal.syncpoint.CauseFacts.Fact;
 import io.agentsync.internal.syncpoint.End;
+import io.agentsync.internal.syncpoint.Gather;
 import io.agentsync.internal.syncpoint.Generation;
 import io.agentsync.internal.syncpoint.JoinRequest;
 import io.agentsync.internal.syncpoint.SyncPoint;
@@ -34,20 +35,34 @@ public final class FailedWaits {
   /**
    * A generation that has ended without some of its agents, or as failed.
    *
+   * @param point the generation; in a gather, the leads stand for the arrived agents
    * @param due when the wait was over
+   * @param gather whether it is a gather
+   * @param uncollected whether it is a gather whose outcome no lead has received (G-9)
    */
-  public record Failure(SyncStatus point, Instant due, CauseFacts facts) {
+  public record Failure(
+      SyncStatus point, Instant due, CauseFacts facts, boolean gather, boolean uncollected) {
+
+    public Failure {
+      facts = gather ? GatherRules.inGather(facts, point.syncId()) : facts;
+    }
 
     public static Failure of(
         String syncId, Optional<String> run, Generation ended, CauseFacts facts) {
       End end = ended.end().orElseThrow();
-      return new Failure(SyncStatuses.status(syncId, ended, end.at()).inRun(run), end.due(), facts);
+      SyncStatus status = SyncStatuses.status(syncId, ended, end.at()).inRun(run);
+      return new Failure(
+          SyncStatuses.withWaiting(status, ended.waiting()),
+          end.due(),
+          facts,
+          ended instanceof Gather,
+          ended instanceof Gather it && !it.collected());
     }
 
     /** Returns the cause as its agents get it: without the outcome, which they know. */
     public Cause cause() {
       Severity severity = point.state() == SyncState.ERROR ? Severity.ERROR : Severity.INFO;
-      CauseText text = new CauseText(facts, severity, point.run(), due, true);
+      CauseText text = new CauseText(facts, severity, point.run(), due, true, gather);
       boolean allMissing =
           facts.agents().size() + text.number(Fact.MORE) == point.missing().size()
               && point.missing().containsAll(facts.agents());
@@ -69,7 +84,11 @@ public final class FailedWaits {
       together
           .computeIfAbsent(
               List.of(
-                  RootCauses.likeness(each.facts()), each.facts().agents(), each.point().outcome()),
+                  RootCauses.likeness(each.facts()),
+                  each.facts().agents(),
+                  each.point().outcome(),
+                  each.gather(),
+                  each.uncollected()),
               its -> new ArrayList<>())
           .add(each);
     }
@@ -91,10 +110,10 @@ public final class FailedWaits {
         switch (point.outcome().orElseThrow()) {
           case TIMED_OUT -> some(syncIds) + " timed out";
           case AGENT_LOST -> some(syncIds) + " ended early";
-          default -> were + "aborted";
+          default -> same.get(0).gather() ? some(syncIds) + " failed" : were + "aborted";
         };
     List<Remedy> remedies = new ArrayList<>(first.remedies());
-    remedies.add(Remedies.cleanup(point));
+    remedies.add(same.get(0).uncollected() ? Remedies.collect(point) : Remedies.cleanup(point));
     return new Cause(
         first.kind(),
         first.severity(),

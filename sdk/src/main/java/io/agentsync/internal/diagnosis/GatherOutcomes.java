@@ -14,8 +14,15 @@ import io.agentsync.model.SyncOutcome;
 import io.agentsync.model.SyncResult;
 import io.agentsync.model.SyncStatus;
 import io.agentsync.model.WorkerFailure;
+import io.agentsync.model.text.CauseTraits;
+import io.agentsync.model.text.CauseTraits.Trait;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -50,7 +57,32 @@ public record GatherOutcomes(GatherSnapshot gather, UnaryOperator<Cause> located
     CauseFacts facts = gather.evidence().get(worker);
     boolean absent =
         failure.kind() == WorkerFailure.Kind.LOST || failure.kind() == WorkerFailure.Kind.MISSING;
-    return facts != null && absent ? failure.withCause(cause(facts)) : failure;
+    if (facts == null || !absent) {
+      return failure;
+    }
+    Cause cause = cause(facts);
+    List<String> clauses = new ArrayList<>();
+    if (!facts.agents().equals(Set.of(worker))) {
+      // The cause lies with other agents, so the message has to lead from this worker to them.
+      facts.waits().stream()
+          .filter(wait -> wait.arrived().contains(worker))
+          .limit(1)
+          .forEach(
+              wait ->
+                  clauses.add(
+                      "%s waited at %s for %s"
+                          .formatted(worker, wait.syncId(), Phrases.some(wait.missing()))));
+    }
+    clauses.add(failure.withCause(cause).message());
+    if (gather.status().late().contains(worker)) {
+      clauses.add(worker + " delivered after the end");
+    }
+    return new WorkerFailure(
+        failure.kind(),
+        String.join("; ", clauses),
+        failure.exception(),
+        failure.exitCode(),
+        Optional.of(cause));
   }
 
   /** Returns the outcome as an observer gets it; empty while the gather is open. */
@@ -104,14 +136,34 @@ public record GatherOutcomes(GatherSnapshot gather, UnaryOperator<Cause> located
         .or(
             () ->
                 result.outcome() == SyncOutcome.TIMED_OUT
-                    ? Optional.of(CauseFacts.of(CauseKind.DEADLINE_PASSED, result.missing()))
+                    ? Optional.of(ofTimeout())
                     : Optional.empty())
         .map(this::cause);
   }
 
+  private CauseFacts ofTimeout() {
+    Set<String> missing = point().missing();
+    return worstOf(missing.stream().map(gather.evidence()::get).filter(Objects::nonNull).toList())
+        .orElseGet(
+            () ->
+                missing.isEmpty()
+                    ? GatherRules.unnamed(
+                        CauseKind.DEADLINE_PASSED, point().syncId(), gather.status().unnamed())
+                    : CauseFacts.of(CauseKind.DEADLINE_PASSED, missing));
+  }
+
+  /** Returns the evidence about a worker that best explains the end of the whole gather. */
+  public static Optional<CauseFacts> worstOf(Collection<CauseFacts> evidence) {
+    return evidence.stream()
+        .min(
+            Comparator.comparing((CauseFacts it) -> !CauseTraits.of(it.kind()).is(Trait.PROVEN))
+                .thenComparing(it -> it.kind() == CauseKind.DEADLINE_PASSED));
+  }
+
   private Cause cause(CauseFacts facts) {
     SyncStatus wait = SyncStatuses.withWaiting(point(), gather.status().leads());
-    return located.apply(new Failure(wait, gather.due(), facts).cause());
+    return located.apply(
+        new Failure(wait, gather.due(), facts, true, !gather.status().collected()).cause());
   }
 
   private SyncStatus point() {

@@ -1,20 +1,28 @@
 package io.agentsync.internal.diagnosis;
 
+import io.agentsync.internal.syncpoint.CauseFacts.Fact;
 import io.agentsync.model.CauseKind;
 import io.agentsync.model.Severity;
+import io.agentsync.model.text.CauseTraits.Trait;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
 
-/** Recognizes the absences that are part of healthy quorums, retries and reruns. */
+/** Recognizes the absences that are part of healthy quorums, gathers, retries and reruns. */
 final class HarmlessAbsences {
 
   /** By sync point, so that a large team is counted only once. */
   private final Map<String, Boolean> enoughAtWork = new HashMap<>();
 
-  /** Returns whether an absence that would be a warning is harmless so far. */
+  /** By gather, for the same reason. */
+  private final Map<String, Boolean> anyAtWork = new HashMap<>();
+
+  /** Returns whether an absence that would be an alarm is harmless so far. */
   boolean includes(MissingAgent agent, Absence absence) {
+    if (GatherRules.hasNotStarted(agent) && mayStillStart(agent, absence)) {
+      return true;
+    }
     if (absence.severity() != Severity.WARNING) {
       return false;
     }
@@ -26,6 +34,26 @@ final class HarmlessAbsences {
         || (kind == CauseKind.LEFT
             && (areEnoughAtWork(agent) || (young && leftWithEarlierJob(agent))))
         || (kind == CauseKind.GONE_ON && young && isRetry(agent.at()));
+  }
+
+  /** A lead may start before its workers, and workers may be queued behind each other. */
+  private boolean mayStillStart(MissingAgent worker, Absence absence) {
+    Facts at = worker.at();
+    if (absence.cause().kind() == CauseKind.NEVER_STARTED) {
+      return !GatherRules.quietFrom(at).orElseThrow().isBefore(at.now())
+          || anyAtWork.computeIfAbsent(
+              worker.here().syncId(),
+              id -> worker.here().missing().stream().anyMatch(it -> worker.other(it).isAtWork()));
+    }
+    // The registry still shows how the worker ended in an earlier job.
+    return absence.is(Trait.NOT_RUNNING)
+        && worker.here().waited().compareTo(MissingAgent.REACTION) < 0
+        && absence
+            .cause()
+            .get(Fact.SINCE)
+            .map(Instant::parse)
+            .filter(worker.waitBegan()::isAfter)
+            .isPresent();
   }
 
   private boolean areEnoughAtWork(MissingAgent agent) {

@@ -53,6 +53,7 @@ record Progress(AgentInfo agent, AgentActivity known, Facts at) {
                         known ->
                             agent
                                 .lastSighting()
+                                .filter(seen -> seen.workerOf().isEmpty())
                                 .map(seen -> including(seen, known, agent))
                                 .orElse(known))
                     .map(known -> new Progress(info, known, agent.at())));

@@ -48,7 +48,11 @@ final class ProgressText {
     List<String> clauses = new ArrayList<>();
     text.cause()
         .get(Fact.REJECTED)
-        .ifPresent(it -> clauses.add("its arrival was rejected at " + it));
+        .ifPresent(
+            it ->
+                clauses.add(
+                    "its %s was rejected at %s"
+                        .formatted(text.has(Fact.GATHER) ? "delivery" : "arrival", it)));
     text.cause().get(Fact.OBSERVED).ifPresent(clauses::add);
     Optional<String> taken =
         text.instant(Fact.STEP)
@@ -84,6 +88,9 @@ final class ProgressText {
    * is known about the agent.
    */
   static Optional<String> inBrief(CauseFacts cause) {
+    if (cause.agents().isEmpty()) {
+      return cause.get(Fact.COUNT).map(count -> count + " more whose names are unknown");
+    }
     String agents = Phrases.some(cause.agents());
     return cause
         .get(Fact.REJECTED)
@@ -134,7 +141,8 @@ final class ProgressText {
               .formatted(agents, text.them());
       case PIPE -> "Check the process at the other end of the pipe";
       case FILE_LOCK -> "Have the process that holds the lock release it, or stop that process";
-      case REJECTED -> "Correct the rejected call and have %s arrive again".formatted(agents);
+      case REJECTED ->
+          "Correct the rejected call and have %s %s again".formatted(agents, text.arrive());
     };
   }
 

@@ -32,18 +32,21 @@ final class Remarks {
   private Remarks() {}
 
   static Stream<Finding> on(Facts facts) {
-    return Stream.of(
-            proposal(facts),
-            mismatchedSets(facts),
-            duplicateAgents(facts),
-            damagedRecords(facts),
-            unreadableRegistry(facts),
-            withdrawn(facts.status()),
-            forcedThrough(facts),
-            excusedAgents(facts),
-            extendedDeadline(facts),
-            cleanedUp(facts))
-        .filter(Objects::nonNull);
+    boolean gather = facts.gather().isPresent();
+    Stream<Finding> common =
+        Stream.of(
+                proposal(facts),
+                mismatchedSets(facts),
+                duplicateAgents(facts),
+                damagedRecords(facts),
+                unreadableRegistry(facts),
+                gather ? null : withdrawn(facts.status()),
+                gather ? null : forcedThrough(facts),
+                excusedAgents(facts),
+                extendedDeadline(facts),
+                gather ? null : cleanedUp(facts))
+            .filter(Objects::nonNull);
+    return Stream.concat(common, GatherRemarks.on(facts));
   }
 
   private static @Nullable Finding proposal(Facts facts) {
@@ -205,7 +208,8 @@ final class Remarks {
         list(agents, "was", "were") + " excused by " + Phrases.and(actors),
         each(excuses, excuse -> excuse.agent() + ": " + reason(excuse.reason())),
         facts.status().open()
-            ? "nothing to do; an excused agent that arrives in time still counts"
+            ? "nothing to do; an excused agent that %s in time still counts"
+                .formatted(facts.gather().isPresent() ? "delivers" : "arrives")
             : "nothing to do; the generation ended without " + Phrases.some(agents),
         agents);
   }

@@ -65,7 +65,8 @@ final class Remedies {
       SyncStatus status = point.status();
       List<String> missing = missing(status, where);
       // An overdue generation is ended by the next call.
-      if (missing.isEmpty() || point.overdue()) {
+      // The workers of a gather cannot be changed, and an abort would spend its ID.
+      if (missing.isEmpty() || point.overdue() || point.gather().isPresent()) {
         continue;
       }
       TeamChange change =
@@ -130,6 +131,10 @@ final class Remedies {
   }
 
   private List<Remedy> abortOneSpelling(CauseText cause, WaitRoot where) {
+    if (cause.has(Fact.GATHER)) {
+      // The gather with the lead is still good, and no agent is waiting at the other one.
+      return List.of();
+    }
     SyncStatus smallest = smallerSpelling(cause.cause(), where);
     String words = "To release %s from %s, abort that generation:";
     return List.of(
@@ -187,6 +192,14 @@ final class Remedies {
         words(List.of("cleanup", "--state", "error"), point.run()));
   }
 
+  /** Has no command of its own, because only a person can decide to discard results (G-9). */
+  static Remedy collect(SyncStatus gather) {
+    return new Remedy(
+        "No lead has collected the results of %1$s, so a cleanup keeps them unless it is given --uncollected-older-than. To read them, run sync-diag wait %1$s%2$s."
+            .formatted(gather.syncId(), Phrases.run(gather)),
+        List.of());
+  }
+
   private SyncStatus status(String syncId) {
     return points.apply(syncId).status();
   }
@@ -198,12 +211,16 @@ final class Remedies {
       Facts facts = points.apply(syncId);
       List<String> missing = missing(facts.status(), where);
       String words = found.isEmpty() ? "Or continue without %s:" : "Do the same at %2$s:";
-      if (missing.size() == 1 && !facts.quorum()) {
+      if (where.agents().isEmpty() && facts.gather().isPresent()) {
+        found.add(
+            command("Or end the gather with the results that it has:", "force", facts.status()));
+      } else if (missing.size() == 1 && !facts.quorum()) {
         found.add(
             command(
                 words.formatted(missing.get(0), syncId), "excuse", facts.status(), missing.get(0)));
       } else if (!missing.isEmpty()
-          && (facts.quorum() || missing.size() == facts.status().missing().size())) {
+          && (facts.quorum()
+              || missing.size() == facts.status().missing().size() + facts.unnamed())) {
         // With a quorum, forcing also leaves out missing agents that this cause does not name.
         Set<String> skipped = facts.status().missing();
         String who =

@@ -30,6 +30,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
@@ -52,15 +53,12 @@ public final class RootCauses {
   /** Keeps the description of a long chain of waits readable. */
   private static final int MOST_WAITS = 8;
 
-  /** Bounds the evidence that is stored with a gather (G-11). */
-  private static final int MOST_WORKERS = 50;
-
   private final Map<String, Facts> points = new TreeMap<>();
   private final AbsentAgents absent;
   private final Map<Boolean, List<Root>> knownRoots = new TreeMap<>();
 
   /** A cause, and the waits that it holds up. */
-  private record Root(WaitRoot where, CauseFacts cause, Severity severity) {}
+  record Root(WaitRoot where, CauseFacts cause, Severity severity) {}
 
   /**
    * Takes what is known.
@@ -76,8 +74,9 @@ public final class RootCauses {
   /** Returns all causes, in any order. */
   public List<Cause> all() {
     List<Root> roots = new ArrayList<>(roots(false).stream().map(this::byDeadlines).toList());
-    roots.addAll(deaths(roots));
-    roots.addAll(damage());
+    OtherRoots others = new OtherRoots(points);
+    roots.addAll(others.deaths(roots));
+    roots.addAll(others.damage());
     return roots.stream().map(this::cause).toList();
   }
 
@@ -97,7 +96,7 @@ public final class RootCauses {
       return Optional.empty();
     }
     Root worst = roots.get(0);
-    CauseFacts cause = isVague(worst) ? worst.cause().as(CauseKind.DEADLINE_PASSED) : worst.cause();
+    CauseFacts cause = atTheEnd(worst);
     // Only one cause is stored, so it also carries what the next missing agents were doing.
     List<String> others =
         roots.stream()
@@ -110,12 +109,44 @@ public final class RootCauses {
             .shortened());
   }
 
-  /** Returns why each of the first missing workers of a gather is missing at this moment. */
-  public Map<String, CauseFacts> ofEachMissing(String syncId) {
-    Facts at = point(syncId);
+  private static CauseFacts atTheEnd(Root root) {
+    return isVague(root) ? root.cause().as(CauseKind.DEADLINE_PASSED) : root.cause();
+  }
+
+  /**
+   * Returns the root cause for each of some workers, if their gather ends at this moment (G-11).
+   */
+  public Map<String, CauseFacts> ofWorkers(String gatherId, Collection<String> workers) {
+    Facts at = point(gatherId);
+    // Even a worker that the gather can do without may be held up by another agent.
+    List<WaitRoot> blockers =
+        points.size() == 1
+            ? List.of()
+            : analysis(wait -> wait.syncId().equals(gatherId) ? wait.needingAll() : wait)
+                .blockers();
     Map<String, CauseFacts> found = new TreeMap<>();
-    for (String worker : at.status().missing().stream().limit(MOST_WORKERS).toList()) {
-      found.put(worker, absent.reason(worker, at, true).cause().shortened());
+    for (String worker : workers) {
+      WaitRoot blocker =
+          blockers.stream()
+              .filter(
+                  it -> it.syncIds().contains(gatherId) && !at.status().arrived().contains(worker))
+              .filter(it -> it.agents().contains(worker) || it.blocked().contains(worker))
+              .findFirst()
+              .orElse(where(Set.of(worker), at.status().arrived(), Set.of(gatherId), gatherId));
+      CauseFacts cause =
+          atTheEnd(
+              blocker.kind() == WaitRoot.Kind.MISSING_AGENT
+                  ? absentees(List.of(blocker), true).get(0)
+                  : circle(blocker));
+      List<Wait> waits =
+          cause.waits().stream()
+              .map(
+                  it ->
+                      it.syncId().equals(gatherId)
+                          ? new Wait(gatherId, it.arrived(), Set.of(worker))
+                          : it)
+              .toList();
+      found.put(worker, cause.about(cause.agents(), waits).shortened());
     }
     return found;
   }
@@ -144,8 +175,12 @@ public final class RootCauses {
   public Stream<Instant> turningPoints() {
     return points.values().stream()
         .flatMap(
-            at -> at.status().missing().stream().flatMap(id -> absent.progress(id, at).stream()))
-        .flatMap(Progress::turningPoints);
+            at ->
+                Stream.concat(
+                    GatherRules.quietFrom(at).stream(),
+                    at.status().missing().stream()
+                        .flatMap(id -> absent.progress(id, at).stream())
+                        .flatMap(Progress::turningPoints)));
   }
 
   /** Returns what would hold up the first agent at a sync point that is ready. */
@@ -208,8 +243,9 @@ public final class RootCauses {
   private List<Root> roots(boolean ending) {
     List<Root> roots = new ArrayList<>();
     List<WaitRoot> missing = new ArrayList<>();
+    List<Root> unnamed = new ArrayList<>();
     Set<String> explained = new HashSet<>();
-    for (WaitRoot blocker : analysis().blockers()) {
+    for (WaitRoot blocker : analysis(wait -> wait).blockers()) {
       explained.addAll(blocker.syncIds());
       if (blocker.kind() == WaitRoot.Kind.MISSING_AGENT) {
         missing.add(blocker);
@@ -218,18 +254,29 @@ public final class RootCauses {
       }
     }
     for (Facts point : points.values()) {
-      if (point.waiting().isPresent() && !explained.contains(point.status().syncId())) {
-        // Some of the missing agents are enough.
+      String id = point.status().syncId();
+      if (point.awaits() && !explained.contains(id)) {
+        // Some of the missing agents are enough, or no lead is waiting for them.
         missing.addAll(eachMissing(point.status()));
+      }
+      if (point.awaits() && point.unnamed() > 0) {
+        WaitRoot nobody = where(Set.of(), point.status().arrived(), Set.of(id), id);
+        unnamed.add(
+            new Root(
+                nobody,
+                GatherRules.unnamed(CauseKind.BUSY, id, point.unnamed())
+                    .about(Set.of(), waits(nobody)),
+                Severity.INFO));
       }
     }
     roots.addAll(absentees(missing, ending));
+    roots.addAll(unnamed);
     return roots;
   }
 
-  private WaitAnalysis analysis() {
+  private WaitAnalysis analysis(UnaryOperator<WaitingAgents> view) {
     List<WaitingAgents> waits =
-        points.values().stream().flatMap(it -> it.waiting().stream()).toList();
+        points.values().stream().flatMap(it -> it.waiting().stream()).map(view).toList();
     Set<String> waiting = new HashSet<>();
     waits.forEach(each -> waiting.addAll(each.waiting()));
     Set<String> gone = new HashSet<>();
@@ -290,6 +337,8 @@ public final class RootCauses {
         Stream.of(Fact.LATE, Fact.POOL, Fact.CRASHES, Fact.EXITS).map(cause::get).toList(),
         Activity.in(cause),
         cause.get(Fact.ALARM),
+        // A worker that has run before is described differently from one that is unknown.
+        cause.kind() == CauseKind.NEVER_STARTED && cause.get(Fact.SINCE).isPresent(),
         // Workers in the same call differ only in their thread numbers or process IDs.
         cause
             .get(Fact.OBSERVED)
@@ -349,7 +398,9 @@ public final class RootCauses {
               .orElseGet(() -> status(left.iterator().next()));
       left.remove(next.syncId());
       awaited.addAll(next.arrived());
-      waits.add(Wait.at(next));
+      if (!next.arrived().isEmpty()) {
+        waits.add(Wait.at(next));
+      }
     }
     return waits;
   }
@@ -369,58 +420,6 @@ public final class RootCauses {
             isVague(root) ? root.cause().as(CauseKind.DEADLINE_NEAR) : root.cause(),
             Severity.WARNING)
         : root;
-  }
-
-  /** Finds the agents that died while they waited, unless others wait for them as well. */
-  private List<Root> deaths(List<Root> known) {
-    Map<String, Set<String>> places = new TreeMap<>();
-    for (Facts point : points.values()) {
-      for (String agent : point.diedWaiting()) {
-        places.computeIfAbsent(agent, its -> new TreeSet<>()).add(point.status().syncId());
-      }
-    }
-    known.stream()
-        .map(Root::cause)
-        .filter(cause -> cause.kind() == CauseKind.DIED)
-        .forEach(cause -> places.keySet().removeAll(cause.agents()));
-    List<Root> deaths = new ArrayList<>();
-    places.forEach(
-        (agent, syncIds) -> {
-          Set<String> others = new TreeSet<>();
-          syncIds.forEach(id -> others.addAll(status(id).arrived()));
-          others.removeAll(places.keySet());
-          deaths.add(
-              new Root(
-                  where(Set.of(agent), others, syncIds, syncIds.iterator().next()),
-                  CauseFacts.of(CauseKind.DIED_WAITING, Set.of(agent))
-                      .with(Fact.POINT, Phrases.some(syncIds)),
-                  Severity.WARNING));
-        });
-    return deaths;
-  }
-
-  private List<Root> damage() {
-    List<Root> damage = new ArrayList<>();
-    points.forEach(
-        (id, point) ->
-            point.problems().stream()
-                .filter(problem -> !problem.unused())
-                .limit(1)
-                .map(
-                    problem ->
-                        Map.of(Fact.POINT, id, Fact.TEXT, problem.path() + ": " + problem.reason()))
-                .map(
-                    facts ->
-                        new Root(
-                            where(
-                                Set.of(),
-                                point.waiting().map(WaitingAgents::waiting).orElse(Set.of()),
-                                Set.of(id),
-                                id),
-                            new CauseFacts(CauseKind.DAMAGED, Set.of(), facts, List.of()),
-                            Severity.WARNING))
-                .forEach(damage::add));
-    return damage;
   }
 
   private Cause cause(Root root) {
@@ -451,7 +450,7 @@ public final class RootCauses {
         new Remedies(this::point).of(text, where));
   }
 
-  private static WaitRoot where(
+  static WaitRoot where(
       Set<String> agents, Set<String> blocked, Set<String> syncIds, String syncId) {
     return new WaitRoot(WaitRoot.Kind.MISSING_AGENT, agents, blocked, syncIds, syncId);
   }

@@ -81,7 +81,8 @@ final class RunningAgentText {
   }
 
   static Wording busy(CauseText text) {
-    return late(text, text.agentsHave() + " not arrived yet", "Wait for " + text.agents());
+    return late(
+        text, text.agentsHave() + " not " + text.arrived() + " yet", "Wait for " + text.agents());
   }
 
   static Wording deadlineNear(CauseText text) {
@@ -89,14 +90,20 @@ final class RunningAgentText {
   }
 
   static Wording deadlinePassed(CauseText text) {
-    return late(text, text.agents() + " did not arrive in time", longerTimeout(text));
+    return late(
+        text, text.agents() + " did not " + text.arrive() + " in time", longerTimeout(text));
   }
 
   private static Wording late(CauseText text, String message, String moreTime) {
     boolean rejected = Activity.in(text.cause()) == Activity.REJECTED;
     return new Wording(
         rejected
-            ? text.agents() + " tried to arrive, but " + text.agree("was", "were") + " rejected"
+            ? text.agents()
+                + " tried to "
+                + text.arrive()
+                + ", but "
+                + text.agree("was", "were")
+                + " rejected"
             : message + action(text),
         ProgressText.evidence(text),
         ProgressText.advice(text, moreTime));

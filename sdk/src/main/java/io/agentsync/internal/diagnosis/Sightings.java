@@ -1,6 +1,8 @@
 package io.agentsync.internal.diagnosis;
 
+import io.agentsync.internal.syncpoint.CauseFacts;
 import io.agentsync.internal.syncpoint.End;
+import io.agentsync.internal.syncpoint.Gather;
 import io.agentsync.internal.syncpoint.Generation;
 import io.agentsync.internal.syncpoint.SyncStatuses;
 import java.time.Instant;
@@ -125,12 +127,33 @@ public final class Sightings {
   }
 
   /**
-   * The last arrival of an agent at one sync point, or its withdrawal.
+   * The last arrival of an agent at one sync point, its withdrawal, or its last record as a worker.
    *
-   * @param generation its generation; may be empty if all agents have completed it
+   * @param generation its generation; may be empty if all agents have completed it, and is empty
+   *     for a worker, which waits for no one
+   * @param workerOf the gather for which the agent has started or delivered
    */
   public record Sighting(
-      String syncId, Optional<String> run, Instant at, Optional<Generation> generation) {
+      String syncId,
+      Optional<String> run,
+      Instant at,
+      Optional<Generation> generation,
+      Optional<Gather> workerOf) {
+
+    /** Creates the sighting of an agent that is not a worker there. */
+    public Sighting(
+        String syncId, Optional<String> run, Instant at, Optional<Generation> generation) {
+      this(syncId, run, at, generation, Optional.empty());
+    }
+
+    /** Returns the cause with which its wait ended. In a gather, that may be a failed worker. */
+    Optional<CauseFacts> causeOfEnd() {
+      return generation.flatMap(
+          it ->
+              it instanceof Gather
+                  ? it.cause().map(cause -> GatherRules.inGather(cause, syncId))
+                  : it.end().flatMap(End::cause));
+    }
 
     /** Returns the end of its generation, if that came before a time. */
     Optional<End> endBy(Instant horizon) {
@@ -144,7 +167,7 @@ public final class Sightings {
     }
 
     boolean isWithdrawalOf(String agent) {
-      return generation.filter(it -> !it.arrived().contains(agent)).isPresent();
+      return generation.filter(it -> !it.waiting().contains(agent)).isPresent();
     }
 
     /** Returns whether its generation was still open at a time. */

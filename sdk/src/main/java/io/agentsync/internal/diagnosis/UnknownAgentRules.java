@@ -41,7 +41,7 @@ final class UnknownAgentRules {
         .map(
             seen -> {
               Set<String> both = new TreeSet<>(here.arrived());
-              both.addAll(seen.generation().orElseThrow().arrived());
+              both.addAll(seen.generation().orElseThrow().waiting());
               return Absence.error(misspelt(both, here, seen.syncId()));
             });
   }
@@ -69,7 +69,7 @@ final class UnknownAgentRules {
                 !seen.at().isAfter(agent.horizon())
                     && last.filter(it -> it.at().isAfter(seen.at())).isEmpty())
         .filter(seen -> awaits(seen, here) && seen.waitedUntil().isAfter(agent.waitBegan()))
-        .filter(seen -> seen.generation().orElseThrow().arrived().contains(agent.id()))
+        .filter(seen -> seen.generation().orElseThrow().waiting().contains(agent.id()))
         .findFirst()
         .map(
             seen ->

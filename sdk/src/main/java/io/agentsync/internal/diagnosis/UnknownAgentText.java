@@ -101,7 +101,7 @@ final class UnknownAgentText {
     return text.cause().agents().contains(text.fact(Fact.NAME));
   }
 
-  private static String place(Optional<String> run) {
+  static String place(Optional<String> run) {
     return run.map(name -> "in run " + name).orElse("outside any run");
   }
 }

@@ -12,6 +12,7 @@ import io.agentsync.internal.diagnosis.TrackRecord;
 import io.agentsync.internal.syncpoint.CauseFacts;
 import io.agentsync.internal.syncpoint.DeadlineClock;
 import io.agentsync.internal.syncpoint.End;
+import io.agentsync.internal.syncpoint.Gather;
 import io.agentsync.internal.syncpoint.Generation;
 import io.agentsync.internal.syncpoint.SyncRecord.Arrive;
 import io.agentsync.internal.syncpoint.SyncStatuses;
@@ -194,6 +195,8 @@ public final class Diagnoser {
     Instant due = wait.end().map(End::due).or(() -> SyncStatuses.deadline(wait)).orElse(time);
     Optional<WaitingAgents> waiting =
         WaitingAgents.asOf(name.id(), wait, then.filter(due::isAfter).orElse(Instant.MAX));
+    // A gather misses its workers whether or not a lead is waiting.
+    boolean gather = wait instanceof Gather;
     Instant began = wait.first().map(Arrive::at).orElse(wait.openedAt()).wall();
     SyncStatus status =
         new SyncStatus(
@@ -202,8 +205,8 @@ public final class Diagnoser {
             SyncState.SYNCING,
             wait.number(),
             wait.spec().required(),
-            waiting.map(WaitingAgents::waiting).orElse(Set.of()),
-            waiting.map(WaitingAgents::missing).orElse(Set.of()),
+            gather ? wait.waiting() : waiting.map(WaitingAgents::waiting).orElse(Set.of()),
+            gather ? wait.missing() : waiting.map(WaitingAgents::missing).orElse(Set.of()),
             wait.excused(),
             Optional.of(began),
             Optional.empty(),
@@ -218,7 +221,7 @@ public final class Diagnoser {
         false,
         Optional.of(Duration.between(time, due)),
         Map.of(),
-        then.isPresent() ? Map.of() : agents.duplicates(wait),
+        then.isPresent() ? Map.of() : duplicates(wait),
         wait.mismatches(),
         List.of(),
         List.of(),
@@ -228,7 +231,13 @@ public final class Diagnoser {
         wait.spec().quorum().isPresent(),
         past,
         died,
-        time);
+        time,
+        wait.asGather());
+  }
+
+  /** Copies of a lead share its outcome, and do no harm (G-3). */
+  private Map<String, List<String>> duplicates(Generation wait) {
+    return wait instanceof Gather ? Map.of() : agents.duplicates(wait);
   }
 
   private Facts facts(Subject subject, boolean cleanedUp) {
@@ -236,12 +245,27 @@ public final class Diagnoser {
     Map<String, Instant> arrivals = new HashMap<>();
     newest.ifPresent(
         it -> it.claims().forEach(claim -> arrivals.putIfAbsent(claim.agent(), claim.at().wall())));
+    Optional<Gather> gather = newest.flatMap(Generation::asGather);
+    gather.ifPresent(
+        it -> {
+          arrivals.clear();
+          Set<String> delivered = subject.status().arrived();
+          it.workersSeen()
+              .forEach(
+                  (worker, at) -> {
+                    if (delivered.contains(worker)) {
+                      arrivals.put(worker, at.wall());
+                    }
+                  });
+        });
     return new Facts(
-        subject.status(),
+        gather.isEmpty()
+            ? subject.status()
+            : SyncStatuses.withWaiting(subject.status(), subject.waiting()),
         cleanedUp,
         newest.flatMap(generation -> new DeadlineClock().untilNext(generation, now)),
         arrivals,
-        newest.map(agents::duplicates).orElse(Map.of()),
+        newest.map(this::duplicates).orElse(Map.of()),
         newest.map(Generation::mismatches).orElse(List.of()),
         newest.map(Generation::excuses).orElse(List.of()),
         newest.map(Generation::extensions).orElse(List.of()),
@@ -251,7 +275,8 @@ public final class Diagnoser {
         newest.flatMap(generation -> generation.spec().quorum()).isPresent(),
         subject.past(),
         newest.filter(Generation::open).map(agents::died).orElse(Set.of()),
-        now.wall());
+        now.wall(),
+        gather);
   }
 
   private Sightings sightings() {

@@ -8,6 +8,7 @@ import io.agentsync.model.CauseKind;
 import io.agentsync.model.text.CauseTraits;
 import io.agentsync.model.text.CauseTraits.Trait;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** An answer that is not confirmed yet, with the generation and the waits that it came from. */
 record Draft(Question question, Generation generation, WaitEvidence waits, Answer answer) {
@@ -22,7 +23,8 @@ record Draft(Question question, Generation generation, WaitEvidence waits, Answe
 
   boolean claimsNeverSeen() {
     return question.end().isPresent()
-        ? answer.ofFailure().filter(it -> isNeverSeen(it.kind())).isPresent()
+        ? Stream.concat(answer.ofFailure().stream(), answer.ofWorkers().values().stream())
+            .anyMatch(it -> isNeverSeen(it.kind()))
         : answer.news().stream().anyMatch(it -> isNeverSeen(it.kind()));
   }
 
@@ -34,7 +36,7 @@ record Draft(Question question, Generation generation, WaitEvidence waits, Answe
         waits,
         answer.with(
             answer.news().stream().filter(it -> !isNeverSeen(it.kind())).toList(),
-            answer.ofFailure().filter(it -> !isNeverSeen(it.kind()))));
+            it -> !isNeverSeen(it.kind())));
   }
 
   /** Returns the causes that a second read has to confirm (SP-22). */

@@ -57,7 +57,7 @@ public final class OtherRuns {
     }
     Sighting seen = seen(point, agent);
     return seen.generation()
-        .filter(wait -> wait.arrived().contains(agent) && !wait.completed())
+        .filter(wait -> wait.waiting().contains(agent) && !wait.completed())
         .flatMap(wait -> wait.open() ? cause(point, wait, agents, now) : wait.cause())
         .map(cause -> new WaitInOtherRun(seen, cause));
   }

@@ -2,11 +2,17 @@ package io.agentsync.internal.evidence;
 
 import io.agentsync.internal.evidence.WaitExplainer.Answer;
 import io.agentsync.internal.evidence.WaitExplainer.Wait;
+import io.agentsync.journal.JournalName;
+import io.agentsync.journal.Space;
+import io.agentsync.model.AgentInfo;
 import io.agentsync.model.Cause;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
 
 /**
  * A question about a wait.
@@ -24,5 +30,22 @@ record Question(
 
   boolean isNew(Cause cause) {
     return reported.stream().noneMatch(it -> it.message().equals(cause.message()));
+  }
+
+  /** Returns the sync points at which the heartbeats of missing agents say that they wait. */
+  static Map<JournalName, Predicate<Subject>> waitsOfMissingAgents(
+      List<Question> due, AgentFacts agents) {
+    Map<JournalName, Predicate<Subject>> points = new HashMap<>();
+    for (Question question : due) {
+      Space space = question.about().point().space();
+      for (String missing : question.about().missing()) {
+        Predicate<Subject> waitsThere = it -> it.status().open() && it.waiting().contains(missing);
+        agents
+            .agent(missing)
+            .flatMap(AgentInfo::waitingAt)
+            .ifPresent(id -> points.merge(space.journal(id), waitsThere, Predicate::and));
+      }
+    }
+    return points;
   }
 }

@@ -3,6 +3,7 @@ package io.agentsync.internal.evidence;
 import io.agentsync.internal.diagnosis.Sightings.Sighting;
 import io.agentsync.internal.diagnosis.TrackRecord;
 import io.agentsync.internal.follow.JournalReader.Reading;
+import io.agentsync.internal.syncpoint.Gather;
 import io.agentsync.internal.syncpoint.Generation;
 import io.agentsync.internal.syncpoint.SyncPoint;
 import io.agentsync.internal.syncpoint.SyncRecord.Arrive;
@@ -15,6 +16,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BiConsumer;
 
 /**
@@ -58,6 +60,20 @@ public record Subject(
               seen.put(
                   agent,
                   new Sighting(name.id(), name.space().run(), at.wall(), Optional.of(generation)));
+      if (generation instanceof Gather gather) {
+        gather
+            .workersSeen()
+            .forEach(
+                (worker, at) ->
+                    seen.put(
+                        worker,
+                        new Sighting(
+                            name.id(),
+                            name.space().run(),
+                            at.wall(),
+                            Optional.empty(),
+                            Optional.of(gather))));
+      }
       generation
           .missing()
           .forEach(agent -> generation.left(agent).ifPresent(at -> see.accept(agent, at)));
@@ -66,6 +82,11 @@ public record Subject(
       }
     }
     return seen;
+  }
+
+  /** Returns the agents that are waiting here, or did so at the end: in a gather, the leads. */
+  Set<String> waiting() {
+    return newest.map(Generation::waiting).orElse(status.arrived());
   }
 
   /** Returns the same sync point at a later time. */

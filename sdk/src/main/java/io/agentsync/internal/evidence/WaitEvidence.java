@@ -109,7 +109,7 @@ public final class WaitEvidence {
           .ifPresent(
               here -> {
                 missing.addAll(here.missing());
-                arrived.addAll(here.arrived());
+                arrived.addAll(here.waiting());
               });
     }
     missing.retainAll(cause.agents());

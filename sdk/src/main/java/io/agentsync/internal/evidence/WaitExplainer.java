@@ -10,7 +10,6 @@ import io.agentsync.internal.thread.Threads;
 import io.agentsync.journal.JournalName;
 import io.agentsync.journal.JournalStore;
 import io.agentsync.journal.Space;
-import io.agentsync.model.AgentInfo;
 import io.agentsync.model.Cause;
 import io.agentsync.model.CauseKind;
 import io.agentsync.model.Moment;
@@ -29,6 +28,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Queue;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Future;
@@ -86,7 +86,7 @@ public final class WaitExplainer {
   private final Queue<Question> questions = new ConcurrentLinkedQueue<>();
   private final boolean remote;
   private final ExplainerPace pace;
-  private volatile Map<Wait, Answer> early = Map.of();
+  private volatile Map<JournalName, Answer> early = Map.of();
   private volatile long cost = -1;
   private volatile long mayBlockFrom = System.nanoTime();
 
@@ -115,6 +115,10 @@ public final class WaitExplainer {
           generation.mismatches().size());
     }
 
+    boolean isGenerationOf(Subject subject) {
+      return subject.newest().filter(newest -> newest.nonce().equals(nonce)).isPresent();
+    }
+
     boolean is(Subject subject) {
       return subject.newest().filter(newest -> equals(of(point, newest))).isPresent();
     }
@@ -136,23 +140,11 @@ public final class WaitExplainer {
       Optional<CauseFacts> ofFailure,
       Map<String, CauseFacts> ofWorkers) {
 
-    public Answer(
-        Wait about,
-        Moment at,
-        Instant validUntil,
-        List<Cause> news,
-        Optional<CauseFacts> ofFailure) {
-      this(about, at, validUntil, news, ofFailure, Map.of());
-    }
-
-    Answer with(List<Cause> otherNews, Optional<CauseFacts> otherFailure) {
-      return new Answer(
-          about,
-          at,
-          validUntil,
-          otherNews,
-          otherFailure,
-          otherFailure.isEmpty() ? Map.of() : ofWorkers);
+    /** Returns an answer with other news, and with only those causes to store that are certain. */
+    Answer with(List<Cause> otherNews, Predicate<CauseFacts> certain) {
+      Map<String, CauseFacts> workers = new TreeMap<>(ofWorkers);
+      workers.values().removeIf(certain.negate());
+      return new Answer(about, at, validUntil, otherNews, ofFailure.filter(certain), workers);
     }
   }
 
@@ -222,7 +214,8 @@ public final class WaitExplainer {
    * before the other sync points have been read, and even if they cannot be read in time.
    */
   public Optional<Answer> earlyAnswer(Wait wait) {
-    return Optional.ofNullable(early.get(wait));
+    return Optional.ofNullable(early.get(wait.point()))
+        .filter(it -> it.about().nonce().equals(wait.nonce()));
   }
 
   /** Returns whether the next answer will be slow, since it has to load the code for it. */
@@ -353,7 +346,7 @@ public final class WaitExplainer {
       early = earlyAnswers(due, read);
     }
     agents = read;
-    surroundings.readUnlessFitting(waitsOfMissingAgents(due, read));
+    surroundings.readUnlessFitting(Question.waitsOfMissingAgents(due, read));
     surroundings.readRecent(awaited.keySet().stream().map(JournalName::space).distinct().toList());
     List<Draft> drafts = new ArrayList<>();
     due.stream()
@@ -367,50 +360,44 @@ public final class WaitExplainer {
   private Set<String> likelyAgents(List<Question> due) {
     Set<String> likely = new HashSet<>(agents == null ? Set.of() : agents.asked());
     for (Question question : due) {
+      // The workers that have delivered explain nothing.
       surroundings
           .subject(question.about().point())
-          .ifPresent(point -> likely.addAll(point.status().required()));
+          .ifPresent(
+              point -> {
+                likely.addAll(point.status().missing());
+                likely.addAll(point.waiting());
+              });
     }
     return likely;
   }
 
   /** The worker confirms these answers, by checking that its wait is still the same (SP-22). */
-  private Map<Wait, Answer> earlyAnswers(List<Question> due, AgentFacts agents) {
-    Map<Wait, Answer> found = new HashMap<>();
+  private Map<JournalName, Answer> earlyAnswers(List<Question> due, AgentFacts agents) {
+    Map<JournalName, Answer> found = new HashMap<>();
     Moment now = time.now();
     for (Question question : due) {
       Wait wait = question.about();
-      Subject point = surroundings.subject(wait.point()).filter(wait::is).orElse(null);
+      Subject point = surroundings.subject(wait.point()).filter(wait::isGenerationOf).orElse(null);
       // Later on, the wait has the news of an earlier round to fall back on.
       boolean needed = question.end().isPresent() ? !isPast(question.end(), now) : isCold();
       if (needed && point != null && point.status().open()) {
-        Optional<CauseFacts> cause =
+        Generation open = point.newest().orElseThrow();
+        RootCauses causes =
             new Diagnoser(List.of(point), agents, id -> List.of(), now)
-                .around(point.name(), point.newest().orElseThrow(), point.past(), Optional.empty())
-                .ofFailure(point.name().id())
-                .filter(WaitExplainer::isProven);
-        found.put(wait, new Answer(wait, now, now.wall(), List.of(), cause));
+                .around(point.name(), open, point.past(), Optional.empty());
+        Answer all =
+            new Answer(
+                Wait.of(wait.point(), open),
+                now,
+                now.wall(),
+                List.of(),
+                causes.ofFailure(point.name().id()),
+                WorkerEvidence.ofWorkers(point, causes));
+        found.put(wait.point(), all.with(List.of(), WaitExplainer::isProven));
       }
     }
     return found;
-  }
-
-  /** Returns the sync points at which the heartbeats of missing agents say that they wait. */
-  private static Map<JournalName, Predicate<Subject>> waitsOfMissingAgents(
-      List<Question> due, AgentFacts agents) {
-    Map<JournalName, Predicate<Subject>> points = new HashMap<>();
-    for (Question question : due) {
-      Space space = question.about().point().space();
-      for (String missing : question.about().missing()) {
-        Predicate<Subject> waitsThere =
-            it -> it.status().open() && it.status().arrived().contains(missing);
-        agents
-            .agent(missing)
-            .flatMap(AgentInfo::waitingAt)
-            .ifPresent(id -> points.merge(space.journal(id), waitsThere, Predicate::and));
-      }
-    }
-    return points;
   }
 
   /** Only a view of all sync points of a space can show that an agent was never seen. */
@@ -463,14 +450,12 @@ public final class WaitExplainer {
             .toList();
     boolean confirmed = news.size() == found.news().size();
     boolean inHindsight = !draft.generation().open() || isPast(question.end(), found.at());
-    Optional<CauseFacts> ofFailure =
-        found
-            .ofFailure()
-            .filter(cause -> confirmed)
-            .filter(
-                cause ->
-                    (current && question.end().isPresent()) || (!inHindsight && isProven(cause)));
-    Answer answer = found.with(news, draft.generation().cause().or(() -> ofFailure));
+    // The cause with which a generation has ended needs no proof.
+    boolean certain =
+        draft.generation().cause().isPresent()
+            || (confirmed && current && question.end().isPresent());
+    Answer answer =
+        found.with(news, cause -> certain || (confirmed && !inHindsight && isProven(cause)));
     if (confirmed && question.end().isEmpty()) {
       answers.put(answer.about(), answer);
     }
@@ -496,7 +481,8 @@ public final class WaitExplainer {
           now,
           Instant.MAX,
           List.of(),
-          diagnoser.failure(point.name(), generation, point.past()).map(Failure::facts));
+          diagnoser.failure(point.name(), generation, point.past()).map(Failure::facts),
+          Map.of());
     }
     Optional<Instant> past = end.filter(any -> isPast(end, now));
     RootCauses causes = diagnoser.around(point.name(), generation, point.past(), past);
@@ -519,8 +505,7 @@ public final class WaitExplainer {
       pauses.log(point.status(), causes, now.wall());
     }
     List<Cause> news = past.isPresent() ? List.of() : causes.news(point.name().id());
-    Map<String, CauseFacts> ofWorkers =
-        generation.asGather().isPresent() ? causes.ofEachMissing(point.name().id()) : Map.of();
-    return new Answer(wait, now, validUntil, news, ofFailure, ofWorkers);
+    return new Answer(
+        wait, now, validUntil, news, ofFailure, WorkerEvidence.ofWorkers(point, causes));
   }
 }

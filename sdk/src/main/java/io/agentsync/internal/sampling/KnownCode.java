@@ -22,7 +22,8 @@ enum KnownCode {
       org.awaitility. io.agentsync.internal. io.agentsync.spring. io.agentsync.admin.
       io.agentsync.postgresql. io.agentsync.zookeeper. io.agentsync.Agent. io.agentsync.Agent$
       io.agentsync.AgentExecution. io.agentsync.AgentSynchronizer. io.agentsync.SynchronizedAgent.
-      io.agentsync.SynchronizedAgentRegistry.
+      io.agentsync.SynchronizedAgentRegistry. io.agentsync.Gathering. io.agentsync.Gathers.
+      io.agentsync.WorkerBlock. io.agentsync.ObservedWaits.
       """),
 
   /** Code that only passes a call on, and whose name would tell the reader nothing. */
@@ -93,7 +94,10 @@ enum KnownCode {
   BLOCKING_NATIVE("java.io. java.net. sun.nio. java.lang.Process jdk.internal.misc.Unsafe.park"),
 
   SYNC_POINT(
-      "io.agentsync.internal.session.SyncFuture. io.agentsync.internal.session.AwaitedFuture."),
+      """
+      io.agentsync.internal.session.SyncFuture. io.agentsync.internal.session.AwaitedFuture.
+      io.agentsync.internal.session.LeadCall.
+      """),
 
   /** The main loop of a thread in a pool. */
   POOL(

@@ -18,12 +18,10 @@ import io.agentsync.journal.JournalName;
 import io.agentsync.model.Moment;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.LongSupplier;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -89,7 +87,7 @@ final class GenerationMonitor {
     }
     if (end != null) {
       Duration late = deadlines.untilNext(open, now).orElse(Duration.ZERO);
-      return afterEvidence(causes.ofWorkers(gather, now.wallAfter(late)), List.of(end), now);
+      return afterEvidence(causes.ofMissingWorkers(gather, now.wallAfter(late)), List.of(end), now);
     }
     Duration grace =
         operations.anyWaiting() && losses.isDue(open, now)
@@ -99,10 +97,8 @@ final class GenerationMonitor {
     if (lost.isEmpty()) {
       return List.of();
     }
-    Map<String, CauseFacts> evidence = new HashMap<>(causes.ofWorkers(gather, now.wall()));
-    evidence.keySet().retainAll(lost.stream().map(Lose::agent).collect(Collectors.toSet()));
-    evidence.values().removeIf(cause -> !RootCauses.explainsLoss(cause.kind()));
-    return afterEvidence(evidence, lost, now);
+    List<String> workers = lost.stream().map(Lose::agent).toList();
+    return afterEvidence(causes.ofLostWorkers(gather, workers, now.wall()), lost, now);
   }
 
   /** Puts the evidence first, because the other records may end the gather (G-11). */

@@ -2,11 +2,13 @@ package io.agentsync.internal.session;
 
 import io.agentsync.internal.diagnosis.FailedWaits;
 import io.agentsync.internal.diagnosis.FailedWaits.Failure;
+import io.agentsync.internal.diagnosis.GatherOutcomes;
 import io.agentsync.internal.diagnosis.PausedProcess;
 import io.agentsync.internal.diagnosis.StoreNote;
 import io.agentsync.internal.evidence.WaitExplainer;
 import io.agentsync.internal.evidence.WaitExplainer.Answer;
 import io.agentsync.internal.evidence.WaitExplainer.Wait;
+import io.agentsync.internal.evidence.WorkerEvidence;
 import io.agentsync.internal.follow.SyncSpaces;
 import io.agentsync.internal.syncpoint.CauseFacts;
 import io.agentsync.internal.syncpoint.CauseFacts.Fact;
@@ -20,17 +22,16 @@ import io.agentsync.internal.syncpoint.SyncRecord.Arrive;
 import io.agentsync.internal.thread.Threads;
 import io.agentsync.journal.JournalName;
 import io.agentsync.journal.JournalStore;
-import io.agentsync.journal.JournalStore.Life;
-import io.agentsync.journal.JournalStore.SessionInfo;
 import io.agentsync.model.AgentSyncException;
 import io.agentsync.model.Cause;
 import io.agentsync.model.CauseKind;
 import io.agentsync.model.Moment;
-import io.agentsync.model.StoreException;
 import io.agentsync.model.SyncOutcome;
 import io.agentsync.model.SyncResult;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collection;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -113,6 +114,8 @@ final class WaitCauses {
   private @Nullable Moment askedAt;
   private Duration pause = FIRST;
   private @Nullable CompletableFuture<Answer> beforeDeadline;
+  private @Nullable Answer lastAwaited;
+  private final GatherPace pace = new GatherPace();
   private boolean replayLogged;
   private volatile @Nullable Answer newest;
 
@@ -148,13 +151,17 @@ final class WaitCauses {
     if (due) {
       askedAt = now;
       pause = PAUSE;
+    }
+    if (due && pace.allows(open)) {
       ToldCauses logged = log == null ? new ToldCauses(point, this::log) : log;
       log = logged;
       Wait wait = Wait.of(point, open);
       Answer last = newest;
       List<Cause> told = last != null && last.about().equals(wait) ? last.news() : List.of();
       CompletableFuture<?> unused =
-          explainer.askForNews(wait, told).thenAccept(answer -> tell(answer, logged));
+          explainer
+              .askForNews(wait, told)
+              .thenAccept(answer -> tell(answer, logged, open instanceof Gather));
     }
   }
 
@@ -170,13 +177,13 @@ final class WaitCauses {
         "This process is still waiting at {}: {}", point.id(), String.join(" ", cause.summary()));
   }
 
-  private void tell(Answer answer, ToldCauses logged) {
+  private void tell(Answer answer, ToldCauses logged, boolean gather) {
     newest = answer;
     List<Cause> causes = answer.news().stream().map(this::namingTheStore).toList();
-    logged.accept(causes);
+    logged.accept(causes, gather);
     listeners.stream()
         .filter(each -> each.point.equals(point))
-        .forEach(each -> each.accept(causes));
+        .forEach(each -> each.accept(causes, gather));
   }
 
   private Cause namingTheStore(Cause cause) {
@@ -195,7 +202,14 @@ final class WaitCauses {
   /** Returns the cause with which a generation ends at its deadline. */
   Optional<CauseFacts> ofDeadline(Generation open, Instant deadline, Moment now) {
     Optional<PausedProcess> pause = pauseAt(deadline);
-    Optional<CauseFacts> found = ofDeadline(open, deadline);
+    Optional<CauseFacts> found =
+        ofDeadline(open, deadline)
+            // A delivery since the last answer has made its cause unsafe, but not its evidence.
+            .or(
+                () ->
+                    open.asGather()
+                        .flatMap(
+                            it -> GatherOutcomes.worstOf(ofMissingWorkers(it, deadline).values())));
     if (pause.isEmpty()) {
       return found;
     }
@@ -210,12 +224,21 @@ final class WaitCauses {
 
   private Optional<CauseFacts> ofDeadline(Generation open, Instant deadline) {
     CompletableFuture<Answer> pending = beforeDeadline;
+    if (open instanceof Gather gather
+        && (pending == null || pending.isDone() || store.onOneMachine())) {
+      // One worker's cause may be known from the news, while the others still lack theirs.
+      int wanted = Math.min(gather.missing().size(), WorkerEvidence.MOST_WORKERS);
+      if (ofMissingWorkers(gather, deadline).size() < wanted) {
+        Optional<Answer> unused = askIfThereIsTime(Wait.of(point, open), deadline);
+      }
+      return ready(Wait.of(point, open), deadline, any -> true);
+    }
     if (pending == null || pending.isDone() || store.onOneMachine()) {
       return ofEnd(open, deadline, any -> true);
     }
     // A second question would only queue up behind this one, and add to the store's load.
     Wait wait = Wait.of(point, open);
-    return ready(wait, deadline, any -> true)
+    return ready(wait, deadline, any -> !(open instanceof Gather))
         .or(
             () -> {
               Threads.await(Math.min(LATE_ANSWER.toNanos(), spareNanos.getAsLong()), pending);
@@ -247,37 +270,62 @@ final class WaitCauses {
         .or(() -> ready(wait, end, fits));
   }
 
-  /** Returns the evidence about each missing worker. Waits a moment only if none is ready. */
-  Map<String, CauseFacts> ofWorkers(Gather gather, Instant end) {
-    Wait wait = Wait.of(point, gather);
-    return answers(wait, end)
-        .filter(answer -> !answer.ofWorkers().isEmpty())
-        .findFirst()
-        .or(() -> askIfThereIsTime(wait, end))
-        .map(Answer::ofWorkers)
-        .orElse(Map.of());
+  /** Returns the evidence about the missing workers that is ready after {@link #ofDeadline}. */
+  Map<String, CauseFacts> ofMissingWorkers(Gather gather, Instant end) {
+    return evidence(gather, gather.missing(), end, any -> true);
+  }
+
+  /** Returns why some workers are gone. Waits a moment only if that is not known yet. */
+  Map<String, CauseFacts> ofLostWorkers(Gather gather, List<String> lost, Instant end) {
+    if (evidence(gather, lost, end, WorkerEvidence::provesLoss).size() < lost.size()) {
+      Optional<Answer> unused = askIfThereIsTime(Wait.of(point, gather), end);
+    }
+    return evidence(gather, lost, end, WorkerEvidence::provesLoss);
+  }
+
+  /** What is known about a worker stays true when other workers deliver or are lost. */
+  private Map<String, CauseFacts> evidence(
+      Gather gather, Collection<String> workers, Instant end, Predicate<CauseFacts> fits) {
+    List<Answer> known =
+        answers(Wait.of(point, gather), end)
+            .sorted(Comparator.comparing((Answer it) -> it.at().wall()).reversed())
+            .toList();
+    Map<String, CauseFacts> found = new TreeMap<>();
+    for (String worker : workers) {
+      known.stream()
+          .flatMap(it -> Stream.ofNullable(it.ofWorkers().get(worker)))
+          .findFirst()
+          .filter(cause -> found.size() < WorkerEvidence.MOST_WORKERS && fits.test(cause))
+          .ifPresent(cause -> found.put(worker, cause));
+    }
+    return found;
   }
 
   private Optional<Answer> askIfThereIsTime(Wait wait, Instant end) {
-    return spareNanos.getAsLong() > 0 ? explainer.askNow(wait, end) : Optional.empty();
+    Optional<Answer> answer =
+        spareNanos.getAsLong() > 0 ? explainer.askNow(wait, end) : Optional.empty();
+    answer.ifPresent(it -> lastAwaited = it);
+    return answer;
   }
 
   private Optional<CauseFacts> ready(Wait wait, Instant end, Predicate<CauseFacts> fits) {
     return answers(wait, end)
+        .filter(answer -> answer.about().equals(wait))
         .flatMap(answer -> answer.ofFailure().stream())
         .filter(fits)
         .findFirst();
   }
 
-  /** Returns the answers about a wait that are recent enough to explain its end, the best first. */
+  /** Returns the answers about a generation that are recent enough for its end, the best first. */
   private Stream<Answer> answers(Wait wait, Instant end) {
     Answer prepared =
         beforeDeadline == null || beforeDeadline.isCompletedExceptionally()
             ? null
             : beforeDeadline.getNow(null);
-    return Stream.of(prepared, newest, explainer.earlyAnswer(wait).orElse(null))
+    return Stream.of(prepared, lastAwaited, newest, explainer.earlyAnswer(wait).orElse(null))
         .filter(Objects::nonNull)
-        .filter(answer -> answer.about().equals(wait) && answer.at().wallAfter(FRESH).isAfter(end));
+        .filter(answer -> answer.about().nonce().equals(wait.nonce()))
+        .filter(answer -> answer.at().wallAfter(FRESH).isAfter(end));
   }
 
   /**
@@ -357,7 +405,11 @@ final class WaitCauses {
     return cause
         .map(facts -> namingTheStore(Failure.of(point.id(), run, ended, facts).cause()))
         .map(found -> pause.map(it -> it.forItsAgents(found)).orElse(found))
-        .or(() -> call == null || result.late() ? Optional.empty() : copies(ended).map(ofCall));
+        .or(
+            () ->
+                call == null || result.late()
+                    ? Optional.empty()
+                    : AgentCopies.in(ended, store).map(ofCall));
   }
 
   /** Returns whether an agent has arrived without waiting, and now comes for the outcome. */
@@ -367,41 +419,12 @@ final class WaitCauses {
             .anyMatch(claim -> claim.agent().equals(agent) && !claim.blocking());
   }
 
-  /**
-   * Finds an agent that several processes have arrived as. One that was killed is not a duplicate.
-   */
-  private Optional<CauseFacts> copies(Generation ended) {
-    Map<String, Set<String>> sessions = new TreeMap<>();
-    for (Arrive claim : ended.claims()) {
-      claim
-          .session()
-          .ifPresent(sessions.computeIfAbsent(claim.agent(), its -> new HashSet<>())::add);
-    }
-    sessions.values().removeIf(its -> its.size() < 2);
-    try {
-      // A copy that has got its result may have ended already, but not without saying so.
-      for (SessionInfo session : sessions.isEmpty() ? List.<SessionInfo>of() : store.sessions()) {
-        if (session.life() == Life.DEAD && session.ended().isEmpty()) {
-          sessions.values().forEach(its -> its.remove(session.id()));
-        }
-      }
-    } catch (StoreException e) {
-      // The outcome matters more than a warning about it.
-      return Optional.empty();
-    }
-    sessions.values().removeIf(its -> its.size() < 2);
-    return sessions.keySet().stream()
-        .findFirst()
-        .map(
-            agent ->
-                CauseFacts.of(CauseKind.DUPLICATE_AGENT, Set.of(agent)).with(Fact.NAME, agent));
-  }
-
   /** Receives the causes of a wait again and again, and passes each on once while it lasts. */
   static final class ToldCauses {
 
     private final JournalName point;
     private final Consumer<Cause> listener;
+    private final Set<List<?>> toldInGather = new HashSet<>();
     private List<String> told = List.of();
 
     ToldCauses(JournalName point, Consumer<Cause> listener) {
@@ -409,9 +432,20 @@ final class WaitCauses {
       this.listener = listener;
     }
 
-    synchronized void accept(List<Cause> causes) {
-      causes.stream().filter(cause -> !told.contains(cause.message())).forEach(listener);
+    synchronized void accept(List<Cause> causes, boolean gather) {
+      for (Cause cause : causes) {
+        if (gather ? noteInGather(cause) : !told.contains(cause.message())) {
+          listener.accept(cause);
+        }
+      }
       told = causes.stream().map(Cause::message).toList();
+    }
+
+    /** Returns whether a cause names a new agent. Its message changes with each delivery. */
+    private boolean noteInGather(Cause cause) {
+      Set<String> agents = cause.agents().isEmpty() ? Set.of("") : cause.agents();
+      return toldInGather.addAll(
+          agents.stream().map(agent -> List.of(cause.kind(), cause.severity(), agent)).toList());
     }
   }
 }

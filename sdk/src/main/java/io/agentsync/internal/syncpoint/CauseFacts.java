@@ -75,7 +75,8 @@ public record CauseFacts(
     RESTARTED,
     FOREIGN,
     PAUSED,
-    OUTAGE
+    OUTAGE,
+    GATHER
   }
 
   /** The agents that wait at a sync point, and those that they wait for. */

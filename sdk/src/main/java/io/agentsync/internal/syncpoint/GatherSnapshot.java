@@ -28,8 +28,18 @@ public record GatherSnapshot(
     Map<String, Delivery.Status> receipts) {
 
   /** Creates a copy without receipts. */
-  public GatherSnapshot(GatherStatus status, Optional<SyncResult> result, Optional<CauseFacts> cause, Map<String, CauseFacts> evidence, Instant due) {
+  public GatherSnapshot(
+      GatherStatus status,
+      Optional<SyncResult> result,
+      Optional<CauseFacts> cause,
+      Map<String, CauseFacts> evidence,
+      Instant due) {
     this(status, result, cause, evidence, due, Map.of());
+  }
+
+  /** Returns a copy with other evidence about the workers. */
+  public GatherSnapshot withEvidence(Map<String, CauseFacts> other) {
+    return new GatherSnapshot(status, result, cause, other, due, receipts);
   }
 
   /** Copies a gather. */
@@ -56,6 +66,6 @@ public record GatherSnapshot(
         gather.cause(),
         evidence,
         gather.end().map(End::due).orElse(now.wall()),
- Map.copyOf(gather.lastReceipts));
+        Map.copyOf(gather.lastReceipts));
   }
 }

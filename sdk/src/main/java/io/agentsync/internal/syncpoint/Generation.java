@@ -68,6 +68,7 @@ public sealed class Generation permits Gather {
   // What a gather shares with this class.
   final Claims claims = new Claims();
   final Map<String, Excuse> excuses = new TreeMap<>();
+  private final Map<String, Moment> workersSeen = new HashMap<>();
   Deadlines deadlines;
   @Nullable End end;
 
@@ -167,6 +168,22 @@ public sealed class Generation permits Gather {
   public Set<String> arrived() {
     Set<String> arrived = claims.agents();
     return arrived.size() == spec.required().size() ? spec.required() : Names.sorted(arrived);
+  }
+
+  /** Returns the agents that wait here or, after the end, did so: in a gather, the leads. */
+  public Set<String> waiting() {
+    return asGather().map(Gather::waitingLeads).orElseGet(this::arrived);
+  }
+
+  /** Returns when each worker of a gather last started or delivered before the end. */
+  public Map<String, Moment> workersSeen() {
+    return Collections.unmodifiableMap(workersSeen);
+  }
+
+  void see(String worker, Moment at) {
+    if (open()) {
+      workersSeen.put(worker, at);
+    }
   }
 
   /** Returns whether an agent has more than one arrival. */

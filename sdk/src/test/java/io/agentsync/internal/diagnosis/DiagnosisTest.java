@@ -405,7 +405,8 @@ class DiagnosisTest {
             false,
             TrackRecord.NONE,
             died,
-            Instant.EPOCH.plusSeconds(60));
+            Instant.EPOCH.plusSeconds(60),
+            Optional.empty());
     Sightings none = new Sightings(List.of(), id -> List.of());
     return Diagnosis.of(facts, new RootCauses(List.of(facts), none, Instant.MAX).all());
   }

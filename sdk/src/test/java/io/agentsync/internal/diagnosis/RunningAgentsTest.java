@@ -328,7 +328,8 @@ class RunningAgentsTest {
             false,
             past,
             Set.of(),
-            NOW);
+            NOW,
+            Optional.empty());
     return new RootCauses(List.of(facts), new Sightings(sightings, id -> List.of()), Instant.MAX);
   }
 

@@ -1,0 +1,190 @@
+package io.agentsync.internal.diagnosis;
+
+import io.agentsync.internal.syncpoint.Gather;
+import io.agentsync.internal.syncpoint.GatherPlan;
+import io.agentsync.internal.syncpoint.GatherSnapshot;
+import io.agentsync.model.Finding;
+import io.agentsync.model.GatherStatus;
+import io.agentsync.model.Severity;
+import io.agentsync.model.SyncOutcome;
+import io.agentsync.model.SyncStatus;
+import io.agentsync.model.WorkerFailure;
+import io.agentsync.model.text.FreeText;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/** The findings that only a gather has, and its wording of some that sync points have too. */
+record GatherRemarks(Facts facts, GatherStatus gather) {
+
+  /** Keeps the evidence readable if many workers have failed. */
+  private static final int MOST_FAILURES = 3;
+
+  private static final int LONGEST_MESSAGE = 200;
+
+  static Stream<Finding> on(Facts facts) {
+    SyncStatus point = facts.status();
+    return facts.gather().stream()
+        .map(it -> GatherSnapshot.of(point.syncId(), point.run(), it, it.changedAt()).status())
+        .flatMap(it -> new GatherRemarks(facts, it).all());
+  }
+
+  private Stream<Finding> all() {
+    return Stream.of(failed(), unexpected(), late(), uncollected(), forced(), cleanedUp())
+        .flatMap(Optional::stream);
+  }
+
+  /** Returns how long the leads have been waiting. */
+  static String waited(SyncStatus gather) {
+    return gather.arrived().isEmpty()
+        ? "the first lead came %s ago, but no lead is waiting now"
+            .formatted(Phrases.time(gather.waited()))
+        : "%s been waiting for %s"
+            .formatted(
+                Phrases.some(gather.arrived()) + (gather.arrived().size() == 1 ? " has" : " have"),
+                Phrases.time(gather.waited()));
+  }
+
+  /** Returns which workers are missing, and how many. */
+  static String missing(Facts facts) {
+    Set<String> named = facts.status().missing();
+    int size = facts.gather().flatMap(Gather::plan).map(GatherPlan::size).orElse(0);
+    int delivered = facts.shown().arrived().size();
+    return "%s %s missing: %d of %s %s delivered"
+        .formatted(
+            named.isEmpty()
+                ? Phrases.count(facts.unnamed(), "worker")
+                : Phrases.some(named, facts.unnamed()),
+            named.size() + facts.unnamed() == 1 ? "is" : "are",
+            delivered,
+            Phrases.count(size, "worker"),
+            delivered == 1 || size == 1 ? "has" : "have");
+  }
+
+  private Optional<Finding> failed() {
+    Map<String, WorkerFailure> failed = new TreeMap<>(gather.failures());
+    failed
+        .values()
+        .removeIf(
+            it -> it.kind() != WorkerFailure.Kind.FAILED && it.kind() != WorkerFailure.Kind.LOST);
+    if (failed.isEmpty()) {
+      return Optional.empty();
+    }
+    int tolerated =
+        gather.expected().flatMap(size -> gather.atLeast().map(least -> size - least)).orElse(0);
+    boolean open = gather.point().open();
+    boolean doomed = open && gather.expected().isPresent() && failed.size() > tolerated;
+    return Optional.of(
+        new Finding(
+            "failed-workers",
+            doomed ? Severity.WARNING : Severity.INFO,
+            Phrases.some(failed.keySet())
+                + " ended without a result"
+                + (doomed ? ", so the gather cannot succeed as it is" : ""),
+            Phrases.each(
+                failed.entrySet().stream().limit(MOST_FAILURES).toList(),
+                it ->
+                    it.getKey()
+                        + ": "
+                        + FreeText.truncate(it.getValue().message(), LONGEST_MESSAGE)
+                            .replaceAll("\\s+", " ")),
+            open
+                ? "fix the error and restart the worker; its result replaces the failure as long as the gather is open"
+                : "the gather has ended, so repeat that work in a new run or with a new ID",
+            failed.keySet()));
+  }
+
+  private Optional<Finding> unexpected() {
+    boolean named =
+        facts.gather().flatMap(Gather::plan).filter(it -> !it.workers().isEmpty()).isPresent();
+    return about(gather.unexpected())
+        .map(
+            workers ->
+                new Finding(
+                    "unexpected-workers",
+                    named && gather.point().open() ? Severity.WARNING : Severity.INFO,
+                    "the lead did not ask for " + workers,
+                    "such a delivery is kept, but does not count",
+                    named
+                        ? "check the names in the lead and the workers for a typo"
+                        : "check the number of workers that the lead expects",
+                    gather.unexpected()));
+  }
+
+  private Optional<Finding> late() {
+    return about(gather.late())
+        .map(
+            workers ->
+                new Finding(
+                    "late-deliveries",
+                    Severity.INFO,
+                    workers + " delivered after the end",
+                    "a late delivery is kept, but does not count",
+                    "give slow workers a longer timeout, and give each job its own run or ID",
+                    gather.late()));
+  }
+
+  private static Optional<String> about(Set<String> workers) {
+    return workers.isEmpty() ? Optional.empty() : Optional.of(Phrases.some(workers));
+  }
+
+  private Optional<Finding> uncollected() {
+    boolean open = gather.point().open();
+    if (facts.cleanedUp() || gather.collected() || (open && !gather.leads().isEmpty())) {
+      return Optional.empty();
+    }
+    String message =
+        !open
+            ? "the results have not been collected"
+            : gather.expected().isEmpty()
+                ? "no lead has come yet"
+                : "the lead is no longer waiting";
+    return Optional.of(
+        new Finding(
+            "uncollected-results",
+            Severity.INFO,
+            message,
+            "the gather holds %s, and loses nothing without a lead"
+                .formatted(Phrases.count(gather.succeeded().size(), "result")),
+            open
+                ? "start the lead to collect the results"
+                : "read the results with: sync-diag wait "
+                    + gather.point().syncId()
+                    + Phrases.run(gather.point()),
+            Set.of()));
+  }
+
+  private Optional<Finding> forced() {
+    SyncStatus point = gather.point();
+    return point
+        .outcome()
+        .filter(SyncOutcome.FORCED::equals)
+        .map(
+            any ->
+                new Finding(
+                    "forced-through",
+                    Severity.INFO,
+                    "the gather ended with %s%s"
+                        .formatted(
+                            Phrases.count(gather.succeeded().size(), "result"),
+                            about(gather.failures().keySet()).map(", without "::concat).orElse("")),
+                    point.actor().map(actor -> "ended by " + actor + ": ").orElse("")
+                        + Phrases.reason(point.reason()),
+                    "nothing to do; later deliveries do not count",
+                    gather.failures().keySet()));
+  }
+
+  private Optional<Finding> cleanedUp() {
+    return Optional.of(
+            new Finding(
+                "cleaned-up",
+                Severity.INFO,
+                "the gather has been cleaned up",
+                "its ID stays spent as long as its history exists",
+                "nothing to do; use a new run or a new ID for the next job",
+                Set.of()))
+        .filter(any -> facts.cleanedUp());
+  }
+}

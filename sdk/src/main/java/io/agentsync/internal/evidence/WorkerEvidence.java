@@ -1,0 +1,136 @@
+package io.agentsync.internal.evidence;
+
+import io.agentsync.internal.diagnosis.RootCauses;
+import io.agentsync.internal.diagnosis.TrackRecord;
+import io.agentsync.internal.follow.BatchedStore;
+import io.agentsync.internal.follow.CombinedStore;
+import io.agentsync.internal.follow.SyncSpaces;
+import io.agentsync.internal.syncpoint.CauseFacts;
+import io.agentsync.internal.syncpoint.CauseFacts.Fact;
+import io.agentsync.internal.syncpoint.Gather;
+import io.agentsync.internal.syncpoint.GatherSnapshot;
+import io.agentsync.internal.syncpoint.Generation;
+import io.agentsync.journal.JournalName;
+import io.agentsync.journal.JournalStore;
+import io.agentsync.journal.Space;
+import io.agentsync.model.CauseKind;
+import io.agentsync.model.Moment;
+import io.agentsync.model.StoreException;
+import io.agentsync.model.SyncStatus;
+import io.agentsync.model.TimeSource;
+import io.agentsync.model.WorkerFailure;
+import io.agentsync.model.text.CauseTraits;
+import io.agentsync.model.text.CauseTraits.Trait;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Finds the evidence about the missing workers of a gather (G-11), either for the process that ends
+ * the gather, or afterward for a reader if that process did not have it in time.
+ */
+public record WorkerEvidence(JournalStore store, TimeSource time) {
+
+  /** Bounds the evidence about one gather. */
+  public static final int MOST_WORKERS = 50;
+
+  /** For this long after the end, a worker that is dead is taken to have died before the end. */
+  private static final Duration JUST_NOW = Duration.ofSeconds(2);
+
+  /** Returns the root cause for each of the first missing workers; nothing for a sync point. */
+  static Map<String, CauseFacts> ofWorkers(Subject point, RootCauses causes) {
+    return point
+        .newest()
+        .flatMap(Generation::asGather)
+        .map(
+            gather ->
+                causes.ofWorkers(
+                    point.name().id(), gather.missing().stream().limit(MOST_WORKERS).toList()))
+        .orElse(Map.of());
+  }
+
+  /**
+   * Adds the evidence that is lacking from a gather that has ended, as far as the records up to its
+   * end show it (SP-21). Reads the store only if there is such a worker.
+   */
+  public GatherSnapshot completed(GatherSnapshot gather) {
+    SyncStatus point = gather.status().point();
+    List<String> lacking =
+        point.missing().stream()
+            .filter(it -> !gather.evidence().containsKey(it))
+            .limit(Math.max(0, MOST_WORKERS - gather.evidence().size()))
+            .toList();
+    // After an outage, the workers are not to blame, and another read could take long.
+    if (point.open()
+        || lacking.isEmpty()
+        || gather.cause().flatMap(it -> it.get(Fact.OUTAGE)).isPresent()) {
+      return gather;
+    }
+    Map<String, CauseFacts> evidence = new HashMap<>(gather.evidence());
+    try {
+      derive(gather, lacking)
+          .forEach(
+              (worker, cause) -> {
+                WorkerFailure failure = gather.status().failures().get(worker);
+                // A death leaves no record, so the reason of a lost worker may say more.
+                if (failure == null
+                    || failure.kind() != WorkerFailure.Kind.LOST
+                    || provesLoss(cause)) {
+                  evidence.put(worker, cause);
+                }
+              });
+    } catch (StoreException unreadable) {
+      // The results matter more than the evidence.
+      return gather;
+    }
+    return gather.withEvidence(evidence);
+  }
+
+  /**
+   * Returns whether a cause says why a worker is gone, rather than that it is running or unknown.
+   */
+  public static boolean provesLoss(CauseFacts cause) {
+    CauseTraits traits = CauseTraits.of(cause.kind());
+    return traits.is(Trait.EXPLAINS_LOSS) && !traits.is(Trait.VAGUE);
+  }
+
+  private Map<String, CauseFacts> derive(GatherSnapshot gather, List<String> workers) {
+    SyncStatus status = gather.status().point();
+    JournalName name = new Space(SyncSpaces.SYNC_POINTS, status.run()).journal(status.syncId());
+    JournalStore view = new CombinedStore(store.withShortTimeout());
+    Surroundings surroundings = new Surroundings(view, time);
+    surroundings.readUnlessFitting(Map.of(name, any -> true));
+    Generation ended = surroundings.subject(name).flatMap(Subject::newest).orElse(null);
+    if (!(ended instanceof Gather)) {
+      return Map.of();
+    }
+    List<Subject> subjects = surroundings.in(name.space());
+    AgentFacts agents = new AgentFacts(view, time);
+    if (BatchedStore.paysOff(view)) {
+      agents.readTogether(workers);
+    }
+    Moment now = time.now();
+    Diagnoser diagnoser =
+        new Diagnoser(subjects, agents, surroundings.otherRuns(name.space()), now);
+    Map<String, CauseFacts> found =
+        new HashMap<>(
+            diagnoser
+                .around(name, ended, TrackRecord.NONE, Optional.of(gather.due()))
+                .ofWorkers(name.id(), workers));
+    if (gather.due().plus(JUST_NOW).isAfter(now.wall())) {
+      diagnoser
+          .around(name, ended, TrackRecord.NONE, Optional.empty())
+          .ofWorkers(name.id(), workers)
+          .forEach(
+              (worker, cause) -> {
+                if ((cause.kind() == CauseKind.DIED || cause.kind() == CauseKind.STOPPED)
+                    && !gather.status().late().contains(worker)) {
+                  found.put(worker, cause);
+                }
+              });
+    }
+    return found;
+  }
+}
