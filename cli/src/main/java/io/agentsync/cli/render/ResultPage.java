@@ -3,7 +3,6 @@ package io.agentsync.cli.render;
 import static java.util.stream.Collectors.joining;
 
 import io.agentsync.model.WorkerFailure;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -115,8 +114,12 @@ public final class ResultPage {
     return pieces;
   }
 
+  /** Returns the size of a value as JSON in UTF-8. */
   private static int bytesOf(Object value) {
-    return JsonText.write(value).getBytes(StandardCharsets.UTF_8).length;
+    return JsonText.write(value)
+        .codePoints()
+        .map(c -> c < 0x80 ? 1 : c < 0x800 ? 2 : c < 0x10000 ? 3 : 4)
+        .sum();
   }
 
   /** Returns a line for each entry, each preceded by a line break. */
