@@ -14,7 +14,8 @@ final class ProgramRoles {
   private static final List<String> JAVA_DAEMONS =
       List.of(".GradleDaemon", ".KotlinCompileDaemon", ".MavenDaemon");
 
-  private static final Set<String> ARRIVALS = Set.of("sync", "--sync", "arrive", "--arrive");
+  private static final Set<String> ARRIVALS =
+      Set.of("sync", "--sync", "arrive", "--arrive", "gather");
 
   private ProgramRoles() {}
 
