@@ -127,7 +127,7 @@ class GatherScreensTest {
     store.lead("boss", Set.of("w1", "w2"), 2, 2).deliver("w1").write("first");
     store.lead("chief", Set.of("w1"), 1, 1).write("second");
 
-    assertThat(pipe.run("list").out()).contains("second").doesNotContain("at first");
+    assertThat(pipe.run("list").out()).contains("second").doesNotContain("(at first)");
   }
 
   @Test

@@ -4,6 +4,7 @@ import io.agentsync.AgentSynchronizer;
 import io.agentsync.cli.live.ProgressReader;
 import io.agentsync.cli.render.DiagnosesReport;
 import io.agentsync.cli.render.DiagnosisReport;
+import io.agentsync.cli.render.GatherIndex;
 import io.agentsync.cli.render.JsonFields;
 import io.agentsync.cli.render.ListReport;
 import io.agentsync.cli.render.RegistryReport;
@@ -20,6 +21,7 @@ import io.agentsync.model.InvalidRequestException;
 import io.agentsync.model.Liveness;
 import io.agentsync.model.Problem;
 import io.agentsync.model.RegistrySurvey;
+import io.agentsync.model.RepairReport;
 import io.agentsync.model.StoreDiagnosis;
 import io.agentsync.model.StoreSurvey;
 import io.agentsync.model.SyncDiagnosis;
@@ -190,7 +192,14 @@ final class AgentTools implements AutoCloseable {
     return text(
         "There are no sync points or agents yet.",
         problems,
-        new ListReport(store, now, causes, shown, List.of()),
+        new ListReport(
+            store,
+            now,
+            causes,
+            shown,
+            List.of(),
+            true,
+            GatherIndex.of(synchronizer.admin()::gatherOf, shown)),
         new RegistryReport(
             store, now, running, progress().ofAgents(running), Optional.empty(), List.of()));
   }
@@ -207,7 +216,8 @@ final class AgentTools implements AutoCloseable {
             now(),
             diagnosis,
             progress().ofDiagnoses(List.of(diagnosis)),
-            false));
+            false,
+            GatherIndex.ofDiagnoses(synchronizer.admin()::gatherOf, List.of(diagnosis))));
   }
 
   private String diagnoseAll() {
@@ -227,7 +237,8 @@ final class AgentTools implements AutoCloseable {
             stuck,
             found.problems(),
             progress().ofDiagnoses(stuck),
-            false));
+            false,
+            GatherIndex.ofDiagnoses(synchronizer.admin()::gatherOf, stuck)));
   }
 
   private ToolAnswer extend(ToolArguments arguments) {
@@ -238,13 +249,10 @@ final class AgentTools implements AutoCloseable {
             .orElseThrow(
                 () -> new InvalidRequestException("The argument `by_seconds` is required."));
     SyncRepair repair = new SyncRepair.Extend(by, Optional.of(arguments.text("reason")));
+    RepairReport report = synchronizer.admin().repair(syncId, arguments.generation(), repair);
+    GatherIndex gathers = GatherIndex.of(synchronizer.admin()::gatherOf, List.of(report.before()));
     RepairSummary summary =
-        new RepairSummary(
-            synchronizer.location(),
-            repair,
-            false,
-            synchronizer.admin().repair(syncId, arguments.generation(), repair),
-            now());
+        new RepairSummary(synchronizer.location(), repair, false, report, now(), gathers);
     return new ToolAnswer(
         arguments.notes() + summary.sentence(), Optional.empty(), !summary.report().effective());
   }
