@@ -20,7 +20,6 @@ final class HelpExamples {
       sync-diag force build                      Release the agents waiting at build
       sync-diag registry                         Show which agents are alive
       sync-diag list --store ../other            List sync points in another store
-      sync-diag list --state error --json        List failed sync points as JSON
       sync-diag stats --check -q                 Exit with 1 if there is a problem
       sync-diag cleanup --older-than 7d          Remove old completed sync points
       sync-diag setup claude                     Set up Claude Code for agent-sync
