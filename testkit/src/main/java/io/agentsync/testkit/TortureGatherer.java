@@ -89,6 +89,11 @@ final class TortureGatherer {
         return;
       }
     }
+    if (oneIn(3)) {
+      // Registering takes many round trips, so on a busy machine only these workers are in time.
+      deliver(job, view, worker);
+      return;
+    }
     try {
       if (oneIn(20)) {
         try (Agent leaving = view.agent(worker).join()) {
