@@ -5,15 +5,17 @@ _sync_diag_options() {
   case $1 in
     abort) echo "--color --dry-run --help --json --no-input --outfile --output --quiet --reason --run --store --verbose --version" ;;
     arrive) echo "--after --agent --at-least --color --help --json --no-input --outfile --output --payload --quiet --round --run --status --store --timeout --verbose --version --with" ;;
-    cleanup) echo "--color --dry-run --help --history-older-than --json --no-input --older-than --outfile --output --quiet --run --stale-agents --state --store --verbose --version" ;;
+    cleanup) echo "--color --dry-run --help --history-older-than --json --no-input --older-than --outfile --output --quiet --run --stale-agents --state --store --uncollected-older-than --verbose --version" ;;
+    deliver) echo "--agent --color --fail --help --json --no-input --outfile --output --payload --quiet --run --store --verbose --version" ;;
     deregister) echo "--color --help --json --no-input --outfile --output --quiet --run --store --verbose --version" ;;
     diagnose) echo "--all --color --fix --help --json --no-input --outfile --output --quiet --run --store --verbose --version --yes" ;;
     doctor) echo "--color --help --json --no-input --outfile --output --quiet --run --sql --store --strict --verbose --version" ;;
     excuse) echo "--color --dry-run --help --json --no-input --outfile --output --quiet --reason --run --store --verbose --version" ;;
-    exec) echo "--color --help --json --no-input --outfile --output --quiet --role --run --store --verbose --version" ;;
+    exec) echo "--color --deliver-to --help --json --no-input --outfile --output --payload --quiet --role --run --store --verbose --version" ;;
     explain) echo "--color --help --json --no-input --outfile --output --quiet --run --store --verbose --version" ;;
     extend) echo "--color --dry-run --help --json --no-input --outfile --output --quiet --reason --run --store --verbose --version" ;;
     force) echo "--color --dry-run --help --json --no-input --outfile --output --quiet --reason --run --store --verbose --version" ;;
+    gather) echo "--agent --at-least --color --expect --from --help --json --loss-grace --no-input --outfile --output --quiet --run --store --timeout --verbose --version" ;;
     heartbeat) echo "--color --help --json --no-input --outfile --output --quiet --run --store --verbose --version" ;;
     help) echo "--all --color --help --json --no-input --outfile --output --quiet --run --store --verbose --version" ;;
     list) echo "--agent --color --help --json --limit --no-input --outfile --output --quiet --run --sort --state --store --verbose --version" ;;
@@ -40,8 +42,11 @@ _sync_diag_values() {
     --capability) echo "?" ;;
     --color) echo "always auto never" ;;
     --count) echo "?" ;;
+    --deliver-to) echo "?" ;;
     --expect) echo "?" ;;
+    --fail) echo "?" ;;
     --fail-after) echo "?" ;;
+    --from) echo "?" ;;
     --history-older-than) echo "?" ;;
     --interval) echo "?" ;;
     --limit) echo "?" ;;
@@ -65,6 +70,7 @@ _sync_diag_values() {
     --status) echo "ABSTAIN ACTIVE ERROR FAILED INACTIVE OK SYNCING UNKNOWN" ;;
     --store) echo "?" ;;
     --timeout) echo "?" ;;
+    --uncollected-older-than) echo "?" ;;
     --warn-after) echo "?" ;;
     --with) echo "?" ;;
     -o) echo "html json jsonl nagios plain prometheus table" ;;
@@ -105,13 +111,13 @@ _sync_diag() {
       --store | --run) place+=("${words[i]}" "${words[i+1]/#~\//$HOME/}") ;;
       --store=* | --run=*) place+=("${words[i]}") ;;
     esac
-    [[ -z $subcommand && " abort arrive cleanup deregister diagnose doctor excuse exec explain extend force heartbeat help list mcp monitor register registry setup stats status sync wait withdraw " == *" ${words[i]#--} "* ]] && subcommand=${words[i]#--}
+    [[ -z $subcommand && " abort arrive cleanup deliver deregister diagnose doctor excuse exec explain extend force gather heartbeat help list mcp monitor register registry setup stats status sync wait withdraw " == *" ${words[i]#--} "* ]] && subcommand=${words[i]#--}
   done
   case $cur in
     --*=*)
       prev=${cur%%=*}
       cur=${cur#*=}
-      [[ -z $subcommand && " abort arrive cleanup deregister diagnose doctor excuse exec explain extend force heartbeat help list mcp monitor register registry setup stats status sync wait withdraw " == *" ${prev#--} "* ]] && subcommand=${prev#--}
+      [[ -z $subcommand && " abort arrive cleanup deliver deregister diagnose doctor excuse exec explain extend force gather heartbeat help list mcp monitor register registry setup stats status sync wait withdraw " == *" ${prev#--} "* ]] && subcommand=${prev#--}
       ;;
   esac
   local values
@@ -127,8 +133,8 @@ _sync_diag() {
   elif [[ $cur == -* ]]; then
     mapfile -t COMPREPLY < <(compgen -W "$(_sync_diag_options "$subcommand")" -- "$cur")
   elif [[ -z $subcommand ]]; then
-    mapfile -t COMPREPLY < <(compgen -W "abort arrive cleanup deregister diagnose doctor excuse exec explain extend force heartbeat help list mcp monitor register registry setup stats status sync wait withdraw" -- "$cur")
-  elif [[ " abort arrive diagnose excuse explain extend force sync wait " == *" $subcommand "* && ${prev#--} == "$subcommand" ]]; then
+    mapfile -t COMPREPLY < <(compgen -W "abort arrive cleanup deliver deregister diagnose doctor excuse exec explain extend force gather heartbeat help list mcp monitor register registry setup stats status sync wait withdraw" -- "$cur")
+  elif [[ " abort arrive deliver diagnose excuse explain extend force gather sync wait " == *" $subcommand "* && ${prev#--} == "$subcommand" ]]; then
     mapfile -t COMPREPLY < <(
       compgen -W "$("${words[0]}" "${place[@]}" __complete 2>/dev/null)" -- "$cur")
   fi

@@ -210,8 +210,12 @@ public final class Gathering<T> {
       }
       return Optional.empty();
     }
-    Duration waited = start.elapsedUntil(gathers.shared.time.now());
-    Gathered<T> gathered = gathers.explained(answer.gather()).forLead(lead, answer, waited, type);
+    Gathered<T> gathered =
+        gathers
+            .synchronizer
+            .admin()
+            .explain(answer.gather())
+            .forLead(lead, answer, start, gathers.shared.time.now(), type);
     log(gathered);
     gathers.handle.tell(lead, gathered.result());
     return Optional.of(gathered);

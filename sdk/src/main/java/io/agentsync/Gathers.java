@@ -2,12 +2,10 @@ package io.agentsync;
 
 import io.agentsync.internal.codec.GatherRecordCodec;
 import io.agentsync.internal.diagnosis.GatherOutcomes;
-import io.agentsync.internal.evidence.WorkerEvidence;
 import io.agentsync.internal.follow.SyncSpaces;
 import io.agentsync.internal.session.StoreHandle;
 import io.agentsync.internal.syncpoint.DeliverOperation;
 import io.agentsync.internal.syncpoint.DeliverOperation.Content;
-import io.agentsync.internal.syncpoint.GatherSnapshot;
 import io.agentsync.journal.JournalName;
 import io.agentsync.journal.Space;
 import io.agentsync.model.Arguments;
@@ -90,7 +88,7 @@ public final class Gathers {
     return synchronizer
         .admin()
         .gather(gatherId)
-        .map(found -> found.gather().receipts().get(worker))
+        .map(found -> found.receipts().get(worker))
         .map(status -> new Delivery(gatherId, worker, status));
   }
 
@@ -146,14 +144,7 @@ public final class Gathers {
   }
 
   private Optional<GatherOutcomes> read(String gatherId) {
-    return synchronizer.admin().gather(gatherId).map(found -> explained(found.gather()));
-  }
-
-  /** Returns a gather with the evidence about its workers, even if none was stored in time. */
-  GatherOutcomes explained(GatherSnapshot gather) {
-    return new GatherOutcomes(
-        new WorkerEvidence(shared.store, shared.time).completed(gather),
-        synchronizer.admin()::located);
+    return synchronizer.admin().gather(gatherId).map(synchronizer.admin()::explain);
   }
 
   JournalName name(String gatherId) {

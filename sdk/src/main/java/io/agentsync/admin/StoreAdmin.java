@@ -3,6 +3,7 @@ package io.agentsync.admin;
 import io.agentsync.internal.clock.StoreClock;
 import io.agentsync.internal.codec.RejectionText;
 import io.agentsync.internal.diagnosis.GatherOutcomes;
+import io.agentsync.internal.evidence.WorkerEvidence;
 import io.agentsync.internal.follow.ActivityReader;
 import io.agentsync.internal.follow.AgentReader;
 import io.agentsync.internal.follow.CombinedStore;
@@ -16,6 +17,7 @@ import io.agentsync.internal.inspect.StoreInspector;
 import io.agentsync.internal.session.ArrivalLog;
 import io.agentsync.internal.session.StoreHandle;
 import io.agentsync.internal.syncpoint.Gather;
+import io.agentsync.internal.syncpoint.GatherSnapshot;
 import io.agentsync.internal.syncpoint.Generation;
 import io.agentsync.journal.JournalName;
 import io.agentsync.journal.JournalStore;
@@ -328,10 +330,15 @@ public final class StoreAdmin {
 
   /** Returns the gather with the given ID, even if it has been cleaned up. */
   @SuppressWarnings("exports")
-  public Optional<GatherOutcomes> gather(String gatherId) {
-    return new GatherReader(store, time)
-        .read(point(gatherId))
-        .map(found -> new GatherOutcomes(found, this::located));
+  public Optional<GatherSnapshot> gather(String gatherId) {
+    return new GatherReader(store, time).read(point(gatherId));
+  }
+
+  /** Returns a gather with the evidence about its workers, even if none was stored in time. */
+  @SuppressWarnings("exports")
+  public GatherOutcomes explain(GatherSnapshot gather) {
+    return new GatherOutcomes(
+        new WorkerEvidence(store, time).completed(gather), remedies::complete);
   }
 
   /**
@@ -343,12 +350,7 @@ public final class StoreAdmin {
   public Optional<GatherStatus> gatherOf(SyncStatus status) {
     return inspector
         .gatherOf(Arguments.require("status", status))
-        .map(found -> new GatherOutcomes(found, this::located).status());
-  }
-
-  /** Adds the store's location to the advice of a cause. */
-  public Cause located(Cause cause) {
-    return remedies.complete(cause);
+        .map(found -> new GatherOutcomes(found, remedies::complete).status());
   }
 
   /** Diagnoses a sync point. One that has been cleaned up is diagnosed from its history. */

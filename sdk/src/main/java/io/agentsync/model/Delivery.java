@@ -11,7 +11,10 @@ public record Delivery(String gatherId, String worker, Status status) {
 
   /** What became of a delivery. */
   public enum Status {
-    /** It is recorded, and a lead that asks for this worker gets it. */
+    /**
+     * It is recorded, and a lead that asks for this worker gets it. A lead that comes later and
+     * gives only a number of workers gets the first ones, which may not include this one.
+     */
     RECORDED,
     /** The worker has delivered a result before, and that result counts instead. */
     ALREADY_DELIVERED,

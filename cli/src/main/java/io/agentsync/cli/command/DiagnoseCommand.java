@@ -9,6 +9,7 @@ import io.agentsync.cli.render.ProgressMark;
 import io.agentsync.cli.render.SyncPointOrder;
 import io.agentsync.cli.render.UnreadableReport;
 import io.agentsync.model.Cause;
+import io.agentsync.model.GatherStatus;
 import io.agentsync.model.Problem;
 import io.agentsync.model.Remedy;
 import io.agentsync.model.StoreDiagnosis;
@@ -86,7 +87,7 @@ final class DiagnoseCommand extends Subcommand<ExitCode> {
         diagnosis = generation(synchronizer, latest, wanted.generation());
       }
       GatherIndex gathers =
-          GatherIndex.ofDiagnoses(synchronizer.admin()::gatherOf, List.of(diagnosis));
+          GatherIndex.ofDiagnoses(point -> withEvidence(synchronizer, point), List.of(diagnosis));
       ProgressMark progress =
           new ProgressReader(synchronizer.admin(), call.now()).ofDiagnoses(List.of(diagnosis));
       call.print(
@@ -170,5 +171,14 @@ final class DiagnoseCommand extends Subcommand<ExitCode> {
             ? "--fix made no changes, because the right repair depends on your agents. Follow the advice above."
             : "--fix found nothing that it can repair.");
     return code;
+  }
+
+  /** Returns a gather, which is read again if evidence about its workers has to be derived. */
+  private static Optional<GatherStatus> withEvidence(
+      AgentSynchronizer synchronizer, SyncStatus point) {
+    Optional<GatherStatus> known = synchronizer.admin().gatherOf(point);
+    return known.isEmpty() || point.open() || point.missing().isEmpty()
+        ? known
+        : synchronizer.gathers().status(point.syncId()).or(() -> known);
   }
 }

@@ -24,7 +24,7 @@ final class GatherOutput {
       // As with sync, a closed pipe does not change the exit code.
       call.printError(line);
     }
-    report.trouble().forEach(call::printError);
+    call.printTrouble(report.trouble());
     if (report.outcome().success()) {
       return ExitCode.DONE;
     }

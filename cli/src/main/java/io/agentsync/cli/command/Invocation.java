@@ -362,7 +362,7 @@ final class Invocation {
     return quiet() ? waiting.get() : synchronizer.admin().tellingCauses(syncId, print, waiting);
   }
 
-  private void printTrouble(List<String> lines) {
+  void printTrouble(List<String> lines) {
     lines.stream().limit(1).forEach(line -> printWrapped("sync-diag: " + line));
     lines.stream().skip(1).forEach(line -> printWrapped("  " + line));
   }

@@ -10,6 +10,7 @@ import io.agentsync.model.Cause;
 import io.agentsync.model.CauseKind;
 import io.agentsync.model.GatherStatus;
 import io.agentsync.model.Gathered;
+import io.agentsync.model.Moment;
 import io.agentsync.model.SyncOutcome;
 import io.agentsync.model.SyncResult;
 import io.agentsync.model.SyncStatus;
@@ -17,6 +18,7 @@ import io.agentsync.model.WorkerFailure;
 import io.agentsync.model.text.CauseTraits;
 import io.agentsync.model.text.CauseTraits.Trait;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -91,15 +93,16 @@ public record GatherOutcomes(GatherSnapshot gather, UnaryOperator<Cause> located
   }
 
   /** Returns what a lead gets. */
-  public <T> Gathered<T> forLead(String lead, Answer answer, Duration waited, Class<T> type) {
+  public <T> Gathered<T> forLead(
+      String lead, Answer answer, Moment began, Moment now, Class<T> type) {
     SyncResult result =
         answer.mismatch().isPresent()
             ? copy(SyncOutcome.MISMATCH, Map.of(), answer.mismatch(), false)
-            : ofEnd(lead, answer);
-    return new Gathered<>(result.withWaited(waited), status(), type);
+            : ofEnd(lead, answer, now.wall());
+    return new Gathered<>(result.withWaited(began.elapsedUntil(now)), status(), type);
   }
 
-  private SyncResult ofEnd(String lead, Answer answer) {
+  private SyncResult ofEnd(String lead, Answer answer, Instant now) {
     SyncResult end = gather.result().orElseThrow();
     SyncResult result = copy(end.outcome(), end.payloads(), end.reason(), answer.late());
     if (!answer.replayed() || !result.success()) {
@@ -109,7 +112,7 @@ public record GatherOutcomes(GatherSnapshot gather, UnaryOperator<Cause> located
         CauseFacts.of(CauseKind.RUN_USED_AGAIN, Set.of(lead))
             .with(Fact.POINT, result.syncId())
             .with(Fact.SINCE, gather.due());
-    return result.withCause(FailedWaits.ofCall(replay, result, point().run(), gather.due()));
+    return result.withCause(FailedWaits.ofCall(replay, result, point().run(), now));
   }
 
   private SyncResult copy(

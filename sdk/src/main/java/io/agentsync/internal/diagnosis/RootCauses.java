@@ -261,11 +261,14 @@ public final class RootCauses {
       }
       if (point.awaits() && point.unnamed() > 0) {
         WaitRoot nobody = where(Set.of(), point.status().arrived(), Set.of(id), id);
+        List<Wait> waits =
+            waits(nobody).stream()
+                .map(it -> new Wait(it.syncId(), it.arrived(), Set.of()))
+                .toList();
         unnamed.add(
             new Root(
                 nobody,
-                GatherRules.unnamed(CauseKind.BUSY, id, point.unnamed())
-                    .about(Set.of(), waits(nobody)),
+                GatherRules.unnamed(CauseKind.BUSY, id, point.unnamed()).about(Set.of(), waits),
                 Severity.INFO));
       }
     }

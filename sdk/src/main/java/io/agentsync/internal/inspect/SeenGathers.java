@@ -54,6 +54,6 @@ final class SeenGathers {
         .map(
             it ->
                 new GatherSnapshot(
-                    it.status(), Optional.empty(), it.cause(), it.evidence(), it.due()));
+                    it.status(), Optional.empty(), it.cause(), it.evidence(), it.due(), Map.of()));
   }
 }

@@ -66,6 +66,7 @@ public final class Gather extends Generation {
   final Map<String, Status> lastReceipts = new HashMap<>();
 
   private final Map<String, CauseFacts> evidence = new HashMap<>();
+  private final Map<String, Moment> workersSeen = new HashMap<>();
   private final Set<String> leads = new HashSet<>();
   private final Set<String> collectors = new HashSet<>();
   private final Set<String> late = new HashSet<>();
@@ -172,6 +173,17 @@ public final class Gather extends Generation {
     return workers.startOf(worker);
   }
 
+  /** Returns when each worker last started or delivered before the end. */
+  public Map<String, Moment> workersSeen() {
+    return Collections.unmodifiableMap(workersSeen);
+  }
+
+  private void see(String worker, Moment at) {
+    if (open()) {
+      workersSeen.put(worker, at);
+    }
+  }
+
   /** Returns the newest evidence about a worker. */
   public Optional<CauseFacts> evidence(String worker) {
     return Optional.ofNullable(evidence.get(worker));
@@ -266,6 +278,7 @@ public final class Gather extends Generation {
   }
 
   void start(Start record) {
+    see(record.agent(), record.at());
     if (receipts.putIfAbsent(record.op(), receiptFor(record.agent())) == null && open()) {
       workers.start(record.agent(), record.op());
       lastReceipts.remove(record.agent());
@@ -278,6 +291,7 @@ public final class Gather extends Generation {
       return;
     }
     String worker = record.agent();
+    see(worker, record.at());
     Status receipt = receiptFor(worker);
     boolean fits = hasRoomFor(record.bytes());
     Optional<WorkerFailure> failure = fits ? record.failure() : Optional.of(NO_ROOM);

@@ -21,13 +21,7 @@ public sealed interface GatherRecord extends SyncRecord {
   record Start(String op, String agent, Moment at) implements GatherRecord {
     @Override
     public void applyTo(SyncPoint point) {
-      point
-          .gatherOpenedBy(this)
-          .ifPresent(
-              gather -> {
-                gather.see(agent, at);
-                gather.start(this);
-              });
+      point.gatherOpenedBy(this).ifPresent(gather -> gather.start(this));
     }
   }
 
@@ -47,13 +41,7 @@ public sealed interface GatherRecord extends SyncRecord {
       implements GatherRecord {
     @Override
     public void applyTo(SyncPoint point) {
-      point
-          .gatherOpenedBy(this)
-          .ifPresent(
-              gather -> {
-                gather.see(agent, at);
-                gather.deliver(this);
-              });
+      point.gatherOpenedBy(this).ifPresent(gather -> gather.deliver(this));
     }
   }
 

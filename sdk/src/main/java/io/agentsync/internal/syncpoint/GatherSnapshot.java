@@ -27,16 +27,6 @@ public record GatherSnapshot(
     Instant due,
     Map<String, Delivery.Status> receipts) {
 
-  /** Creates a copy without receipts. */
-  public GatherSnapshot(
-      GatherStatus status,
-      Optional<SyncResult> result,
-      Optional<CauseFacts> cause,
-      Map<String, CauseFacts> evidence,
-      Instant due) {
-    this(status, result, cause, evidence, due, Map.of());
-  }
-
   /** Returns a copy with other evidence about the workers. */
   public GatherSnapshot withEvidence(Map<String, CauseFacts> other) {
     return new GatherSnapshot(status, result, cause, other, due, receipts);

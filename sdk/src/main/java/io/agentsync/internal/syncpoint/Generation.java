@@ -68,7 +68,6 @@ public sealed class Generation permits Gather {
   // What a gather shares with this class.
   final Claims claims = new Claims();
   final Map<String, Excuse> excuses = new TreeMap<>();
-  private final Map<String, Moment> workersSeen = new HashMap<>();
   Deadlines deadlines;
   @Nullable End end;
 
@@ -173,17 +172,6 @@ public sealed class Generation permits Gather {
   /** Returns the agents that wait here or, after the end, did so: in a gather, the leads. */
   public Set<String> waiting() {
     return asGather().map(Gather::waitingLeads).orElseGet(this::arrived);
-  }
-
-  /** Returns when each worker of a gather last started or delivered before the end. */
-  public Map<String, Moment> workersSeen() {
-    return Collections.unmodifiableMap(workersSeen);
-  }
-
-  void see(String worker, Moment at) {
-    if (open()) {
-      workersSeen.put(worker, at);
-    }
   }
 
   /** Returns whether an agent has more than one arrival. */
