@@ -258,7 +258,8 @@ public final class Agent implements AutoCloseable {
     /**
      * Runs a block as a worker, and delivers its result to a {@linkplain Gathering gather} without
      * waiting for the lead. If the block throws, the exception is delivered as the worker's failure
-     * and then rethrown. A receipt other than {@code RECORDED} is also logged as a warning.
+     * and then rethrown. If an earlier result of this worker already counts, the block is not run.
+     * A receipt other than {@code RECORDED} is also logged as a warning.
      */
     public <E extends Exception> Delivery deliver(String gatherId, Task<?, E> block)
         throws E, InterruptedException {

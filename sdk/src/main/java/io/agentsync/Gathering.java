@@ -1,5 +1,6 @@
 package io.agentsync;
 
+import io.agentsync.internal.diagnosis.GatherOutcomes;
 import io.agentsync.internal.session.LeadCall;
 import io.agentsync.internal.session.StoreSession;
 import io.agentsync.internal.syncpoint.GatherPlan;
@@ -18,6 +19,7 @@ import io.agentsync.model.Names;
 import io.agentsync.model.SyncOptions;
 import io.agentsync.model.Timeouts;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.Optional;
@@ -67,6 +69,7 @@ public final class Gathering<T> {
   private Set<String> workers = Set.of();
   private Optional<Integer> size = Optional.empty();
   private Optional<Integer> atLeast = Optional.empty();
+  private boolean noWorkers;
   private boolean resumes;
 
   Gathering(
@@ -87,10 +90,14 @@ public final class Gathering<T> {
     return from(Arrays.asList(Arguments.require("workers", names)));
   }
 
-  /** Like {@link #from(String...)}, with a collection. */
+  /**
+   * Like {@link #from(String...)}, with a collection. If it is empty and {@link #atLeast} is not
+   * set, the wait succeeds immediately.
+   */
   public Gathering<T> from(Collection<String> names) {
     Names.requireAll("agent ID", Arguments.require("workers", names));
     this.workers = Set.copyOf(names);
+    this.noWorkers = names.isEmpty();
     this.size = Optional.of(workers.size());
     return this;
   }
@@ -101,6 +108,7 @@ public final class Gathering<T> {
    */
   public Gathering<T> expect(int count) {
     this.workers = Set.of();
+    this.noWorkers = false;
     this.size = Optional.of(count);
     return this;
   }
@@ -187,6 +195,10 @@ public final class Gathering<T> {
   }
 
   private Optional<Gathered<T>> lead(Optional<Duration> maxWait) throws InterruptedException {
+    if (noWorkers && atLeast.isEmpty()) {
+      Instant now = gathers.shared.time.now().wall();
+      return Optional.of(GatherOutcomes.ofNoWorkers(name.id(), name.space().run(), now, type));
+    }
     SyncOptions settings = options.build();
     GatherPlan plan = plan(settings.timeout().orElse(gathers.shared.timeout));
     Moment start = gathers.shared.time.now();

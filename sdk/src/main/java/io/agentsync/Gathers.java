@@ -4,6 +4,7 @@ import io.agentsync.internal.codec.GatherRecordCodec;
 import io.agentsync.internal.diagnosis.GatherOutcomes;
 import io.agentsync.internal.follow.SyncSpaces;
 import io.agentsync.internal.session.StoreHandle;
+import io.agentsync.internal.session.StoreSession;
 import io.agentsync.internal.syncpoint.DeliverOperation;
 import io.agentsync.internal.syncpoint.DeliverOperation.Content;
 import io.agentsync.journal.JournalName;
@@ -20,6 +21,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -61,13 +63,28 @@ public final class Gathers {
    * process, which has yet to deliver for it when the command ends. The caller deregisters the
    * worker afterward, even if the command could not be started.
    *
-   * @param registered runs after the registration and before the command, usually to call {@link
-   *     #start}. If it throws, the command is not started.
+   * @param started receives the receipt for the {@linkplain #start start}, before the command is
+   *     started. If it throws, the command is not started.
    * @throws io.agentsync.model.AgentConflictException if another process is using the name
    * @throws IOException if the command cannot be started
    */
-  public Process supervise(String worker, String role, ProcessBuilder command, Runnable registered)
+  public Process supervise(
+      String gatherId,
+      String worker,
+      String role,
+      ProcessBuilder command,
+      Consumer<Delivery> started)
       throws IOException {
+    JournalName name = name(gatherId);
+    Arguments.require("started", started);
+    Runnable start =
+        () -> {
+          StoreSession session = handle.session();
+          DeliverOperation operation =
+              DeliverOperation.supervisedStart(
+                  worker, name.space().run().isPresent(), session.id());
+          started.accept(new Delivery(gatherId, worker, session.run(name, operation)));
+        };
     return synchronizer
         .registry()
         .commands
@@ -75,7 +92,7 @@ public final class Gathers {
             Names.require("agent ID", worker),
             SynchronizedAgentRegistry.profile(role, List.of(), Map.of()),
             Arguments.require("command", command),
-            Arguments.require("registered", registered));
+            start);
   }
 
   /**

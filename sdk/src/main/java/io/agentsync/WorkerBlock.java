@@ -14,7 +14,10 @@ record WorkerBlock(Gathers gathers, String gatherId, JoinedAgent joined) {
   /** The agent is still registered when it delivers, so that no lead finds it gone before that. */
   <E extends Exception> Delivery run(Agent worker, Agent.Task<?, E> block)
       throws E, InterruptedException {
-    gathers.start(gatherId, worker.name());
+    Delivery start = gathers.start(gatherId, worker.name());
+    if (start.status() == Delivery.Status.ALREADY_DELIVERED) {
+      return logged(start);
+    }
     Object result;
     try {
       result = block.call(worker);

@@ -11,6 +11,7 @@ import io.agentsync.model.SyncResult;
 import java.lang.ref.WeakReference;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.BlockingQueue;
@@ -162,7 +163,7 @@ class RunViewTest {
     try (AgentSynchronizer parent = builder().run("own").listener(listener).build()) {
       parent.inRun("one").joinOrCreateSyncPoint("p", "a", TEAM, Duration.ofMillis(1)).get();
 
-      assertThat(Set.of(heard.take(), heard.take())).contains("TIMED_OUT", "cause in one");
+      assertThat(List.of(heard.take(), heard.take())).contains("TIMED_OUT", "cause in one");
     }
   }
 

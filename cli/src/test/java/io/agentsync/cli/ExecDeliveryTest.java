@@ -164,8 +164,8 @@ class ExecDeliveryTest {
     Ran ran = exec("", "touch ran");
 
     assertThat(ran.code()).isEqualTo(1);
-    assertThat(ran.err()).contains("has already ended", "The command was not run");
-    assertThat(commandRan()).isFalse();
+    assertThat(ran.err()).contains("has already ended", "The command is run anyway");
+    assertThat(run("wait job --json").json().get("lateWorkers")).hasSize(1);
     assertThat(run("registry --json").json().get("agents")).isEmpty();
   }
 
@@ -187,11 +187,11 @@ class ExecDeliveryTest {
   }
 
   @Test
-  void g08_anUnexpectedWorkerIsNotRun_andTheLeadSeesItsName() throws InterruptedException {
+  void g08_anUnexpectedWorkerExitsWith3_andTheLeadSeesItsName() throws InterruptedException {
     lead("other");
 
     assertThat(exec("", "touch ran").code()).isEqualTo(3);
-    assertThat(commandRan()).isFalse();
+    assertThat(commandRan()).isTrue();
     assertThat(run("wait job --timeout 1ms").out()).contains("Not asked for: w");
   }
 

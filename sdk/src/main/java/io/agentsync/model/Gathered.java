@@ -26,6 +26,13 @@ public final class Gathered<T> {
     this.result = result;
     this.status = status;
     this.failures = new TreeMap<>(status.failures());
+    if (type != Object.class && type != Void.class && result.outcome().ofGeneration()) {
+      WorkerFailure none =
+          WorkerFailure.of(Kind.UNREADABLE, "succeeded, but delivered no " + type.getSimpleName());
+      status.succeeded().stream()
+          .filter(worker -> !result.payloads().containsKey(worker))
+          .forEach(worker -> failures.put(worker, none));
+    }
     for (Map.Entry<String, Object> payload : result.payloads().entrySet()) {
       String worker = payload.getKey();
       try {
@@ -40,7 +47,10 @@ public final class Gathered<T> {
     }
   }
 
-  /** Returns the results by worker, sorted. A worker that succeeded without a result is omitted. */
+  /**
+   * Returns the results by worker, sorted. A worker that succeeded without a result is among the
+   * {@link #failures}, unless the lead asked for {@code Object} or {@code Void}.
+   */
   public Map<String, T> values() {
     return Collections.unmodifiableMap(values);
   }

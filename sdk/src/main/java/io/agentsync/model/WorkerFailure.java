@@ -20,6 +20,9 @@ public record WorkerFailure(
     Optional<Integer> exitCode,
     Optional<Cause> cause) {
 
+  /** Protects against a chain of exception causes that loops. */
+  private static final int MOST_CAUSES = 100;
+
   /** What happened to a worker. */
   public enum Kind {
     /** The worker threw an exception, exited with an error, or reported a failure. */
@@ -30,7 +33,7 @@ public record WorkerFailure(
     MISSING,
     /** An operator excused the worker. */
     EXCUSED,
-    /** The worker's result cannot be converted to the type that the lead asked for. */
+    /** The worker's result is absent or not of the type that the lead asked for. */
     UNREADABLE
   }
 
@@ -51,9 +54,21 @@ public record WorkerFailure(
   /** Returns the failure of a worker that has thrown an exception. */
   public static WorkerFailure threw(Throwable thrown) {
     String type = thrown.getClass().getName();
-    String message = thrown.getMessage() == null ? type : type + ": " + thrown.getMessage();
+    Throwable root = thrown;
+    for (int depth = 0; depth < MOST_CAUSES && root.getCause() != null; depth++) {
+      root = root.getCause();
+    }
+    String message = "threw " + describe(thrown);
+    if (!message.contains(describe(root))) {
+      message += ", caused by " + describe(root);
+    }
     return new WorkerFailure(
-        Kind.FAILED, "threw " + message, Optional.of(type), Optional.empty(), Optional.empty());
+        Kind.FAILED, message, Optional.of(type), Optional.empty(), Optional.empty());
+  }
+
+  private static String describe(Throwable thrown) {
+    return thrown.getClass().getName()
+        + (thrown.getMessage() == null ? "" : ": " + thrown.getMessage());
   }
 
   /** Returns the failure of a command that has ended with the given exit code. */

@@ -62,7 +62,7 @@ class GatherCausesTest {
   void theLeadWaitsAndAWorkerThatHasDeliveredDoesNot() throws Exception {
     sync.agent("w1").deliver("g", me -> "done");
     start("w2");
-    waitAsLead(lead().from("w1", "w2"));
+    startLead(lead().from("w1", "w2"));
 
     SyncDiagnosis found = sync.diagnoseSyncIssues("g");
 
@@ -80,7 +80,7 @@ class GatherCausesTest {
     start("w1");
     sync.gathers().deliver("g", "w1", "done");
     crash("w1");
-    waitAsLead(lead().from("w1", "w2"));
+    startLead(lead().from("w1", "w2"));
 
     assertThat(sync.causes()).noneMatch(cause -> cause.agents().contains("w1"));
   }
@@ -89,7 +89,7 @@ class GatherCausesTest {
   void theCommandForADeadWorkerExcusesItInGenerationOne() throws Exception {
     start("w1");
     crash("w1");
-    waitAsLead(lead().from("w1", "w2").waitForLost());
+    startLead(lead().from("w1", "w2").waitForLost());
 
     Cause cause = sync.causes().get(0);
 
@@ -104,7 +104,7 @@ class GatherCausesTest {
     crash("w2");
     Instant ended = Instant.now();
     until(() -> Instant.now().isAfter(ended.plusMillis(5)));
-    waitAsLead(lead().from("w1", "w2", "w3"));
+    startLead(lead().from("w1", "w2", "w3"));
 
     assertThat(sync.diagnoseSyncIssues("g").healthy()).isTrue();
     assertThat(sync.causes()).extracting(Cause::message).contains("w1 has not started on g");
@@ -159,7 +159,7 @@ class GatherCausesTest {
     Process process = new ProcessBuilder("sleep", "600").start();
     try {
       sync.registry().registerProcess("lead", "lead", List.of(), Map.of(), process.toHandle());
-      waitAsLead(lead().from("w1"));
+      startLead(lead().from("w1"));
     } finally {
       process.destroyForcibly().waitFor();
     }
@@ -173,7 +173,7 @@ class GatherCausesTest {
   @Test
   void g08_aDeliveryUnderASimilarNameIsATypo() throws Exception {
     sync.gathers().deliver("g", "researcher_1", "done");
-    waitAsLead(lead().from("researcher-1"));
+    startLead(lead().from("researcher-1"));
 
     SyncDiagnosis found = sync.diagnoseSyncIssues("g");
 
@@ -186,7 +186,7 @@ class GatherCausesTest {
   @Test
   void aDeliveryToASimilarIdIsATypoThatAbortsNothing() throws Exception {
     sync.agent("w1").deliver("G", me -> "done");
-    waitAsLead(lead().from("w1"));
+    startLead(lead().from("w1"));
 
     Cause cause = sync.causes().get(0);
 
@@ -197,7 +197,7 @@ class GatherCausesTest {
   @Test
   void aDeliveryInARunWithoutALeadIsInTheWrongRun() throws Exception {
     sync.inRun("job-1").agent("w1").deliver("g", me -> "done");
-    waitAsLead(lead().from("w1"));
+    startLead(lead().from("w1"));
 
     Cause cause = sync.diagnoseSyncIssues("g").causes().get(0);
 
@@ -210,14 +210,14 @@ class GatherCausesTest {
     AgentSynchronizer other = sync.inRun("job-1");
     other.agent("w1").deliver("g", me -> "done");
     other.gathers().gather("g", "other-lead", String.class).from("w1").await();
-    waitAsLead(lead().from("w1"));
+    startLead(lead().from("w1"));
 
     assertThat(sync.causes()).noneMatch(Cause::urgent);
   }
 
   @Test
   void aWorkerThatWaitsForItsLeadIsADeadlock() throws Exception {
-    waitAsLead(lead().from("w1"));
+    startLead(lead().from("w1"));
     inThread(() -> sync.meet("p", "w1", Set.of("w1", "lead"), options()));
     until(() -> sync.admin().waitingAgents().containsKey("w1"));
 
@@ -406,6 +406,10 @@ class GatherCausesTest {
     Future<Gathered<String>> outcome = threads.submit(lead::awaitOutcome);
     until(() -> sync.gathers().status("g").filter(it -> !it.leads().isEmpty()).isPresent());
     return outcome;
+  }
+
+  private void startLead(Gathering<String> lead) throws InterruptedException {
+    Future<?> unused = waitAsLead(lead);
   }
 
   private void inThread(Callable<?> work) {

@@ -14,6 +14,7 @@ import io.agentsync.model.GatherFailedException;
 import io.agentsync.model.Gathered;
 import io.agentsync.model.InvalidRequestException;
 import io.agentsync.model.SyncOutcome;
+import io.agentsync.model.WorkerFailure;
 import io.agentsync.model.WorkerFailure.Kind;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -142,7 +143,71 @@ class GatherTest {
   void aBlockMaySucceedWithoutAResult() throws Exception {
     sync.agent("a").deliver("g", me -> null);
 
-    assertThat(lead().from("a").await().status().succeeded()).containsExactly("a");
+    assertThat(
+            sync.gathers().gather("g", "lead", Void.class).from("a").await().status().succeeded())
+        .containsExactly("a");
+  }
+
+  @Test
+  void aLeadThatNeedsAValueLearnsOfAWorkerWithoutOne() throws Exception {
+    sync.agent("a").deliver("g", me -> null);
+
+    assertThat(lead().from("a").awaitOutcome().failures().get("a").message())
+        .isEqualTo("succeeded, but delivered no Finding");
+  }
+
+  @Test
+  void anEmptyListOfWorkersSucceedsImmediately() throws Exception {
+    assertThat(lead().from(List.of()).await().values()).isEmpty();
+  }
+
+  @Test
+  void aFailureNamesTheRootCauseOfAnException() {
+    Exception wrapped = new IllegalStateException("model call failed", new IOException("quota"));
+
+    assertThat(WorkerFailure.threw(wrapped).message())
+        .endsWith("model call failed, caused by java.io.IOException: quota");
+  }
+
+  @Test
+  void g05_aBlockWhoseResultAlreadyCountsIsNotRunAgain() throws Exception {
+    sync.agent("a").deliver("g", me -> 1);
+
+    assertThat(sync.agent("a").deliver("g", GatherTest::refuse).status())
+        .isEqualTo(Status.ALREADY_DELIVERED);
+  }
+
+  @Test
+  void g06_aWorkerThatLeftAnotherGatherBeforeTheLeadCameIsNotLost() throws Exception {
+    sync.gathers().deliver("g", "a", new Finding("x", 1));
+    sync.agent("b").deliver("earlier", me -> 1);
+    assertThatThrownBy(() -> sync.agent("c").deliver("earlier", GatherTest::refuse));
+
+    Gathered<Finding> found =
+        lead()
+            .from("a", "b", "c")
+            .lossGrace(Duration.ofMillis(1))
+            .within(Duration.ofSeconds(3))
+            .awaitOutcome();
+
+    assertThat(found.failures().values())
+        .extracting(WorkerFailure::kind)
+        .containsOnly(Kind.MISSING);
+  }
+
+  @Test
+  void g06_aSupervisedWorkerIsNotLostWhenItsNameIsDeregistered() throws Exception {
+    sync.gathers().supervise("g", "a", "", new ProcessBuilder("true"), start -> {}).waitFor();
+    sync.registry().deregisterAgent("a");
+
+    Gathered<Finding> found =
+        lead()
+            .from("a")
+            .lossGrace(Duration.ofMillis(1))
+            .within(Duration.ofSeconds(3))
+            .awaitOutcome();
+
+    assertThat(found.failures().get("a").kind()).isEqualTo(Kind.MISSING);
   }
 
   @Test

@@ -138,7 +138,7 @@ public interface GatherContract extends StoreOfTest {
   @Test
   default void g03_aLeadThatLeavesEndsNothing() throws Exception {
     try (AgentSynchronizer first = synchronizer()) {
-      waiting(first, "lead", "a");
+      Future<?> unused = waiting(first, "lead", "a");
     }
     try (AgentSynchronizer sync = synchronizer()) {
       assertThat(deliver(sync, "a")).isEqualTo(Status.RECORDED);
@@ -222,7 +222,7 @@ public interface GatherContract extends StoreOfTest {
   @Test
   default void g04_anOperatorExtends() {
     try (AgentSynchronizer sync = synchronizer()) {
-      waiting(sync, "lead", "a");
+      Future<?> unused = waiting(sync, "lead", "a");
       Instant before = status(sync).point().deadline().orElseThrow();
 
       assertThat(sync.extendSync("g", Duration.ofHours(1), "a long search")).isTrue();
@@ -351,7 +351,7 @@ public interface GatherContract extends StoreOfTest {
   @Test
   default void g09_aCleanupKeepsResultsThatNoLeadHasCollected() throws Exception {
     try (AgentSynchronizer first = synchronizer()) {
-      waiting(first, "lead", "a");
+      Future<?> unused = waiting(first, "lead", "a");
     }
     try (AgentSynchronizer sync = synchronizer()) {
       deliver(sync, "a");

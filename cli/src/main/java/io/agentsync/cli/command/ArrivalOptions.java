@@ -131,9 +131,7 @@ final class ArrivalOptions {
     }
   }
 
-  /**
-   * Rejects an invalid ID in a list, with a hint if the list has the wrong separator.
-   */
+  /** Rejects an invalid ID in a list, with a hint if the list has the wrong separator. */
   static void checkListed(CommandSpec spec, String option, String name) {
     try {
       Names.require("agent ID", name);

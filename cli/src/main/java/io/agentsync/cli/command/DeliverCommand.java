@@ -72,7 +72,10 @@ final class DeliverCommand extends Subcommand<ExitCode> {
               ? gathers.fail(id, worker, WorkerFailure.reported(failure.get()))
               : gathers.deliver(id, worker, result.orElse(null));
       if (delivery.counts() || !call.forPeople()) {
-        call.print(new DeliveryReport(synchronizer.location(), synchronizer.run(), delivery, failure.isPresent()), false);
+        call.print(
+            new DeliveryReport(
+                synchronizer.location(), synchronizer.run(), delivery, failure.isPresent()),
+            false);
       }
       if (!delivery.counts()) {
         call.printError(delivery.message());

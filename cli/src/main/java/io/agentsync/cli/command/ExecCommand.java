@@ -45,8 +45,8 @@ import picocli.CommandLine.Spec;
         With --deliver-to, the command is a worker of a gather. When it has ended, exec delivers the
         file of --payload. It delivers a failure instead if the exit code is not 0, or if the file
         is missing, invalid, too large or left over from before the command. If the command
-        succeeds but its result does not count, exec exits with 1. The command is not run if the
-        gather has ended, already has a result from this agent, or does not ask for this agent.
+        succeeds but its result does not count, exec exits as deliver does. The command is not run
+        if the gather already has a result from this agent.
         """)
 final class ExecCommand extends Subcommand<Integer> {
 

@@ -24,7 +24,12 @@ final class ExecWorker {
   private final String agent;
   private final Optional<ResultFile> file;
 
-  ExecWorker(Invocation call, AgentSynchronizer synchronizer, String id, String agent, Optional<ResultFile> file) {
+  ExecWorker(
+      Invocation call,
+      AgentSynchronizer synchronizer,
+      String id,
+      String agent,
+      Optional<ResultFile> file) {
     this.call = call;
     this.synchronizer = synchronizer;
     this.gathers = synchronizer.gathers();
@@ -36,14 +41,17 @@ final class ExecWorker {
   /**
    * Registers the worker, records its start, and starts its command.
    *
-   * @throws CommandException if the command was not started because its result could not count
+   * @throws CommandException if the command was not started because its result already counts
    */
   Process start(String role, ProcessBuilder command) throws IOException, InterruptedException {
     if (file.isPresent()) {
       file.get().beforeCommand();
     }
     try {
-      return gathers.supervise(agent, role, command, this::recordStart);
+      return gathers.supervise(id, agent, role, command, this::started);
+    } catch (CommandException | InvalidRequestException e) {
+      deregister();
+      throw e;
     } catch (IOException e) {
       fail(WorkerFailure.reported("its command could not be started: " + e.getMessage()));
       deregister();
@@ -51,20 +59,13 @@ final class ExecWorker {
     }
   }
 
-  private void recordStart() {
-    try {
-      Delivery start = gathers.start(id, agent);
-      if (start.status() == Delivery.Status.UNEXPECTED) {
-        // This shows the lead the name, which is probably a typo (G-8).
-        fail(WorkerFailure.reported("its command was not run, because the lead did not ask for it"));
-      }
-      if (start.status() != Delivery.Status.RECORDED) {
-        throw new CommandException(
-            DeliverCommand.codeOf(start), start.message() + " The command was not run.");
-      }
-    } catch (CommandException | InvalidRequestException e) {
-      deregister();
-      throw e;
+  private void started(Delivery start) {
+    if (start.status() == Delivery.Status.ALREADY_DELIVERED) {
+      throw new CommandException(ExitCode.DONE, start.message() + " The command was not run.");
+    }
+    if (!start.counts()) {
+      // The result is still recorded (G-7, G-8), but the user may prefer to stop a long command.
+      call.printError(start.message() + " The command is run anyway.");
     }
   }
 
@@ -108,7 +109,7 @@ final class ExecWorker {
       return ExitCode.DONE;
     }
     call.printError(delivery.message());
-    return ExitCode.FINDINGS;
+    return DeliverCommand.codeOf(delivery);
   }
 
   private static String describe(int exitCode) {
@@ -121,7 +122,8 @@ final class ExecWorker {
           case 130 -> " (killed by SIGINT)";
           case 137 -> " (killed by SIGKILL, possibly for lack of memory)";
           case 143 -> " (killed by SIGTERM)";
-          default -> signal > 0 && signal <= LAST_SIGNAL ? " (killed by signal " + signal + ")" : "";
+          default ->
+              signal > 0 && signal <= LAST_SIGNAL ? " (killed by signal " + signal + ")" : "";
         };
   }
 

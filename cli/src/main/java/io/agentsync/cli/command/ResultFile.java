@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /**
@@ -40,7 +41,9 @@ final class ResultFile {
       // Usually there is no file yet. Any other problem is reported when the result is read.
       return;
     }
-    boolean coarse = before.get("ctime") instanceof FileTime at && at.toInstant().getNano() == 0;
+    boolean coarse =
+        before.get("ctime") instanceof FileTime at
+            && at.to(TimeUnit.NANOSECONDS) % 1_000_000_000 == 0;
     Thread.sleep(coarse ? COARSE_TICK_MILLIS : FINE_TICK_MILLIS);
   }
 

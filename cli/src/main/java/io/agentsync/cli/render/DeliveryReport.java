@@ -20,7 +20,8 @@ public record DeliveryReport(String store, Optional<String> run, Delivery delive
   @Override
   public List<String> plain() {
     return List.of(
-        PlainLine.of(delivery.gatherId(), delivery.worker(), delivery.counts(), delivery.status(), run));
+        PlainLine.of(
+            delivery.gatherId(), delivery.worker(), delivery.counts(), delivery.status(), run));
   }
 
   @Override

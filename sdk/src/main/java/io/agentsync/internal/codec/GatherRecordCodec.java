@@ -37,7 +37,8 @@ public final class GatherRecordCodec {
 
   static GatherRecord read(String kind, FieldReader in) throws DamagedRecordException {
     return switch (kind) {
-      case "start" -> new Start(in.id("op"), in.agent("agent"), in.moment());
+      case "start" ->
+          new Start(in.id("op"), in.agent("agent"), in.optionalId("session"), in.moment());
       case "deliver" ->
           new Deliver(
               in.id("op"),
@@ -98,7 +99,7 @@ public final class GatherRecordCodec {
 
   static void write(FieldWriter out, GatherRecord record) {
     if (record instanceof Start it) {
-      begin(out, "start", it).put("agent", it.agent());
+      begin(out, "start", it).put("agent", it.agent()).put("session", it.supervisor());
     } else if (record instanceof Deliver it) {
       begin(out, "deliver", it).put("agent", it.agent()).put("payload", it.payload());
       if (it.bytes() > 0) {

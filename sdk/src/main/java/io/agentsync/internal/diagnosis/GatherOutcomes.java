@@ -3,6 +3,7 @@ package io.agentsync.internal.diagnosis;
 import io.agentsync.internal.diagnosis.FailedWaits.Failure;
 import io.agentsync.internal.syncpoint.CauseFacts;
 import io.agentsync.internal.syncpoint.CauseFacts.Fact;
+import io.agentsync.internal.syncpoint.Gather;
 import io.agentsync.internal.syncpoint.GatherSnapshot;
 import io.agentsync.internal.syncpoint.LeadOperation.Answer;
 import io.agentsync.internal.syncpoint.SyncStatuses;
@@ -13,6 +14,7 @@ import io.agentsync.model.Gathered;
 import io.agentsync.model.Moment;
 import io.agentsync.model.SyncOutcome;
 import io.agentsync.model.SyncResult;
+import io.agentsync.model.SyncState;
 import io.agentsync.model.SyncStatus;
 import io.agentsync.model.WorkerFailure;
 import io.agentsync.model.text.CauseTraits;
@@ -36,6 +38,35 @@ import java.util.function.UnaryOperator;
  * @param located adds the store's location to the advice of a cause
  */
 public record GatherOutcomes(GatherSnapshot gather, UnaryOperator<Cause> located) {
+
+  /** Returns the success of a lead that has no workers, which is recorded nowhere. */
+  public static <T> Gathered<T> ofNoWorkers(
+      String id, Optional<String> run, Instant now, Class<T> type) {
+    Set<String> none = Set.of();
+    SyncStatus point =
+        new SyncStatus(
+            id,
+            run,
+            SyncState.COMPLETED,
+            Gather.NUMBER,
+            none,
+            none,
+            none,
+            none,
+            Optional.of(now),
+            Optional.of(now),
+            Optional.empty(),
+            Optional.of(SyncOutcome.COMPLETED),
+            Duration.ZERO,
+            Duration.ZERO,
+            Optional.empty(),
+            Optional.empty());
+    GatherStatus status =
+        new GatherStatus(
+            point, Optional.of(0), Optional.empty(), none, none, Map.of(), none, none, true, now);
+    return new Gathered<>(
+        copy(point, SyncOutcome.COMPLETED, Map.of(), Optional.empty(), false), status, type);
+  }
 
   /** Returns the state, with the evidence about each lost or missing worker. */
   public GatherStatus status() {
@@ -75,6 +106,12 @@ public record GatherOutcomes(GatherSnapshot gather, UnaryOperator<Cause> located
                       "%s waited at %s for %s"
                           .formatted(worker, wait.syncId(), Phrases.some(wait.missing()))));
     }
+    if (failure.message().equals(Gather.NOT_STARTED)
+        && cause.kind() != CauseKind.NEVER_STARTED
+        && facts.get(Fact.PROCESS).isPresent()) {
+      // The process that the cause describes may belong to an earlier job.
+      clauses.add(worker + " " + Gather.NOT_STARTED);
+    }
     clauses.add(failure.withCause(cause).message());
     if (gather.status().late().contains(worker)) {
       clauses.add(worker + " delivered after the end");
@@ -97,14 +134,14 @@ public record GatherOutcomes(GatherSnapshot gather, UnaryOperator<Cause> located
       String lead, Answer answer, Moment began, Moment now, Class<T> type) {
     SyncResult result =
         answer.mismatch().isPresent()
-            ? copy(SyncOutcome.MISMATCH, Map.of(), answer.mismatch(), false)
+            ? copy(point(), SyncOutcome.MISMATCH, Map.of(), answer.mismatch(), false)
             : ofEnd(lead, answer, now.wall());
     return new Gathered<>(result.withWaited(began.elapsedUntil(now)), status(), type);
   }
 
   private SyncResult ofEnd(String lead, Answer answer, Instant now) {
     SyncResult end = gather.result().orElseThrow();
-    SyncResult result = copy(end.outcome(), end.payloads(), end.reason(), answer.late());
+    SyncResult result = copy(point(), end.outcome(), end.payloads(), end.reason(), answer.late());
     if (!answer.replayed() || !result.success()) {
       return storedCause(result).map(result::withCause).orElse(result);
     }
@@ -115,9 +152,12 @@ public record GatherOutcomes(GatherSnapshot gather, UnaryOperator<Cause> located
     return result.withCause(FailedWaits.ofCall(replay, result, point().run(), now));
   }
 
-  private SyncResult copy(
-      SyncOutcome outcome, Map<String, Object> payloads, Optional<String> reason, boolean late) {
-    SyncStatus point = point();
+  private static SyncResult copy(
+      SyncStatus point,
+      SyncOutcome outcome,
+      Map<String, Object> payloads,
+      Optional<String> reason,
+      boolean late) {
     return new SyncResult(
         point.syncId(),
         point.generation(),

@@ -104,7 +104,11 @@ public final class SignsOfLifeReader {
                     Optional.empty(),
                     Optional.empty(),
                     // Only the session proves life. A process beside it lets its children in.
-                    registration.process().map(ProcessTable::life).filter(life -> life == ProcessLife.OWN).orElse(ProcessLife.UNKNOWN)))
+                    registration
+                        .process()
+                        .map(ProcessTable::life)
+                        .filter(life -> life == ProcessLife.OWN)
+                        .orElse(ProcessLife.UNKNOWN)))
         .or(() -> registration.process().map(it -> SignsOfLife.of(it, ProcessTable.life(it))))
         .orElse(SignsOfLife.NO_SESSION)
         .onOneMachine(store.onOneMachine());

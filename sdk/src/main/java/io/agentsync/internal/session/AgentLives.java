@@ -169,6 +169,11 @@ final class AgentLives {
     return false;
   }
 
+  /** Returns whether a session is proven to be alive. */
+  boolean isAlive(String session) {
+    return store.probe(session) == JournalStore.Life.ALIVE;
+  }
+
   /** Returns a reader for {@link #noteAlive}. */
   SignsOfLifeReader sessions() {
     return new SignsOfLifeReader(store);

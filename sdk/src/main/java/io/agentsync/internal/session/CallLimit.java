@@ -1,6 +1,7 @@
 package io.agentsync.internal.session;
 
 import io.agentsync.internal.syncpoint.ArriveOperation;
+import io.agentsync.internal.syncpoint.GatherRecord.Lead;
 import io.agentsync.internal.syncpoint.Generation;
 import io.agentsync.internal.syncpoint.JoinOperation;
 import io.agentsync.internal.syncpoint.JoinOperation.ConfirmArrival;
@@ -132,6 +133,10 @@ final class CallLimit {
    */
   @SuppressWarnings("unchecked") // An operation is replaced by one of its own type.
   synchronized <T> Step.@Nullable Append<T> admit(Step.Append<T> step, SyncPoint point, long now) {
+    if (step.record() instanceof Lead lead) {
+      // If the lead gives up from now on, it needs the time to withdraw or to collect.
+      arrival = lead.asArrival();
+    }
     if (!(step.record() instanceof Arrive next)
         || (arrival != null && arrival.op().equals(next.op()))) {
       return step;

@@ -218,11 +218,12 @@ final class LostAgentMonitor {
     List<Lose> lost = new ArrayList<>();
     try {
       Set<String> next = lives.watched.isActive() ? open.missing() : nextMissing(open);
-      gone(open, next, grace, false, now)
-          .forEach(
-              (worker, loss) ->
-                  lost.add(
-                      new Lose(ids.next(), worker, open.startOf(worker), loss.evidence(), now)));
+      Map<String, Loss> gone = gone(open, next, grace, false, now);
+      // A child of the command may have taken over the worker's name, and have ended since.
+      gone.keySet().removeIf(it -> open.supervisorOf(it).filter(lives::isAlive).isPresent());
+      gone.forEach(
+          (worker, loss) ->
+              lost.add(new Lose(ids.next(), worker, open.startOf(worker), loss.evidence(), now)));
       unreadable = false;
     } catch (StoreException e) {
       noteUnreadable(e);
@@ -279,11 +280,11 @@ final class LostAgentMonitor {
   private Map<String, Loss> gone(
       Generation open, Set<String> agents, Duration grace, boolean failFast, Moment now) {
     Map<String, Loss> gone = new TreeMap<>();
+    // A gather may have been opened by a worker long before anyone waited for it.
+    Moment opened = open.asGather().flatMap(Gather::first).map(Arrive::at).orElse(open.openedAt());
     // Another process may have opened the generation a moment later, or by another clock.
     Moment own =
-        beginning != null && beginning.generation() == open.number()
-            ? beginning.at()
-            : open.openedAt();
+        beginning != null && beginning.generation() == open.number() ? beginning.at() : opened;
     for (String agent : agents) {
       AgentLife life;
       // The grace period has to be over when the agent was read: it may have come back since.
@@ -296,16 +297,16 @@ final class LostAgentMonitor {
         if (finding == null || isBefore(finding.at(), own) || isBefore(finding.at(), startSeen)) {
           continue;
         }
-        life = finding.during(open.openedAt(), own);
+        life = finding.during(opened, own);
         asOf = finding.at();
       } else {
-        life = lives.of(agent, open.openedAt(), own);
+        life = lives.of(agent, opened, own);
       }
       FailedBlock failed = life.failure().orElse(null);
-      if (failed != null && endsWait(failed, grace, asOf, open.openedAt(), own)) {
+      if (failed != null && endsWait(failed, grace, asOf, opened, own)) {
         CauseFacts thrown =
             FailedBlockRules.cause(agent, failed.thrown(), failed.at().wall(), failed.action());
-        gone.put(agent, new Loss("it threw " + failed.thrown().error(), Optional.of(thrown)));
+        gone.put(agent, new Loss(Lost.THREW + failed.thrown().error(), Optional.of(thrown)));
       } else if ((life.livedAfter()
               || start.isPresent()
               || (failFast && life.state() == AgentLife.State.DEAD))

@@ -439,7 +439,10 @@ public final class RegisteredAgents {
       Optional<Holder> holder = held.slot().map(slot -> new Holder(present, slot));
       heartbeats.hold(
           agent,
-          run(agent, RegisterAgent.of(agent, store.location(), holder, held.process(), any -> held.profile())));
+          run(
+              agent,
+              RegisterAgent.of(
+                  agent, store.location(), holder, held.process(), any -> held.profile())));
       run(agent, UpdateAgent.repeat(held));
       sampled.registeredAgain(agent);
     } catch (AgentConflictException e) {

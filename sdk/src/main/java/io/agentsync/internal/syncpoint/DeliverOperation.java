@@ -12,10 +12,15 @@ import java.util.Optional;
  * (G-2). It never waits for a lead.
  *
  * @param content what the worker delivers; empty if it only says that it has started
+ * @param supervisor see {@link Start#supervisor}
  * @param written the record that was appended; empty before that
  */
 public record DeliverOperation(
-    String worker, boolean inRun, Optional<Content> content, Optional<GatherRecord> written)
+    String worker,
+    boolean inRun,
+    Optional<Content> content,
+    Optional<String> supervisor,
+    Optional<GatherRecord> written)
     implements GatherOperation<Status> {
 
   /** A result with its size as JSON, or a failure. */
@@ -29,7 +34,13 @@ public record DeliverOperation(
 
   /** Returns the operation before its first step. */
   public static DeliverOperation of(String worker, boolean inRun, Optional<Content> content) {
-    return new DeliverOperation(worker, inRun, content, Optional.empty());
+    return new DeliverOperation(worker, inRun, content, Optional.empty(), Optional.empty());
+  }
+
+  /** Returns the start of a worker for which a session will deliver. */
+  public static DeliverOperation supervisedStart(String worker, boolean inRun, String session) {
+    return new DeliverOperation(
+        worker, inRun, Optional.empty(), Optional.of(session), Optional.empty());
   }
 
   @Override
@@ -44,7 +55,7 @@ public record DeliverOperation(
     // A record that is not in the journal is appended again under the same ID (J-6).
     GatherRecord record = written.orElseGet(() -> record(gather, now, freshOp));
     return new Step.Append<>(
-        record, new DeliverOperation(worker, inRun, content, Optional.of(record)));
+        record, new DeliverOperation(worker, inRun, content, supervisor, Optional.of(record)));
   }
 
   /** Returns the receipt if a record would add nothing. */
@@ -58,16 +69,16 @@ public record DeliverOperation(
 
   private GatherRecord record(Optional<Gather> gather, Moment now, String op) {
     if (content.isEmpty()) {
-      return new Start(op, worker, now);
+      return new Start(op, worker, supervisor, now);
     }
     boolean full = gather.filter(it -> !it.hasRoomFor(content.get().bytes())).isPresent();
     Content kept = full ? Content.of(Gather.NO_ROOM) : content.get();
     return new Deliver(op, worker, kept.result(), kept.bytes(), kept.failure(), now);
   }
 
-  /** Returns true for a delivery: the worker may exit as soon as it has its receipt. */
+  /** Returns true unless a start was recorded: with any other receipt, the worker may exit. */
   @Override
   public boolean needsDurability() {
-    return content.isPresent();
+    return content.isPresent() || written.isEmpty();
   }
 }

@@ -33,6 +33,7 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -53,6 +54,9 @@ public final class Gather extends Generation {
 
   /** The limit on all results together, which bounds what a lead has to read (G-10). */
   static final long MOST_BYTES = 16L * 1024 * 1024;
+
+  /** Describes a missing worker that, unlike other workers, has not recorded its start. */
+  public static final String NOT_STARTED = "had not started on this gather";
 
   static final WorkerFailure NO_ROOM =
       WorkerFailure.reported("its result did not fit: all results together are limited to 16 MiB");
@@ -153,7 +157,14 @@ public final class Gather extends Generation {
     }
     return missing().stream()
         .findFirst()
-        .map(first -> evidence(first).orElse(CauseFacts.of(CauseKind.DIED, missing())));
+        .map(first -> evidence(first).orElseGet(() -> loss(first)));
+  }
+
+  private CauseFacts loss(String worker) {
+    String reason = Objects.requireNonNull(failures().get(worker)).message();
+    return reason.startsWith(Lost.THREW)
+        ? CauseFacts.of(CauseKind.FAILED, Set.of(worker)).with(Fact.TEXT, reason)
+        : CauseFacts.of(Lost.kindOf(reason), Set.of(worker));
   }
 
   /** Returns a {@link Timeout}, at which the number of results decides the outcome (G-4). */
@@ -170,7 +181,12 @@ public final class Gather extends Generation {
 
   /** Returns the operation ID of a worker's newest {@link Start}. */
   public Optional<String> startOf(String worker) {
-    return workers.startOf(worker);
+    return workers.startOf(worker).map(Start::op);
+  }
+
+  /** Returns the session with which a worker lives, whatever the registry says (G-6). */
+  public Optional<String> supervisorOf(String worker) {
+    return workers.startOf(worker).flatMap(Start::supervisor);
   }
 
   /** Returns when each worker last started or delivered before the end. */
@@ -191,7 +207,7 @@ public final class Gather extends Generation {
 
   /** Returns whether the leads have received the outcome (G-9). */
   public boolean collected() {
-    boolean workersCollect = collectors.stream().anyMatch(this::hasCountedSuccess);
+    boolean workersCollect = collectors.stream().anyMatch(workers::hasPlace);
     return workersCollect ? collectors.containsAll(succeeded()) : !collectors.isEmpty();
   }
 
@@ -231,8 +247,12 @@ public final class Gather extends Generation {
         .forEach((worker, fate) -> failures.put(worker, fate.failure().orElseThrow()));
     for (String worker : open() ? Set.<String>of() : workers.awaited()) {
       String what = startOf(worker).isPresent() ? "started, but had" : "had";
-      failures.put(
-          worker, WorkerFailure.of(WorkerFailure.Kind.MISSING, what + " not delivered by the end"));
+      // If other workers record their starts, this one probably would have done so too.
+      String message =
+          startOf(worker).isEmpty() && workers.anyStarted()
+              ? NOT_STARTED
+              : what + " not delivered by the end";
+      failures.put(worker, WorkerFailure.of(WorkerFailure.Kind.MISSING, message));
     }
     return failures;
   }
@@ -280,7 +300,8 @@ public final class Gather extends Generation {
   void start(Start record) {
     see(record.agent(), record.at());
     if (receipts.putIfAbsent(record.op(), receiptFor(record.agent())) == null && open()) {
-      workers.start(record.agent(), record.op());
+      workers.start(record);
+      evidence.remove(record.agent());
       lastReceipts.remove(record.agent());
       changed(record.op(), record.at());
     }

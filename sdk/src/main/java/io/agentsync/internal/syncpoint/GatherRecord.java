@@ -17,8 +17,19 @@ public sealed interface GatherRecord extends SyncRecord {
   /** Returns when the record was written. */
   Moment at();
 
-  /** Says that a worker has begun its work, so that its death counts as a loss (G-6). */
-  record Start(String op, String agent, Moment at) implements GatherRecord {
+  /**
+   * Says that a worker has begun its work, so that its death counts as a loss (G-6).
+   *
+   * @param supervisor the session that will deliver for the worker when its command has ended
+   */
+  record Start(String op, String agent, Optional<String> supervisor, Moment at)
+      implements GatherRecord {
+
+    /** Creates the start of a worker that delivers by itself. */
+    public Start(String op, String agent, Moment at) {
+      this(op, agent, Optional.empty(), at);
+    }
+
     @Override
     public void applyTo(SyncPoint point) {
       point.gatherOpenedBy(this).ifPresent(gather -> gather.start(this));

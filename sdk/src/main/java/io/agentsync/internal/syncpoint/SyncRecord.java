@@ -260,6 +260,9 @@ public sealed interface SyncRecord
       Moment at)
       implements SyncRecord {
 
+    /** Begins the proof that an agent is lost because its block has thrown. */
+    public static final String THREW = "it threw ";
+
     public Lost {
       agents = Names.sorted(agents);
     }
@@ -270,8 +273,11 @@ public sealed interface SyncRecord
 
     /** Returns the cause; if its writer knew none, the loss itself. */
     CauseFacts causeOrLoss() {
-      CauseKind kind = reason.contains("was deregistered") ? CauseKind.LEFT : CauseKind.DIED;
-      return cause.orElseGet(() -> CauseFacts.of(kind, agents));
+      return cause.orElseGet(() -> CauseFacts.of(kindOf(reason), agents));
+    }
+
+    static CauseKind kindOf(String reason) {
+      return reason.contains("was deregistered") ? CauseKind.LEFT : CauseKind.DIED;
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.agentsync.internal.syncpoint;
 
+import io.agentsync.internal.syncpoint.GatherRecord.Start;
 import io.agentsync.model.WorkerFailure;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -25,7 +26,7 @@ final class Workers {
     }
   }
 
-  private final Map<String, String> starts = new HashMap<>();
+  private final Map<String, Start> starts = new HashMap<>();
 
   /** In the order in which the workers were first accounted for. */
   private final Map<String, Fate> fates = new LinkedHashMap<>();
@@ -48,12 +49,18 @@ final class Workers {
     fates.forEach(this::place);
   }
 
-  void start(String worker, String op) {
-    starts.put(worker, op);
+  /** Notes a start. A worker that was lost is awaited again, and gives up its place (G-6). */
+  void start(Start record) {
+    starts.put(record.agent(), record);
+    Fate fate = fates.get(record.agent());
+    if (fate != null && fate.is(WorkerFailure.Kind.LOST)) {
+      fates.remove(record.agent());
+      placed.remove(record.agent());
+    }
   }
 
-  /** Returns the operation ID of a worker's newest start. */
-  Optional<String> startOf(String worker) {
+  /** Returns a worker's newest start. */
+  Optional<Start> startOf(String worker) {
     return Optional.ofNullable(starts.get(worker));
   }
 
@@ -68,6 +75,10 @@ final class Workers {
       placed.add(worker);
       successes += fate.failure().isEmpty() ? 1 : 0;
     }
+  }
+
+  boolean anyStarted() {
+    return !starts.isEmpty();
   }
 
   void forgetResults() {

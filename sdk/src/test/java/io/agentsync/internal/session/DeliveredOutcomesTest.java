@@ -57,13 +57,16 @@ class DeliveredOutcomesTest {
   @Test
   void sp03_aRunThatIsHeldIsNeverForgotten() {
     Object held = delivered.hold("r");
-    delivered.of(RUN.journal("p"), "a").tell(2);
+    try {
+      delivered.of(RUN.journal("p"), "a").tell(2);
 
-    useManyRuns();
-    System.gc();
+      useManyRuns();
+      System.gc();
 
-    assertThat(lastOf(delivered.of(RUN.journal("p"), "a"))).isEqualTo(2);
-    Reference.reachabilityFence(held);
+      assertThat(lastOf(delivered.of(RUN.journal("p"), "a"))).isEqualTo(2);
+    } finally {
+      Reference.reachabilityFence(held);
+    }
   }
 
   private void useManyRuns() {

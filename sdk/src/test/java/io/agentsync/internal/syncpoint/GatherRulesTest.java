@@ -14,6 +14,7 @@ import io.agentsync.internal.syncpoint.GatherRecord.Start;
 import io.agentsync.internal.syncpoint.SyncRecord.Excuse;
 import io.agentsync.internal.syncpoint.SyncRecord.Head;
 import io.agentsync.internal.syncpoint.SyncRecord.Withdraw;
+import io.agentsync.model.CauseKind;
 import io.agentsync.model.Delivery.Status;
 import io.agentsync.model.SyncOutcome;
 import io.agentsync.model.SyncRepair;
@@ -208,6 +209,38 @@ class GatherRulesTest {
     lose("a", Optional.of(first));
 
     assertThat(outcome()).isEmpty();
+  }
+
+  @Test
+  void g06_aLostWorkerThatIsRestartedIsAwaitedAgain() {
+    lead(Optional.empty(), "a", "b");
+    lose("a", Optional.empty());
+
+    start("a");
+    deliver("b", 1);
+
+    assertThat(outcome()).isEmpty();
+    assertThat(gather().missing()).containsExactly("a");
+  }
+
+  @Test
+  void g06_aWorkerThatWasDeregisteredIsNotSaidToHaveDied() {
+    lead(Optional.empty(), "a");
+
+    point.accept(new Lose(op(), "a", Optional.empty(), "it was deregistered", at(20)));
+
+    assertThat(gather().cause()).map(CauseFacts::kind).contains(CauseKind.LEFT);
+  }
+
+  @Test
+  void g09_aWorkerThatFailedDoesNotCollectForTheOthers() {
+    deliver("a", 1);
+    point.accept(failure("b"));
+    expect(2);
+
+    point.accept(new Collect(op(), "b", at(1)));
+
+    assertThat(gather().collected()).isFalse();
   }
 
   @Test
