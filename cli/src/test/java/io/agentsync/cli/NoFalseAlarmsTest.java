@@ -93,6 +93,8 @@ class NoFalseAlarmsTest {
   private void runStage() throws Exception {
     loops.clear();
     try (AgentSynchronizer sync = open()) {
+      // Creates the store, which the first check could otherwise find missing.
+      sync.beginAnew("anyone");
       for (int i = 0; i < 6; i++) {
         String lane = "short" + i;
         repeat(lane, (job, random) -> review(sync, lane + "-" + job + "/", random));

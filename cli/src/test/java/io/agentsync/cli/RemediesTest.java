@@ -55,7 +55,10 @@ class RemediesTest {
           "forced-through",
           "excused-agents",
           "extended-deadline",
-          "cleaned-up");
+          "cleaned-up",
+          "failed-workers",
+          "unexpected-workers",
+          "late-deliveries");
 
   @TempDir private Path directory;
   private final List<CompletableFuture<SyncResult>> waiting = new ArrayList<>();
@@ -193,6 +196,8 @@ class RemediesTest {
     assertThat(sync.registry().propose(id("silent"), proposal)).isTrue();
     Set<String> agents = Set.of(id("j"), id("k"));
     sync.joinOrCreateSyncPoint(id("failed"), id("j"), agents, Duration.ofMillis(1)).join();
+    sync.gathers().deliver(id("uncollected"), id("l"), 1);
+    sync.abortSync(id("uncollected"), null);
   }
 
   private void wait(AgentSynchronizer sync, String point, String agent, String other) {

@@ -192,12 +192,12 @@ final class Remedies {
         words(List.of("cleanup", "--state", "error"), point.run()));
   }
 
-  /** Has no command of its own, because only a person can decide to discard results (G-9). */
+  /** Suggests no cleanup, because only a person can decide to discard results (G-9). */
   static Remedy collect(SyncStatus gather) {
     return new Remedy(
-        "No lead has collected the results of %1$s, so a cleanup keeps them unless it is given --uncollected-older-than. To read them, run sync-diag wait %1$s%2$s."
-            .formatted(gather.syncId(), Phrases.run(gather)),
-        List.of());
+        "No lead has collected the results of %s, so a cleanup keeps them unless it is given --uncollected-older-than. To read them:"
+            .formatted(gather.syncId()),
+        words(List.of("wait", gather.syncId()), gather.run()));
   }
 
   private SyncStatus status(String syncId) {
