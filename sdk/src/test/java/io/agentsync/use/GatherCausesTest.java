@@ -282,7 +282,7 @@ class GatherCausesTest {
     Cause cause = sync.causes().get(0);
 
     assertThat(cause.remedies()).noneMatch(it -> it.command().contains("cleanup"));
-    assertThat(cause.remedies().get(1).advice()).contains("sync-diag wait g");
+    assertThat(cause.remedies().get(1).command()).endsWith("wait", "g");
   }
 
   @Test
