@@ -25,6 +25,7 @@ module io.agentsync {
       agent.sync.postgresql,
       agent.sync.zookeeper;
   exports io.agentsync.internal.machine to
+      io.agentsync.cli,
       agent.sync.postgresql,
       agent.sync.zookeeper;
   exports io.agentsync.internal.thread to

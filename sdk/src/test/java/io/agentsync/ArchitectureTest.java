@@ -145,12 +145,12 @@ class ArchitectureTest {
           .resideInAnyPackage(DIRECTORY, MEMORY);
 
   @ArchTest
-  static final ArchRule theSpiDependsOnModelOnly =
+  static final ArchRule theSpiDependsOnModelAndMachineOnly =
       noClasses()
           .that()
           .resideInAPackage(SPI)
           .should()
-          .dependOnClassesThat(ours(not(resideInAnyPackage(SPI, MODEL))));
+          .dependOnClassesThat(ours(not(resideInAnyPackage(SPI, MODEL, MACHINE))));
 
   @ArchTest
   static final ArchRule participatingDoesNotDependOnObserving =

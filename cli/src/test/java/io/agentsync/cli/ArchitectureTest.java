@@ -135,7 +135,10 @@ class ArchitectureTest {
               OF_THE_SDK.and(
                   DescribedPredicate.not(
                       resideInAnyPackage(
-                              "io.agentsync", "io.agentsync.admin", "io.agentsync.model..")
+                              "io.agentsync",
+                              "io.agentsync.admin",
+                              "io.agentsync.model..",
+                              "io.agentsync.internal.machine")
                           .or(type(Location.class))
                           .or(type(DatabaseUrl.class)))));
 
