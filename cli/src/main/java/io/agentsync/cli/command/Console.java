@@ -1,6 +1,7 @@
 package io.agentsync.cli.command;
 
 import io.agentsync.cli.render.TextEscaper;
+import io.agentsync.internal.machine.Terminals;
 import io.agentsync.model.TimeSource;
 import java.io.FileDescriptor;
 import java.io.FileInputStream;
@@ -10,7 +11,6 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
@@ -44,12 +44,13 @@ public record Console(
    * Returns the console of this process. Unlike {@code System.out}, its streams report failures.
    */
   public static Console ofProcess() {
+    Terminals terminals = Terminals.ofPlatform();
     return new Console(
         new FileInputStream(FileDescriptor.in),
         new FileOutputStream(FileDescriptor.out),
         new FileOutputStream(FileDescriptor.err),
-        isTerminal(1),
-        isTerminal(2),
+        terminals.isTerminal(1),
+        terminals.isTerminal(2),
         systemCharset(),
         System.getenv(),
         Path.of(""),
@@ -82,24 +83,11 @@ public record Console(
   }
 
   boolean inIsTerminal() {
-    return in instanceof FileInputStream && isTerminal(0);
+    return in instanceof FileInputStream && Terminals.ofPlatform().isTerminal(0);
   }
 
   boolean unicode() {
     return charset.equals(StandardCharsets.UTF_8);
-  }
-
-  /** Uses /proc, because Java cannot report whether a single stream is a terminal. */
-  private static boolean isTerminal(int descriptor) {
-    try {
-      String device = Files.readSymbolicLink(Path.of("/proc/self/fd/" + descriptor)).toString();
-      return device.startsWith("/dev/pts/")
-          || device.startsWith("/dev/tty")
-          || device.equals("/dev/console");
-    } catch (IOException | UnsupportedOperationException e) {
-      // Not Linux, or no such stream: treated as a pipe, unless --color is given.
-      return false;
-    }
   }
 
   private static Charset systemCharset() {

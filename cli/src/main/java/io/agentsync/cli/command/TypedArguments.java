@@ -1,11 +1,8 @@
 package io.agentsync.cli.command;
 
+import io.agentsync.internal.machine.OwnProcess;
 import java.io.File;
-import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Stream;
@@ -89,7 +86,7 @@ public final class TypedArguments {
   }
 
   private static List<String> fromBytes(List<String> command) {
-    List<byte[]> typed = typed();
+    List<byte[]> typed = OwnProcess.ofPlatform().commandLine();
     if (typed.size() < command.size()) {
       refuseLost(command);
     }
@@ -128,25 +125,7 @@ public final class TypedArguments {
   /** Returns whether Java has put U+FFFD into a text. It may also have been typed. */
   private static boolean isLost(String text) {
     return text.indexOf(LOST) >= 0
-        && typed().stream()
+        && OwnProcess.ofPlatform().commandLine().stream()
             .noneMatch(word -> Arrays.equals(word, text.getBytes(StandardCharsets.UTF_8)));
-  }
-
-  /** Returns the words of the command line of this process, or none if the system has no /proc. */
-  private static List<byte[]> typed() {
-    List<byte[]> words = new ArrayList<>();
-    try {
-      byte[] line = Files.readAllBytes(Path.of("/proc/self/cmdline"));
-      int start = 0;
-      for (int i = 0; i < line.length; i++) {
-        if (line[i] == 0) {
-          words.add(Arrays.copyOfRange(line, start, i));
-          start = i + 1;
-        }
-      }
-    } catch (IOException e) {
-      // Not Linux.
-    }
-    return words;
   }
 }

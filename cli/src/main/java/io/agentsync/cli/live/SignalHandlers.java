@@ -1,8 +1,7 @@
 package io.agentsync.cli.live;
 
+import io.agentsync.internal.machine.OwnProcess;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -35,7 +34,7 @@ public final class SignalHandlers implements AutoCloseable {
   }
 
   private static void send(String signal, Process process) {
-    if (signal.equals("INT") && isInForeground()) {
+    if (signal.equals("INT") && OwnProcess.ofPlatform().isInForeground()) {
       // Ctrl-C has reached the command as well: the terminal sends it to the whole process group.
       return;
     }
@@ -45,20 +44,6 @@ public final class SignalHandlers implements AutoCloseable {
     } catch (IOException e) {
       // Java can only send SIGTERM by itself.
       process.destroy();
-    }
-  }
-
-  /** Returns whether this process belongs to the foreground process group of its terminal. */
-  private static boolean isInForeground() {
-    try {
-      String stat = Files.readString(Path.of("/proc/self/stat"));
-      String[] fields = stat.substring(stat.lastIndexOf(')') + 2).split(" ", -1);
-      String group = fields[2];
-      String foreground = fields[5];
-      return group.equals(foreground);
-    } catch (IOException e) {
-      // Not Linux: a signal that comes twice is better than none.
-      return false;
     }
   }
 }

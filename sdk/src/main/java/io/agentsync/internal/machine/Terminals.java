@@ -1,0 +1,51 @@
+package io.agentsync.internal.machine;
+
+import java.io.Console;
+
+/**
+ * Says which standard streams of this process are terminals. Java cannot report that for a single
+ * stream.
+ */
+public interface Terminals {
+
+  /**
+   * The system property in which a launcher lists the descriptors that are terminals, such as
+   * {@code 02}. Unlike an environment variable, it is not inherited by child processes.
+   */
+  String PROPERTY = "agentsync.terminals";
+
+  /** Asks {@code /proc} on Linux. Elsewhere, asks the launcher, or the JDK if there is none. */
+  static Terminals ofPlatform() {
+    if (OperatingSystem.CURRENT == OperatingSystem.LINUX) {
+      return Terminals::isTerminalDevice;
+    }
+    String listed = System.getProperty(PROPERTY);
+    return listed == null
+        ? Terminals::belongsToConsole
+        : descriptor -> listed.contains(Integer.toString(descriptor));
+  }
+
+  /** Returns whether stdin (0), stdout (1) or stderr (2) is known to be a terminal. */
+  boolean isTerminal(int descriptor);
+
+  private static boolean isTerminalDevice(int descriptor) {
+    String device = ProcFiles.SYSTEM.link("self/fd/" + descriptor);
+    return device.startsWith("/dev/pts/")
+        || device.startsWith("/dev/tty")
+        || device.equals("/dev/console");
+  }
+
+  /** The JDK's console stands for stdin and stdout together, and says nothing about stderr. */
+  private static boolean belongsToConsole(int descriptor) {
+    Console console = descriptor == 2 ? null : System.console();
+    if (console == null) {
+      return false;
+    }
+    try {
+      // Java 22 added this method, because its console exists even if the streams are redirected.
+      return Boolean.TRUE.equals(Console.class.getMethod("isTerminal").invoke(console));
+    } catch (ReflectiveOperationException e) {
+      return e instanceof NoSuchMethodException;
+    }
+  }
+}
