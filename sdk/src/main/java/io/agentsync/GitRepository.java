@@ -1,5 +1,6 @@
 package io.agentsync;
 
+import io.agentsync.internal.machine.PathSyntax;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
@@ -29,12 +30,14 @@ final class GitRepository {
     return Optional.empty();
   }
 
-  /** Uses {@code /proc/self/cwd} if Java could not decode the name of the working directory. */
+  /** Follows a link if Java could not decode the name of the working directory. */
   private static Path absolute(Path directory) {
     boolean named = directory.isAbsolute() || System.getProperty("user.dir").indexOf('\uFFFD') < 0;
     return named
         ? directory.toAbsolutePath()
-        : resolve(Path.of("/proc/self/cwd"), directory.toString()).orElse(directory);
+        : PathSyntax.linkToWorkingDirectory()
+            .flatMap(link -> resolve(link, directory.toString()))
+            .orElse(directory.toAbsolutePath());
   }
 
   private static Optional<Path> common(Path git) {

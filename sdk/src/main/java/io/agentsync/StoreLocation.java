@@ -1,5 +1,6 @@
 package io.agentsync;
 
+import io.agentsync.internal.machine.PathSyntax;
 import io.agentsync.journal.DatabaseUrl;
 import io.agentsync.journal.Engines;
 import io.agentsync.journal.JournalStore;
@@ -8,6 +9,7 @@ import io.agentsync.model.Durability;
 import io.agentsync.model.InvalidRequestException;
 import io.agentsync.model.text.Passwords;
 import io.agentsync.model.text.ShellWord;
+import java.io.File;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
@@ -21,7 +23,7 @@ import java.util.function.Supplier;
  *   <li>the environment variable {@code AGENT_SYNC_STORE}
  *   <li>the {@linkplain #ofRepository store of the current Git repository}, if it exists
  *   <li>{@code $XDG_STATE_HOME/agent-sync}
- *   <li>{@code $HOME/.local/state/agent-sync}
+ *   <li>{@code $HOME/.local/state/agent-sync}, or {@code %LOCALAPPDATA%\agent-sync} on Windows
  * </ol>
  *
  * <p>A PostgreSQL location without a password uses the password in {@code AGENT_SYNC_STORE}, if
@@ -36,7 +38,8 @@ import java.util.function.Supplier;
 public record StoreLocation(String location, boolean given) {
 
   private static final String NAME = "agent-sync";
-  private static final String OF_USER = "/.local/state/" + NAME;
+  private static final PathSyntax PATHS = PathSyntax.ofPlatform();
+  private static final String OF_USER = PATHS.stateBelowHome() + "/" + NAME;
 
   /** The environment variable that names the store. */
   public static final String VARIABLE = "AGENT_SYNC_STORE";
@@ -88,7 +91,7 @@ public record StoreLocation(String location, boolean given) {
 
   /** Returns whether the location depends on the working directory. */
   public boolean isRelative() {
-    return !location.startsWith("/") && !location.contains(":/");
+    return !PATHS.isAbsolute(location) && !location.contains(":/");
   }
 
   /**
@@ -155,9 +158,9 @@ public record StoreLocation(String location, boolean given) {
 
   /** Returns a string, because a {@code Path} cannot hold a name that the locale cannot encode. */
   private static String ofUser(Map<String, String> environment) {
-    String given = environment.getOrDefault("XDG_STATE_HOME", "");
-    if (given.startsWith("/")) {
-      return given + "/" + NAME;
+    Optional<String> given = PATHS.stateDirectory(environment);
+    if (given.isPresent()) {
+      return given.get() + File.separator + NAME;
     }
     // Without a home directory, "~" remains, and opening the store reports the problem.
     String store = Location.home(environment).orElse("~") + OF_USER;

@@ -1,5 +1,6 @@
 package io.agentsync.journal;
 
+import io.agentsync.internal.machine.PathSyntax;
 import io.agentsync.model.InvalidRequestException;
 import io.agentsync.model.text.Passwords;
 import java.io.IOException;
@@ -30,6 +31,8 @@ import java.util.stream.Stream;
  * <p>Shell syntax such as {@code ~/agents} is also rejected, with an error that shows what to write
  * instead.
  *
+ * <p>On Windows, an absolute path starts with a drive, and either kind of slash separates names.
+ *
  * <p>A PostgreSQL URI always gets the scheme {@code postgresql}, and its address never contains the
  * password.
  *
@@ -39,8 +42,8 @@ import java.util.stream.Stream;
 public record Location(String scheme, String address) {
 
   private static final String DIRECTORY = "file";
-  private static final String WHOLE_PATH =
-      "Use an absolute path, such as /srv/agents/shared-state.";
+  private static final PathSyntax PATHS = PathSyntax.ofPlatform();
+  private static final String WHOLE_PATH = "Use an absolute path, such as " + PATHS.example() + ".";
 
   private static final String REMOVE_STRAY =
       "Remove the extra characters where the location is set, or percent-encode them if they are"
@@ -49,8 +52,9 @@ public record Location(String scheme, String address) {
       "Write out its value, or set the location in a shell, using double quotes.";
 
   private static final String FORMS =
-      "Use a directory such as /srv/agents/shared-state, or a server such as"
-          + " postgresql://user@host:5432/database or zookeeper://host:2181/team.";
+      "Use a directory such as "
+          + PATHS.example()
+          + ", or a server such as postgresql://user@host:5432/database or zookeeper://host:2181/team.";
 
   /** The character that Java substitutes for input that it cannot decode in the current locale. */
   static final String LOST = "\uFFFD";
@@ -82,7 +86,9 @@ public record Location(String scheme, String address) {
                 + "|^(localhost|\\w[\\w.-]*\\.(com|org|net|internal))/|^(null|undefined|None)$");
 
     /** What a CI system or systemd should have replaced. */
-    static final Pattern PLACEHOLDER = Pattern.compile("\\{\\{.*}}|/%\\p{Alpha}(/|$)");
+    static final Pattern PLACEHOLDER =
+        Pattern.compile(
+            "\\{\\{.*}}|/%\\p{Alpha}(/|$)" + (PATHS == PathSyntax.DRIVES ? "|%\\w+%" : ""));
 
     /**
      * What can introduce a password. A colon is harmless after "file", or before a port or path.
@@ -133,7 +139,7 @@ public record Location(String scheme, String address) {
       return new Location(scheme, scheme + ":" + uri.group(2));
     }
     String path = pathOf(text, uri.group(2));
-    return path.startsWith("/") ? directory(path) : recognizedDirectory(path);
+    return PATHS.isAbsolute(path) ? directory(path) : recognizedDirectory(path);
   }
 
   private static void refuseUnexpanded(String text, Map<String, String> environment) {
@@ -188,7 +194,7 @@ public record Location(String scheme, String address) {
     while (!exists(existing) && existing.getParent() != null) {
       existing = existing.getParent();
     }
-    String missing = absolute.toString().substring(existing.toString().length());
+    String missing = PATHS.names(absolute.toString().substring(existing.toString().length()));
     return isRecognized(missing.startsWith("/") ? missing : "/" + missing);
   }
 
@@ -205,21 +211,22 @@ public record Location(String scheme, String address) {
   private static Location recognizedDirectory(String path) {
     Location location = directory(path);
     Path directory = Path.of(location.address());
-    if (path.startsWith("./") || path.startsWith("../") || isStore(directory)) {
+    String names = PATHS.names(path);
+    if (names.startsWith("./") || names.startsWith("../") || isStore(directory)) {
       return location;
     }
     // Two slashes at the start may be a URI that has lost its scheme.
-    boolean absolute = path.startsWith("/") && !path.startsWith("//");
-    if (Passwords.areIn(path) && !(absolute && exists(directory))) {
+    boolean absolute = names.startsWith("/") && !names.startsWith("//");
+    if (Passwords.areIn(names) && !(absolute && exists(directory))) {
       throw new InvalidRequestException(
           "The store location is neither a path nor a URI, and it seems to contain a password. "
               + FORMS
               + " Put the password in ~/.pgpass or PGPASSWORD.");
     }
-    if (absolute && Forms.PLACEHOLDER.matcher(path).find() && !exists(directory)) {
+    if (absolute && Forms.PLACEHOLDER.matcher(names).find() && !exists(directory)) {
       throw refused(path, "contains a placeholder that was not replaced", Optional.empty());
     }
-    if (absolute || hasOrdinaryNames(path.replaceFirst("^/+", ""))) {
+    if (absolute || hasOrdinaryNames(names.replaceFirst("^/+", ""))) {
       return location;
     }
     throw new InvalidRequestException(
@@ -254,7 +261,7 @@ public record Location(String scheme, String address) {
         return false;
       }
     }
-    return text.startsWith("/");
+    return PATHS.isAbsolute(text);
   }
 
   /**
@@ -292,7 +299,7 @@ public record Location(String scheme, String address) {
    */
   public static Optional<String> home(Map<String, String> environment) {
     return Stream.of(environment.getOrDefault("HOME", ""), System.getProperty("user.home", ""))
-        .filter(home -> home.startsWith("/"))
+        .filter(PATHS::isAbsolute)
         .findFirst();
   }
 
@@ -301,7 +308,11 @@ public record Location(String scheme, String address) {
   }
 
   private static Location directory(String path) {
-    if (Forms.WINDOWS.matcher(path).matches()) {
+    if (PATHS.isShare(path)) {
+      throw refused(
+          path, "is a network or device path, not one on a local drive", Optional.empty());
+    }
+    if (!PATHS.isAbsolute(path) && Forms.WINDOWS.matcher(path).matches()) {
       throw refused(path, "is a Windows path", Optional.empty());
     }
     try {
@@ -315,6 +326,10 @@ public record Location(String scheme, String address) {
             "The store location%s is not a valid path, because it contains a NUL character."
                 .formatted(quoted(path)));
       }
+    }
+    if (PATHS == PathSyntax.DRIVES) {
+      throw refused(
+          path, "contains a character that Windows does not allow there", Optional.empty());
     }
     throw new InvalidRequestException(
         "The store location%s contains characters that this process's locale cannot represent. Set LANG to a UTF-8 locale, such as C.UTF-8."
@@ -333,7 +348,7 @@ public record Location(String scheme, String address) {
       // In a URI path, unlike in an HTML form, a plus sign is literal.
       String path = URLDecoder.decode(file.group(1).replace("+", "%2B"), StandardCharsets.UTF_8);
       if (!path.contains(LOST)) {
-        return path;
+        return PATHS.fromUri(path);
       }
     } catch (IllegalArgumentException e) {
       // A percent sign is not followed by a valid escape.
