@@ -6,7 +6,10 @@ import io.agentsync.model.Durability;
 import java.nio.file.Path;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Watching files, in a directory with a path too long for sockets, keeps the same promises. */
+/**
+ * The fallback for a path that is too long for sockets keeps the same promises. It watches files on
+ * Linux, and polls their lengths elsewhere.
+ */
 class FileWatchContractTest implements NotifierContract, InterruptContract {
 
   @TempDir private Path directory;

@@ -22,9 +22,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The fallback for {@link SocketNotifier}, used when a socket cannot be opened, for example because
- * the store's path is too long. It detects changes by watching the journal directories. That is
- * less efficient, because every append wakes every process that is watching the space.
+ * The fallback for {@link SocketNotifier} on Linux, used when a socket cannot be opened, for
+ * example because the store's path is too long. It detects changes by watching the journal
+ * directories. That is less efficient, because every append wakes every process that is watching
+ * the space.
  */
 final class FileWatchNotifier extends QueuedNotifier {
 

@@ -1,6 +1,8 @@
 package io.agentsync.internal.directory;
 
+import io.agentsync.internal.engine.AwaitedJournals;
 import io.agentsync.internal.engine.NotificationText;
+import io.agentsync.internal.machine.WakeUps;
 import io.agentsync.journal.JournalName;
 import io.agentsync.journal.Notifier;
 import io.agentsync.journal.Space;
@@ -34,14 +36,15 @@ import org.slf4j.LoggerFactory;
  * Sends and receives notifications over Unix domain sockets. Each session listens on its own socket
  * in the store's {@code bells} directory, and {@link PeerSockets} connects to the sockets of other
  * sessions. A notification goes only to the sessions that are waiting, so unrelated processes stay
- * asleep. If the socket cannot be opened, the store uses a {@link FileWatchNotifier} instead.
+ * asleep. If the socket cannot be opened, the store uses a {@link FileWatchNotifier} or a {@link
+ * PollingNotifier} instead.
  */
 final class SocketNotifier implements Notifier {
 
   static final String SOCKET = ".sock";
 
   /** The longest path that the system accepts for a socket. */
-  static final int MAX_PATH_BYTES = 107;
+  static final int MAX_PATH_BYTES = WakeUps.ofPlatform().maxSocketPathBytes();
 
   private static final Logger LOG = LoggerFactory.getLogger(SocketNotifier.class);
   private static final int BACKLOG = 128;
@@ -57,7 +60,8 @@ final class SocketNotifier implements Notifier {
   private long acceptsAgainAt;
   private volatile @Nullable Thread pausing;
 
-  private SocketNotifier(Path directory, Path socket) throws IOException {
+  private SocketNotifier(Path directory, Path socket, ServerSocketChannel server, Selector selector)
+      throws IOException {
     this.socket = socket;
     this.peers = new PeerSockets(directory);
     this.failure =
@@ -67,30 +71,28 @@ final class SocketNotifier implements Notifier {
                 + socket
                 + " cannot receive notifications. Changes may take up to a second to be noticed.",
             "The socket " + socket + " is receiving notifications again.");
-    this.selector = Selector.open();
-    this.server = listen(socket, selector);
+    this.selector = selector;
+    this.server = server;
     this.accepting = server.register(selector, SelectionKey.OP_ACCEPT);
   }
 
-  private static ServerSocketChannel listen(Path socket, Selector selector) throws IOException {
-    ServerSocketChannel server = null;
-    try {
-      server = ServerSocketChannel.open(StandardProtocolFamily.UNIX);
-      server.bind(UnixDomainSocketAddress.of(socket), BACKLOG);
-      FileOwnership.inherit(socket);
-      server.configureBlocking(false);
-      return server;
-    } catch (IOException | UnsupportedOperationException e) {
-      if (server != null) {
-        server.close();
-      }
-      selector.close();
-      throw e;
+  /**
+   * Opens the notifier of a session: its socket, and a {@link PollingNotifier} around it on
+   * platforms where watching files is slow.
+   *
+   * @return empty if the session has to watch files
+   */
+  static Optional<Notifier> open(Path directory, String session) {
+    Optional<Notifier> socket = listen(directory, session);
+    if (WakeUps.ofPlatform().watchesFiles()) {
+      return socket;
     }
+    DirectoryLayout layout = new DirectoryLayout(Objects.requireNonNull(directory.getParent()));
+    return Optional.of(new PollingNotifier(layout, socket, AwaitedJournals.offered()));
   }
 
   /** Opens the socket of a session; empty if the system has no such sockets or the path is long. */
-  static Optional<Notifier> open(Path directory, String session) {
+  static Optional<Notifier> listen(Path directory, String session) {
     Path socket = socket(directory, session);
     if (socket.toString().getBytes(StandardCharsets.UTF_8).length > MAX_PATH_BYTES) {
       LOG.info(
@@ -99,13 +101,35 @@ final class SocketNotifier implements Notifier {
       return Optional.empty();
     }
     try {
-      return Optional.of(new SocketNotifier(directory, socket));
+      return Optional.of(bind(directory, socket));
     } catch (IOException | UnsupportedOperationException e) {
       LOG.info(
           "The socket {} could not be opened. This process will watch files for changes instead.",
           Passwords.mask(socket.toString()),
           e);
       return Optional.empty();
+    }
+  }
+
+  /**
+   * Opens the channel before the selector: on a Windows without these sockets, a selector opens a
+   * TCP port.
+   */
+  private static SocketNotifier bind(Path directory, Path socket) throws IOException {
+    ServerSocketChannel server = ServerSocketChannel.open(StandardProtocolFamily.UNIX);
+    Selector selector = null;
+    try {
+      selector = Selector.open();
+      server.bind(UnixDomainSocketAddress.of(socket), BACKLOG);
+      FileOwnership.inherit(socket);
+      server.configureBlocking(false);
+      return new SocketNotifier(directory, socket, server, selector);
+    } catch (IOException | UnsupportedOperationException e) {
+      server.close();
+      if (selector != null) {
+        selector.close();
+      }
+      throw e;
     }
   }
 

@@ -1,5 +1,6 @@
 package io.agentsync.internal.session;
 
+import io.agentsync.internal.engine.AwaitedJournals;
 import io.agentsync.internal.follow.AgentJournals;
 import io.agentsync.internal.thread.BestEffort;
 import io.agentsync.internal.thread.Threads;
@@ -10,6 +11,7 @@ import io.agentsync.journal.Notifier;
 import io.agentsync.journal.Space;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.Set;
@@ -101,7 +103,7 @@ final class Notifications implements Runnable {
     if (known != null) {
       return known;
     }
-    Notifier opened = store.notifier(session);
+    Notifier opened = AwaitedJournals.openNotifier(store, session, this::awaited);
     synchronized (spaces) {
       notifier = opened;
       for (Space space : spaces.keySet()) {
@@ -109,6 +111,13 @@ final class Notifications implements Runnable {
       }
     }
     return opened;
+  }
+
+  private List<JournalName> awaited() {
+    return workers.values().stream()
+        .filter(worker -> worker.nextPollAt().isPresent())
+        .map(worker -> worker.point)
+        .toList();
   }
 
   /** Makes sure that the listening thread wakes when a worker next has to poll. */

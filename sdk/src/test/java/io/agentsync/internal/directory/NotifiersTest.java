@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.agentsync.internal.directory.SocketNotifier.PeerSockets;
 import io.agentsync.internal.engine.NotificationText;
+import io.agentsync.internal.machine.WakeUps;
 import io.agentsync.journal.Journal;
 import io.agentsync.journal.JournalName;
 import io.agentsync.journal.JournalStore;
@@ -38,7 +39,27 @@ class NotifiersTest {
   @TempDir Path directory;
 
   @Test
+  void w1_theLongestAllowedSocketPathWorks() {
+    Sockets.assumeAvailable();
+    try (Notifier notifier = listenAt(SocketNotifier.MAX_PATH_BYTES).orElseThrow()) {
+      assertThat(directory).isNotEmptyDirectory();
+    }
+  }
+
+  @Test
+  void w1_aSocketPathBeyondTheLimitIsNotTried() {
+    assertThat(listenAt(SocketNotifier.MAX_PATH_BYTES + 1)).isEmpty();
+  }
+
+  private Optional<Notifier> listenAt(int bytes) {
+    int rest = bytes - SocketNotifier.socket(directory, "").toString().length();
+    Assumptions.assumeTrue(rest > 0, "the temporary directory has a long path");
+    return SocketNotifier.listen(directory, "s".repeat(rest));
+  }
+
+  @Test
   void aSocketIsDeletedWithItsNotifier() {
+    Sockets.assumeAvailable();
     try (JournalStore store = open(directory);
         Session session = store.openSession(BEGAN)) {
       Path socket = SocketNotifier.socket(new DirectoryLayout(directory).sockets(), session.id());
@@ -106,6 +127,7 @@ class NotifiersTest {
 
   @Test
   void anEmptyDirectoryIsWatchedAgainAfterACleanupDeletedIt() {
+    Assumptions.assumeTrue(WakeUps.ofPlatform().watchesFiles());
     Space run = new Space("syncpoints", Optional.of("night"));
     try (JournalStore store = open(directory);
         FileWatchNotifier notifier = new FileWatchNotifier(new DirectoryLayout(directory))) {
@@ -125,6 +147,7 @@ class NotifiersTest {
 
   @Test
   void aSpaceThatIsNoLongerWatchedIsNotReported() {
+    Assumptions.assumeTrue(WakeUps.ofPlatform().watchesFiles());
     Space run = new Space("syncpoints", Optional.of("finished"));
     try (JournalStore store = open(directory);
         Journal finished = store.create(run.journal("p"));

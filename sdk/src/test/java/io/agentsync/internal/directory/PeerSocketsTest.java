@@ -13,6 +13,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -28,11 +29,16 @@ class PeerSocketsTest {
   private PeerSockets peers;
   private Notifier notifier;
 
+  @BeforeAll
+  static void needsSockets() {
+    Sockets.assumeAvailable();
+  }
+
   @BeforeEach
   void listen() throws Exception {
     Path sockets = Files.createDirectory(directory.resolve("b"));
     peers = new PeerSockets(sockets);
-    notifier = SocketNotifier.open(sockets, LISTENER).orElseThrow();
+    notifier = SocketNotifier.listen(sockets, LISTENER).orElseThrow();
   }
 
   @AfterEach
