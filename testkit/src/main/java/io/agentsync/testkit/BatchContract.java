@@ -37,9 +37,9 @@ public interface BatchContract extends StoreOpener {
   @Test
   default void readAll_passesEachNameInOrder() {
     try (JournalStore store = open()) {
-      store.create(POINT).append(Records.of("one", "two"));
-      store.create(inRun("night")).append(Records.of("three"));
-      store.create(Records.point("empty"));
+      Records.append(store, POINT, "one", "two");
+      Records.append(store, inRun("night"), "three");
+      store.create(Records.point("empty")).close();
       List<JournalName> names =
           List.of(inRun("night"), Records.point("absent"), POINT, Records.point("empty"), POINT);
       List<String> shown = new ArrayList<>();
@@ -100,7 +100,7 @@ public interface BatchContract extends StoreOpener {
       Map<JournalName, List<String>> written = new LinkedHashMap<>();
       for (int i = 0; i < 6; i++) {
         List<String> records = List.of("first", Integer.toString(i).repeat(i * 50_001 + 1), "last");
-        store.create(Records.point("p" + i)).append(Records.of(records.toArray(String[]::new)));
+        Records.append(store, Records.point("p" + i), records.toArray(String[]::new));
         written.put(Records.point("p" + i), records);
       }
       Map<JournalName, List<String>> read = new LinkedHashMap<>();
@@ -137,11 +137,11 @@ public interface BatchContract extends StoreOpener {
   @Test
   default void listAll_saysWhatEachNameHolds() {
     try (JournalStore store = open()) {
-      store.create(POINT).append(Records.of("one"));
+      Records.append(store, POINT, "one");
       removed(store, inRun("pruned"), "two");
       store.prune(Duration.ZERO, space -> true, false);
       removed(store, inRun("removed"), "three");
-      store.create(Space.of("agents").journal("other")).append(Records.of("four"));
+      Records.append(store, Space.of("agents").journal("other"), "four");
 
       store
           .listAll(Records.SPACE.kind())
@@ -165,7 +165,7 @@ public interface BatchContract extends StoreOpener {
   default void listAll_hasTheVersionsOfVersionsOf() {
     try (JournalStore store = open()) {
       removed(store, POINT, "one");
-      store.create(POINT).append(Records.of("two"));
+      Records.append(store, POINT, "two");
       removed(store, inRun("night"), "three");
       Map<JournalName, Long> versions = store.versionsOf(List.of(POINT, inRun("night")));
 
@@ -181,12 +181,12 @@ public interface BatchContract extends StoreOpener {
   default void versionsOf_followsEachChangeOfAName() {
     try (JournalStore store = open();
         JournalStore other = open()) {
-      store.create(POINT).append(Records.of("unchanged"));
+      Records.append(store, POINT, "unchanged");
       JournalName name = inRun("night");
       List<Runnable> changes =
           List.of(
-              () -> store.create(name).append(Records.of("one")),
-              () -> store.create(name).append(Records.of("two")),
+              () -> Records.append(store, name, "one"),
+              () -> Records.append(store, name, "two"),
               () -> removed(store, name, "three"),
               () -> removed(store, name, "four"),
               () -> store.deleteTombstone(name));
@@ -265,7 +265,7 @@ public interface BatchContract extends StoreOpener {
   @Test
   default void serverClock_isReadDuringTheCall() {
     try (JournalStore store = open()) {
-      store.create(POINT);
+      store.create(POINT).close();
       Optional<ServerClock.Reading> first = store.serverClock().flatMap(ServerClock::read);
       long before = System.nanoTime();
       Optional<ServerClock.Reading> second = store.serverClock().flatMap(ServerClock::read);

@@ -3,6 +3,7 @@ package io.agentsync.testkit;
 import io.agentsync.AgentSynchronizer;
 import io.agentsync.SynchronizerBuilder;
 import io.agentsync.journal.Engines;
+import io.agentsync.journal.Journal;
 import io.agentsync.journal.JournalStore;
 import io.agentsync.journal.JournalStore.Session;
 import io.agentsync.model.Durability;
@@ -66,6 +67,7 @@ public final class ClientMain {
     try {
       return switch (words.get(0)) {
         case "append" -> append(words.get(1), words.get(2), Integer.parseInt(words.get(3)));
+        case "stream" -> stream(words.get(1), words.get(2));
         case "read" -> String.join(",", Records.all(store, Records.point(words.get(1))));
         case "session" -> session();
         case "garbage" -> garbage();
@@ -86,6 +88,16 @@ public final class ClientMain {
 
   private String append(String point, String writer, int count) {
     return String.join(",", RecordWriter.write(store, Records.point(point), writer, count));
+  }
+
+  /** Appends records until the process is killed, and prints each one that was acknowledged. */
+  private String stream(String point, String writer) {
+    try (Journal journal = store.create(Records.point(point))) {
+      for (int i = 0; journal.append(Records.of(writer + " " + i)); i++) {
+        System.out.println(writer + " " + i);
+      }
+    }
+    return "failed: the journal was removed";
   }
 
   /** Registers a worker that starts and never delivers. */

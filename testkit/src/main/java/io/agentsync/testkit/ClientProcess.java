@@ -53,10 +53,9 @@ final class ClientProcess implements AutoCloseable {
             "-XX:TieredStopAtLevel=1",
             // Processes in two containers may have the same PID, which would cause JVM warnings.
             "-XX:-UsePerfData",
-            "-Dslf4j.internal.verbosity=ERROR",
-            "-cp",
-            System.getProperty("java.class.path"),
-            main.getName()));
+            "-Dslf4j.internal.verbosity=ERROR"));
+    command.addAll(ClassPathOption.of(System.getProperty("java.class.path")));
+    command.add(main.getName());
     command.addAll(arguments);
     ProcessBuilder builder = new ProcessBuilder(command);
     builder.redirectError(ProcessBuilder.Redirect.INHERIT);
@@ -99,6 +98,14 @@ final class ClientProcess implements AutoCloseable {
     return answer.isEmpty() ? List.of() : List.of(answer.split(",", -1));
   }
 
+  /** Waits for the end of the output, and returns the answers that have not been read. */
+  List<String> remainingAnswers() {
+    if (!Eventually.so(() -> answers.contains(END))) {
+      throw new AssertionError("client process %d did not end its output".formatted(pid()));
+    }
+    return answers.stream().takeWhile(answer -> !answer.equals(END)).toList();
+  }
+
   void endInput() {
     in.close();
   }
@@ -122,10 +129,18 @@ final class ClientProcess implements AutoCloseable {
     return signal("STOP");
   }
 
-  /** Sends a signal; returns false where that is not possible. */
+  /** Returns whether this platform has signals other than KILL. Windows does not. */
+  static boolean hasSignals() {
+    return ProcessHandle.current().supportsNormalTermination();
+  }
+
+  /** Sends a signal; returns false where that is not possible. KILL works everywhere. */
   boolean signal(String name) throws IOException, InterruptedException {
-    boolean posix = !System.getProperty("os.name").startsWith("Windows");
-    return posix
+    if (name.equals("KILL")) {
+      // Unlike the process, its handle leaves the output open for reading.
+      return process.toHandle().destroyForcibly();
+    }
+    return hasSignals()
         && new ProcessBuilder("kill", "-" + name, Long.toString(pid()))
             .start()
             .waitFor(10, TimeUnit.SECONDS);
@@ -136,9 +151,14 @@ final class ClientProcess implements AutoCloseable {
     process.destroyForcibly().waitFor(Eventually.MAX_WAIT.toSeconds(), TimeUnit.SECONDS);
   }
 
+  /** Kills the process and waits, because Windows cannot delete the files that it has open. */
   @Override
   public void close() {
-    process.destroyForcibly();
+    try {
+      kill();
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
     in.close();
   }
 

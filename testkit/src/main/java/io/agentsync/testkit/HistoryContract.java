@@ -25,7 +25,7 @@ public interface HistoryContract extends StoreOpener {
       for (int i = 1; i <= 12; i++) {
         removed(store, POINT, i + " one", i + " two", i + " three");
       }
-      store.create(POINT).append(Records.of("current"));
+      Records.append(store, POINT, "current");
 
       List<List<String>> shown = shown(other, POINT);
       assertThat(shown).hasSize(12);
@@ -77,7 +77,7 @@ public interface HistoryContract extends StoreOpener {
     try (JournalStore store = open()) {
       assertThat(shown(store, POINT)).isEmpty();
       assertThat(store.archived(Records.SPACE)).isEmpty();
-      store.create(POINT).append(Records.of("current"));
+      Records.append(store, POINT, "current");
       assertThat(shown(store, POINT)).isEmpty();
       assertThat(store.archived(Records.SPACE)).isEmpty();
     }
@@ -102,6 +102,7 @@ public interface HistoryContract extends StoreOpener {
       assertThat(current.isCurrent()).isTrue();
 
       store.remove(current, Records.bytes("gone"));
+      current.close();
       assertThat(shown(store, POINT)).hasSize(1);
     }
   }

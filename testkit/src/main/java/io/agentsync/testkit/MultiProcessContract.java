@@ -67,6 +67,43 @@ public interface MultiProcessContract extends StoreOpener {
     }
   }
 
+  /**
+   * Four processes append 2,000 records each, while a fifth is killed in the middle of its appends.
+   * No acknowledged record is lost, and all readers see the same order.
+   */
+  @Test
+  default void processes_loseNoAcknowledgedRecord_whileOneIsKilled() throws Exception {
+    int writers = 4;
+    int count = 2000;
+    try (ClientPool clients = new ClientPool(location(), durability(), writers + 1);
+        JournalStore store = open()) {
+      clients.each(i -> i < writers ? "append point w" + i + " " + count : "stream point victim");
+      ClientProcess victim = clients.get(writers);
+      List<String> acknowledged = new ArrayList<>();
+      while (acknowledged.size() < count / 10) {
+        acknowledged.add(victim.answer());
+      }
+      assertThat(victim.signal("KILL")).isTrue();
+      acknowledged.addAll(victim.remainingAnswers());
+      for (int i = 0; i < writers; i++) {
+        assertThat(clients.get(i).records()).isEqualTo(Records.numbered("w" + i, count));
+      }
+      List<String> order = Records.all(store, POINT);
+
+      List<String> ofVictim = Records.by("victim", order);
+      assertThat(ofVictim)
+          .startsWith(acknowledged.toArray(String[]::new))
+          .isEqualTo(Records.numbered("victim", ofVictim.size()));
+      assertThat(order).hasSize(writers * count + ofVictim.size());
+      for (int i = 0; i < writers; i++) {
+        assertThat(Records.by("w" + i, order)).isEqualTo(Records.numbered("w" + i, count));
+        clients.get(i).say("read point");
+        // A server may still store the append that the victim had just sent.
+        assertThat(clients.get(i).records()).startsWith(order.toArray(String[]::new));
+      }
+    }
+  }
+
   /** Killing a process ends its session and releases its locks. */
   @Test
   default void process_isAliveUntilKilled_thenDeadAndItsLocksFree() throws Exception {
@@ -222,7 +259,7 @@ public interface MultiProcessContract extends StoreOpener {
         NotificationListener sender = new NotificationListener(store.notifier(mine));
         NotificationListener listener = new NotificationListener(store.notifier(other))) {
       String stopped = clients.get(0).ask("session");
-      assumeTrue(clients.get(0).stop(), "processes cannot be suspended on this platform");
+      assumeTrue(clients.get(0).stop(), "this platform lacks the signal STOP");
       assertThat(store.probe(stopped)).isEqualTo(Life.ALIVE);
       long start = System.nanoTime();
       for (int i = 0; i < 10_000; i++) {

@@ -54,6 +54,13 @@ final class Records {
     return texts;
   }
 
+  /** Appends records in one call, and closes the journal. */
+  static void append(JournalStore store, JournalName name, String... texts) {
+    try (Journal journal = store.create(name)) {
+      journal.append(of(texts));
+    }
+  }
+
   /** Appends each record on its own, and returns them. */
   static List<String> appendAll(StoreOpener opener, List<String> records) {
     try (JournalStore store = opener.open();

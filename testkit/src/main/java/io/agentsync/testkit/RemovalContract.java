@@ -114,7 +114,13 @@ public interface RemovalContract extends StoreOpener {
                     : () -> removeAll(30));
     List<String> found = results.remove(writers);
     try (JournalStore store = open()) {
-      store.open(POINT).ifPresent(last -> found.addAll(Records.readOn(last)));
+      store
+          .open(POINT)
+          .ifPresent(
+              last -> {
+                found.addAll(Records.readOn(last));
+                last.close();
+              });
     }
 
     assertThat(found).doesNotHaveDuplicates();

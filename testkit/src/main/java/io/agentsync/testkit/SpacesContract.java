@@ -28,7 +28,7 @@ public interface SpacesContract extends StoreOpener {
           past.append(Records.of("past of " + space));
           store.remove(past, Records.bytes("tombstone of " + space));
         }
-        store.create(space.journal("p")).append(Records.of("present of " + space));
+        Records.append(store, space.journal("p"), "present of " + space);
       }
       for (Space space : spaces) {
         JournalName name = space.journal("p");
@@ -68,9 +68,10 @@ public interface SpacesContract extends StoreOpener {
     JournalName name = night.journal("p");
     try (JournalStore store = open()) {
       assertThat(store.spaces("syncpoints")).isEmpty();
-      Journal journal = store.create(name);
-      assertThat(store.spaces("syncpoints")).containsExactly(night);
-      store.remove(journal, Records.bytes("gone"));
+      try (Journal journal = store.create(name)) {
+        assertThat(store.spaces("syncpoints")).containsExactly(night);
+        store.remove(journal, Records.bytes("gone"));
+      }
       assertThat(store.spaces("syncpoints")).containsExactly(night);
       store.prune(Duration.ZERO, space -> true, false);
       assertThat(store.spaces("syncpoints")).containsExactly(night);
@@ -117,7 +118,7 @@ public interface SpacesContract extends StoreOpener {
   default void spaces_runsMayHaveAnyName() {
     List<String> runs = List.of("A", "a", "a/b", "a:b", "con", "x.y", "Ab", "aB", "runs");
     try (JournalStore store = open()) {
-      runs.forEach(name -> store.create(run(name).journal("p")).append(Records.of(name)));
+      runs.forEach(name -> Records.append(store, run(name).journal("p"), name));
 
       assertThat(store.spaces("syncpoints"))
           .containsExactlyElementsOf(runs.stream().map(SpacesContract::run).sorted().toList());

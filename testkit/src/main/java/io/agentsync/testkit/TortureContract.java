@@ -1,6 +1,7 @@
 package io.agentsync.testkit;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.agentsync.AgentSynchronizer;
 import io.agentsync.journal.Engines;
@@ -43,6 +44,7 @@ public interface TortureContract {
   @Test
   default void sp09_whateverHappensToProcesses_allAreToldTheSameInTime(
       @TempDir(cleanup = CleanupMode.ON_SUCCESS) Path logs) throws Exception {
+    assumeTrue(ClientProcess.hasSignals(), "this platform lacks the signals STOP, CONT and TERM");
     long seed = Long.getLong("agentsync.seed", System.nanoTime());
     Random random = new Random(seed);
     Durability durability = random.nextBoolean() ? Durability.POWER : Durability.PROCESS;
