@@ -1,5 +1,6 @@
 package io.agentsync.internal.directory;
 
+import io.agentsync.internal.machine.FileSemantics;
 import io.agentsync.journal.Entry;
 import io.agentsync.journal.Journal;
 import io.agentsync.journal.JournalName;
@@ -26,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  * A journal stored as one file, with one record per line.
  *
  * <p>Each append is a single write to the end of the file, so the kernel orders concurrent appends
- * and no lock is needed. The file stays open, and each read continues where the previous one
+ * (on Windows, a lock does). The file stays open, and each read continues where the previous one
  * stopped. An open journal therefore remains readable after {@link JournalArchive} has moved it.
  * {@link JournalFile} makes the system calls.
  */
@@ -82,7 +83,7 @@ final class DirectoryJournal implements Journal {
 
   /** Opens the file that the path names; empty if it names none. */
   static Optional<DirectoryJournal> open(JournalName name, Path path) {
-    return open(name, path, JournalFile::new);
+    return open(name, path, JournalFile::open);
   }
 
   /** As {@link #open(JournalName, Path)}, with another way to open the file. */
@@ -249,14 +250,14 @@ final class DirectoryJournal implements Journal {
   }
 
   /**
-   * Replaces this journal with a copy, and returns the copy. After a failed write, only a new file
-   * can be made durable. Records that are appended in the meantime are lost, so the caller must
-   * ensure that none of them counts.
+   * Replaces this journal with a durable copy after a failed write, and returns the copy. Records
+   * that are appended in the meantime may be lost, so the caller must ensure that none of them
+   * counts.
    */
   DirectoryJournal replacedByCopy() {
     byte[] content = content();
     try {
-      StateFiles.replace(path, content, true);
+      file.rewrite(content);
     } catch (StoreException e) {
       throw new NotDurableException(path.toString(), e.reason(), e);
     }
@@ -302,7 +303,10 @@ final class DirectoryJournal implements Journal {
    */
   private static boolean isAbandoned(BasicFileAttributes found) {
     FileTime written = found.lastModifiedTime();
-    boolean neverWritten = found.size() == 0 && written.equals(found.creationTime());
+    boolean neverWritten =
+        found.size() == 0
+            && (written.equals(found.creationTime())
+                || FileSemantics.ofPlatform().reusesCreationTimes());
     Duration since = Duration.between(written.toInstant(), Instant.now()).abs();
     return !neverWritten && since.compareTo(FIRST_WRITE) > 0;
   }

@@ -1,6 +1,7 @@
 package io.agentsync.internal.directory;
 
 import io.agentsync.internal.engine.SessionDescription;
+import io.agentsync.internal.machine.FileSemantics;
 import io.agentsync.internal.machine.Machine;
 import io.agentsync.journal.JournalName;
 import io.agentsync.journal.JournalStore.Session;
@@ -11,9 +12,7 @@ import io.agentsync.model.Moment;
 import io.agentsync.model.StoreException;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;
@@ -149,6 +148,10 @@ final class DirectorySession implements Session {
     try {
       close(before);
       move(replacement, files.lock(id));
+      if (FileSemantics.ofPlatform().reusesCreationTimes()) {
+        // The key is the creation time there, which the file has just inherited with its name.
+        lockKey = StateFiles.key(files.lock(id)).orElse(key);
+      }
     } finally {
       StateFiles.delete(replacement);
     }
@@ -170,6 +173,8 @@ final class DirectorySession implements Session {
   public void close() {
     end(
         () -> {
+          // On Windows, the file cannot be deleted while it is open.
+          notes.close();
           StateFiles.delete(files.notes(id));
           StateFiles.delete(files.properties(id));
           StateFiles.delete(files.lock(id));
@@ -211,7 +216,7 @@ final class DirectorySession implements Session {
 
   private static void move(Path from, Path to) {
     try {
-      Files.move(from, to, StandardCopyOption.ATOMIC_MOVE);
+      StateFiles.move(from, to);
     } catch (IOException e) {
       throw FileErrors.of(to, "cannot be moved into place", e);
     }

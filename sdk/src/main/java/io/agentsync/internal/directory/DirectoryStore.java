@@ -71,7 +71,7 @@ final class DirectoryStore implements JournalStore, StoreCheckup {
    * @param boot the boot ID of the machine, if it is known
    */
   DirectoryStore(DirectoryLayout layout, Durability wanted, Optional<String> boot) {
-    this(layout, wanted, boot, JournalFile::new, InstantSource.system());
+    this(layout, wanted, boot, JournalFile::open, InstantSource.system());
   }
 
   /**

@@ -1,5 +1,6 @@
 package io.agentsync.internal.directory;
 
+import io.agentsync.internal.machine.FileSemantics;
 import io.agentsync.internal.thread.Threads;
 import io.agentsync.journal.JournalStore.StoreLock;
 import io.agentsync.model.Durations;
@@ -87,6 +88,7 @@ final class FileLocks {
     void release() {
       try {
         Objects.requireNonNull(lock).release();
+        closeIfInTheWay();
       } catch (IOException e) {
         throw FileErrors.of(file, "cannot be unlocked", e);
       } finally {
@@ -103,6 +105,9 @@ final class FileLocks {
           taken.acquiredBy().close();
           taken = opened().tryLock();
         }
+        if (taken == null) {
+          closeIfInTheWay();
+        }
         return taken;
       } catch (OverlappingFileLockException | ClosedByInterruptException e) {
         // Locked by another copy of this library in the process, or interrupted: try again.
@@ -112,12 +117,19 @@ final class FileLocks {
       }
     }
 
+    /** Closes the unlocked file where it would keep the store from being deleted. */
+    private void closeIfInTheWay() throws IOException {
+      if (channel != null && FileSemantics.ofPlatform().openFilesAreBusy()) {
+        channel.close();
+      }
+    }
+
     private FileChannel opened() throws IOException {
       FileChannel open = channel;
       if (open == null || !open.isOpen()) {
         StateFiles.createFile(file);
         key = StateFiles.key(file);
-        open = FileChannel.open(file, StandardOpenOption.WRITE);
+        open = BusyFiles.retry(() -> FileChannel.open(file, StandardOpenOption.WRITE));
         channel = open;
       }
       return open;

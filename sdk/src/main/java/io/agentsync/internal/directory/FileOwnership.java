@@ -1,5 +1,7 @@
 package io.agentsync.internal.directory;
 
+import io.agentsync.internal.machine.FileSemantics;
+import io.agentsync.internal.machine.ProcessOwner;
 import io.agentsync.model.text.Passwords;
 import io.agentsync.model.text.ShellWord;
 import java.io.IOException;
@@ -26,8 +28,7 @@ import org.slf4j.LoggerFactory;
 final class FileOwnership {
 
   private static final Logger LOG = LoggerFactory.getLogger(FileOwnership.class);
-  private static final Path SELF = Path.of("/proc/self");
-  static final boolean BY_ROOT = isRoot();
+  static final boolean BY_ROOT = ProcessOwner.isRoot();
 
   /** The directories of the stores that this process has opened. */
   private static final Set<Path> STORES = ConcurrentHashMap.newKeySet();
@@ -47,30 +48,14 @@ final class FileOwnership {
     STORES.add(store);
   }
 
-  private static boolean isRoot() {
-    try {
-      return isRoots(SELF);
-    } catch (IOException e) {
-      // Not Linux.
-      return "root".equals(System.getProperty("user.name"));
-    }
-  }
-
   private static boolean isRoots(Path file) throws IOException {
-    return Files.getAttribute(file, "unix:uid").equals(0);
+    return FileSemantics.ofPlatform().posixOwners()
+        && Files.getAttribute(file, "unix:uid").equals(0);
   }
 
   /** Returns the user of this process. In a container, it may have a number, but no name. */
   static UserPrincipal me() throws IOException {
-    if (Files.exists(SELF)) {
-      return Files.getOwner(SELF);
-    }
-    Path mine = Files.createTempFile("agent-sync", null);
-    try {
-      return Files.getOwner(mine);
-    } finally {
-      Files.delete(mine);
-    }
+    return ProcessOwner.principal();
   }
 
   /**
@@ -93,6 +78,10 @@ final class FileOwnership {
    * write there. So does root while it cannot know which member of a group will use the store.
    */
   static void inherit(Path created) throws IOException {
+    if (!FileSemantics.ofPlatform().posixOwners()) {
+      // The file has inherited the access control list of its directory.
+      return;
+    }
     Path directory = Objects.requireNonNull(created.getParent());
     Path store = directory;
     while (store != null && !STORES.contains(store)) {
@@ -182,6 +171,9 @@ final class FileOwnership {
 
   /** Returns the owner of a file to which this process has no access, and what to do. */
   static String explain(Path denied) {
+    if (!FileSemantics.ofPlatform().posixOwners()) {
+      return "Close any other program that has it open, and check that your account may change it";
+    }
     for (Path path = denied; path != null; path = path.getParent()) {
       try {
         UserPrincipal owner = Files.getOwner(path, LinkOption.NOFOLLOW_LINKS);

@@ -12,7 +12,6 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.nio.file.attribute.FileTime;
@@ -78,7 +77,7 @@ final class JournalArchive {
     long number = files.isEmpty() ? 1 : number(files.get(files.size() - 1)) + 1;
     Path to = history.resolve(number + ".jsonl");
     try {
-      Files.move(from, to, StandardCopyOption.ATOMIC_MOVE);
+      StateFiles.move(from, to);
       return true;
     } catch (NoSuchFileException e) {
       return false;
@@ -188,7 +187,7 @@ final class JournalArchive {
 
   private static void setDate(Path file, Instant date) {
     try {
-      Files.setLastModifiedTime(file, FileTime.from(date));
+      BusyFiles.retry(() -> Files.setLastModifiedTime(file, FileTime.from(date)));
     } catch (NoSuchFileException e) {
       // Another process has deleted or moved it.
     } catch (IOException e) {

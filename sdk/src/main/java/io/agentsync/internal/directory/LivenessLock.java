@@ -1,6 +1,7 @@
 package io.agentsync.internal.directory;
 
 import io.agentsync.internal.engine.SessionDescription;
+import io.agentsync.internal.machine.FileSemantics;
 import io.agentsync.internal.machine.Machine;
 import io.agentsync.journal.JournalStore.Life;
 import io.agentsync.model.StoreException;
@@ -52,7 +53,7 @@ final class LivenessLock {
     StateFiles.createDirectories(Objects.requireNonNull(file.getParent()));
     try (InterruptGuard guard = new InterruptGuard()) {
       StateFiles.createFile(file);
-      FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE);
+      FileChannel channel = BusyFiles.retry(() -> FileChannel.open(file, StandardOpenOption.WRITE));
       if (channel.tryLock() == null) {
         channel.close();
         throw new StoreException(file.toString(), "is locked by another process", null);
@@ -133,7 +134,11 @@ final class LivenessLock {
         return Life.UNKNOWN;
       }
       FileChannel kept = KEPT_OPEN.remove(key);
-      return probe(key, kept != null ? kept : FileChannel.open(file, StandardOpenOption.READ));
+      return probe(
+          key,
+          kept != null
+              ? kept
+              : BusyFiles.retry(() -> FileChannel.open(file, StandardOpenOption.READ)));
     } catch (NoSuchFileException e) {
       return Life.UNKNOWN;
     } catch (IOException e) {
@@ -147,8 +152,10 @@ final class LivenessLock {
       FileLock lock = channel.tryLock(0, Long.MAX_VALUE, true);
       return lock == null ? Life.ALIVE : Life.DEAD;
     } catch (OverlappingFileLockException e) {
-      keep = true;
-      KEPT_OPEN.put(key, channel);
+      keep = FileSemantics.ofPlatform().closeReleasesAllLocks();
+      if (keep) {
+        KEPT_OPEN.put(key, channel);
+      }
       return Life.ALIVE;
     } finally {
       if (!keep) {

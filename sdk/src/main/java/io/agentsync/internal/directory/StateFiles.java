@@ -1,5 +1,6 @@
 package io.agentsync.internal.directory;
 
+import io.agentsync.internal.machine.FileSemantics;
 import io.agentsync.model.StoreException;
 import java.io.FileOutputStream;
 import java.io.IOException;
@@ -46,7 +47,7 @@ final class StateFiles {
     for (int attempt = 1; !Files.isDirectory(directory); attempt++) {
       createDirectories(parent(directory));
       try {
-        Files.createDirectory(directory, OWNER_DIR);
+        BusyFiles.retry(() -> Files.createDirectory(directory, OWNER_DIR));
         FileOwnership.inherit(directory);
       } catch (NoSuchFileException | FileAlreadyExistsException e) {
         // Another process has just created it, or a cleanup has deleted an empty one above it.
@@ -62,7 +63,7 @@ final class StateFiles {
   /** Creates an empty file if there is none; returns whether it did. */
   static boolean createFile(Path file) throws IOException {
     try {
-      Files.createFile(file, OWNER);
+      BusyFiles.retry(() -> Files.createFile(file, OWNER));
       FileOwnership.inherit(file);
       return true;
     } catch (FileAlreadyExistsException e) {
@@ -132,7 +133,10 @@ final class StateFiles {
   private static Optional<BasicFileAttributes> attributes(Path path) {
     try {
       return Optional.of(
-          Files.readAttributes(path, BasicFileAttributes.class, LinkOption.NOFOLLOW_LINKS));
+          BusyFiles.retry(
+              () ->
+                  Files.readAttributes(
+                      path, BasicFileAttributes.class, LinkOption.NOFOLLOW_LINKS)));
     } catch (NoSuchFileException e) {
       return Optional.empty();
     } catch (IOException e) {
@@ -159,7 +163,7 @@ final class StateFiles {
     if (regularFile(file).isEmpty()) {
       return Optional.empty();
     }
-    try (InputStream in = Files.newInputStream(file)) {
+    try (InputStream in = BusyFiles.retry(() -> Files.newInputStream(file))) {
       return Optional.of(in.readNBytes(maxBytes));
     } catch (NoSuchFileException e) {
       return Optional.empty();
@@ -172,7 +176,7 @@ final class StateFiles {
   static void replace(Path file, byte[] content, boolean durable) {
     Path temporary = writeTemporary(file, content, durable);
     try {
-      Files.move(temporary, file, StandardCopyOption.ATOMIC_MOVE);
+      move(temporary, file);
       if (durable) {
         syncDirectory(parent(file));
       }
@@ -181,11 +185,16 @@ final class StateFiles {
     }
   }
 
+  /** Renames a file atomically, replacing any file of the new name. */
+  static void move(Path from, Path to) throws IOException {
+    BusyFiles.retry(() -> Files.move(from, to, StandardCopyOption.ATOMIC_MOVE));
+  }
+
   /** Creates a file with its content atomically; does nothing if it exists. */
   static void createWhole(Path file, byte[] content) {
     Path temporary = writeTemporary(file, content, true);
     try {
-      Files.createLink(file, temporary);
+      BusyFiles.retry(() -> Files.createLink(file, temporary));
       syncDirectory(parent(file));
     } catch (FileAlreadyExistsException e) {
       // Another process was faster; its file is complete, too.
@@ -199,16 +208,34 @@ final class StateFiles {
   /** Deletes a file if it exists. */
   static void delete(Path file) {
     try {
-      Files.deleteIfExists(file);
+      Path doomed = FileSemantics.ofPlatform().openFilesAreBusy() ? moveAside(file) : file;
+      BusyFiles.retry(() -> Files.deleteIfExists(doomed));
+    } catch (NoSuchFileException e) {
+      // Another process has just deleted it.
     } catch (IOException e) {
       throw FileErrors.of(file, "cannot be deleted", e);
     }
   }
 
+  /** Frees the name of a file, which would stay in use until every process has closed the file. */
+  private static Path moveAside(Path file) throws IOException {
+    if (file.toString().endsWith(TEMPORARY)
+        || !Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS)) {
+      return file;
+    }
+    Path aside = temporaryName(file);
+    move(file, aside);
+    return aside;
+  }
+
+  private static Path temporaryName(Path file) {
+    return file.resolveSibling(file.getFileName() + "." + System.nanoTime() + TEMPORARY);
+  }
+
   /** Deletes a directory if it exists and is empty. */
   static void deleteIfEmpty(Path directory) {
     try {
-      Files.deleteIfExists(directory);
+      BusyFiles.retry(() -> Files.deleteIfExists(directory));
     } catch (DirectoryNotEmptyException e) {
       // It is in use.
     } catch (IOException e) {
@@ -219,7 +246,8 @@ final class StateFiles {
   /** Returns what is in a directory, sorted; nothing if it does not exist. */
   static List<Path> list(Path directory) {
     List<Path> files = new ArrayList<>();
-    try (DirectoryStream<Path> stream = Files.newDirectoryStream(directory)) {
+    try (DirectoryStream<Path> stream =
+        BusyFiles.retry(() -> Files.newDirectoryStream(directory))) {
       stream.forEach(files::add);
     } catch (NoSuchFileException e) {
       return List.of();
@@ -250,9 +278,11 @@ final class StateFiles {
         .toList();
   }
 
-  /** Makes the entries of a directory durable. */
+  /** Makes the entries of a directory durable, where the platform has a way to do that. */
   static void syncDirectory(Path directory) {
-    sync(directory, StandardOpenOption.READ);
+    if (FileSemantics.ofPlatform().syncsDirectories()) {
+      sync(directory, StandardOpenOption.READ);
+    }
   }
 
   /** Makes the content of a file durable; does nothing if it does not exist. */
@@ -260,7 +290,25 @@ final class StateFiles {
     sync(file, StandardOpenOption.WRITE);
   }
 
+  /**
+   * Follows an fsync where that leaves the data in the disk's cache, as on macOS. It uses a channel
+   * of its own, so an interrupt closes nothing else. The file must not be one that is locked.
+   */
+  static void flushDiskCache(Path file) throws IOException {
+    if (!FileSemantics.ofPlatform().fsyncFlushesDisk()) {
+      force(file, StandardOpenOption.READ);
+    }
+  }
+
   private static void sync(Path path, OpenOption access) {
+    try {
+      force(path, access);
+    } catch (IOException e) {
+      throw FileErrors.of(path, "cannot be flushed to disk", e);
+    }
+  }
+
+  private static void force(Path path, OpenOption access) throws IOException {
     try (InterruptGuard guard = new InterruptGuard()) {
       while (!synced(path, access)) {
         guard.clear();
@@ -269,16 +317,14 @@ final class StateFiles {
   }
 
   /** Returns false if an interrupt has closed the channel before the end. */
-  private static boolean synced(Path path, OpenOption access) {
-    try (FileChannel channel = FileChannel.open(path, access)) {
+  private static boolean synced(Path path, OpenOption access) throws IOException {
+    try (FileChannel channel = BusyFiles.retry(() -> FileChannel.open(path, access))) {
       channel.force(true);
       return true;
     } catch (ClosedByInterruptException e) {
       return false;
     } catch (NoSuchFileException e) {
       return true;
-    } catch (IOException e) {
-      throw FileErrors.of(path, "cannot be flushed to disk", e);
     }
   }
 
@@ -289,6 +335,7 @@ final class StateFiles {
         out.write(content);
         if (durable) {
           out.getFD().sync();
+          flushDiskCache(temporary);
         }
       }
       return temporary;
@@ -311,8 +358,7 @@ final class StateFiles {
   private static Path createTemporary(Path file) {
     for (int attempt = 1; true; attempt++) {
       createDirectories(parent(file));
-      Path temporary =
-          file.resolveSibling(file.getFileName() + "." + System.nanoTime() + TEMPORARY);
+      Path temporary = temporaryName(file);
       try {
         if (createFile(temporary)) {
           return temporary;
@@ -327,7 +373,7 @@ final class StateFiles {
 
   /** Returns the permissions for a new file; none where the system does not know them. */
   private static FileAttribute<?>[] mode(String mode) {
-    return Path.of("").getFileSystem().supportedFileAttributeViews().contains("posix")
+    return FileSemantics.ofPlatform().posixOwners()
         ? new FileAttribute<?>[] {
           PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString(mode))
         }

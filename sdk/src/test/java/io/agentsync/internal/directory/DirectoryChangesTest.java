@@ -29,7 +29,7 @@ class DirectoryChangesTest {
             new DirectoryLayout(root),
             Durability.PROCESS,
             Optional.empty(),
-            JournalFile::new,
+            JournalFile::open,
             () -> now);
     for (int i = 0; i < journals; i++) {
       store.create(space.journal("p" + i)).close();

@@ -82,7 +82,7 @@ class DirectoryJournalTest {
   }
 
   /** Fails twice behind the first read, then works. */
-  private static final class FailingTwice extends JournalFile {
+  private static final class FailingTwice extends StreamJournalFile {
 
     private int failures = 2;
 
@@ -91,7 +91,7 @@ class DirectoryJournalTest {
     }
 
     @Override
-    int read(long from, byte[] buffer) throws IOException {
+    public int read(long from, byte[] buffer) throws IOException {
       if (from > 0 && failures-- > 0) {
         throw new IOException("Input/output error");
       }

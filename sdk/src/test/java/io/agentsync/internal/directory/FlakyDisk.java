@@ -136,7 +136,7 @@ public final class FlakyDisk implements AutoCloseable {
     }
   }
 
-  private final class Descriptor extends JournalFile {
+  private final class Descriptor extends StreamJournalFile {
 
     private final Path path;
     private final Inode inode;

@@ -207,7 +207,7 @@ class WrongClockTest {
     DirectoryLayout layout = new DirectoryLayout(directory);
     JournalStore store =
         new DirectoryStore(
-            layout, Durability.PROCESS, Optional.empty(), JournalFile::new, () -> wall);
+            layout, Durability.PROCESS, Optional.empty(), JournalFile::open, () -> wall);
     store.openSession(new Moment(wall, Optional.empty(), 0)).close();
     Files.setLastModifiedTime(layout.settings(), FileTime.from(FIRST_DAY));
     return store;
