@@ -11,6 +11,8 @@ import java.util.Optional;
 /** Facts about the machine or container on which this process runs. */
 public final class Machine {
 
+  private static final boolean HAS_PROC = OperatingSystem.CURRENT == OperatingSystem.LINUX;
+
   private static final Path RANDOM = Path.of("/proc/sys/kernel/random/uuid");
   private static final Path SELF = Path.of("/proc/self");
   private static final Path HOST_NAME = Path.of("/proc/sys/kernel/hostname");
@@ -20,10 +22,13 @@ public final class Machine {
 
   /** Returns the kernel's boot ID, which changes at every boot; empty where it is not known. */
   public static Optional<String> bootId() {
+    if (!HAS_PROC) {
+      return Optional.empty();
+    }
     try {
       return bootId(Files.readString(Path.of(BOOT_ID)), Files.readString(Path.of("/proc/mounts")));
     } catch (IOException e) {
-      // Not Linux: only a session's lock then shows whether it is alive.
+      // Only a session's lock then shows whether it is alive.
       return Optional.empty();
     }
   }
@@ -36,9 +41,9 @@ public final class Machine {
   /** Returns the ID of this process. */
   public static long pid() {
     try {
-      return Long.parseLong(Files.readSymbolicLink(SELF).toString());
+      return HAS_PROC ? Long.parseLong(Files.readSymbolicLink(SELF).toString()) : ProcessHandle.current().pid();
     } catch (IOException | UnsupportedOperationException e) {
-      // Not Linux. This starts threads, so it takes 10 ms.
+      // This starts threads, so it takes 10 ms.
       return ProcessHandle.current().pid();
     }
   }
@@ -48,6 +53,9 @@ public final class Machine {
    * start.
    */
   public static long random() {
+    if (!HAS_PROC) {
+      return new SecureRandom().nextLong();
+    }
     try {
       String uuid = Files.readString(RANDOM).replace("-", "");
       return Long.parseUnsignedLong(uuid.substring(16, 32), 16);
@@ -59,11 +67,26 @@ public final class Machine {
   /** Returns the host name, for display. */
   public static String hostName() {
     try {
-      // Asking the network may take seconds where the name server does not answer.
-      return Files.readString(HOST_NAME).strip();
+      return HAS_PROC ? Files.readString(HOST_NAME).strip() : AskedOnce.HOST;
     } catch (IOException e) {
-      return hostNameByNetwork();
+      return AskedOnce.HOST;
     }
+  }
+
+  /** Holds the host name where finding it out is slow. */
+  private static final class AskedOnce {
+    static final String HOST = askForHostName();
+
+    private AskedOnce() {}
+  }
+
+  private static String askForHostName() {
+    String name =
+        OperatingSystem.CURRENT == OperatingSystem.WINDOWS
+            ? System.getenv("COMPUTERNAME")
+            : SystemCommand.output("/bin/hostname");
+    // Asking the network may take seconds where the name server does not answer.
+    return name == null || name.isBlank() ? hostNameByNetwork() : name;
   }
 
   private static String hostNameByNetwork() {

@@ -11,9 +11,9 @@ import java.util.Set;
  */
 public interface ProcessProbe {
 
-  /** Returns a probe that reads {@code /proc} if there is one, or else asks the JDK. */
+  /** Returns a probe that reads {@code /proc} on Linux, or else asks the JDK. */
   static ProcessProbe ofPlatform() {
-    return ProcessTable.identity().isPresent()
+    return OperatingSystem.CURRENT == OperatingSystem.LINUX && ProcessTable.identity().isPresent()
         ? new LinuxProbe(ProcFiles.SYSTEM, System.getProperty("os.arch", ""))
         : new PortableProbe();
   }

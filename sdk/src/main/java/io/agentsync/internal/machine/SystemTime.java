@@ -4,31 +4,27 @@ import io.agentsync.model.Domain;
 import io.agentsync.model.Moment;
 import io.agentsync.model.TimeSource;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.UUID;
-import java.util.concurrent.TimeUnit;
 
 /**
- * The system's clocks. On Linux and macOS {@link System#nanoTime} is the machine's monotonic clock,
+ * The system's clocks. On Linux, macOS and Windows {@link System#nanoTime} is the machine's monotonic clock,
  * the same for every process of a boot and time namespace; elsewhere each process is a domain of
  * its own.
  */
 public final class SystemTime implements TimeSource {
 
-  private static final Path BOOT = Path.of(Machine.BOOT_ID);
-  private static final Path TIME_NAMESPACE = Path.of("/proc/self/ns/time");
-
-  private static final String[] BOOT_ON_MACOS = {"/usr/sbin/sysctl", "-n", "kern.bootsessionuuid"};
-  private static final Duration COMMAND_TIMEOUT = Duration.ofSeconds(5);
+  private static final String TIME_NAMESPACE = "/proc/self/ns/time";
+  private static final String ESTIMATED = "shared-";
 
   public static final SystemTime INSTANCE = new SystemTime();
 
-  private final Optional<Domain> domain = Optional.of(domain(BOOT, COMMAND_TIMEOUT, BOOT_ON_MACOS));
+  private final Optional<Domain> domain = Optional.of(domain());
 
   private SystemTime() {}
 
@@ -37,44 +33,60 @@ public final class SystemTime implements TimeSource {
     return new Moment(Instant.ofEpochMilli(System.currentTimeMillis()), domain, System.nanoTime());
   }
 
-  /** Returns the domain of the boot that the file names, or else the output of the command. */
-  static Domain domain(Path boot, Duration maxWait, String... command) {
+  /** Returns whether the other processes of the machine have the same domain. */
+  public static boolean isShared(Domain domain) {
+    return domain.ofMachine() || domain.boot().startsWith(Domain.ofProcess(ESTIMATED).boot());
+  }
+
+  private static Domain domain() {
+    // A switch would load one more class at every start.
+    if (OperatingSystem.CURRENT == OperatingSystem.LINUX) {
+      return domainInFile(Path.of(Machine.BOOT_ID));
+    }
+    if (OperatingSystem.CURRENT == OperatingSystem.WINDOWS) {
+      return estimatedDomain(Machine.hostName(), System.currentTimeMillis(), System.nanoTime());
+    }
+    // When tests run the portable code on Linux, cat stands in for sysctl.
+    return OperatingSystem.CURRENT == OperatingSystem.MACOS
+        ? printedDomain(SystemCommand.TIMEOUT, "/usr/sbin/sysctl", "-n", "kern.bootsessionuuid")
+        : printedDomain(SystemCommand.TIMEOUT, "/bin/cat", Machine.BOOT_ID);
+  }
+
+  /** Returns the domain of the boot that the file names. */
+  static Domain domainInFile(Path boot) {
     try {
       return new Domain(Files.readString(boot).strip(), timeNamespace());
     } catch (IOException e) {
-      // Not Linux. A domain that no other process shares keeps apart what cannot be compared.
-      String id = output(maxWait, command);
-      return id.isEmpty()
-          ? Domain.ofProcess(UUID.randomUUID().toString())
-          : new Domain(id, Optional.empty());
+      return privateDomain();
     }
   }
 
-  /** Returns what the command prints; empty if it fails, or does not end in time. */
-  private static String output(Duration maxWait, String... command) {
-    try {
-      Process process =
-          new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.DISCARD).start();
-      // Unlike waitFor, this is not interruptible, which matters because the domain is read only
-      // once.
-      process.onExit().completeOnTimeout(process, maxWait.toMillis(), TimeUnit.MILLISECONDS).join();
-      if (process.isAlive()) {
-        process.destroyForcibly();
-        return "";
-      }
-      String printed =
-          new String(process.getInputStream().readAllBytes(), StandardCharsets.US_ASCII);
-      return process.exitValue() == 0 ? printed.strip() : "";
-    } catch (IOException | UnsupportedOperationException e) {
-      // Neither Linux nor macOS.
-      return "";
-    }
+  /** Returns the domain of the boot that the command prints. */
+  static Domain printedDomain(Duration maxWait, String... command) {
+    String id = SystemCommand.output(maxWait, command);
+    return id.isEmpty() ? privateDomain() : new Domain(id, Optional.empty());
+  }
+
+  /**
+   * Names a domain after the host and the minute in which its monotonic clock read zero. That
+   * minute changes when the wall clock is set or drifts, so the domain does not claim to {@linkplain
+   * Domain#ofMachine identify a boot}, and a change is never taken for a reboot (SP-14).
+   */
+  static Domain estimatedDomain(String host, long wallMillis, long nanos) {
+    long minute = Math.floorDiv(wallMillis - nanos / 1_000_000, 60_000);
+    String machine = Integer.toHexString(host.toUpperCase(Locale.ROOT).hashCode());
+    return Domain.ofProcess(ESTIMATED + machine + "-" + minute);
+  }
+
+  /** A domain that no other process shares keeps apart what cannot be compared. */
+  private static Domain privateDomain() {
+    return Domain.ofProcess(UUID.randomUUID().toString());
   }
 
   private static Optional<String> timeNamespace() {
     try {
       // Such as time:[4026531834].
-      String link = Files.readSymbolicLink(TIME_NAMESPACE).toString();
+      String link = Files.readSymbolicLink(Path.of(TIME_NAMESPACE)).toString();
       return Optional.of(link.substring(link.indexOf('[') + 1, link.length() - 1));
     } catch (IOException | UnsupportedOperationException e) {
       // Kernels before 5.6 have one time namespace only.

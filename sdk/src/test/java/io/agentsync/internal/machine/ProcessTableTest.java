@@ -2,7 +2,7 @@ package io.agentsync.internal.machine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.agentsync.internal.machine.ProcessTable.Entry;
+import io.agentsync.internal.machine.LinuxProcesses.Entry;
 import io.agentsync.internal.registry.AgentProcess;
 import io.agentsync.internal.registry.SignsOfLife.ProcessLife;
 import io.agentsync.model.Domain;
