@@ -1,5 +1,6 @@
 package io.agentsync.internal.directory;
 
+import io.agentsync.internal.machine.FileSemantics;
 import io.agentsync.journal.JournalName;
 import io.agentsync.journal.Space;
 import io.agentsync.model.Names;
@@ -34,7 +35,7 @@ record DirectoryLayout(Path root) {
   }
 
   private Path run(String run) {
-    return checked(runs(), FileNames.encode(run));
+    return checked(runs(), FileNames.directory(run));
   }
 
   Path runs() {
@@ -77,7 +78,7 @@ record DirectoryLayout(Path root) {
   }
 
   Path history(JournalName name) {
-    return checked(histories(name.space()), FileNames.encode(name.id()));
+    return checked(histories(name.space()), FileNames.directory(name.id()));
   }
 
   /** Returns the spaces of every kind and run that have a history. */
@@ -154,8 +155,7 @@ record DirectoryLayout(Path root) {
         path.toString(),
         "is ignored: "
             + (Names.allowed(id)
-                ? "the correct name for the ID %s is %s"
-                    .formatted(id, FileNames.encode(id) + suffix)
+                ? "the correct name for the ID %s is %s".formatted(id, nameOf(id, suffix))
                 : "its name does not correspond to a valid ID"),
         true);
   }
@@ -191,9 +191,14 @@ record DirectoryLayout(Path root) {
     }
     String stem = name.substring(0, name.length() - suffix.length());
     String id = FileNames.decode(stem);
-    return Names.allowed(id) && FileNames.encode(id).equals(stem)
+    return Names.allowed(id) && nameOf(id, suffix).equals(name)
         ? Optional.of(id)
         : Optional.empty();
+  }
+
+  /** Returns the name of a file with that suffix, or of a directory if the suffix is empty. */
+  private static String nameOf(String id, String suffix) {
+    return suffix.isEmpty() ? FileNames.directory(id) : FileNames.encode(id) + suffix;
   }
 
   /**
@@ -204,6 +209,10 @@ record DirectoryLayout(Path root) {
    * suffix: {@code ~} and a hexadecimal number in which bit <i>i</i> is set if character <i>i</i>
    * is a capital. Names that Windows reserves for devices, and names that end with a dot, get
    * {@code ~0}.
+   *
+   * <p>Two more rules apply only where the platform reserves names, so that stores elsewhere keep
+   * theirs: dots after a device name become {@code =}, and the name of a directory never looks like
+   * the short (8.3) name of another.
    */
   static final class FileNames {
 
@@ -213,13 +222,33 @@ record DirectoryLayout(Path root) {
             "com7", "com8", "com9", "lpt0", "lpt1", "lpt2", "lpt3", "lpt4", "lpt5", "lpt6", "lpt7",
             "lpt8", "lpt9");
 
+    private static final boolean RESERVED = FileSemantics.ofPlatform().reservesNames();
+
     private FileNames() {}
 
+    /** Returns the name of a directory, which has no extension to tell it from a short name. */
+    static String directory(String id) {
+      return directory(id, RESERVED);
+    }
+
+    static String directory(String id, boolean reserved) {
+      String name = encode(id, reserved);
+      // Deploy~1 would open the directory "deployment".
+      return reserved && name.length() <= 8 && name.matches("[^.]+~[1-9][0-9]*")
+          ? name.replace("~", "~0")
+          : name;
+    }
+
     static String encode(String id) {
+      return encode(id, RESERVED);
+    }
+
+    static String encode(String id, boolean reserved) {
       String name = id.replace('/', ',').replace(':', ';');
       boolean ambiguous =
           isDevice(name) || name.endsWith(".") || !name.equals(name.toLowerCase(Locale.ROOT));
-      return ambiguous ? name + "~" + capitals(id).toString(16) : name;
+      String stem = reserved && isDevice(name) ? name.replace('.', '=') : name;
+      return ambiguous ? stem + "~" + capitals(id).toString(16) : name;
     }
 
     private static BigInteger capitals(String id) {
@@ -236,7 +265,7 @@ record DirectoryLayout(Path root) {
     static String decode(String name) {
       int mark = name.indexOf('~');
       String id = mark < 0 ? name : name.substring(0, mark);
-      return id.replace(',', '/').replace(';', ':');
+      return (RESERVED ? id.replace('=', '.') : id).replace(',', '/').replace(';', ':');
     }
 
     private static boolean isDevice(String name) {

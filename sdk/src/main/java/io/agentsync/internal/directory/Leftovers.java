@@ -1,5 +1,7 @@
 package io.agentsync.internal.directory;
 
+import io.agentsync.internal.machine.FileSemantics;
+import io.agentsync.journal.Space;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
@@ -53,6 +55,14 @@ final class Leftovers {
     found.addAll(temporary(layout.locks()));
     for (Path space : layout.tombstonesOfAll()) {
       found.addAll(temporary(space));
+    }
+    if (FileSemantics.ofPlatform().openFilesAreBusy()) {
+      // An archived journal gets a temporary name before it is deleted.
+      for (Space space : layout.spacesWithHistory()) {
+        for (Path history : StateFiles.directories(layout.histories(space))) {
+          found.addAll(temporary(history));
+        }
+      }
     }
     found.addAll(withoutSession(layout.sessions(), SessionFiles.PROPERTIES));
     found.addAll(withoutSession(layout.sessions(), SessionFiles.NOTES));

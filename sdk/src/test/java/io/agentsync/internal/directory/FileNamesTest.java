@@ -72,16 +72,30 @@ class FileNamesTest {
     for (String id : ids()) {
       String name = FileNames.encode(id);
       assertThat(name.getBytes(StandardCharsets.UTF_8)).as(id).hasSizeLessThanOrEqualTo(200);
-      assertThat(name).as(id).matches("[A-Za-z0-9_.,;@+~-]+").doesNotStartWith("-");
+      assertThat(name).as(id).matches("[A-Za-z0-9_.,;@+~=-]+").doesNotStartWith("-");
       assertThat(name).as(id).doesNotEndWith(".").isNotIn(".", "..");
     }
   }
 
   @Test
   void devicesOfWindowsAreAvoided() {
-    assertThat(FileNames.encode("nul.txt")).isEqualTo("nul.txt~0");
+    assertThat(FileNames.encode("nul.txt", false)).isEqualTo("nul.txt~0");
     assertThat(FileNames.encode("CON")).isEqualTo("CON~7");
     assertThat(FileNames.encode("console")).isEqualTo("console");
+  }
+
+  @Test
+  void whereNamesAreReserved_noDotFollowsADeviceName() {
+    assertThat(FileNames.encode("nul.txt", true)).isEqualTo("nul=txt~0");
+    assertThat(FileNames.encode("Com1.a.b", true)).isEqualTo("Com1=a=b~1");
+    assertThat(FileNames.encode("null.txt", true)).isEqualTo("null.txt");
+  }
+
+  @Test
+  void whereNamesAreReserved_noDirectoryLooksLikeAShortName() {
+    assertThat(FileNames.directory("Deploy", true)).isEqualTo("Deploy~01");
+    assertThat(FileNames.directory("Nightly", true)).isEqualTo("Nightly~1");
+    assertThat(FileNames.directory("Deploy", false)).isEqualTo("Deploy~1");
   }
 
   /** Cases are one, and what Windows drops from the end of a name is dropped. */
