@@ -1,17 +1,21 @@
 package io.agentsync.internal.directory;
 
+import io.agentsync.internal.machine.FileSemantics;
+import io.agentsync.internal.machine.Volumes;
+import io.agentsync.internal.machine.WakeUps;
 import io.agentsync.model.Check;
 import io.agentsync.model.Durability;
 import io.agentsync.model.Durations;
 import io.agentsync.model.StoreException;
 import io.agentsync.model.text.ShellWord;
 import java.io.IOException;
+import java.net.StandardProtocolFamily;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
+import java.nio.channels.SocketChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFileAttributes;
 import java.nio.file.attribute.PosixFilePermission;
@@ -93,7 +97,16 @@ final class DirectoryCheckup {
 
   /** {@link FileSystems} has already rejected unsuitable file systems. */
   private Check fileSystem(String name) {
-    String type = FileSystems.typeOf(root).orElse("");
+    return fileSystem(name, FileSystems.typeOf(root).orElse(""), Volumes.ofPlatform());
+  }
+
+  static Check fileSystem(String name, String type, Volumes volumes) {
+    if (volumes.isUnsafe(type)) {
+      return Check.warning(
+          name,
+          type + ": has no hard links, and a crash can damage the store",
+          "use a directory on the system's own disk");
+    }
     return switch (type) {
       case "" ->
           Check.warning(
@@ -128,12 +141,22 @@ final class DirectoryCheckup {
   }
 
   private Check settings(String name) {
+    boolean syncsDirectories = FileSemantics.ofPlatform().syncsDirectories();
     return DirectorySettings.read(layout.settings())
-        .map(
-            durability ->
-                Check.ok(
-                    name, "format %s, %s".formatted(DirectorySettings.FORMAT, meaning(durability))))
+        .map(durability -> settings(name, durability, syncsDirectories))
         .orElseGet(() -> Check.ok(name, "no store yet: the first agent will create it"));
+  }
+
+  static Check settings(String name, Durability durability, boolean syncsDirectories) {
+    String format = "format " + DirectorySettings.FORMAT + ", ";
+    return durability == Durability.POWER && !syncsDirectories
+        ? Check.warning(
+            name,
+            format
+                + "durability power: outcomes are flushed to disk, but this system cannot sync"
+                + " directories, so a power failure may lose a file that was just created or renamed",
+            "use PostgreSQL if every outcome has to survive a power failure")
+        : Check.ok(name, format + meaning(durability));
   }
 
   private static String meaning(Durability durability) {
@@ -151,12 +174,34 @@ final class DirectoryCheckup {
             .toString()
             .getBytes(StandardCharsets.UTF_8)
             .length;
-    int max = SocketNotifier.MAX_PATH_BYTES;
+    return sockets(name, length, hasSockets(), WakeUps.ofPlatform());
+  }
+
+  private static boolean hasSockets() {
+    try (SocketChannel channel = SocketChannel.open(StandardProtocolFamily.UNIX)) {
+      return channel.isOpen();
+    } catch (IOException | UnsupportedOperationException e) {
+      return false;
+    }
+  }
+
+  static Check sockets(String name, int length, boolean available, WakeUps wakeUps) {
+    String fallback =
+        wakeUps.watchesFiles()
+            ? "watch files for changes"
+            : "poll for changes every %d ms".formatted(PollingNotifier.INTERVAL.toMillis());
+    if (!available && !wakeUps.watchesFiles()) {
+      return Check.warning(
+          name,
+          "Unix domain sockets are not available, so agents %s instead".formatted(fallback),
+          "if agents have to wake up sooner, use a system that allows these sockets, or PostgreSQL");
+    }
+    int max = wakeUps.maxSocketPathBytes();
     return length > max
         ? Check.warning(
             name,
-            "socket paths would be %d bytes long (limit %d), so agents watch files for changes instead"
-                .formatted(length, max),
+            "socket paths would be %d bytes long (limit %d), so agents %s instead"
+                .formatted(length, max, fallback),
             "move the store to a shorter path, so that agents wake up sooner")
         : Check.ok(name, "socket paths are %d bytes long (limit %d)".formatted(length, max));
   }
@@ -177,6 +222,12 @@ final class DirectoryCheckup {
 
   /** Checks the owner of the store, and whether other users could replace or change it. */
   Check permissions(String name) throws IOException {
+    if (!FileSemantics.ofPlatform().posixOwners()) {
+      return Check.warning(
+          name,
+          "not tested: this system has no file modes, and owners and access control lists are not checked",
+          "keep the store in your user profile, or make sure that other users cannot write to it");
+    }
     if (!Files.exists(root)) {
       return Check.ok(name, "the directory does not exist yet; only its owner will have access");
     }
@@ -250,7 +301,7 @@ final class DirectoryCheckup {
       Path second = directory.file("second");
       append(first, "one\n");
       append(first, "two\n");
-      Files.move(first, second, StandardCopyOption.ATOMIC_MOVE);
+      StateFiles.move(first, second);
       Files.createLink(first, second);
       long began = System.nanoTime();
       StateFiles.syncFile(second);

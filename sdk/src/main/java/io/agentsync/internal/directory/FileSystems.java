@@ -1,5 +1,6 @@
 package io.agentsync.internal.directory;
 
+import io.agentsync.internal.machine.Volumes;
 import io.agentsync.model.StoreException;
 import io.agentsync.model.text.Passwords;
 import java.io.IOException;
@@ -8,6 +9,7 @@ import java.nio.file.Path;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -37,10 +39,37 @@ final class FileSystems {
           "fakeowner",
           "fuse");
 
+  /** The names that macOS uses for other network file systems, and for FUSE. */
+  static final Set<String> REFUSED_ON_MACOS = Set.of("afpfs", "webdav", "macfuse", "osxfuse");
+
+  private static final String WAY_OUT =
+      " Use a local directory. For several machines, use postgresql://host/database or zookeeper://host:2181/name.";
+
   private FileSystems() {}
 
   static void refuseUnsuitable(Path root) {
-    check(root, typeOf(root).orElse(""));
+    refuseUnsuitable(root, Volumes.ofPlatform());
+  }
+
+  static void refuseUnsuitable(Path root, Volumes volumes) {
+    Optional<String> share = volumes.share(root);
+    if (share.isPresent()) {
+      throw new StoreException(
+          root.toString(),
+          "is on the network share %s, where appends and locks are not reliable between processes."
+                  .formatted(share.get())
+              + WAY_OUT,
+          null);
+    }
+    String type = typeOf(root).orElse("");
+    check(root, type);
+    if (volumes.isUnsafe(type)) {
+      LOG.warn(
+          "The store {} is on a file system of type {}, which has no hard links and can be damaged"
+              + " by a crash. Use a directory on the system's own disk.",
+          Passwords.mask(root.toString()),
+          type);
+    }
   }
 
   /**
@@ -65,12 +94,15 @@ final class FileSystems {
   }
 
   static void check(Path root, String type) {
-    if (REFUSED.contains(type) || type.startsWith("fuse.")) {
+    if (REFUSED.contains(type)
+        || REFUSED_ON_MACOS.contains(type)
+        || Stream.of("fuse.", "macfuse_", "osxfuse_").anyMatch(type::startsWith)) {
       throw new StoreException(
           root.toString(),
           "is on a file system of type %s, where appends and locks are not reliable between"
                   .formatted(type)
-              + " processes. Use a local directory. For several machines, use postgresql://host/database or zookeeper://host:2181/name.",
+              + " processes."
+              + WAY_OUT,
           null);
     }
     if (type.equals("overlay")) {

@@ -4,10 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.agentsync.internal.machine.Volumes;
 import io.agentsync.model.StoreException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashSet;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -35,7 +38,12 @@ class FileSystemsTest {
         "fuse",
         "fuse.sshfs",
         "fuse.grpcfuse",
-        "fuse.glusterfs"
+        "fuse.glusterfs",
+        "afpfs",
+        "webdav",
+        "macfuse",
+        "osxfuse",
+        "macfuse_sshfs"
       })
   void networkAndVirtualMachineFileSystemsAreRefusedByName(String type) {
     assertThatThrownBy(() -> FileSystems.check(ROOT, type))
@@ -55,7 +63,8 @@ class FileSystemsTest {
             .matcher(line)
             .results()
             .map(name -> name.group(1))
-            .collect(Collectors.toSet());
+            .collect(Collectors.toCollection(HashSet::new));
+    named.removeAll(FileSystems.REFUSED_ON_MACOS);
     assertThat(named).isEqualTo(FileSystems.REFUSED);
   }
 
@@ -63,6 +72,27 @@ class FileSystemsTest {
   @ValueSource(strings = {"ext4", "xfs", "btrfs", "tmpfs", "zfs", "apfs", "ntfs", "overlay"})
   void localOnesAreTaken(String type) {
     assertThatCode(() -> FileSystems.check(ROOT, type)).doesNotThrowAnyException();
+  }
+
+  @Test
+  void aNetworkShareIsRefusedByName(@TempDir Path directory) {
+    Volumes mapped =
+        new Volumes() {
+          @Override
+          public boolean isUnsafe(String type) {
+            return false;
+          }
+
+          @Override
+          public Optional<String> share(Path any) {
+            return Optional.of("\\\\server\\team");
+          }
+        };
+
+    assertThatThrownBy(() -> FileSystems.refuseUnsuitable(directory, mapped))
+        .isInstanceOf(StoreException.class)
+        .hasMessageContaining("network share \\\\server\\team")
+        .hasMessageContaining("Use a local directory");
   }
 
   @Test
