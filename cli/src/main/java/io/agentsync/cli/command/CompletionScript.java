@@ -55,6 +55,15 @@ final class CompletionScript {
         words+=("$word")
       }
 
+      # Offers the words of $1 that begin with $2. macOS has bash 3.2, so avoid newer features.
+      _sync_diag_offer() {
+        local word
+        COMPREPLY=()
+        while IFS= read -r word; do
+          [[ -z $word ]] || COMPREPLY+=("$word")
+        done <<<"$(compgen -W "$1" -- "$2")"
+      }
+
       _sync_diag() {
         local words cur prev subcommand= place=() i
         _sync_diag_split "${COMP_LINE:0:COMP_POINT}"
@@ -80,18 +89,17 @@ final class CompletionScript {
         if [[ $prev == --store ]]; then
           # Bash quotes the names of directories only if it completes them itself.
           COMPREPLY=()
-          compopt -o dirnames
+          compopt -o dirnames 2>/dev/null
         elif [[ $values == "?" ]]; then
           COMPREPLY=()
         elif [[ -n $values ]]; then
-          mapfile -t COMPREPLY < <(compgen -W "$values" -- "$cur")
+          _sync_diag_offer "$values" "$cur"
         elif [[ $cur == -* ]]; then
-          mapfile -t COMPREPLY < <(compgen -W "$(_sync_diag_options "$subcommand")" -- "$cur")
+          _sync_diag_offer "$(_sync_diag_options "$subcommand")" "$cur"
         elif [[ -z $subcommand ]]; then
-          mapfile -t COMPREPLY < <(compgen -W "@SUBCOMMANDS@" -- "$cur")
+          _sync_diag_offer "@SUBCOMMANDS@" "$cur"
         elif [[ " @WITH_ID@ " == *" $subcommand "* && ${prev#--} == "$subcommand" ]]; then
-          mapfile -t COMPREPLY < <(
-            compgen -W "$("${words[0]}" "${place[@]}" __complete 2>/dev/null)" -- "$cur")
+          _sync_diag_offer "$("${words[0]}" "${place[@]}" __complete 2>/dev/null)" "$cur"
         fi
         # Readline treats the part before a colon as a word of its own.
         if [[ $cur == *:* && $COMP_WORDBREAKS == *:* ]]; then
@@ -99,7 +107,12 @@ final class CompletionScript {
         fi
       }
 
-      complete -o bashdefault -F _sync_diag sync-diag
+      if type compopt >/dev/null 2>&1; then
+        complete -o bashdefault -F _sync_diag sync-diag
+      else
+        # Bash 3.2 cannot change this option later, so it offers directories whenever nothing else fits.
+        complete -o bashdefault -o dirnames -F _sync_diag sync-diag
+      fi
       """;
 
   private CompletionScript() {}
