@@ -90,6 +90,7 @@ class CompletionTest {
   private static String offers(String fake, String typed) throws Exception {
     String script =
         """
+        enable -n mapfile readarray compopt 2>/dev/null # which bash 3.2 lacks
         source '%s'
         %s
         COMP_LINE='%s'; COMP_POINT=${#COMP_LINE}

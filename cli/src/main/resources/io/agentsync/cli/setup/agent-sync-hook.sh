@@ -47,7 +47,8 @@ find_store() {
   esac
   store=${HOME-}/.local/state/agent-sync
   if [ ! -d "$store/settings" ]; then # without HOME, or written by an earlier version, which ignored it
-    store=$(getent passwd "$(id -u)" | cut -d: -f6)/.local/state/agent-sync
+    # macOS has no getent. In both formats, the home directory is the last field but one.
+    store=$({ getent passwd "$(id -u)" || id -P; } | awk -F: '{ print $(NF - 1) }')/.local/state/agent-sync
   fi
 }
 
@@ -65,7 +66,7 @@ decode() {
   }'
 }
 
-# The rest is one program for awk, in eight parts.
+# The rest is one program for awk, in nine parts.
 
 json='
   BEGIN {
@@ -248,23 +249,66 @@ events='
   }
 '
 
-agents='
+processes='
   # Numbers the ancestors of this process. The client is the first one that is not a shell.
-  function find_ancestors(  pid, stat, line, fields, ancestors) {
-    for (pid = parent; pid > 0; pid = fields[2]) {
-      stat = ""
-      while ((getline line < ("/proc/" pid "/stat")) > 0) stat = stat line
-      close("/proc/" pid "/stat")
-      if (stat == "") return
+  function find_ancestors(  pid, ancestors) {
+    portable = ENVIRON["AGENT_SYNC_TEST_PLATFORM"] == "portable" || !read_stat(parent)
+    if (portable) read_ps()
+    for (pid = parent; pid > 0 && !(pid in rank); pid = parent_of[pid]) {
+      if (portable ? !(pid in parent_of) : !read_stat(pid)) return
       if (!client) client_rank = ancestors + 1
-      if (!client && stat !~ /^[0-9]+ \(((ba|da|a|k|mk|z|fi|tc)?sh|busybox)\)/) client = pid
-      sub(/.*\) /, "", stat)
-      split(stat, fields, " ")
-      # The start time distinguishes processes with the same ID.
-      rank[pid "," fields[20]] = ++ancestors
+      if (!client && program_of[pid] !~ /^((ba|da|a|k|mk|z|fi|tc)?sh|busybox)$/) client = pid
+      rank[pid] = ++ancestors
     }
   }
 
+  # Reads one process from /proc, and returns whether it is there.
+  function read_stat(pid,  stat, line, fields) {
+    while ((getline line < ("/proc/" pid "/stat")) > 0) stat = stat line
+    close("/proc/" pid "/stat")
+    if (!match(stat, /\(.*\) /)) return 0
+    program_of[pid] = substr(stat, RSTART + 1, RLENGTH - 3)
+    split(substr(stat, RSTART + RLENGTH), fields, " ")
+    parent_of[pid] = fields[2]
+    start_of[pid] = fields[20]
+    return 1
+  }
+
+  # Reads all processes from lines like "71 1 Sun Mar  9 08:00:00 2025 /bin/zsh".
+  function read_ps(  ps, line, fields, month) {
+    ps = "TZ=UTC0 ps -A -ww -o pid= -o ppid= -o lstart= -o comm="
+    while ((ps | getline line) > 0) {
+      if (split(line, fields, " ") < 8) continue
+      parent_of[fields[1]] = fields[2]
+      month = (index("JanFebMarAprMayJunJulAugSepOctNovDec", fields[4]) + 2) / 3
+      start_of[fields[1]] = seconds(fields[7] "-" month "-" fields[5] "T" fields[6]) - seconds("1970-01-01")
+      # macOS shows the path of a program, and a dash before a login shell.
+      sub(/^[^:]*:[0-9:]+ +[0-9]+ +(.*\/)?-?/, "", line)
+      sub(/ +$/, "", line)
+      program_of[fields[1]] = line
+    }
+    close(ps)
+  }
+
+  # Returns the number of a registered process, "PID,STARTED", among the ancestors, or 0 if it is not one.
+  # The start time distinguishes processes with the same ID.
+  function rank_of(registered,  part, apart) {
+    split(registered, part, ",")
+    if (!(part[1] in rank)) return 0
+    if (!portable) return part[2] == start_of[part[1]] ? rank[part[1]] : 0
+    # Java records milliseconds since 1970, but ps shows whole seconds and may round differently.
+    apart = part[2] / 1000 - start_of[part[1]]
+    return apart > -2 && apart < 2 ? rank[part[1]] : 0
+  }
+
+  # Returns a command that prints the arguments of a process, one per line. With ps, a space ends one, too.
+  function arguments_of(pid) {
+    if (portable) return "ps -ww -o args= -p " pid " | tr \" \" \"\\n\""
+    return "tr \"\\0\" \"\\n\" </proc/" pid "/cmdline"
+  }
+'
+
+agents='
   # Reads the current registration of an agent.
   function read_agent(file,  line, before, starter, last) {
     while ((getline line < file) > 0) {
@@ -295,16 +339,16 @@ agents='
   }
 
   # Returns how far an agent is from the event: 0 for its conversation, NONE if it is another one.
-  function distance(file) {
+  function distance(file,  place) {
     if (conversation[file] != "" && session != "") return conversation[file] == session ? 0 : NONE
-    if (!(process[file] in rank)) return NONE
-    if (rank[process[file]] <= client_rank) return rank[process[file]]
+    if (!(place = rank_of(process[file]))) return NONE
+    if (place <= client_rank) return place
     # Above a client there may be another one, and above a shared server any of its terminals.
-    return by_exec[file] && !is_shared_server() ? rank[process[file]] : NONE
+    return by_exec[file] && !is_shared_server() ? place : NONE
   }
 
   function is_shared_server() {
-    return system("tr \"\\0\" \"\\n\" </proc/" client "/cmdline | grep -qx app-server") == 0
+    return system(arguments_of(client) " | grep -qx app-server") == 0
   }
 
   # Returns the ID in the file name of a journal.
@@ -506,8 +550,8 @@ turns='
   # idle when that client is, and arrives by itself.
   function is_the_client(file) {
     if (nearest <= client_rank) return 1
-    return nearest == client_rank + 1 && system("tr \"\\0\" \"\\n\" </proc/" (process[file] + 0) \
-      "/cmdline | head -n 2 | grep -qE \"/(codex|gemini)([.]js)?$\"") == 0
+    return nearest == client_rank + 1 && system(arguments_of(process[file] + 0) \
+      " | head -n 2 | grep -qE \"/(codex|gemini)([.]js)?$\"") == 0
   }
 
   function reminder() {
@@ -612,7 +656,7 @@ main='
 
 # report EVENT PARENT: updates the agent of the event on stdin.
 report() {
-  STORE=$store awk -v event="$1" -v parent="$2" -v self="$$" "$json$secrets$events$agents$waits$tools$turns$main" "$store"/agents/*.jsonl
+  STORE=$store awk -v event="$1" -v parent="$2" -v self="$$" "$json$secrets$events$processes$agents$waits$tools$turns$main" "$store"/agents/*.jsonl
 }
 
 # Watches an open prompt until it closes or the client exits. Claude Code and Gemini CLI do not call

@@ -21,11 +21,11 @@ public interface Terminals {
     }
     String listed = System.getProperty(PROPERTY);
     return listed == null
-        ? Terminals::belongsToConsole
+        ? descriptor -> hasConsole()
         : descriptor -> listed.contains(Integer.toString(descriptor));
   }
 
-  /** Returns whether stdin (0), stdout (1) or stderr (2) is known to be a terminal. */
+  /** Returns whether stdin (0), stdout (1) or stderr (2) is a terminal. */
   boolean isTerminal(int descriptor);
 
   private static boolean isTerminalDevice(int descriptor) {
@@ -35,9 +35,12 @@ public interface Terminals {
         || device.equals("/dev/console");
   }
 
-  /** The JDK's console stands for stdin and stdout together, and says nothing about stderr. */
-  private static boolean belongsToConsole(int descriptor) {
-    Console console = descriptor == 2 ? null : System.console();
+  /**
+   * Returns whether both stdin and stdout are terminals. The JDK says nothing about stderr, which
+   * is assumed to be one as well, or else no prompt could ever be shown.
+   */
+  private static boolean hasConsole() {
+    Console console = System.console();
     if (console == null) {
       return false;
     }
