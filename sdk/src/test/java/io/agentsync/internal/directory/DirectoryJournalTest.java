@@ -17,6 +17,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -33,7 +35,7 @@ class DirectoryJournalTest {
 
   @Test
   void j01_aReadThatFailsHalfwayLosesAndRepeatsNoRecord() throws IOException {
-    Path path = Files.write(directory.resolve("p.jsonl"), records);
+    Path path = Files.writeString(directory.resolve("p.jsonl"), String.join("\n", records) + "\n");
     DirectoryJournal journal = DirectoryJournal.open(POINT, path, FailingTwice::new).orElseThrow();
 
     List<Entry> before = new ArrayList<>(journal.read());
@@ -64,6 +66,7 @@ class DirectoryJournalTest {
   }
 
   @Test
+  @DisabledOnOs(value = OS.WINDOWS, disabledReason = "The file is rewritten in place.")
   void w02_aCopyIsAnotherFileWithTheSameContent_orFails() throws IOException {
     String content = "\n" + String.join("\n", records) + "\n";
     Path path = Files.writeString(directory.resolve("p.jsonl"), content);
