@@ -42,7 +42,7 @@ class CheckScriptTest {
     assertThat(check(0, "-Dtest=a b"))
         .isEqualTo(
             """
-            Skipping slow tests, packages, clients, release and speed (--all runs them)
+            Skipping slow tests, packages, clients, Windows, release and speed (--all runs them)
             Checking modules
               Java 17.0.15 in /opt/jdk
               sdk
@@ -104,11 +104,14 @@ class CheckScriptTest {
         [INFO] Tests run: 2, Failures: 0, Errors: 0, Skipped: 0
         """,
         0);
+    replay("scripts/check-windows", "check-windows: skipped because Wine is missing\n", 0);
     replay("scripts/release", "release: no section\n", 3);
 
     assertThat(check(3, "--all"))
         .contains(
-            "Checking packages\n  skipped because npm is not installed\n", "release: no section")
+            "Checking packages\n  skipped because npm is not installed\n",
+            "Checking windows\n  skipped because Wine is missing\n",
+            "release: no section")
         .endsWith(
             "\nFAILED at release; no further steps were run: 9 passed, 0 failed, 0 skipped\n");
 

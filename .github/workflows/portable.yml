@@ -1,0 +1,42 @@
+# Runs the portable tests on the real systems. scripts/check-windows runs the same tests under Wine.
+name: Portable tests
+
+on: [push, pull_request]
+
+permissions:
+  contents: read
+
+env:
+  TESTS: ClientProcessTest,DirectoryStoreContractTest,DirectorySynchronizerTest,DirectoryMultiProcessContractTest,ReadmeWorkersTest,WindowsToolTest
+
+jobs:
+  test:
+    strategy:
+      fail-fast: false
+      matrix:
+        os: [ubuntu-latest, macos-latest, windows-latest]
+    runs-on: ${{ matrix.os }}
+    timeout-minutes: 30
+    steps:
+      - uses: actions/checkout@v4
+        with:
+          persist-credentials: false
+      - uses: actions/setup-java@v4
+        with:
+          distribution: temurin
+          java-version: 17
+          cache: maven
+      - name: Install the programs that the tests need on Linux
+        if: runner.os == 'Linux'
+        run: sudo apt-get update -qq && sudo apt-get install -qq -y original-awk tmux
+      - name: Install the programs that the tests need on macOS
+        if: runner.os == 'macOS'
+        run: brew install tmux
+      - name: Build
+        run: mvn -B -ntp package -DskipTests -DskipChecks
+      # The compile phase only lets Maven find the classes of the other modules. PowerShell needs the quotes.
+      - name: Test
+        run: >-
+          mvn -B -ntp --fail-at-end -pl "cli,testkit-tests" -am compile surefire:test -DskipChecks
+          "-Dmaven.main.skip" "-Dsurefire.failIfNoSpecifiedTests=false"
+          "-Dtest=${{ env.TESTS }}${{ runner.os != 'Windows' && ',Portable*Test' || '' }}"
