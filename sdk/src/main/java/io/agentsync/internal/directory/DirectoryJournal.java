@@ -51,6 +51,9 @@ final class DirectoryJournal implements Journal {
   /** A process normally writes its first record within this time of creating the file. */
   private static final Duration FIRST_WRITE = Duration.ofMillis(100);
 
+  /** Allows for a slow writer where the creation time cannot show that an empty file is new. */
+  private static final Duration LATE_FIRST_WRITE = Duration.ofSeconds(30);
+
   /** Opens the files of journals. */
   interface FileOpener {
 
@@ -303,12 +306,10 @@ final class DirectoryJournal implements Journal {
    */
   private static boolean isAbandoned(BasicFileAttributes found) {
     FileTime written = found.lastModifiedTime();
-    boolean neverWritten =
-        found.size() == 0
-            && (written.equals(found.creationTime())
-                || FileSemantics.ofPlatform().reusesCreationTimes());
+    boolean neverWritten = found.size() == 0 && written.equals(found.creationTime());
+    boolean mayBeNew = found.size() == 0 && FileSemantics.ofPlatform().reusesCreationTimes();
     Duration since = Duration.between(written.toInstant(), Instant.now()).abs();
-    return !neverWritten && since.compareTo(FIRST_WRITE) > 0;
+    return !neverWritten && since.compareTo(mayBeNew ? LATE_FIRST_WRITE : FIRST_WRITE) > 0;
   }
 
   @Override
