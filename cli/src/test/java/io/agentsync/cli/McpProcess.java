@@ -32,8 +32,12 @@ final class McpProcess implements AutoCloseable {
 
   /** Starts a server whose client is a process of its own, so that {@link #close} kills both. */
   static McpProcess withOwnClient(Path store) throws IOException {
+    return withOwnClient(Tool.command(store, "mcp"));
+  }
+
+  static McpProcess withOwnClient(List<String> server) throws IOException {
     List<String> command = new ArrayList<>(List.of("sh", "-c", "\"$@\"; :", "client"));
-    command.addAll(Tool.command(store, "mcp"));
+    command.addAll(server);
     return new McpProcess(command);
   }
 

@@ -4,6 +4,8 @@ import io.agentsync.internal.clock.StoreClock;
 import io.agentsync.internal.follow.BatchedStore;
 import io.agentsync.internal.follow.SyncPointJournals;
 import io.agentsync.internal.follow.SyncSpaces;
+import io.agentsync.internal.machine.PlatformLimits;
+import io.agentsync.internal.machine.SystemTime;
 import io.agentsync.internal.syncpoint.SyncPoint;
 import io.agentsync.journal.JournalName;
 import io.agentsync.journal.JournalStore;
@@ -12,7 +14,6 @@ import io.agentsync.journal.JournalStore.SessionInfo;
 import io.agentsync.journal.Space;
 import io.agentsync.journal.StoreCheckup;
 import io.agentsync.model.Check;
-import io.agentsync.model.Domain;
 import io.agentsync.model.Durations;
 import io.agentsync.model.Moment;
 import io.agentsync.model.Problem;
@@ -44,6 +45,7 @@ public record StoreCheck(JournalStore store, String kind, TimeSource time) {
   /** Runs all checks, given what was read of the registry. */
   public List<Check> run(RegistrySurvey registry) {
     List<Check> checks = new ArrayList<>(place());
+    PlatformLimits.ofPlatform().map(StoreCheck::platform).ifPresent(checks::add);
     checks.add(clock());
     checks.add(journals());
     JournalStore view = BatchedStore.ofAll(store);
@@ -64,6 +66,14 @@ public record StoreCheck(JournalStore store, String kind, TimeSource time) {
     return store instanceof StoreCheckup place ? place.checkUp() : List.of();
   }
 
+  private static Check platform(PlatformLimits limits) {
+    return Check.warning(
+        "platform",
+        "agent-sync has not been tested on %s itself, and offers less there: %s"
+            .formatted(limits.platform(), String.join("; ", limits.missing())),
+        "nothing to do, unless you need one of these features; they all work on Linux");
+  }
+
   private Check clock() {
     if (time instanceof StoreClock shared) {
       return serverClock(shared);
@@ -76,7 +86,7 @@ public record StoreCheck(JournalStore store, String kind, TimeSource time) {
               .formatted(now.wall()),
           "set the system clock");
     }
-    return now.domain().filter(Domain::ofMachine).isPresent()
+    return now.domain().filter(SystemTime::isShared).isPresent()
         ? Check.ok(
             "clock", "deadlines use a monotonic clock shared by all processes on this machine")
         : Check.warning(

@@ -16,7 +16,12 @@ final class PortableProbe implements ProcessProbe {
 
   @Override
   public Optional<ProcessUsage> usage(long pid) {
-    return ProcessHandle.of(pid).flatMap(PortableProbe::usage);
+    try {
+      return ProcessHandle.of(pid).flatMap(PortableProbe::usage);
+    } catch (RuntimeException e) {
+      // This is how the JDK reports a failed system call, as for a process that is exiting.
+      return Optional.empty();
+    }
   }
 
   private static Optional<ProcessUsage> usage(ProcessHandle process) {

@@ -1,0 +1,44 @@
+package io.agentsync.internal.machine;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * What agent-sync cannot do on this platform, although it can on Linux.
+ *
+ * @param platform the name of the platform, for people
+ * @param missing one statement for each limit
+ */
+public record PlatformLimits(String platform, List<String> missing) {
+
+  /** Returns the limits of this platform; empty on Linux. */
+  public static Optional<PlatformLimits> ofPlatform() {
+    return of(OperatingSystem.CURRENT, ProcessTable.identity().isPresent());
+  }
+
+  static Optional<PlatformLimits> of(OperatingSystem system, boolean identifiesProcesses) {
+    if (system == OperatingSystem.LINUX) {
+      return Optional.empty();
+    }
+    List<String> missing = new ArrayList<>();
+    missing.add("suspended processes are not recognized");
+    if (system == OperatingSystem.WINDOWS) {
+      missing.add("exec and setup are not available");
+      missing.add("a wait that a reboot interrupted is not aborted automatically");
+      missing.add(
+          "processes may stop sharing a clock after the system time changes, which can delay"
+              + " timeouts and hide the death of a coding client");
+      return Optional.of(new PlatformLimits("Windows", missing));
+    }
+    missing.add("exec cannot see what a command is blocked on, and can miss background processes");
+    missing.add(
+        "conversations that share one client process are not matched to their terminals and"
+            + " commands");
+    if (!identifiesProcesses) {
+      missing.add("the death of a script or coding client is not detected");
+    }
+    String name = system == OperatingSystem.MACOS ? "macOS" : "this operating system";
+    return Optional.of(new PlatformLimits(name, missing));
+  }
+}
