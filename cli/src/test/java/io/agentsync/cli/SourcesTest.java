@@ -7,10 +7,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -42,6 +44,27 @@ class SourcesTest {
             .filter(name -> !name.equals("ArchitectureTest"))
             .toList();
     assertThat(named).isNotEmpty().isSubsetOf(known);
+  }
+
+  @Test
+  void onlyTheMachinePackageKnowsTheOperatingSystem() throws IOException {
+    Pattern knowledge = Pattern.compile("(?<![\\w.])/(proc|sys)\\b|\\bos\\.name\\b");
+    // The benchmark prints the system's name, and the test kit simulates other Linux machines.
+    Set<String> exempt = Set.of("Driver", "TortureNetwork");
+    List<Path> knowing = new ArrayList<>();
+    for (Path file : sources(modules())) {
+      if (!exempt.contains(className(file)) && knowledge.matcher(Files.readString(file)).find()) {
+        knowing.add(file);
+      }
+    }
+    Path machine = Page.ROOT.resolve("sdk/src/main/java/io/agentsync/internal/machine");
+    assertThat(knowing).isNotEmpty().allMatch(file -> file.startsWith(machine));
+  }
+
+  private static String[] modules() throws IOException {
+    try (Stream<Path> entries = Files.list(Page.ROOT)) {
+      return entries.map(entry -> entry.getFileName().toString()).toArray(String[]::new);
+    }
   }
 
   private static List<Path> sources(String... modules) throws IOException {
