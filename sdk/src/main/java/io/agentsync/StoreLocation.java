@@ -1,6 +1,7 @@
 package io.agentsync;
 
 import io.agentsync.internal.machine.PathSyntax;
+import io.agentsync.internal.machine.UserShell;
 import io.agentsync.journal.DatabaseUrl;
 import io.agentsync.journal.Engines;
 import io.agentsync.journal.JournalStore;
@@ -43,6 +44,13 @@ public record StoreLocation(String location, boolean given) {
 
   /** The environment variable that names the store. */
   public static final String VARIABLE = "AGENT_SYNC_STORE";
+
+  static {
+    // Every store is opened through this class, so this comes before any suggested command.
+    if (UserShell.ofPlatform() == UserShell.CMD) {
+      ShellWord.useDoubleQuotes();
+    }
+  }
 
   /**
    * Determines the location of the store.
@@ -158,7 +166,8 @@ public record StoreLocation(String location, boolean given) {
 
   /** Returns a string, because a {@code Path} cannot hold a name that the locale cannot encode. */
   private static String ofUser(Map<String, String> environment) {
-    Optional<String> given = PATHS.stateDirectory(environment);
+    Optional<String> given =
+        PATHS.stateDirectory(name -> Optional.ofNullable(environment.get(name)));
     if (given.isPresent()) {
       return given.get() + File.separator + NAME;
     }

@@ -7,7 +7,9 @@ import io.agentsync.cli.command.ExitCode;
 import io.agentsync.cli.command.Format;
 import io.agentsync.cli.command.GlobalOptions;
 import io.agentsync.cli.command.OutputException;
+import io.agentsync.internal.machine.UserShell;
 import io.agentsync.model.Names;
+import io.agentsync.model.text.ShellWord;
 import java.io.File;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -49,6 +51,14 @@ public final class Main {
     System.getProperties().putIfAbsent("org.slf4j.simpleLogger.log.io.agentsync.Gathering", "off");
     Console console = Console.ofProcess();
     List<String> arguments = List.of(args);
+    if (UserShell.ofPlatform() == UserShell.CMD) {
+      ShellWord.useDoubleQuotes();
+      try {
+        arguments = LauncherArguments.of(arguments, console.environment());
+      } catch (CommandException e) {
+        System.exit(new Main(console, arguments).errors.codeOf(e));
+      }
+    }
     Main main = new Main(console, arguments);
     OutOfMemoryExit.install(main.errors, arguments, code -> Runtime.getRuntime().halt(code));
     System.exit(main.run(arguments));
@@ -118,6 +128,23 @@ public final class Main {
     }
   }
 
+  /** exec relies on signals, and the hook that setup installs is a shell script. */
+  private static void refuseWithoutPosixShell(String subcommand) {
+    if (UserShell.ofPlatform() == UserShell.POSIX) {
+      return;
+    }
+    if (subcommand.equals("exec")) {
+      throw CommandException.usage(
+          "exec is not available on Windows. Run the command directly and let it call sync-diag"
+              + " sync or sync-diag deliver, or run all agents in WSL.");
+    }
+    if (subcommand.equals("setup")) {
+      throw CommandException.usage(
+          "setup is not available on Windows. Add an MCP server with the command"
+              + " \"cmd /c sync-diag mcp\" to your client's settings, or run the client in WSL.");
+    }
+  }
+
   private static boolean isProgram(String word) {
     String path = System.getenv().getOrDefault("PATH", "/usr/bin:/bin");
     return !Names.allowed(word)
@@ -141,6 +168,7 @@ public final class Main {
               + " AGENT_SYNC_STORE to the location instead, or put the password in ~/.pgpass,"
               + " PGPASSWORD or a service file.");
     }
+    refuseWithoutPosixShell(subcommand.getCommandName());
     refuseExecWithoutAgent(parsed, subcommand);
     if (options.contradictory()) {
       throw new ParameterException(

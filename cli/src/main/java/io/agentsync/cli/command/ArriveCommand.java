@@ -7,6 +7,7 @@ import io.agentsync.cli.render.TimeText;
 import io.agentsync.model.SyncOptions;
 import io.agentsync.model.SyncStatus;
 import io.agentsync.model.WhichGenerationException;
+import io.agentsync.model.text.ShellWord;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -98,7 +99,8 @@ final class ArriveCommand extends Subcommand<ExitCode> {
           .ifPresent(time -> lines.add("Deadline: " + TimeText.until(time, call.now())));
       String run = arrived.run().map(name -> " --run " + name).orElse("");
       lines.add(
-          "To get the outcome: sync-diag wait '%s#%d'%s".formatted(id, arrived.generation(), run));
+          "To get the outcome: sync-diag wait %s%s"
+              .formatted(ShellWord.of(id + "#" + arrived.generation()), run));
       lines.add("To retry this call, use --after " + arrived.after());
       lines.forEach(line -> call.printLine(call.inCommands(line)));
     }

@@ -1,5 +1,6 @@
 package io.agentsync.cli.command;
 
+import io.agentsync.internal.machine.UserShell;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -138,9 +139,15 @@ final class HelpExamples {
     for (int i = 0; i < lines.size(); i += 2) {
       String command = lines.get(i + 1);
       if ((command + " ").startsWith("sync-diag " + subcommand + " ")) {
-        examples.put(command, lines.get(i));
+        examples.put(forShell(command), lines.get(i));
       }
     }
     return examples;
+  }
+
+  private static String forShell(String command) {
+    return UserShell.ofPlatform() == UserShell.POSIX
+        ? command
+        : command.replaceFirst("--notify .*", "--notify notify.cmd").replace('\'', '"');
   }
 }

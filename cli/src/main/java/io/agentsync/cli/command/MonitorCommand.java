@@ -11,6 +11,7 @@ import io.agentsync.cli.live.StorePoller;
 import io.agentsync.cli.monitor.MonitorEnd;
 import io.agentsync.cli.monitor.MonitorNotice;
 import io.agentsync.cli.monitor.PollResult;
+import io.agentsync.internal.machine.UserShell;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
@@ -102,6 +103,11 @@ final class MonitorCommand extends Subcommand<ExitCode> {
     }
   }
 
+  /** The full-screen view needs the signals and terminal settings of Unix. */
+  private boolean hasScreen() {
+    return call.hasScreen() && UserShell.ofPlatform() == UserShell.POSIX;
+  }
+
   private Consumer<PollResult> listener(String store) {
     return notify
         .<Consumer<PollResult>>map(
@@ -109,15 +115,15 @@ final class MonitorCommand extends Subcommand<ExitCode> {
                 new CauseNotifier(
                         command,
                         call.withInheritedPassword(store),
-                        call.hasScreen(),
-                        call.hasScreen() ? afterScreen::add : call::printError)
+                        hasScreen(),
+                        hasScreen() ? afterScreen::add : call::printError)
                     ::accept)
         .orElse(result -> {});
   }
 
   private MonitorEnd run(PollingThread polling, String store) throws IOException {
     MonitorLimits limits = new MonitorLimits(count, duration);
-    if (call.hasScreen()) {
+    if (hasScreen()) {
       Optional<MonitorEnd> end =
           new ScreenLoop(polling, limits, call.time(), call.style(), store).run(call.charset());
       if (end.isPresent()) {

@@ -1,6 +1,7 @@
 package io.agentsync.cli.command;
 
 import java.io.IOException;
+import java.util.stream.Stream;
 
 /** Data could not be written: its reader has closed the pipe, or the disk is full. */
 public final class OutputException extends RuntimeException {
@@ -12,7 +13,9 @@ public final class OutputException extends RuntimeException {
 
   /** Returns whether the reader has closed the pipe, as {@code head} does. */
   public boolean readerGone() {
-    return reason().contains("Broken pipe");
+    // The first is the message of Unix, and the others are from Windows.
+    return Stream.of("Broken pipe", "pipe is being closed", "pipe has been ended")
+        .anyMatch(reason()::contains);
   }
 
   /** Returns the message of the operating system. */

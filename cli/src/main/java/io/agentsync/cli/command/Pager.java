@@ -1,6 +1,7 @@
 package io.agentsync.cli.command;
 
 import io.agentsync.cli.live.UserEnvironment;
+import io.agentsync.internal.machine.UserShell;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.lang.ProcessBuilder.Redirect;
@@ -23,11 +24,12 @@ final class Pager {
 
   /** Shows the text; returns false if there is no pager, or {@code PAGER} is empty. */
   static boolean show(String text, Charset charset, Map<String, String> environment) {
-    String pager = environment.getOrDefault("PAGER", "less");
+    UserShell user = UserShell.ofPlatform();
+    String pager = environment.getOrDefault("PAGER", user == UserShell.POSIX ? "less" : "");
     if (pager.isBlank()) {
       return false;
     }
-    ProcessBuilder shell = new ProcessBuilder("sh", "-c", pager);
+    ProcessBuilder shell = new ProcessBuilder(user.running(pager));
     UserEnvironment.restore(shell.environment());
     // Without R, less shows the codes of colors instead of colors.
     String own = environment.get("LESS");
@@ -37,7 +39,8 @@ final class Pager {
           shell.redirectOutput(Redirect.INHERIT).redirectError(Redirect.INHERIT).start();
       write(text, charset, process);
       int code = process.waitFor();
-      return code != NOT_FOUND && code != NOT_EXECUTABLE;
+      // cmd.exe has no exit code of its own for a missing program.
+      return user == UserShell.POSIX ? code != NOT_FOUND && code != NOT_EXECUTABLE : code == 0;
     } catch (IOException e) {
       return false;
     } catch (InterruptedException e) {

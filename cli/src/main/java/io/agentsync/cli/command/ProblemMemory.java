@@ -2,6 +2,7 @@ package io.agentsync.cli.command;
 
 import io.agentsync.admin.KnownProblems.Known;
 import io.agentsync.cli.render.JsonText;
+import io.agentsync.internal.machine.PathSyntax;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.OverlappingFileLockException;
@@ -78,10 +79,11 @@ final class ProblemMemory implements AutoCloseable {
 
   /** Returns the state directory, which is next to the default store. */
   private static Path directory(Invocation call) {
-    return call.variable("XDG_STATE_HOME")
+    PathSyntax paths = PathSyntax.ofPlatform();
+    return paths
+        .stateDirectory(call::variable)
+        .or(() -> call.home().map(home -> home + paths.stateBelowHome()))
         .map(Path::of)
-        .filter(Path::isAbsolute)
-        .or(() -> call.home().map(home -> home.resolve(".local/state")))
         .orElseThrow(() -> unusable("there is no home directory"))
         .resolve("sync-diag");
   }

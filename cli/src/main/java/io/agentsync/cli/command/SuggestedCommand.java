@@ -1,5 +1,6 @@
 package io.agentsync.cli.command;
 
+import io.agentsync.internal.machine.UserShell;
 import io.agentsync.journal.DatabaseUrl;
 import io.agentsync.model.text.ShellWord;
 import java.util.ArrayList;
@@ -28,7 +29,7 @@ public final class SuggestedCommand {
       String word = shown(argument);
       // A leading = is special in zsh.
       boolean plain = word.matches("[\\w./:@%+,-][\\w./:@%+,=-]*");
-      line.add(plain ? word : ShellWord.of(word));
+      line.add(plain && UserShell.ofPlatform() == UserShell.POSIX ? word : ShellWord.of(word));
     }
     return line.toString();
   }

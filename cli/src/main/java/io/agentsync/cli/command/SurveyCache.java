@@ -1,5 +1,6 @@
 package io.agentsync.cli.command;
 
+import io.agentsync.internal.machine.PathSyntax;
 import io.agentsync.journal.Location;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -18,8 +19,9 @@ record SurveyCache(Path directory) {
   /** Returns nothing if this process has a locale in which it cannot name the directory. */
   static Optional<SurveyCache> of(Map<String, String> environment) {
     try {
-      return Optional.of(Path.of(environment.getOrDefault("XDG_CACHE_HOME", "")))
-          .filter(Path::isAbsolute)
+      return PathSyntax.ofPlatform()
+          .cacheDirectory(name -> Optional.ofNullable(environment.get(name)))
+          .map(Path::of)
           .or(() -> Location.home(environment).map(home -> Path.of(home, ".cache")))
           .map(cache -> new SurveyCache(cache.resolve("agent-sync")));
     } catch (InvalidPathException e) {

@@ -2,10 +2,14 @@ package io.agentsync.cli.live;
 
 import io.agentsync.admin.NewCauses;
 import io.agentsync.cli.monitor.PollResult;
+import io.agentsync.internal.machine.UserShell;
 import io.agentsync.model.Cause;
 import io.agentsync.model.Remedy;
-import java.io.File;
+import java.io.FileDescriptor;
+import java.io.FileOutputStream;
 import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
 import java.lang.ProcessBuilder.Redirect;
 import java.time.Duration;
 import java.util.Map;
@@ -16,6 +20,7 @@ import java.util.function.Consumer;
 public final class CauseNotifier {
 
   private static final Duration COMMAND_TIMEOUT = Duration.ofSeconds(30);
+  private static final UserShell SHELL = UserShell.ofPlatform();
 
   private final String command;
   private final String store;
@@ -26,7 +31,7 @@ public final class CauseNotifier {
   /**
    * Creates a notifier.
    *
-   * @param command the command for {@code sh}
+   * @param command the command for the {@link UserShell}
    * @param quiet whether the output of the command is dropped; otherwise it goes to stderr
    * @param failures receives what went wrong with the command
    */
@@ -46,21 +51,26 @@ public final class CauseNotifier {
   }
 
   private void run(Cause cause) {
-    ProcessBuilder shell = new ProcessBuilder("sh", "-c", "exec >&2; " + command);
+    ProcessBuilder shell =
+        new ProcessBuilder(
+            SHELL.running(SHELL == UserShell.POSIX ? "exec >&2; " + command : command));
     Map<String, String> environment = shell.environment();
     UserEnvironment.restore(environment);
     environment.put("AGENT_SYNC_STORE", store);
     environment.remove("AGENT_SYNC_RUN");
     cause.run().ifPresent(run -> environment.put("AGENT_SYNC_RUN", run));
-    environment.put("CAUSE", cause.message());
+    environment.put("CAUSE", SHELL.inert(cause.message()));
     environment.put("CAUSE_KIND", cause.kind().name());
     environment.put("CAUSE_AGENTS", String.join(" ", cause.agents()));
     environment.put("CAUSE_SYNC_POINTS", String.join(" ", cause.syncIds()));
-    environment.put("CAUSE_REMEDY", cause.fix().map(Remedy::line).orElse(""));
-    shell.redirectInput(Redirect.from(new File("/dev/null")));
+    environment.put("CAUSE_REMEDY", SHELL.inert(cause.fix().map(Remedy::line).orElse("")));
+    shell.redirectInput(Redirect.from(Redirect.DISCARD.file()));
     shell.redirectError(quiet ? Redirect.DISCARD : Redirect.INHERIT);
     try {
       Process process = shell.start();
+      if (SHELL == UserShell.CMD) {
+        forwardOutput(process);
+      }
       if (!process.waitFor(COMMAND_TIMEOUT.toSeconds(), TimeUnit.SECONDS)) {
         process.destroyForcibly();
         failures.accept("the --notify command was killed because it ran for more than 30s");
@@ -72,5 +82,23 @@ public final class CauseNotifier {
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
+  }
+
+  /** Copies the output to stderr, because cmd.exe cannot redirect itself as sh does. */
+  private void forwardOutput(Process process) {
+    OutputStream to =
+        quiet ? OutputStream.nullOutputStream() : new FileOutputStream(FileDescriptor.err);
+    Thread copier =
+        new Thread(
+            () -> {
+              try (InputStream from = process.getInputStream()) {
+                from.transferTo(to);
+              } catch (IOException e) {
+                // There is no other stream to report this to.
+              }
+            },
+            "sync-diag-notify");
+    copier.setDaemon(true);
+    copier.start();
   }
 }

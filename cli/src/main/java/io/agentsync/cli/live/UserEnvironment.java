@@ -9,6 +9,9 @@ public final class UserEnvironment {
   /** The variable by which the launcher names itself. */
   public static final String LAUNCHER = "SYNC_DIAG_LAUNCHER";
 
+  /** The variable in which the launcher for Windows passes its command line. */
+  public static final String ARGUMENTS = "SYNC_DIAG_ARGUMENTS";
+
   /** Before the name of a changed variable. The old value follows a "=" unless it was unset. */
   private static final String KEPT = "SYNC_DIAG_KEPT_";
 
@@ -28,5 +31,6 @@ public final class UserEnvironment {
       }
     }
     environment.remove(LAUNCHER);
+    environment.remove(ARGUMENTS);
   }
 }

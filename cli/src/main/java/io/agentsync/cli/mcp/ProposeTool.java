@@ -5,6 +5,7 @@ import io.agentsync.cli.render.JsonFields;
 import io.agentsync.model.Proposal;
 import io.agentsync.model.SyncRepair;
 import io.agentsync.model.SyncStatus;
+import io.agentsync.model.text.ShellWord;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -81,12 +82,13 @@ record ProposeTool(
     return commands.apply(
         ("Your proposal was recorded. Tell your user about it, then call %4$s again. %1$s keeps"
                 + " waiting for %2$s unless your user accepts the proposal. Do not run the command"
-                + " yourself; give it to your user: sync-diag excuse '%1$s' %2$s%3$s")
+                + " yourself; give it to your user: sync-diag excuse %5$s %2$s%3$s")
             .formatted(
                 generation(proposal),
                 without,
                 proposal.run().map(name -> " --run " + name).orElse(""),
-                waitingTool(proposal)));
+                waitingTool(proposal),
+                ShellWord.of(generation(proposal))));
   }
 
   private String waitingTool(Proposal proposal) {

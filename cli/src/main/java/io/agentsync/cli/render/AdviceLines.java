@@ -1,5 +1,6 @@
 package io.agentsync.cli.render;
 
+import io.agentsync.internal.machine.UserShell;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
@@ -46,7 +47,8 @@ final class AdviceLines {
   /** Returns a command, broken only between its arguments. */
   static List<String> command(String indent, String command, TextStyle style) {
     String shown = style.shown(command);
-    if (fits(indent + shown, style)) {
+    // cmd.exe and PowerShell continue a line in different ways.
+    if (fits(indent + shown, style) || UserShell.ofPlatform() == UserShell.CMD) {
       return List.of(style.paint(Tone.STRONG, indent + shown));
     }
     List<String> lines = new ArrayList<>();

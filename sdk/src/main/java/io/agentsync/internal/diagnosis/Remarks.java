@@ -18,6 +18,7 @@ import io.agentsync.model.Severity;
 import io.agentsync.model.SyncOutcome;
 import io.agentsync.model.SyncState;
 import io.agentsync.model.SyncStatus;
+import io.agentsync.model.text.ShellWord;
 import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
@@ -71,10 +72,9 @@ final class Remarks {
             + each(
                 proposing,
                 agent ->
-                    "sync-diag excuse '%s#%d' %s%s"
+                    "sync-diag excuse %s %s%s"
                         .formatted(
-                            status.syncId(),
-                            status.generation(),
+                            ShellWord.of(status.syncId() + "#" + status.generation()),
                             agent.proposal().orElseThrow().without(),
                             run(status))),
         ids(proposing));

@@ -1,8 +1,8 @@
 package io.agentsync.internal.machine;
 
 import java.nio.file.Path;
-import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 
 /** How a system writes paths, and where it keeps a user's files. */
 public enum PathSyntax {
@@ -54,12 +54,22 @@ public enum PathSyntax {
    * Returns the directory for what programs save for this user, if the environment names one. That
    * is {@code XDG_STATE_HOME}, and otherwise {@code LOCALAPPDATA} on Windows.
    */
-  public Optional<String> stateDirectory(Map<String, String> environment) {
-    String given = environment.getOrDefault("XDG_STATE_HOME", "");
-    if (!isAbsolute(given) && this == DRIVES) {
-      given = environment.getOrDefault("LOCALAPPDATA", "");
-    }
-    return isAbsolute(given) ? Optional.of(given) : Optional.empty();
+  public Optional<String> stateDirectory(Function<String, Optional<String>> variables) {
+    return variables.apply("XDG_STATE_HOME").filter(this::isAbsolute).or(() -> local(variables));
+  }
+
+  /** Returns the directory for caches, if the environment names one. */
+  public Optional<String> cacheDirectory(Function<String, Optional<String>> variables) {
+    return variables
+        .apply("XDG_CACHE_HOME")
+        .filter(this::isAbsolute)
+        .or(() -> local(variables).map(local -> local + "\\cache"));
+  }
+
+  private Optional<String> local(Function<String, Optional<String>> variables) {
+    return this == DRIVES
+        ? variables.apply("LOCALAPPDATA").filter(this::isAbsolute)
+        : Optional.empty();
   }
 
   /** Returns where the state directory is by default, as a suffix of the home directory. */

@@ -3,12 +3,26 @@ package io.agentsync.model.text;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** Quotes words for a POSIX shell. */
+/** Quotes words for a POSIX shell, or for the shells of Windows. */
 public final class ShellWord {
 
   private static final Pattern PLAIN = Pattern.compile("[A-Za-z0-9_./:@%+-]+");
 
+  /** In PowerShell, a word that starts with "@" is a variable. */
+  private static final String PLAIN_IN_CMD = "[A-Za-z0-9_./:\\\\+-][A-Za-z0-9_./:\\\\@+-]*";
+
+  /** This package cannot ask which system it runs on, so it is told. */
+  private static volatile boolean doubleQuotes;
+
   private ShellWord() {}
+
+  /**
+   * Makes this process quote with double quotes, which both {@code cmd.exe} and PowerShell accept.
+   * The two have no common way to protect {@code $name} or {@code %name%}.
+   */
+  public static void useDoubleQuotes() {
+    doubleQuotes = true;
+  }
 
   /**
    * Quotes a word if necessary. Control characters become {@code printf} escapes, because a
@@ -17,6 +31,11 @@ public final class ShellWord {
    * @param word any text that does not end with a line feed, which a shell may drop
    */
   public static String of(String word) {
+    if (doubleQuotes) {
+      return word.matches(PLAIN_IN_CMD)
+          ? word
+          : '"' + word.replaceAll("(\\\\+)(?=\"|\\z)", "$1$1").replace("\"", "\"\"") + '"';
+    }
     if (PLAIN.matcher(word).matches()) {
       return word;
     }
