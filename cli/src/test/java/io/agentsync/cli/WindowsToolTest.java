@@ -44,8 +44,8 @@ class WindowsToolTest {
     assertThat(done("--monitor --count 1")).contains("build");
     assertThat(run("--diagnose build").out()).contains("build").doesNotContain("'build#");
     done("extend build 10m");
-    done("excuse build b --yes");
-    done("force build --yes");
+    done("excuse build b");
+    done("force build");
     done("explain build --json --outfile out\\..\\story.json");
     assertThat(Files.readString(directory.resolve("story.json"))).contains("FORCED");
 
@@ -53,7 +53,7 @@ class WindowsToolTest {
     Matcher suggested = Pattern.compile("sync-diag (--store .* wait \"build#1\")").matcher(arrived);
     assertThat(suggested.find()).as(arrived).isTrue();
     assertThat(run(suggested.group(1) + " --json").out()).contains("FORCED");
-    assertThat(done("--store \".\\my (1) störe\" --cleanup --older-than 0s --yes"))
+    assertThat(done("--store \".\\my (1) störe\" --cleanup --older-than 0s"))
         .contains("1 sync point");
   }
 

@@ -4,6 +4,7 @@ import io.agentsync.RunName;
 import io.agentsync.cli.render.JsonText;
 import io.agentsync.cli.render.Report;
 import io.agentsync.cli.render.TextStyle;
+import io.agentsync.internal.machine.UserShell;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -58,7 +59,9 @@ record AnswerWriter(Console console, GlobalOptions options) {
 
   TextStyle style() {
     return new TextStyle(
-        options.color.allows(console.outIsTerminal(), console.environment()),
+        options.color.allows(
+            console.outIsTerminal() && UserShell.ofPlatform().showsColors(console.environment()),
+            console.environment()),
         console.unicode(),
         console.outIsTerminal() ? columns() : OptionalInt.empty());
   }

@@ -1,6 +1,6 @@
 package io.agentsync.cli.render;
 
-import io.agentsync.internal.machine.UserShell;
+import io.agentsync.model.text.ShellWord;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
@@ -48,7 +48,7 @@ final class AdviceLines {
   static List<String> command(String indent, String command, TextStyle style) {
     String shown = style.shown(command);
     // cmd.exe and PowerShell continue a line in different ways.
-    if (fits(indent + shown, style) || UserShell.ofPlatform() == UserShell.CMD) {
+    if (fits(indent + shown, style) || ShellWord.usesDoubleQuotes()) {
       return List.of(style.paint(Tone.STRONG, indent + shown));
     }
     List<String> lines = new ArrayList<>();

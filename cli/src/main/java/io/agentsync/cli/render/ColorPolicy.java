@@ -1,6 +1,5 @@
 package io.agentsync.cli.render;
 
-import io.agentsync.internal.machine.UserShell;
 import java.util.Locale;
 import java.util.Map;
 
@@ -18,15 +17,9 @@ public enum ColorPolicy {
       case NEVER -> false;
       case AUTO ->
           environment.getOrDefault("NO_COLOR", "").isEmpty()
-              && (forced(environment) || (terminal && showsColors(environment)));
+              && (forced(environment)
+                  || (terminal && !environment.getOrDefault("TERM", "").equals("dumb")));
     };
-  }
-
-  /** Windows Terminal sets WT_SESSION. The older console of Windows prints color codes as text. */
-  private static boolean showsColors(Map<String, String> environment) {
-    boolean assumed =
-        UserShell.ofPlatform() == UserShell.POSIX || environment.containsKey("WT_SESSION");
-    return !environment.getOrDefault("TERM", assumed ? "" : "dumb").equals("dumb");
   }
 
   private static boolean forced(Map<String, String> environment) {

@@ -1,9 +1,7 @@
 package io.agentsync.cli.render;
 
-import io.agentsync.internal.machine.UserShell;
 import io.agentsync.model.text.SafeText;
 import io.agentsync.model.text.ShellWord;
-import java.nio.charset.StandardCharsets;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -27,10 +25,10 @@ public final class TextEscaper {
 
   /** Rewrites the store in suggested commands, which would not work with escapes in its path. */
   private static String withStoreInAscii(String text) {
-    if (UserShell.ofPlatform() == UserShell.CMD) {
-      return Pattern.compile("(?<=--store \")[A-Za-z]:\\\\[^\"]*[^ -~][^\"]*(?=\")")
+    if (ShellWord.usesDoubleQuotes()) {
+      return Pattern.compile("(?<=--store )\"([A-Za-z]:\\\\[^\"]*+)\"")
           .matcher(text)
-          .replaceAll(store -> Matcher.quoteReplacement(uri(store.group())));
+          .replaceAll(store -> Matcher.quoteReplacement(ShellWord.inAscii(store.group(1))));
     }
     return Pattern.compile("--store '((?:[^']|'\\\\'')*+)'")
         .matcher(text)
@@ -38,15 +36,6 @@ public final class TextEscaper {
             store ->
                 Matcher.quoteReplacement(
                     "--store " + ShellWord.inAscii(store.group(1).replace("'\\''", "'"))));
-  }
-
-  private static String uri(String path) {
-    StringBuilder uri = new StringBuilder("file:///");
-    for (byte each : path.replace('\\', '/').getBytes(StandardCharsets.UTF_8)) {
-      uri.append(
-          each <= ' ' || each == '%' ? "%%%02X".formatted(each & 0xff) : Character.toString(each));
-    }
-    return uri.toString();
   }
 
   /**

@@ -1,6 +1,7 @@
 package io.agentsync.internal.machine;
 
 import java.util.List;
+import java.util.Map;
 
 /** The shell in which users type commands, and which runs the commands that they configure. */
 public enum UserShell {
@@ -14,6 +15,13 @@ public enum UserShell {
   /** Returns the shell of the system that this process runs on. */
   public static UserShell ofPlatform() {
     return OperatingSystem.CURRENT == OperatingSystem.WINDOWS ? CMD : POSIX;
+  }
+
+  /** Returns whether its terminal shows colors. The older console of Windows prints their codes. */
+  public boolean showsColors(Map<String, String> environment) {
+    return this == POSIX
+        || environment.containsKey("WT_SESSION")
+        || environment.containsKey("TERM");
   }
 
   /** Returns the program and arguments that run a command line. */

@@ -24,6 +24,11 @@ public final class ShellWord {
     doubleQuotes = true;
   }
 
+  /** Returns whether words are quoted for the shells of Windows. */
+  public static boolean usesDoubleQuotes() {
+    return doubleQuotes;
+  }
+
   /**
    * Quotes a word if necessary. Control characters become {@code printf} escapes, because a
    * terminal does not display them.
@@ -46,23 +51,34 @@ public final class ShellWord {
             .collect(Collectors.joining("", "\"$(printf '", "')\""));
   }
 
-  /** Quotes a word using ASCII only. Other characters become escapes of their UTF-8 bytes. */
+  /**
+   * Quotes a word using ASCII only. Other characters become escapes of their UTF-8 bytes. The
+   * shells of Windows have no such escapes, so there the word must be a path, which becomes a URI.
+   */
   public static String inAscii(String word) {
     if (word.chars().allMatch(c -> c <= 0x7f)) {
       return of(word);
     }
+    if (doubleQuotes) {
+      return of(
+          word.replace('\\', '/')
+              .replace("%", "%25")
+              .codePoints()
+              .mapToObj(c -> c <= 0x7f ? Character.toString(c) : utf8(c, "%%%02X"))
+              .collect(Collectors.joining("", "file:///", "")));
+    }
     StringBuilder escaped = new StringBuilder("\"$(printf '");
-    word.codePoints().forEach(c -> escaped.append(c <= 0x7f ? octal(c) : utf8InOctal(c)));
+    word.codePoints().forEach(c -> escaped.append(c <= 0x7f ? octal(c) : utf8(c, "\\%03o")));
     return escaped.append("')\"").toString();
   }
 
-  private static String utf8InOctal(int c) {
+  private static String utf8(int c, String byteFormat) {
     int following = c < 0x800 ? 1 : c < 0x10000 ? 2 : 3;
     StringBuilder bytes =
         new StringBuilder(
-            "\\%03o".formatted(((0xff80 >> following) & 0xff) | (c >> (6 * following))));
+            byteFormat.formatted(((0xff80 >> following) & 0xff) | (c >> (6 * following))));
     for (int i = following - 1; i >= 0; i--) {
-      bytes.append("\\%03o".formatted(0x80 | ((c >> (6 * i)) & 0x3f)));
+      bytes.append(byteFormat.formatted(0x80 | ((c >> (6 * i)) & 0x3f)));
     }
     return bytes.toString();
   }
