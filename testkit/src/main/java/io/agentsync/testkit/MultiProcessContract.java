@@ -69,14 +69,15 @@ public interface MultiProcessContract extends StoreOpener {
 
   /**
    * Four processes append 2,000 records each, while a fifth is killed in the middle of its appends.
-   * No acknowledged record is lost, and all readers see the same order.
+   * No acknowledged record is lost, and all readers see the same order. On a server, where each
+   * append is a round trip, they append 200 each.
    */
   @Test
   default void processes_loseNoAcknowledgedRecord_whileOneIsKilled() throws Exception {
     int writers = 4;
-    int count = 2000;
     try (ClientPool clients = new ClientPool(location(), durability(), writers + 1);
         JournalStore store = open()) {
+      int count = store.onOneMachine() ? 2000 : 200;
       clients.each(i -> i < writers ? "append point w" + i + " " + count : "stream point victim");
       ClientProcess victim = clients.get(writers);
       List<String> acknowledged = new ArrayList<>();
