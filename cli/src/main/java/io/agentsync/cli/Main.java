@@ -14,6 +14,7 @@ import java.io.File;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.MissingParameterException;
@@ -31,6 +32,16 @@ public final class Main {
 
   /** Not an exit code: asks for the arguments to be parsed again with all subcommands. */
   private static final int NEEDS_ALL_SUBCOMMANDS = -1;
+
+  /** exec relies on signals, and the hook that setup installs is a shell script. */
+  private static final Map<String, String> NEED_POSIX_SHELL =
+      Map.of(
+          "exec",
+          "exec is not available on Windows. Run the command directly and let it call sync-diag"
+              + " sync or sync-diag deliver, or run all agents in WSL.",
+          "setup",
+          "setup is not available on Windows. Add an MCP server with the command"
+              + " \"cmd /c sync-diag mcp\" to your client's settings, or run the client in WSL.");
 
   private final Console console;
   private final GlobalOptions options = new GlobalOptions();
@@ -128,23 +139,6 @@ public final class Main {
     }
   }
 
-  /** exec relies on signals, and the hook that setup installs is a shell script. */
-  private static void refuseWithoutPosixShell(String subcommand) {
-    if (UserShell.ofPlatform() == UserShell.POSIX) {
-      return;
-    }
-    if (subcommand.equals("exec")) {
-      throw CommandException.usage(
-          "exec is not available on Windows. Run the command directly and let it call sync-diag"
-              + " sync or sync-diag deliver, or run all agents in WSL.");
-    }
-    if (subcommand.equals("setup")) {
-      throw CommandException.usage(
-          "setup is not available on Windows. Add an MCP server with the command"
-              + " \"cmd /c sync-diag mcp\" to your client's settings, or run the client in WSL.");
-    }
-  }
-
   private static boolean isProgram(String word) {
     String path = System.getenv().getOrDefault("PATH", "/usr/bin:/bin");
     return !Names.allowed(word)
@@ -168,7 +162,10 @@ public final class Main {
               + " AGENT_SYNC_STORE to the location instead, or put the password in ~/.pgpass,"
               + " PGPASSWORD or a service file.");
     }
-    refuseWithoutPosixShell(subcommand.getCommandName());
+    String refusal = NEED_POSIX_SHELL.get(subcommand.getCommandName());
+    if (refusal != null && UserShell.ofPlatform() != UserShell.POSIX) {
+      return errors.print(ExitCode.USAGE, refusal);
+    }
     refuseExecWithoutAgent(parsed, subcommand);
     if (options.contradictory()) {
       throw new ParameterException(

@@ -67,7 +67,7 @@ class WindowsToolTest {
       stop(first);
     }
     assertThat(directory.resolve("local/agent-sync/settings")).isDirectory();
-    assertThat(done("doctor")).contains("FIT");
+    assertThat(done("doctor")).contains("exec and setup are not available", "PASSED");
   }
 
   @Test
@@ -105,7 +105,8 @@ class WindowsToolTest {
 
   @Test
   void execAndSetupAreRefused() throws Exception {
-    assertThat(run("exec a -- hostname").err()).contains("exec is not available on Windows");
+    assertThat(run("exec a -- hostname").err())
+        .startsWith("sync-diag: exec is not available on Windows");
     Result setup = run("setup claude");
     assertThat(setup.err()).contains("setup is not available on Windows");
     assertThat(setup.code()).isEqualTo(2);

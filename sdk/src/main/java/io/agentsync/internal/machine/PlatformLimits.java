@@ -25,6 +25,7 @@ public record PlatformLimits(String platform, List<String> missing) {
     missing.add("suspended processes are not recognized");
     if (system == OperatingSystem.WINDOWS) {
       missing.add("exec and setup are not available");
+      missing.add("monitor prints lines instead of using the full screen, and there is no pager");
       missing.add("a wait that a reboot interrupted is not aborted automatically");
       missing.add(
           "processes may stop sharing a clock after the system time changes, which can delay"
