@@ -16,9 +16,9 @@ import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
+import java.io.File;
 import java.nio.file.Files;
 import java.util.Random;
-import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.Timer;
 import java.util.stream.Stream;
@@ -180,11 +180,11 @@ class ArchitectureTest {
           .that()
           .resideOutsideOfPackage(DIRECTORY)
           .should()
-          .accessTargetWhere(writesFiles())
+          .accessTargetWhere(writesFiles().or(usesLegacyFiles()))
           .orShould()
           .dependOnClassesThat()
           .haveNameMatching(
-              "java\\.io\\.(File|FileOutputStream|FileWriter|RandomAccessFile|PrintWriter)"
+              "java\\.io\\.(FileOutputStream|FileWriter|RandomAccessFile|PrintWriter)"
                   + "|java\\.nio\\.channels\\..*");
 
   @ArchTest
@@ -254,13 +254,27 @@ class ArchitectureTest {
   }
 
   private static DescribedPredicate<JavaAccess<?>> writesFiles() {
-    Set<String> reading = Set.of("readString", "readSymbolicLink");
     return describe(
-        "anything of Files but reading a text or a link, or listing a directory in machine",
+        "anything of Files but reading a text or a link, or asking about the machine",
         access ->
             access.getTargetOwner().isEquivalentTo(Files.class)
-                && !reading.contains(access.getTarget().getName())
-                && !(access.getTarget().getName().equals("newDirectoryStream")
-                    && in(MACHINE).test(access.getOriginOwner())));
+                && !mayUse(access.getOriginOwner(), access.getTarget().getName()));
+  }
+
+  private static boolean mayUse(JavaClass user, String method) {
+    // Without /proc, only a new file shows which user this process runs as.
+    boolean findsOwner =
+        user.getSimpleName().equals("ProcessOwner") && method.matches("createTempFile|delete");
+    boolean asks = method.matches("newDirectoryStream|readAllBytes|exists|getOwner|getAttribute");
+    return method.matches("readString|readSymbolicLink")
+        || (in(MACHINE).test(user) && (asks || findsOwner));
+  }
+
+  private static DescribedPredicate<JavaAccess<?>> usesLegacyFiles() {
+    return describe(
+        "anything of File but its separator",
+        access ->
+            access.getTargetOwner().isEquivalentTo(File.class)
+                && !access.getTarget().getName().equals("separator"));
   }
 }

@@ -34,8 +34,8 @@ public record PlatformLimits(String platform, List<String> missing) {
     }
     missing.add("exec cannot see what a command is blocked on, and can miss background processes");
     missing.add(
-        "conversations that share one client process are not matched to their terminals and"
-            + " commands");
+        "conversations that share one client process are not matched to their terminals");
+    missing.add("an approved command may count as waiting for permission until it ends");
     if (!identifiesProcesses) {
       missing.add("the death of a script or coding client is not detected");
     }
