@@ -83,6 +83,8 @@ public interface GatherContract extends StoreOfTest {
         Lead lead = new Lead("by-hand", "lead", Optional.of(other.id()), plan, now);
         journal.append(List.of(SyncRecordCodec.encode(lead)));
       }
+      // As a waiting lead does. A notifier that polls checks only the watched spaces.
+      listener.watch(name.space());
 
       deliver(sync, "a");
 

@@ -2,6 +2,7 @@ package io.agentsync.testkit;
 
 import io.agentsync.journal.JournalName;
 import io.agentsync.journal.Notifier;
+import io.agentsync.journal.Space;
 import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -25,6 +26,10 @@ final class NotificationListener implements AutoCloseable {
     this.thread = new Thread(this::collect, "testkit-notifications");
     thread.setDaemon(true);
     thread.start();
+  }
+
+  void watch(Space space) {
+    notifier.watch(space);
   }
 
   boolean received(JournalName journal) {
