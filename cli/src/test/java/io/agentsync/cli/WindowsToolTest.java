@@ -49,10 +49,12 @@ class WindowsToolTest {
     done("explain build --json --outfile out\\..\\story.json");
     assertThat(Files.readString(directory.resolve("story.json"))).contains("FORCED");
 
-    environment.clear();
-    Matcher suggested = Pattern.compile("sync-diag (--store .* wait \"build#1\")").matcher(arrived);
+    Matcher suggested = Pattern.compile("--store \"(file:.*)\" (wait \"build#1\")").matcher(arrived);
     assertThat(suggested.find()).as(arrived).isTrue();
-    assertThat(run(suggested.group(1) + " --json").out()).contains("FORCED");
+    // Not as an argument, because the cmd.exe of Wine drops percent escapes from those of a script.
+    environment.put("AGENT_SYNC_STORE", suggested.group(1));
+    assertThat(run(suggested.group(2) + " --json").out()).contains("FORCED");
+    environment.clear();
     assertThat(done("--store \".\\my (1) störe\" --cleanup --older-than 0s"))
         .contains("1 sync point");
   }
