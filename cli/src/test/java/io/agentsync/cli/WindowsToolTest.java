@@ -49,7 +49,8 @@ class WindowsToolTest {
     done("explain build --json --outfile out\\..\\story.json");
     assertThat(Files.readString(directory.resolve("story.json"))).contains("FORCED");
 
-    Matcher suggested = Pattern.compile("--store \"(file:.*)\" (wait \"build#1\")").matcher(arrived);
+    Matcher suggested =
+        Pattern.compile("--store \"(file:.*)\" (wait \"build#1\")").matcher(arrived);
     assertThat(suggested.find()).as(arrived).isTrue();
     // Not as an argument, because the cmd.exe of Wine drops percent escapes from those of a script.
     environment.put("AGENT_SYNC_STORE", suggested.group(1));
