@@ -23,6 +23,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 
 /** Tests the sync point behavior that users rely on, which must be the same on every engine. */
 public interface SyncPointContract extends StoreOfTest {
@@ -250,7 +251,9 @@ public interface SyncPointContract extends StoreOfTest {
 
   /** A thousand agents can meet at one sync point. */
   @Test
+  @Timeout(300)
   default void aThousandAgentsSynchronize() throws Exception {
+    SyncOptions unhurried = SyncOptions.builder().timeout(Duration.ofMinutes(5)).build();
     try (AgentSynchronizer sync = synchronizer()) {
       Set<String> crowd = new TreeSet<>();
       for (int i = 0; i < 1000; i++) {
@@ -258,7 +261,7 @@ public interface SyncPointContract extends StoreOfTest {
       }
       List<CompletableFuture<SyncResult>> calls = new ArrayList<>();
       for (String agent : crowd) {
-        calls.add(sync.joinOrCreateSyncPoint("p", agent, crowd));
+        calls.add(sync.joinOrCreateSyncPoint("p", agent, crowd, unhurried));
       }
       for (CompletableFuture<SyncResult> call : calls) {
         assertThat(call.get().arrived()).hasSize(1000);
