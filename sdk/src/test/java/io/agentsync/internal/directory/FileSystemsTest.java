@@ -64,6 +64,7 @@ class FileSystemsTest {
             .results()
             .map(name -> name.group(1))
             .collect(Collectors.toCollection(HashSet::new));
+    assertThat(named).containsAll(FileSystems.REFUSED_ON_MACOS);
     named.removeAll(FileSystems.REFUSED_ON_MACOS);
     assertThat(named).isEqualTo(FileSystems.REFUSED);
   }
