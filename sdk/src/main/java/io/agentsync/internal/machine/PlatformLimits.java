@@ -26,6 +26,7 @@ public record PlatformLimits(String platform, List<String> missing) {
     if (system == OperatingSystem.WINDOWS) {
       missing.add("exec and setup are not available");
       missing.add("monitor prints lines instead of using the full screen, and there is no pager");
+      missing.add("a process that is suspended while it writes makes other writers fail after 5s");
       missing.add("a wait that a reboot interrupted is not aborted automatically");
       missing.add(
           "processes may stop sharing a clock after the system time changes, which can delay"
@@ -33,8 +34,7 @@ public record PlatformLimits(String platform, List<String> missing) {
       return Optional.of(new PlatformLimits("Windows", missing));
     }
     missing.add("exec cannot see what a command is blocked on, and can miss background processes");
-    missing.add(
-        "conversations that share one client process are not matched to their terminals");
+    missing.add("conversations that share one client process are not matched to their terminals");
     missing.add("an approved command may count as waiting for permission until it ends");
     if (!identifiesProcesses) {
       missing.add("the death of a script or coding client is not detected");
