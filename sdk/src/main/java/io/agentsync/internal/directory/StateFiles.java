@@ -244,6 +244,7 @@ final class StateFiles {
   }
 
   /** Returns what is in a directory, sorted; nothing if it does not exist. */
+  @SuppressWarnings("StreamResourceLeak") // The stream that the retry returns is closed.
   static List<Path> list(Path directory) {
     List<Path> files = new ArrayList<>();
     try (DirectoryStream<Path> stream =

@@ -41,7 +41,9 @@ public final class Machine {
   /** Returns the ID of this process. */
   public static long pid() {
     try {
-      return HAS_PROC ? Long.parseLong(Files.readSymbolicLink(SELF).toString()) : ProcessHandle.current().pid();
+      return HAS_PROC
+          ? Long.parseLong(Files.readSymbolicLink(SELF).toString())
+          : ProcessHandle.current().pid();
     } catch (IOException | UnsupportedOperationException e) {
       // This starts threads, so it takes 10 ms.
       return ProcessHandle.current().pid();

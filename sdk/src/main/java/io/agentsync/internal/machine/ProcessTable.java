@@ -12,8 +12,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Checks whether a process is still running. This is how the death of a
- * script or a coding agent is proven, since such an agent holds no session of its own.
+ * Checks whether a process is still running. This is how the death of a script or a coding agent is
+ * proven, since such an agent holds no session of its own.
  *
  * <p>A process is identified by its ID together with its start time, boot and namespaces, so a
  * reused ID is not mistaken for the original process. Where the system cannot tell, an agent's
@@ -43,7 +43,7 @@ public final class ProcessTable {
         space ->
             new AgentProcess(
                 pid,
-SOURCE.started(pid),
+                SOURCE.started(pid),
                 space.domain(),
                 space.pidNamespace(),
                 Machine.hostName(),
@@ -111,5 +111,4 @@ SOURCE.started(pid),
         .limit(MOST_ANCESTORS)
         .map(process -> process.orElseThrow().pid());
   }
-
 }

@@ -13,9 +13,9 @@ import java.util.Optional;
 import java.util.UUID;
 
 /**
- * The system's clocks. On Linux, macOS and Windows {@link System#nanoTime} is the machine's monotonic clock,
- * the same for every process of a boot and time namespace; elsewhere each process is a domain of
- * its own.
+ * The system's clocks. On Linux, macOS and Windows {@link System#nanoTime} is the machine's
+ * monotonic clock, the same for every process of a boot and time namespace; elsewhere each process
+ * is a domain of its own.
  */
 public final class SystemTime implements TimeSource {
 
@@ -69,8 +69,9 @@ public final class SystemTime implements TimeSource {
 
   /**
    * Names a domain after the host and the minute in which its monotonic clock read zero. That
-   * minute changes when the wall clock is set or drifts, so the domain does not claim to {@linkplain
-   * Domain#ofMachine identify a boot}, and a change is never taken for a reboot (SP-14).
+   * minute changes when the wall clock is set or drifts, so the domain does not claim to
+   * {@linkplain Domain#ofMachine identify a boot}, and a change is never taken for a reboot
+   * (SP-14).
    */
   static Domain estimatedDomain(String host, long wallMillis, long nanos) {
     long minute = Math.floorDiv(wallMillis - nanos / 1_000_000, 60_000);

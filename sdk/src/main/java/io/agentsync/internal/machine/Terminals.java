@@ -39,6 +39,7 @@ public interface Terminals {
    * Returns whether both stdin and stdout are terminals. The JDK says nothing about stderr, which
    * is assumed to be one as well, or else no prompt could ever be shown.
    */
+  @SuppressWarnings("SystemConsoleNull") // Both kinds of JDK are handled.
   private static boolean hasConsole() {
     Console console = System.console();
     if (console == null) {

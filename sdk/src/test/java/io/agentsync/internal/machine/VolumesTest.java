@@ -11,14 +11,13 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Shares appear here only as text, so no test contacts a server. */
 class VolumesTest {
 
-  private static final UnaryOperator<String> NOT_ASKED =
-      drive -> {
-        throw new AssertionError("asked about " + drive);
-      };
+  private static String notAsked(String drive) {
+    throw new AssertionError("asked about " + drive);
+  }
 
   @Test
   void aUncPathIsOnAShare() {
-    assertThat(WindowsVolumes.share("\\\\server\\my team\\store", "C:", NOT_ASKED))
+    assertThat(WindowsVolumes.share("\\\\server\\my team\\store", "C:", VolumesTest::notAsked))
         .contains("\\\\server\\my team");
   }
 
@@ -37,7 +36,7 @@ class VolumesTest {
 
   @Test
   void theSystemDriveIsLocalWithoutAsking() {
-    assertThat(WindowsVolumes.share("c:\\store", "C:", NOT_ASKED)).isEmpty();
+    assertThat(WindowsVolumes.share("c:\\store", "C:", VolumesTest::notAsked)).isEmpty();
   }
 
   @Test
