@@ -39,4 +39,5 @@ jobs:
         run: >-
           mvn -B -ntp --fail-at-end -pl "cli,testkit-tests" -am compile surefire:test -DskipChecks
           "-Dmaven.main.skip" "-Dsurefire.failIfNoSpecifiedTests=false"
+          "-Djunit.jupiter.tempdir.cleanup.mode.default=never"
           "-Dtest=${{ env.TESTS }}${{ runner.os != 'Windows' && ',Portable*Test' || '' }}"

@@ -11,6 +11,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -29,6 +30,9 @@ final class SyncPointWorkers {
 
   /** A file is closed by the second sweep after its last use, and so well within a minute. */
   private static final Duration BETWEEN_SWEEPS = Duration.ofSeconds(20);
+
+  /** Bounds how long closing a session waits for turns in progress. */
+  private static final long LAST_TURN_NANOS = 200_000_000;
 
   private static final Logger LOG = LoggerFactory.getLogger(SyncPointWorkers.class);
 
@@ -148,8 +152,15 @@ final class SyncPointWorkers {
 
   /** Closes all journals that are not needed, and lets the background threads end. */
   void releaseAll() {
-    all.values().forEach(SyncPointWorker::release);
     BackgroundThreads background = backgroundThreads();
+    // The thread of a call that was just withdrawn may still have its turn. On a server, that turn
+    // may be a slow read, and no file is open.
+    long end = System.nanoTime() + (background == null ? LAST_TURN_NANOS : 0);
+    for (SyncPointWorker worker : all.values()) {
+      while (worker.release() == Release.IN_USE && System.nanoTime() - end < 0) {
+        LockSupport.parkNanos(1_000_000);
+      }
+    }
     if (background != null) {
       background.close();
     }
