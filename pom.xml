@@ -459,16 +459,14 @@
                   <!-- These come with an aggregator, or with a library that exposes their types in its API. -->
                   <dependency>com.fasterxml.jackson.core:jackson-annotations</dependency>
                   <dependency>com.tngtech.archunit:*</dependency>
-                  <dependency>io.micrometer:micrometer-commons</dependency>
                   <dependency>net.bytebuddy:byte-buddy</dependency>
                   <dependency>org.apache.zookeeper:zookeeper-jute</dependency>
                   <dependency>org.junit.jupiter:*</dependency>
                   <dependency>tools.jackson.core:jackson-core</dependency>
                 </ignoredUsedUndeclaredDependencies>
                 <ignoredNonTestScopedDependencies>
-                  <!-- These come with Jackson and Micrometer, and only tests refer to them directly. -->
+                  <!-- Comes with Jackson, and only tests refer to it directly. -->
                   <dependency>com.fasterxml.jackson.core:jackson-annotations</dependency>
-                  <dependency>io.micrometer:micrometer-commons</dependency>
                 </ignoredNonTestScopedDependencies>
                 <ignoredUnusedDeclaredDependencies>
                   <!-- Needed only by the compiler. -->

@@ -195,9 +195,12 @@
               <ignoredUsedUndeclaredDependencies combine.children="append">
                 <dependency>dev.langchain4j:langchain4j-core</dependency>
                 <dependency>org.springframework:*</dependency>
+                <!-- Comes with micrometer-observation. -->
+                <dependency>io.micrometer:micrometer-commons</dependency>
               </ignoredUsedUndeclaredDependencies>
               <ignoredNonTestScopedDependencies combine.children="append">
                 <dependency>org.springframework:*</dependency>
+                <dependency>io.micrometer:micrometer-commons</dependency>
               </ignoredNonTestScopedDependencies>
               <ignoredUnusedDeclaredDependencies combine.children="append">
                 <dependency>org.springframework.boot:spring-boot-starter-*</dependency>
