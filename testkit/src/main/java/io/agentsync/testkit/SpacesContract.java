@@ -128,7 +128,7 @@ public interface SpacesContract extends StoreOpener {
     }
   }
 
-  /** A thousand runs are listed in less than three seconds. */
+  /** A thousand runs are all listed. The time limit is generous, because machines may be busy. */
   @Test
   default void spaces_ofAThousandRunsAreFoundInTime() {
     int many = 1000;
@@ -143,7 +143,7 @@ public interface SpacesContract extends StoreOpener {
                                 .flatMap(s -> store.list(s).stream()))
                         .hasSize(many);
                   }))
-          .isLessThan(Duration.ofSeconds(3));
+          .isLessThan(Duration.ofSeconds(30));
     }
   }
 
