@@ -52,7 +52,7 @@ class WindowsToolTest {
     Matcher suggested =
         Pattern.compile("--store \"(file:.*)\" (wait \"build#1\")").matcher(arrived);
     assertThat(suggested.find()).as(arrived).isTrue();
-    // Not as an argument, because the cmd.exe of Wine drops percent escapes from those of a script.
+    // Wine's cmd.exe drops percent escapes from a script's arguments, so this is not one of them.
     environment.put("AGENT_SYNC_STORE", suggested.group(1));
     assertThat(run(suggested.group(2) + " --json").out()).contains("FORCED");
     environment.clear();

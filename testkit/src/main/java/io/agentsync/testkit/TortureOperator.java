@@ -17,7 +17,7 @@ import java.util.Set;
 /**
  * Repairs or cleans up a sync point or a gather at random, or interrupts an agent.
  *
- * @param atGathers whether the IDs are those of gathers, which may refuse a repair
+ * @param atGathers whether the IDs name gathers, which may refuse a repair
  */
 record TortureOperator(TortureProcessMain process, Random random, boolean atGathers) {
 

@@ -202,7 +202,7 @@ final class ExecCommand extends Subcommand<Integer> {
     return info.liveness() == Liveness.DEAD || isOwn(info, first);
   }
 
-  /** A worker whose command has updated its profile is registered anew, but still as exec. */
+  /** A command that updates its worker's profile registers it again, but exec still holds it. */
   private boolean isOwn(AgentInfo info, Optional<AgentInfo> first) {
     return first
         .filter(

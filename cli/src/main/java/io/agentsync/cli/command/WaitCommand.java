@@ -55,7 +55,7 @@ final class WaitCommand extends Subcommand<ExitCode> {
               + " for a sync point that does not exist yet.")
   Optional<Duration> timeout = Optional.empty();
 
-  /** The gather as it was at first, if the ID is that of a gather. */
+  /** The gather's state when it was first read; empty if the ID names a sync point. */
   private Optional<GatherStatus> gather = Optional.empty();
 
   WaitCommand(Invocation call) {

@@ -45,7 +45,7 @@ public final class BusyStore {
         .toList();
   }
 
-  /** Puts the causes of open waits first, followed by those of failures, newest first. */
+  /** Sorts the causes: open waits first, and then failures from newest to oldest. */
   public List<Cause> currentFirst(List<Cause> causes) {
     if (!busy) {
       return causes;

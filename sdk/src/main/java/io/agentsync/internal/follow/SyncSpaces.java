@@ -14,7 +14,7 @@ public final class SyncSpaces {
 
   private SyncSpaces() {}
 
-  /** Returns whether a name is that of a gather. */
+  /** Returns whether a name belongs to a gather. */
   public static boolean isGather(JournalName name) {
     return name.space().kind().equals(GATHERS);
   }

@@ -71,7 +71,7 @@ final class PortableProcesses implements ProcessSource {
 
   /** The JDK does not distinguish a process that has ended from one that it may not look at. */
   private boolean mayBeHidden(long pid) {
-    // Windows still lists such a process. Unix hides either all those of other users, or none.
+    // Windows still lists such a process. Unix hides all of other users' processes, or none.
     return system == OperatingSystem.WINDOWS
         ? ProcessHandle.allProcesses().anyMatch(process -> process.pid() == pid)
         : ProcessHandle.of(1).isEmpty();

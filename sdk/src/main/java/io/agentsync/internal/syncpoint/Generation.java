@@ -40,8 +40,8 @@ import org.jspecify.annotations.Nullable;
  * One use of a sync point: its spec, its arrivals and deadlines, and how it ended. {@link
  * SyncPoint} passes it the records that belong to it.
  *
- * <p>A generation ends in one of three ways. The first record that ends it decides, and later
- * records change nothing (SP-7).
+ * <p>Unless it is a {@link Gather}, a generation ends in one of three ways. The first record that
+ * ends it decides, and later records change nothing (SP-7).
  *
  * <ul>
  *   <li>Its {@link CompletionRule} says so, after an arrival, a withdrawal or an excuse: {@code
