@@ -49,6 +49,8 @@ final class Programs implements AutoCloseable {
     Path output = Files.createTempFile(directory, example.getSimpleName(), ".txt");
     List<String> command = new ArrayList<>();
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+    // Hides the notice that a long temporary directory, as on macOS, has no room for a socket.
+    command.add("-Dorg.slf4j.simpleLogger.log.io.agentsync.internal.directory.SocketNotifier=warn");
     command.addAll(List.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-cp"));
     command.add(System.getProperty("java.class.path"));
     command.add(example.getName());
