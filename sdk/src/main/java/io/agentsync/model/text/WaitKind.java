@@ -1,0 +1,44 @@
+package io.agentsync.model.text;
+
+/** The two kinds of wait, with the words in which messages about them differ. */
+public enum WaitKind {
+  BARRIER("sync point", "agent", "arrive", "arrived", "arriving"),
+  GATHER("gather", "worker", "deliver", "delivered", "delivering");
+
+  private final String noun;
+  private final String member;
+  private final String arrive;
+  private final String arrived;
+  private final String arriving;
+
+  WaitKind(String noun, String member, String arrive, String arrived, String arriving) {
+    this.noun = noun;
+    this.member = member;
+    this.arrive = arrive;
+    this.arrived = arrived;
+    this.arriving = arriving;
+  }
+
+  /** Returns what users call the wait. */
+  public String noun() {
+    return noun;
+  }
+
+  /** Returns what users call an agent that is waited for. */
+  public String member() {
+    return member;
+  }
+
+  /** Returns what a missing agent has to do. */
+  public String arrive() {
+    return arrive;
+  }
+
+  public String arrived() {
+    return arrived;
+  }
+
+  public String arriving() {
+    return arriving;
+  }
+}
