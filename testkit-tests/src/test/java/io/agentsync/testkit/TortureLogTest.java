@@ -41,6 +41,22 @@ class TortureLogTest {
   }
 
   @Test
+  void aSuspensionAtTheStartOfACallPostponesItsDeadline() throws IOException {
+    String after = "ran " + seconds(3) + " " + seconds(20);
+
+    assertThat(violations(100, CALL, after, result(10, "TIMED_OUT"))).isEmpty();
+    assertThat(violations(100, CALL, after, result(11, "TIMED_OUT"))).hasSize(1);
+  }
+
+  @Test
+  void aSuspensionInTheMiddleOfACallDoesNotPostponeItsDeadline() throws IOException {
+    String after = "ran " + seconds(4) + " " + seconds(20);
+
+    assertThat(violations(100, CALL, "ran 0 " + seconds(1), after, result(8, "TIMED_OUT")))
+        .hasSize(1);
+  }
+
+  @Test
   void aFailureIsAViolationUntilTheProcessIsAskedToEnd() throws IOException {
     String failure = "failed " + seconds(3) + " StoreException";
     assertThat(violations(4, failure)).hasSize(1);

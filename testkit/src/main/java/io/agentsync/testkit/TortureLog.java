@@ -35,6 +35,9 @@ final class TortureLog {
   private static final long OWN_FAILURE = Duration.ofMillis(100).toNanos();
   private static final long LONGEST_EXIT = Duration.ofSeconds(5).toNanos();
 
+  /** Longer than the time between two {@code ran} lines of a process that is running. */
+  private static final long MOMENT = Duration.ofMillis(500).toNanos();
+
   private final String name;
   private final long ended;
   private final Map<String, Call> calls = new LinkedHashMap<>();
@@ -94,12 +97,28 @@ final class TortureLog {
     }
     for (Call call : calls.values()) {
       long end = call.agentCall().result().map(Result::atNanos).orElse(ended);
-      long late = ranBetween(call.deadline() + delayByOutage(call, end), end);
+      long delay = Math.max(delayByOutage(call, end), delayBySuspension(call));
+      long late = ranBetween(call.deadline() + delay, end);
       if (late > GRACE) {
         all.add("a call overran its deadline by %dms: %s".formatted(late / 1_000_000, call));
       }
     }
     return all;
+  }
+
+  /** A process may be suspended after it has logged a call, but before the call's time starts. */
+  private long delayBySuspension(Call call) {
+    long begun = call.agentCall().begunNanos();
+    long stopped = begun;
+    for (long[] time : ran) {
+      if (stopped - begun > MOMENT) {
+        break;
+      } else if (time[0] - stopped > MOMENT) {
+        return time[0] - stopped;
+      }
+      stopped = Math.max(stopped, time[1]);
+    }
+    return 0;
   }
 
   /** A call that arrives only after an outage still gets its full timeout (SP-12). */
