@@ -17,11 +17,13 @@ import java.util.List;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** Transfers that take longer than the short timeout are not outages. */
 @Timeout(120)
+@Tag("slow")
 class LowBandwidthTest {
 
   private static final JournalName POINT = Space.of("syncpoints").journal("p");

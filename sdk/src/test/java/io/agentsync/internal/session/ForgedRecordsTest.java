@@ -36,6 +36,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Other programs write records, too, and any field of theirs may hold any value. Whatever it is,
  * everything that reads the store keeps working, and every wait ends by its deadline.
  */
+@Tag("slow")
 class ForgedRecordsTest {
 
   private static final String NONCE = "NONCE";
@@ -133,7 +134,6 @@ class ForgedRecordsTest {
         });
   }
 
-  @Tag("slow")
   @Test
   void sp11_oneThatHundredsOfOthersHadToWaitFor() {
     List<String> crowd = IntStream.range(0, 300).mapToObj(i -> "a" + i).toList();

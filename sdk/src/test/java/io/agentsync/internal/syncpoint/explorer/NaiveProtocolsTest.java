@@ -12,9 +12,11 @@ import static io.agentsync.internal.syncpoint.explorer.Scenarios.threeInCompany;
 import static io.agentsync.internal.syncpoint.explorer.Scenarios.two;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The explorer finds out what breaks if any one rule is left out. */
+@Tag("slow")
 class NaiveProtocolsTest {
 
   private static void isCaught(

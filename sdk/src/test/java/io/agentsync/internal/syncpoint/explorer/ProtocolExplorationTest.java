@@ -20,6 +20,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Explores every order of steps of a few agents: all invariants hold in all states. */
+@Tag("slow")
 class ProtocolExplorationTest {
 
   static void holds(Scenario scenario) {
@@ -40,7 +41,6 @@ class ProtocolExplorationTest {
     holds(Scenario.of("cleanup and reopening", two(2, CLEAN)).whereAllAgentsMeet().finely());
   }
 
-  @Tag("slow")
   @Test
   void allAgentsMeet_cleanupInThreeRounds() {
     holds(Scenario.of("cleanup in three rounds", two(3, CLEAN)).whereAllAgentsMeet());
@@ -53,7 +53,6 @@ class ProtocolExplorationTest {
     holds(Scenario.of("both among three", three(1, CLEAN, ROTATE)).whereAllAgentsMeet());
   }
 
-  @Tag("slow")
   @Test
   void allAgentsMeet_removerKilled() {
     holds(
@@ -98,7 +97,6 @@ class ProtocolExplorationTest {
             .withTimeouts());
   }
 
-  @Tag("slow")
   @Test
   void everyWaitEnds_timeoutAndCleanup() {
     holds(Scenario.of("timeout and cleanup", two(2, CLEAN)).withTimeouts());
@@ -133,7 +131,6 @@ class ProtocolExplorationTest {
     holds(Scenario.of("restart in two rounds", two(2)).withCrash());
   }
 
-  @Tag("slow")
   @Test
   void allOrNothing_forceAndRestart() {
     holds(Scenario.of("force and restart", two(2, FORCE)).withCrash());
@@ -145,13 +142,11 @@ class ProtocolExplorationTest {
     holds(Scenario.of("late arrival, taken back", two(2)).withLoss().withCancel());
   }
 
-  @Tag("slow")
   @Test
   void allOrNothing_lateArrivalAndCleanup() {
     holds(Scenario.of("late arrival and cleanup", two(2, CLEAN)).withLoss());
   }
 
-  @Tag("slow")
   @Test
   void allOrNothing_cleanupAndRestart() {
     holds(Scenario.of("cleanup and restart", two(2, CLEAN)).withCrash());
@@ -163,14 +158,12 @@ class ProtocolExplorationTest {
     holds(Scenario.of("stale creators, holder of a blank", oldStories(Part.joining("c", 2))));
   }
 
-  @Tag("slow")
   @Test
   void allOrNothing_cleanupAndStaleCreatorsAndTimeout() {
     holds(
         Scenario.of("stale creators, timeout", oldStories(Part.agent("c", BC, 1))).withTimeouts());
   }
 
-  @Tag("slow")
   @Test
   void nothingIsMissed_cleanup() {
     holds(Scenario.of("force and cleanup", two(1, CLEAN, FORCE)).finely());
@@ -189,7 +182,6 @@ class ProtocolExplorationTest {
     holds(Scenario.of("abort and restart in a run", two(2, ABORT)).withCrash("a").inOneRun());
   }
 
-  @Tag("slow")
   @Test
   void roundsAgree_cleanupAndRestartInARun() {
     holds(
@@ -218,7 +210,6 @@ class ProtocolExplorationTest {
     holds(Scenario.of("come and go, rotation", visitors(2, ROTATE)).withCrash("a"));
   }
 
-  @Tag("slow")
   @Test
   void sp18_agentsThatComeAndGoMeet_cleanup() {
     holds(
@@ -247,7 +238,6 @@ class ProtocolExplorationTest {
     holds(Scenario.of("lost agent and timeout", two(1)).withLostAgent().withTimeouts());
   }
 
-  @Tag("slow")
   @Test
   void theLostAreGone_cleanup() {
     holds(Scenario.of("lost agent and cleanup", two(2, CLEAN)).withLostAgent("a"));
@@ -266,7 +256,6 @@ class ProtocolExplorationTest {
     holds(Scenario.of("withdraw, cleanup, stale arrival", two(2, CLEAN)).withCancel());
   }
 
-  @Tag("slow")
   @Test
   void regression_staleArrivalAfterForceIsIgnored() {
     holds(Scenario.of("force, cleanup, stale arrival", two(2, CLEAN, FORCE)));
