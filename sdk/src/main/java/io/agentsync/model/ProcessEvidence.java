@@ -1,9 +1,9 @@
 package io.agentsync.model;
 
+import io.agentsync.model.text.Phrases;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 
 /**
  * A sample of a command and its descendants. It contains the names of programs and lock files, but
@@ -108,9 +108,9 @@ public record ProcessEvidence(
       figures.add(cpuPercent + "% CPU");
     }
     if (bytesWritten > 0 && (bytesRead < MEGABYTE || bytesWritten >= bytesRead / 100)) {
-      figures.add(size(bytesWritten) + " written");
+      figures.add(Phrases.traffic(bytesWritten) + " written");
     } else if (bytesRead > 0) {
-      figures.add(size(bytesRead) + " read");
+      figures.add(Phrases.traffic(bytesRead) + " read");
     }
     if (figures.isEmpty()) {
       // The kernel does not count the bytes of most socket calls.
@@ -129,18 +129,5 @@ public record ProcessEvidence(
     String first = blocked.get(0).describe();
     String both = blocked.size() > 1 ? first + ", and " + blocked.get(1).describe() : first;
     return both.length() <= READABLE_LENGTH ? both : first;
-  }
-
-  private static String size(long bytes) {
-    if (bytes < 1_000) {
-      return bytes == 1 ? "1 byte" : bytes + " bytes";
-    }
-    double amount = bytes / 1_000.0;
-    int unit = 0;
-    for (; amount >= 999.5; unit++) {
-      amount /= 1_000;
-    }
-    return String.format(
-        Locale.ROOT, amount < 9.95 ? "%.1f %cB" : "%.0f %cB", amount, "kMGTPE".charAt(unit));
   }
 }

@@ -1,7 +1,6 @@
 package io.agentsync.model;
 
-import java.util.List;
-import java.util.Set;
+import io.agentsync.model.text.Phrases;
 
 /**
  * Thrown when a wait ends with an outcome that does not allow the agent to continue. The message
@@ -74,22 +73,14 @@ public class SyncFailedException extends AgentSyncException {
   private static String culprits(SyncResult result) {
     return switch (result.outcome()) {
       case TIMED_OUT, AGENT_LOST ->
-          result.missing().isEmpty() ? "" : " before " + listed(result.missing()) + " arrived";
+          result.missing().isEmpty() ? "" : " before " + Phrases.and(result.missing()) + " arrived";
       case ABORTED ->
           result
               .cause()
               .filter(cause -> cause.kind() == CauseKind.FAILED && result.actor().isEmpty())
-              .map(cause -> " because " + listed(cause.agents()) + " failed")
+              .map(cause -> " because " + Phrases.and(cause.agents()) + " failed")
               .orElse("");
       case COMPLETED, FORCED, WITHDRAWN, MISMATCH -> "";
     };
-  }
-
-  private static String listed(Set<String> agents) {
-    List<String> names = List.copyOf(agents);
-    int last = names.size() - 1;
-    return last < 1
-        ? String.join("", names)
-        : String.join(", ", names.subList(0, last)) + " and " + names.get(last);
   }
 }

@@ -1,9 +1,9 @@
 package io.agentsync.cli.command;
 
 import io.agentsync.AgentSynchronizer;
-import io.agentsync.cli.render.SentenceParts;
 import io.agentsync.model.AgentSyncException;
 import io.agentsync.model.SyncStatus;
+import io.agentsync.model.text.Phrases;
 import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -66,6 +66,6 @@ final class WaitingNotice implements AutoCloseable {
 
   /** Lists the missing agents, of which a gather may have thousands. */
   static String names(Set<String> missing) {
-    return SentenceParts.list(missing, MOST_NAMES);
+    return Phrases.first(missing, MOST_NAMES);
   }
 }

@@ -1,13 +1,13 @@
 package io.agentsync.cli.mcp;
 
 import io.agentsync.admin.StoreAdmin;
-import io.agentsync.cli.render.MeetAnswer;
 import io.agentsync.model.Cause;
 import io.agentsync.model.CauseKind;
 import io.agentsync.model.Delivery;
 import io.agentsync.model.Remedy;
 import io.agentsync.model.Severity;
 import io.agentsync.model.SyncDiagnosis;
+import io.agentsync.model.text.Phrases;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -67,7 +67,7 @@ record CheckInTool(StoreAdmin admin, ClientAgents agents) {
   }
 
   private static Cause notCheckedIn(Cause cause) {
-    String names = MeetAnswer.inProse(cause.agents());
+    String names = Phrases.and(cause.agents());
     boolean one = cause.agents().size() == 1;
     String advice =
         cause.over()

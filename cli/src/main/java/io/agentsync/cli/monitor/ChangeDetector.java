@@ -3,7 +3,6 @@ package io.agentsync.cli.monitor;
 import io.agentsync.cli.monitor.StoreChange.Kind;
 import io.agentsync.cli.render.GatherPhrases;
 import io.agentsync.cli.render.ModelFields;
-import io.agentsync.cli.render.SentenceParts;
 import io.agentsync.cli.render.SyncPointMark;
 import io.agentsync.cli.render.TimeText;
 import io.agentsync.model.AgentInfo;
@@ -13,6 +12,7 @@ import io.agentsync.model.Problem;
 import io.agentsync.model.StoreSurvey;
 import io.agentsync.model.SyncOutcome;
 import io.agentsync.model.SyncStatus;
+import io.agentsync.model.text.Phrases;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -205,7 +205,7 @@ final class ChangeDetector {
   private void ended(SyncStatus point, long unseen) {
     boolean timedOut = point.outcome().equals(Optional.of(SyncOutcome.TIMED_OUT));
     String words =
-        point.outcome().map(SentenceParts::outcome).orElse("ended")
+        point.outcome().map(SyncOutcome::name).orElse("ended")
             + " after "
             + TimeText.length(point.waited())
             + missing(" without ", point)
@@ -243,14 +243,14 @@ final class ChangeDetector {
   }
 
   private static String names(Set<String> agents) {
-    return SentenceParts.list(agents, MAX_NAMES);
+    return Phrases.first(agents, MAX_NAMES);
   }
 
   private static String unseen(long generations) {
     return generations <= 0
         ? ""
         : "; %s ended since the last poll"
-            .formatted(SentenceParts.count(generations, "earlier generation"));
+            .formatted(Phrases.count(generations, "earlier generation"));
   }
 
   private static Map<SyncPointId, SyncStatus> byId(StoreSurvey survey) {

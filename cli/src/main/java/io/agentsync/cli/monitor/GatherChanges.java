@@ -2,9 +2,9 @@ package io.agentsync.cli.monitor;
 
 import io.agentsync.cli.monitor.StoreChange.Kind;
 import io.agentsync.cli.render.GatherPhrases;
-import io.agentsync.cli.render.SentenceParts;
 import io.agentsync.model.GatherStatus;
 import io.agentsync.model.WorkerFailure;
+import io.agentsync.model.text.Phrases;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -76,7 +76,7 @@ record GatherChanges(Optional<GatherStatus> old, GatherStatus current, Instant a
 
   private void add(List<StoreChange> changes, Kind kind, Set<String> agents, String words) {
     if (!agents.isEmpty()) {
-      String text = SentenceParts.list(agents, MAX_NAMES) + words;
+      String text = Phrases.first(agents, MAX_NAMES) + words;
       changes.add(StoreChange.of(at, kind, current.point(), Optional.of(current), agents, text));
     }
   }

@@ -2,7 +2,6 @@ package io.agentsync.cli.monitor;
 
 import io.agentsync.cli.render.BusyStore;
 import io.agentsync.cli.render.CauseLines;
-import io.agentsync.cli.render.SentenceParts;
 import io.agentsync.cli.render.StateCounts;
 import io.agentsync.cli.render.SyncPointMark;
 import io.agentsync.cli.render.SyncPointOrder;
@@ -14,6 +13,7 @@ import io.agentsync.cli.render.Tone;
 import io.agentsync.model.Cause;
 import io.agentsync.model.Problem;
 import io.agentsync.model.SyncStatus;
+import io.agentsync.model.text.Phrases;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
@@ -118,7 +118,7 @@ record HeaderView(
     return hidden <= 0
         ? ""
         : new ScreenRow(size, style)
-            .put(Tone.MUTED, "  and " + SentenceParts.count(hidden, "more cause"))
+            .put(Tone.MUTED, "  and " + Phrases.count(hidden, "more cause"))
             .text();
   }
 

@@ -3,6 +3,7 @@ package io.agentsync.cli.render;
 import io.agentsync.model.AgentStatus;
 import io.agentsync.model.Liveness;
 import io.agentsync.model.RegistryStats;
+import io.agentsync.model.text.Phrases;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -19,7 +20,7 @@ record AgentNumbers(RegistryStats numbers) {
     List<String> lines = new ArrayList<>();
     lines.add(
         style.plain(
-            SentenceParts.count(numbers.total(), "registered agent")
+            Phrases.count(numbers.total(), "registered agent")
                 + ": "
                 + occurring(numbers.byLiveness())));
     // A dead agent keeps the status that it reported last.

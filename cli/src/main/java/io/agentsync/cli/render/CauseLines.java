@@ -5,6 +5,7 @@ import io.agentsync.model.Cause;
 import io.agentsync.model.Remedy;
 import io.agentsync.model.Severity;
 import io.agentsync.model.SyncDiagnosis;
+import io.agentsync.model.text.Phrases;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -45,7 +46,7 @@ public final class CauseLines {
 
   private static List<String> others(int number, TextStyle style) {
     return number > 0
-        ? List.of(style.plain(INDENT + "and " + SentenceParts.count(number, "more cause")))
+        ? List.of(style.plain(INDENT + "and " + Phrases.count(number, "more cause")))
         : List.of();
   }
 
@@ -74,7 +75,7 @@ public final class CauseLines {
     }
     return ": %s waiting for %s"
         .formatted(
-            SentenceParts.count(waiting, "agent"),
+            Phrases.count(waiting, "agent"),
             TimeText.length(Duration.between(cause.since().get(), now)));
   }
 

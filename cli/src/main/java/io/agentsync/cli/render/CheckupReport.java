@@ -2,6 +2,7 @@ package io.agentsync.cli.render;
 
 import io.agentsync.model.Check;
 import io.agentsync.model.Check.Grade;
+import io.agentsync.model.text.Phrases;
 import java.util.List;
 import java.util.Locale;
 
@@ -58,7 +59,7 @@ public record CheckupReport(String store, List<Check> checks) implements Report 
   }
 
   private String verdict() {
-    String found = SentenceParts.counts(count(Grade.PROBLEM), "problem", warnings(), "warning");
+    String found = Phrases.counts(count(Grade.PROBLEM), "problem", warnings(), "warning");
     return fit() ? "PASSED" + (found.isEmpty() ? "" : " with " + found) : "FAILED: " + found;
   }
 

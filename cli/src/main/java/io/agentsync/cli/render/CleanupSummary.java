@@ -3,6 +3,7 @@ package io.agentsync.cli.render;
 import io.agentsync.model.CleanupReport;
 import io.agentsync.model.CleanupReport.Item;
 import io.agentsync.model.CleanupReport.Kind;
+import io.agentsync.model.text.Phrases;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
@@ -87,8 +88,8 @@ public record CleanupSummary(String store, CleanupReport cleanup) implements Rep
   private String count(Kind kind, boolean first) {
     long number = cleanup.removed().stream().filter(item -> item.kind() == kind).count();
     return first
-        ? SentenceParts.count(number, noun(kind))
-        : number == 0 ? "" : ", " + SentenceParts.count(number, noun(kind));
+        ? Phrases.count(number, noun(kind))
+        : number == 0 ? "" : ", " + Phrases.count(number, noun(kind));
   }
 
   private static String noun(Kind kind) {

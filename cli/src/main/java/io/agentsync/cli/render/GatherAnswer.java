@@ -9,6 +9,7 @@ import io.agentsync.model.Gathered;
 import io.agentsync.model.SyncResult;
 import io.agentsync.model.SyncStatus;
 import io.agentsync.model.text.FreeText;
+import io.agentsync.model.text.Phrases;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -162,8 +163,7 @@ public record GatherAnswer(
     return "%d of %s succeeded%s."
         .formatted(
             status.succeeded().size(),
-            SentenceParts.count(
-                status.expected().orElse(status.point().required().size()), "worker"),
+            Phrases.count(status.expected().orElse(status.point().required().size()), "worker"),
             status.atLeast().map(least -> "; the minimum is " + least).orElse(""));
   }
 
@@ -178,9 +178,7 @@ public record GatherAnswer(
   }
 
   static String names(Set<String> names) {
-    return names.size() > MOST_NAMES
-        ? SentenceParts.list(names, MOST_NAMES)
-        : MeetAnswer.inProse(names);
+    return names.size() > MOST_NAMES ? Phrases.first(names, MOST_NAMES) : Phrases.and(names);
   }
 
   private static String age(SyncStatus point, Instant now) {

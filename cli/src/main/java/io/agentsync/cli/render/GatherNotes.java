@@ -2,6 +2,7 @@ package io.agentsync.cli.render;
 
 import io.agentsync.model.GatherStatus;
 import io.agentsync.model.SyncStatus;
+import io.agentsync.model.text.Phrases;
 import io.agentsync.model.text.ShellWord;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -26,12 +27,12 @@ record GatherNotes(String store, List<GatherStatus> gathers, Instant now, TextSt
         paragraph(
             "Unexpected workers, whose deliveries do not count (check for a typo):",
             latest(it -> !it.unexpected().isEmpty()),
-            it -> SentenceParts.list(it.unexpected(), MOST_NAMES)));
+            it -> Phrases.first(it.unexpected(), MOST_NAMES)));
     lines.addAll(
         paragraph(
             "Late workers, which delivered after the end:",
             latest(it -> !it.late().isEmpty()),
-            it -> SentenceParts.list(it.late(), MOST_NAMES)));
+            it -> Phrases.first(it.late(), MOST_NAMES)));
     lines.addAll(uncollected());
     return lines;
   }
@@ -106,7 +107,7 @@ record GatherNotes(String store, List<GatherStatus> gathers, Instant now, TextSt
       lines.add(INDENT + style.paint(Tone.STRONG, name) + style.plain(": " + text.apply(gather)));
     }
     if (found.size() > BusyStore.EXAMPLES) {
-      String rest = SentenceParts.count(found.size() - BusyStore.EXAMPLES, "older gather");
+      String rest = Phrases.count(found.size() - BusyStore.EXAMPLES, "older gather");
       lines.add(INDENT + style.paint(Tone.MUTED, "and " + rest + " (list --json shows them all)"));
     }
     return new ArrayList<>(style.wrap(lines));

@@ -4,6 +4,7 @@ import io.agentsync.model.GatherStatus;
 import io.agentsync.model.SyncStatus;
 import io.agentsync.model.WorkerFailure;
 import io.agentsync.model.WorkerFailure.Kind;
+import io.agentsync.model.text.Phrases;
 import java.util.Optional;
 
 /** The phrases that describe a gather, worded the same way on every screen. None is escaped. */
@@ -50,7 +51,7 @@ public record GatherPhrases(GatherStatus gather) {
   /** Returns text such as {@code led by boss}, or empty if an ended gather had no waiting lead. */
   public Optional<String> lead() {
     if (!gather.leads().isEmpty()) {
-      return Optional.of("led by " + SentenceParts.list(gather.leads(), MOST_LEADS));
+      return Optional.of("led by " + Phrases.first(gather.leads(), MOST_LEADS));
     }
     return Optional.of(gather.expected().isEmpty() ? "no lead yet" : "no lead is waiting")
         .filter(any -> gather.point().open());
@@ -76,7 +77,7 @@ public record GatherPhrases(GatherStatus gather) {
 
   /** Returns the missing workers of a gather in a given state, as in {@code a, b, 2 unnamed}. */
   public static String missing(GatherStatus gather, SyncStatus point, int most) {
-    String named = SentenceParts.list(point.missing(), most);
+    String named = Phrases.first(point.missing(), most);
     return new GatherPhrases(gather)
         .unnamed()
         .map(rest -> point.missing().isEmpty() ? rest : named + ", " + rest)
@@ -87,7 +88,7 @@ public record GatherPhrases(GatherStatus gather) {
   Optional<String> unnamed() {
     return Optional.of(gather.unnamed())
         .filter(number -> number > 0)
-        .map(number -> SentenceParts.count(number, "unnamed worker"));
+        .map(number -> Phrases.count(number, "unnamed worker"));
   }
 
   /** Returns the start of a failure's message. */

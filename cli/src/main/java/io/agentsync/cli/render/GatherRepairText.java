@@ -4,6 +4,7 @@ import io.agentsync.model.GatherStatus;
 import io.agentsync.model.SyncRepair;
 import io.agentsync.model.SyncStatus;
 import io.agentsync.model.WorkerFailure;
+import io.agentsync.model.text.Phrases;
 import java.util.Optional;
 
 /**
@@ -22,13 +23,13 @@ record GatherRepairText(GatherStatus before, SyncStatus after) {
     String kept =
         results == 0
             ? "no worker has delivered a result"
-            : SentenceParts.count(results, "result") + (results == 1 ? " is kept" : " are kept");
+            : Phrases.count(results, "result") + (results == 1 ? " is kept" : " are kept");
     String leads =
         before.leads().isEmpty()
             ? "no lead is waiting"
             : "the wait of %s %s"
                 .formatted(
-                    SentenceParts.list(before.leads(), MOST_NAMES),
+                    Phrases.first(before.leads(), MOST_NAMES),
                     after.outcome().orElseThrow().success() ? "succeeds" : "fails");
     return ": %s, and %s%s. The ID cannot be used again%s."
         .formatted(
@@ -36,7 +37,7 @@ record GatherRepairText(GatherStatus before, SyncStatus after) {
             kept,
             after.missing().isEmpty()
                 ? ""
-                : "; missing: " + SentenceParts.list(after.missing(), MOST_NAMES),
+                : "; missing: " + Phrases.first(after.missing(), MOST_NAMES),
             after.run().isPresent() ? " in this run" : "");
   }
 

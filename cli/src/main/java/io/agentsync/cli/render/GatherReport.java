@@ -7,6 +7,7 @@ import io.agentsync.model.Gathered;
 import io.agentsync.model.SyncOutcome;
 import io.agentsync.model.WorkerFailure;
 import io.agentsync.model.text.FreeText;
+import io.agentsync.model.text.Phrases;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -90,8 +91,7 @@ public record GatherReport(
       addNames(lines, style, "Waiting for", status.point().missing());
     } else if (status.unnamed() > 0) {
       lines.add(
-          "Missing: %s that never reported"
-              .formatted(SentenceParts.count(status.unnamed(), "worker")));
+          "Missing: %s that never reported".formatted(Phrases.count(status.unnamed(), "worker")));
     }
     addNames(lines, style, "Not asked for", status.unexpected());
     addNames(lines, style, "Too late", status.late());
@@ -143,7 +143,7 @@ public record GatherReport(
   }
 
   private static String names(Collection<String> names) {
-    return names.isEmpty() ? "none" : SentenceParts.list(names, MOST_NAMES);
+    return names.isEmpty() ? "none" : Phrases.first(names, MOST_NAMES);
   }
 
   /** Returns a line for each worker: the ID, the name, its state, exit code, result and reason. */

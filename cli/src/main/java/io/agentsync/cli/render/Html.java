@@ -1,5 +1,6 @@
 package io.agentsync.cli.render;
 
+import io.agentsync.model.text.Phrases;
 import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
@@ -29,7 +30,7 @@ record Html(String markup) {
         : of(
             "%s<details class='more'><summary>%s</summary>%s</details>",
             each(things.subList(0, shown), html),
-            SentenceParts.count(things.size() - shown, "more " + noun),
+            Phrases.count(things.size() - shown, "more " + noun),
             each(things.subList(shown, things.size()), html));
   }
 

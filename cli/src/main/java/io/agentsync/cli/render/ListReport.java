@@ -96,7 +96,7 @@ public record ListReport(
     lines.add(
         style.paint(Tone.GOOD, SyncPointMark.COMPLETED.symbol(style) + " " + number)
             + style.plain(
-                SentenceParts.fitting(completed, style.width().getAsInt() - number.length() - 2)));
+                TextWidth.fitting(completed, style.width().getAsInt() - number.length() - 2)));
     return lines;
   }
 
@@ -119,7 +119,7 @@ public record ListReport(
         int room = style.width().orElse(SUMMARY_WIDTH) - number.length() - 2;
         lines.add(
             style.paint(mark.tone(), mark.symbol(style) + " " + number)
-                + style.plain(SentenceParts.fitting(idsAcrossRuns(rest), room)));
+                + style.plain(TextWidth.fitting(idsAcrossRuns(rest), room)));
         options.add("--state " + state.name().toLowerCase(Locale.ROOT));
       }
     }

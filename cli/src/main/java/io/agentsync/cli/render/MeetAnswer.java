@@ -9,11 +9,11 @@ import io.agentsync.model.SyncResult;
 import io.agentsync.model.SyncStatus;
 import io.agentsync.model.WhichGenerationException;
 import io.agentsync.model.text.Payloads;
+import io.agentsync.model.text.Phrases;
 import io.agentsync.model.text.ShellWord;
 import io.agentsync.model.text.StoredPayload;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -126,7 +126,13 @@ public record MeetAnswer(
 
   /** Returns a sentence, without its period, that says who is missing. */
   public static String waiting(SyncStatus point) {
-    return "Waiting for %s at %s".formatted(inProse(point.missing()), generation(point));
+    return "Waiting for " + awaited(point);
+  }
+
+  private static String awaited(SyncStatus point) {
+    return (point.missing().isEmpty() ? "none" : Phrases.and(point.missing()))
+        + " at "
+        + generation(point);
   }
 
   /** Returns the message of a progress notification: who is missing, and the worst cause. */
@@ -167,9 +173,9 @@ public record MeetAnswer(
 
   private String state() {
     if (result.isEmpty()) {
-      return "Still %s%s. %sDo not go on yet. Call meet again with after=%d."
+      return "Still waiting for %s%s. %sDo not go on yet. Call meet again with after=%d."
           .formatted(
-              waiting(point).replaceFirst("W", "w"),
+              awaited(point),
               deadline(point, now),
               shown()
                   .filter(cause -> !needsAction(cause))
@@ -180,7 +186,7 @@ public record MeetAnswer(
     SyncResult end = result.get();
     if (end.success()) {
       return "%s Arrived: %s.%s Go on. To meet here again, pass after=%d."
-          .formatted(outcome(end), SentenceParts.list(end.arrived()), missingAgents(), after());
+          .formatted(outcome(end), Phrases.listOr("none", end.arrived()), missingAgents(), after());
     }
     return "%s%s The wait failed for every agent, so do not go on. To retry, call meet with after=%d.%s"
         .formatted(
@@ -209,7 +215,7 @@ public record MeetAnswer(
     // Leave out a reason that only repeats the list of missing agents.
     Optional<String> reason =
         end.reason()
-            .filter(text -> !text.equals("still missing: " + SentenceParts.list(missing())));
+            .filter(text -> !text.equals("still missing: " + Phrases.listOr("none", missing())));
     return "Outcome of %s: %s%s%s%s."
         .formatted(
             generation(point),
@@ -220,12 +226,7 @@ public record MeetAnswer(
   }
 
   private String missingAgents() {
-    return missing().isEmpty() ? "" : " Missing: %s.".formatted(SentenceParts.list(missing()));
-  }
-
-  /** Joins names as in "a, b and c". */
-  public static String inProse(Collection<String> names) {
-    return SentenceParts.list(names).replaceFirst(", (?=[^,]*$)", " and ");
+    return missing().isEmpty() ? "" : " Missing: %s.".formatted(Phrases.list(missing()));
   }
 
   private Set<String> missing() {

@@ -1,6 +1,7 @@
 package io.agentsync.cli.render;
 
 import io.agentsync.model.SyncOutcome;
+import io.agentsync.model.text.Phrases;
 import java.time.Instant;
 import java.util.Set;
 
@@ -29,7 +30,7 @@ public record MissedGeneration(
             name,
             end,
             TimeText.ago(endedAt, now),
-            MeetAnswer.inProse(agents),
+            Phrases.and(agents),
             one ? "was" : "were",
             outcome.success() ? "continue" : "stop",
             one ? "it" : "them",

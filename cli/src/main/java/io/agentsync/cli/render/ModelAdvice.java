@@ -3,6 +3,7 @@ package io.agentsync.cli.render;
 import io.agentsync.model.Cause;
 import io.agentsync.model.Durations;
 import io.agentsync.model.text.CauseTraits;
+import io.agentsync.model.text.Phrases;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -54,6 +55,6 @@ final class ModelAdvice {
     return absent.isEmpty()
         ? ""
         : " If the team can continue without %s, call propose first."
-            .formatted(MeetAnswer.inProse(absent));
+            .formatted(Phrases.and(absent));
   }
 }

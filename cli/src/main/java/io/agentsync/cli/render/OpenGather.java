@@ -2,6 +2,7 @@ package io.agentsync.cli.render;
 
 import io.agentsync.model.Cause;
 import io.agentsync.model.GatherStatus;
+import io.agentsync.model.text.Phrases;
 import java.util.List;
 import java.util.Set;
 
@@ -26,9 +27,7 @@ public record OpenGather(GatherStatus status, List<Cause> causes) {
     Set<String> missing = status.point().missing();
     int places = status.expected().orElse(0) - status.succeeded().size() - status.failures().size();
     String who =
-        missing.size() == places
-            ? GatherAnswer.names(missing)
-            : SentenceParts.count(places, "worker");
+        missing.size() == places ? GatherAnswer.names(missing) : Phrases.count(places, "worker");
     return who + " at " + status.point().syncId();
   }
 }

@@ -5,6 +5,7 @@ import io.agentsync.model.AgentInfo;
 import io.agentsync.model.AgentStatus;
 import io.agentsync.model.Liveness;
 import io.agentsync.model.Problem;
+import io.agentsync.model.text.Phrases;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -77,7 +78,7 @@ public record RegistryReport(
     if (!dropped.isEmpty()) {
       String note = "Not shown: %s (use --json to see all)";
       lines.addAll(
-          style.wrap(style.paint(Tone.MUTED, note.formatted(SentenceParts.list(dropped)))));
+          style.wrap(style.paint(Tone.MUTED, note.formatted(Phrases.listOr("none", dropped)))));
     }
     lines.addAll(style.wrap(style.plain(counts())));
     return lines;
@@ -111,7 +112,7 @@ public record RegistryReport(
     List<String> lines = new ArrayList<>();
     all.stream().limit(MOST_EXPLAINED).forEach(line -> lines.addAll(style.wrap(style.plain(line))));
     if (all.size() > MOST_EXPLAINED) {
-      String more = SentenceParts.count(all.size() - MOST_EXPLAINED, "more stalled agent");
+      String more = Phrases.count(all.size() - MOST_EXPLAINED, "more stalled agent");
       lines.addAll(style.wrap("and %s (use --json to see all)".formatted(more)));
     }
     if (!lines.isEmpty()) {
@@ -225,7 +226,7 @@ public record RegistryReport(
             .filter(liveness -> count(liveness) > 0)
             .map(liveness -> count(liveness) + " " + liveness)
             .collect(Collectors.joining(", "));
-    return SentenceParts.count(agents.size(), "agent") + ": " + byLiveness;
+    return Phrases.count(agents.size(), "agent") + ": " + byLiveness;
   }
 
   private long count(Liveness liveness) {

@@ -5,6 +5,7 @@ import io.agentsync.model.SyncOutcome;
 import io.agentsync.model.SyncRepair;
 import io.agentsync.model.SyncState;
 import io.agentsync.model.SyncStatus;
+import io.agentsync.model.text.Phrases;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Locale;
@@ -72,7 +73,7 @@ record RepairText(
       return "; every agent is now excused, so use force to end the generation";
     }
     return "; still missing: "
-        + SentenceParts.list(after().missing())
+        + Phrases.listOr("none", after().missing())
         + report.quorum().map(quorum -> "; quorum: " + quorum).orElse("");
   }
 
@@ -86,7 +87,7 @@ record RepairText(
     if (after().arrived().isEmpty()) {
       return "; no agent was waiting";
     }
-    String arrived = SentenceParts.list(after().arrived());
+    String arrived = Phrases.listOr("none", after().arrived());
     if (!success()) {
       return " for "
           + arrived
@@ -163,7 +164,7 @@ record RepairText(
 
   /** Returns how the generation ended, with the operator and the reason. */
   private String ending() {
-    return after().outcome().map(SentenceParts::outcome).orElseThrow()
+    return after().outcome().map(SyncOutcome::name).orElseThrow()
         + after().actor().map(name -> " by " + name).orElse("")
         + after().reason().map(reason -> " (" + reason + ")").orElse("");
   }

@@ -2,6 +2,7 @@ package io.agentsync.cli.render;
 
 import io.agentsync.model.SyncState;
 import io.agentsync.model.SyncStatus;
+import io.agentsync.model.text.Phrases;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -27,6 +28,6 @@ public record StateCounts(List<SyncStatus> points) {
     }
     return counts.isEmpty()
         ? "no sync points"
-        : SentenceParts.count(points.size(), "sync point") + ": " + String.join(", ", counts);
+        : Phrases.count(points.size(), "sync point") + ": " + String.join(", ", counts);
   }
 }

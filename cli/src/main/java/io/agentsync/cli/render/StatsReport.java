@@ -4,6 +4,7 @@ import io.agentsync.model.Cause;
 import io.agentsync.model.Problem;
 import io.agentsync.model.RegistrySurvey;
 import io.agentsync.model.SyncStatistics;
+import io.agentsync.model.text.Phrases;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -96,9 +97,7 @@ public record StatsReport(
     long open = gathers.all().stream().filter(gather -> gather.point().open()).count();
     return "%s: %d open, %d with deliveries that no lead has collected"
         .formatted(
-            SentenceParts.count(gathers.all().size(), "gather"),
-            open,
-            gathers.uncollected().size());
+            Phrases.count(gathers.all().size(), "gather"), open, gathers.uncollected().size());
   }
 
   private StoreNumbers storeNumbers() {
@@ -129,7 +128,7 @@ public record StatsReport(
       lines.addAll(style.wrap(style.paint(Tone.MUTED, note)));
     }
     lines.add("");
-    lines.add(style.paint(Tone.BAD, "UNHEALTHY: " + SentenceParts.count(found.size(), "problem")));
+    lines.add(style.paint(Tone.BAD, "UNHEALTHY: " + Phrases.count(found.size(), "problem")));
     return lines;
   }
 

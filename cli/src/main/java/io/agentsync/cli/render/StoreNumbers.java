@@ -2,6 +2,7 @@ package io.agentsync.cli.render;
 
 import io.agentsync.model.Problem;
 import io.agentsync.model.StoreHealth;
+import io.agentsync.model.text.Phrases;
 import java.util.List;
 import java.util.Locale;
 
@@ -13,12 +14,12 @@ record StoreNumbers(StoreHealth numbers, List<Problem> problems) {
         numbers.removedJournals() == 0
             ? ""
             : ", %d archived (%s)"
-                .formatted(numbers.removedJournals(), size(numbers.historyBytes()));
+                .formatted(numbers.removedJournals(), Phrases.size(numbers.historyBytes()));
     String unreadable =
         problems.isEmpty()
             ? ""
             : "; %s could not be read, so these statistics may be incomplete"
-                .formatted(SentenceParts.count(problems.size(), "item"));
+                .formatted(Phrases.count(problems.size(), "item"));
     return List.of(
         style.plain("Journals: %d current%s".formatted(numbers.journals(), archived)),
         style.paint(
@@ -50,13 +51,5 @@ record StoreNumbers(StoreHealth numbers, List<Problem> problems) {
 
   private String durability() {
     return numbers.durability().name().toLowerCase(Locale.ROOT);
-  }
-
-  private static String size(long bytes) {
-    if (bytes < 1024) {
-      return SentenceParts.count(bytes, "byte");
-    }
-    long kib = bytes / 1024;
-    return kib < 1024 ? kib + " KiB" : "%d.%d MiB".formatted(kib / 1024, kib % 1024 * 10 / 1024);
   }
 }

@@ -6,6 +6,7 @@ import io.agentsync.model.Problem;
 import io.agentsync.model.StoryLine;
 import io.agentsync.model.SyncOutcome;
 import io.agentsync.model.SyncStory;
+import io.agentsync.model.text.Phrases;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -120,10 +121,10 @@ public record StoryReport(
             gather.isPresent() ? "gather" : "latest generation",
             story.outcome().map(outcome -> "ended with " + outcome).orElse("is still open"),
             gather.map(it -> "; " + new GatherPhrases(it).summary()).orElse(""),
-            ignored == 0 ? "" : "; %s ignored".formatted(SentenceParts.count(ignored, "record")),
+            ignored == 0 ? "" : "; %s ignored".formatted(Phrases.count(ignored, "record")),
             story.damaged().isEmpty()
                 ? ""
-                : "; %s damaged".formatted(SentenceParts.count(story.damaged().size(), "record")));
+                : "; %s damaged".formatted(Phrases.count(story.damaged().size(), "record")));
   }
 
   private static Tone tone(StoryLine line) {

@@ -6,6 +6,7 @@ import io.agentsync.model.SyncOutcome;
 import io.agentsync.model.SyncResult;
 import io.agentsync.model.SyncStatus;
 import io.agentsync.model.text.Payloads;
+import io.agentsync.model.text.Phrases;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -81,7 +82,7 @@ public record SyncReport(
             .formatted(
                 point.syncId(),
                 TimeText.length(waited),
-                SentenceParts.list(point.missing()),
+                Phrases.listOr("none", point.missing()),
                 CauseLines.urgent(diagnosis)
                     .map(why -> ". %s (%s)".formatted(why.message(), why.evidence()))
                     .orElse(""));
@@ -167,10 +168,10 @@ public record SyncReport(
             + "  "
             + outcome(style)
             + style.plain(time()));
-    lines.add(style.plain("Arrived: " + SentenceParts.list(arrived)));
-    lines.add(style.plain("Missing: " + SentenceParts.list(missing)));
+    lines.add(style.plain("Arrived: " + Phrases.listOr("none", arrived)));
+    lines.add(style.plain("Missing: " + Phrases.listOr("none", missing)));
     if (!excused.isEmpty()) {
-      lines.add(style.plain("Excused: " + SentenceParts.list(excused)));
+      lines.add(style.plain("Excused: " + Phrases.listOr("none", excused)));
     }
     if (success()) {
       // A failure is explained on stderr.
@@ -255,7 +256,7 @@ public record SyncReport(
               .formatted(
                   syncId,
                   participated() ? " after " + TimeText.length(waited) : "",
-                  SentenceParts.list(missing));
+                  Phrases.listOr("none", missing));
       default ->
           "%s ended with %s%s%s%s"
               .formatted(
@@ -263,7 +264,7 @@ public record SyncReport(
                   outcome.get(),
                   actor.map(name -> " by " + name).orElse(""),
                   reason.map(text -> ": " + text).orElse(""),
-                  missing.isEmpty() ? "" : "; missing: " + SentenceParts.list(missing));
+                  missing.isEmpty() ? "" : "; missing: " + Phrases.list(missing));
     };
   }
 

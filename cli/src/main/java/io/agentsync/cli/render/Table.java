@@ -1,5 +1,6 @@
 package io.agentsync.cli.render;
 
+import io.agentsync.model.text.Phrases;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -88,9 +89,7 @@ public final class Table {
   static Cell names(Collection<String> names) {
     List<String> all = List.copyOf(names);
     return new Cell(
-        Tone.PLAIN,
-        SentenceParts.list(all, all.size()),
-        columns -> SentenceParts.fitting(all, columns));
+        Tone.PLAIN, Phrases.listOr("-", all), columns -> TextWidth.fitting(all, columns));
   }
 
   Table row(Cell... cells) {

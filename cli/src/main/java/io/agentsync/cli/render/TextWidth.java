@@ -1,5 +1,7 @@
 package io.agentsync.cli.render;
 
+import io.agentsync.model.text.Phrases;
+import java.util.List;
 import org.jline.utils.WCWidth;
 
 /** Measures text in columns of a terminal, where an East Asian character takes two, and cuts it. */
@@ -79,5 +81,21 @@ public final class TextWidth {
         && text.length() > shortened.length()
         && text.startsWith(shortened.substring(0, gap))
         && text.endsWith(shortened.substring(gap + GAP.length()));
+  }
+
+  /** Returns the names that fit a number of columns, and how many more there are. */
+  static String fitting(List<String> names, int columns) {
+    // Each name takes at least one column, which bounds the search in a long list.
+    for (int shown = Math.min(names.size(), columns); shown > 1; shown--) {
+      String text = Phrases.first(names, shown);
+      if (of(text) <= columns) {
+        return text;
+      }
+    }
+    if (names.size() < 2) {
+      return withoutMiddle(Phrases.first(names, 1), columns);
+    }
+    String rest = ", +" + (names.size() - 1);
+    return withoutMiddle(names.get(0), Math.max(1, columns - rest.length())) + rest;
   }
 }

@@ -1,5 +1,6 @@
 package io.agentsync.cli.render;
 
+import io.agentsync.model.text.Phrases;
 import java.time.Duration;
 import java.time.Instant;
 
@@ -29,19 +30,7 @@ public final class TimeText {
   /** Returns a duration in its two largest units, such as {@code 1m20s}. */
   public static String length(Duration time) {
     // Between the clocks of two machines, an event may seem to lie in the future.
-    Duration shown = time.isNegative() ? Duration.ZERO : time;
-    if (shown.toDays() > 0) {
-      return two(shown.toDays(), "d", shown.toHoursPart(), "h");
-    }
-    if (shown.toHours() > 0) {
-      return two(shown.toHours(), "h", shown.toMinutesPart(), "m");
-    }
-    if (shown.toMinutes() > 0) {
-      return two(shown.toMinutes(), "m", shown.toSecondsPart(), "s");
-    }
-    return shown.toSeconds() > 0 || shown.isZero()
-        ? shown.toSeconds() + "s"
-        : shown.toMillis() + "ms";
+    return Phrases.time(time.isNegative() ? Duration.ZERO : time);
   }
 
   /** Returns a duration like {@link #length}, with tenths below 10 s. */
@@ -50,9 +39,5 @@ public final class TimeText {
     return tenths >= 10 && tenths < 100 && tenths % 10 > 0
         ? "%d.%ds".formatted(tenths / 10, tenths % 10)
         : length(time);
-  }
-
-  private static String two(long large, String largeUnit, int small, String smallUnit) {
-    return small == 0 ? large + largeUnit : large + largeUnit + small + smallUnit;
   }
 }

@@ -6,6 +6,7 @@ import io.agentsync.model.CauseKind;
 import io.agentsync.model.FailedGeneration;
 import io.agentsync.model.Remedy;
 import io.agentsync.model.SyncStatistics;
+import io.agentsync.model.text.Phrases;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -133,7 +134,7 @@ record TimelineCauses(
             .map(time -> (cause.over() ? times : "since ") + TimeAxis.label(time))
             .orElse("now"),
         card.places().isEmpty()
-            ? SentenceParts.list(cause.syncIds(), MOST_PLACES)
+            ? Phrases.first(cause.syncIds(), MOST_PLACES)
             : Html.folded(card.places(), MOST_PLACES, "generation", place -> place));
   }
 

@@ -1,6 +1,7 @@
 package io.agentsync.cli.render;
 
 import io.agentsync.cli.render.TimelineEntry.Style;
+import io.agentsync.model.text.Phrases;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -138,7 +139,7 @@ final class TimelineChart {
         few ? " open" : "",
         row.name(),
         failed == 0
-            ? SentenceParts.count(row.marks().size(), "generation")
+            ? Phrases.count(row.marks().size(), "generation")
             : failed + " of " + row.marks().size() + " failed",
         track(row),
         Html.each(row.marks(), mark -> mark.entry().html()));

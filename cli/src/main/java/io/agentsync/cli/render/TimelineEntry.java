@@ -2,6 +2,7 @@ package io.agentsync.cli.render;
 
 import io.agentsync.model.Cause;
 import io.agentsync.model.GenerationTimes;
+import io.agentsync.model.text.Phrases;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
@@ -65,7 +66,7 @@ record TimelineEntry(int index, GenerationTimes times, List<Cause> causes, Insta
   String result() {
     return times
             .outcome()
-            .map(outcome -> SentenceParts.outcome(outcome) + " after ")
+            .map(outcome -> outcome + " after ")
             .orElse(to().isBefore(now) ? "overdue after " : "waiting for ")
         + waitedSince(from())
         + causes.stream()
@@ -93,7 +94,7 @@ record TimelineEntry(int index, GenerationTimes times, List<Cause> causes, Insta
         waits(),
         times.missing().isEmpty()
             ? Html.NONE
-            : Html.of("<p><b>Missing:</b> %s</p>", SentenceParts.list(times.missing())));
+            : Html.of("<p><b>Missing:</b> %s</p>", Phrases.list(times.missing())));
   }
 
   private Html waits() {

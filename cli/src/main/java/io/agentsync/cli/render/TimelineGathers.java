@@ -2,6 +2,7 @@ package io.agentsync.cli.render;
 
 import io.agentsync.model.GatherStatus;
 import io.agentsync.model.SyncStatus;
+import io.agentsync.model.text.Phrases;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
@@ -84,7 +85,7 @@ record TimelineGathers(GatherIndex gathers, Instant now) {
   }
 
   private static Html names(String term, Set<String> workers) {
-    return workers.isEmpty() ? Html.NONE : item(term, SentenceParts.list(workers, SHOWN));
+    return workers.isEmpty() ? Html.NONE : item(term, Phrases.first(workers, SHOWN));
   }
 
   private static Html item(String term, Object content) {

@@ -7,6 +7,7 @@ import io.agentsync.model.GenerationTimes;
 import io.agentsync.model.StoreTimeline;
 import io.agentsync.model.SyncState;
 import io.agentsync.model.SyncStatistics;
+import io.agentsync.model.text.Phrases;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -100,10 +101,7 @@ public record TimelinePage(
     }
     if (all.in(SyncState.ERROR) > 0) {
       parts.add(
-          all.in(SyncState.ERROR)
-              + " of "
-              + SentenceParts.count(all.total(), "generation")
-              + " failed");
+          all.in(SyncState.ERROR) + " of " + Phrases.count(all.total(), "generation") + " failed");
     }
     if (parts.isEmpty()) {
       return all.problems().isEmpty() ? "No wait has failed" : "Some records cannot be read";
@@ -122,8 +120,7 @@ public record TimelinePage(
         entries.size() < timeline.statistics().total()
             ? " The timeline shows %d of %s; the totals and causes cover all of them."
                 .formatted(
-                    entries.size(),
-                    SentenceParts.count(timeline.statistics().total(), "generation"))
+                    entries.size(), Phrases.count(timeline.statistics().total(), "generation"))
             : "");
   }
 

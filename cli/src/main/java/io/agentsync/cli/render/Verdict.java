@@ -4,6 +4,7 @@ import io.agentsync.model.Cause;
 import io.agentsync.model.Finding;
 import io.agentsync.model.Severity;
 import io.agentsync.model.SyncDiagnosis;
+import io.agentsync.model.text.Phrases;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -43,7 +44,7 @@ record Verdict(long errors, long warnings, boolean waiting) {
   /** Returns the verdict, such as {@code UNHEALTHY: 2 errors, 1 warning}. */
   String sentence() {
     if (!healthy()) {
-      return word() + ": " + SentenceParts.counts(errors, "error", warnings, "warning");
+      return word() + ": " + Phrases.counts(errors, "error", warnings, "warning");
     }
     // A hung agent can look just like a slow one, so an open wait is never called healthy.
     return waiting ? "Still waiting, with no errors or warnings" : word();

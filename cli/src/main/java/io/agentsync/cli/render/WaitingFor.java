@@ -7,6 +7,7 @@ import io.agentsync.model.Severity;
 import io.agentsync.model.SyncState;
 import io.agentsync.model.SyncStatus;
 import io.agentsync.model.text.CauseTraits;
+import io.agentsync.model.text.Phrases;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -114,7 +115,7 @@ public final class WaitingFor {
     }
     int unnamed = gathers.find(point).map(GatherStatus::unnamed).orElse(0);
     if (unnamed > 0 || point.missing().isEmpty()) {
-      String number = SentenceParts.count(unnamed + point.missing().size(), "worker");
+      String number = Phrases.count(unnamed + point.missing().size(), "worker");
       return TextWidth.withoutEnd(unnamed > 0 ? number : full, columns);
     }
     // The agent that is to blame matters more than the names of the others.
@@ -125,7 +126,7 @@ public final class WaitingFor {
         .map(agent -> agent + " (" + reason(point, agent) + ")" + others)
         .filter(text -> TextWidth.of(text) <= columns)
         .findFirst()
-        .orElseGet(() -> SentenceParts.fitting(List.copyOf(point.missing()), columns));
+        .orElseGet(() -> TextWidth.fitting(List.copyOf(point.missing()), columns));
   }
 
   private String reason(SyncStatus point, String agent) {
@@ -144,8 +145,7 @@ public final class WaitingFor {
     byReason.forEach(
         (reason, agents) ->
             parts.add(
-                SentenceParts.list(agents, MOST_NAMES)
-                    + (reason.isEmpty() ? "" : " (" + reason + ")")));
+                Phrases.first(agents, MOST_NAMES) + (reason.isEmpty() ? "" : " (" + reason + ")")));
     gathers
         .find(point)
         .map(GatherPhrases::new)
