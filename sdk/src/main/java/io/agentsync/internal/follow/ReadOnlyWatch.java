@@ -8,7 +8,6 @@ import io.agentsync.internal.syncpoint.RemovedGenerations;
 import io.agentsync.internal.syncpoint.SyncPoint;
 import io.agentsync.internal.syncpoint.SyncRecord.Head;
 import io.agentsync.internal.syncpoint.WatchOperation;
-import io.agentsync.internal.thread.Threads;
 import io.agentsync.journal.JournalName;
 import io.agentsync.journal.JournalStore;
 import io.agentsync.model.Moment;
@@ -22,8 +21,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
@@ -149,23 +146,13 @@ public final class ReadOnlyWatch {
   private Optional<SyncResult> pollWithin(
       JournalStore from, Moment start, Optional<Duration> maxWait, CountDownLatch closed)
       throws InterruptedException {
-    if (from.onOneMachine()) {
-      return poll(from);
-    }
-    FutureTask<Optional<SyncResult>> read = new FutureTask<>(() -> poll(from));
-    Threads.daemon("agent-sync-watch", read).start();
+    BoundedRead<Optional<SyncResult>> read =
+        new BoundedRead<>(from, "agent-sync-watch", () -> poll(from));
     // Counted in steps, so that a pause of this process is not held against the server.
     Duration over = Duration.ZERO;
     while (over.compareTo(LAST_READ) < 0) {
       try {
-        return read.get(STEP.toNanos(), TimeUnit.NANOSECONDS);
-      } catch (ExecutionException e) {
-        if (e.getCause() instanceof Error error) {
-          throw error;
-        }
-        throw e.getCause() instanceof RuntimeException failure
-            ? failure
-            : new IllegalStateException(e);
+        return read.await(STEP);
       } catch (TimeoutException e) {
         if (closed.getCount() == 0) {
           throw new CancellationException();
