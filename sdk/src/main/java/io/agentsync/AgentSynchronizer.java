@@ -1,6 +1,5 @@
 package io.agentsync;
 
-import io.agentsync.admin.RemedyCommands;
 import io.agentsync.admin.StoreAdmin;
 import io.agentsync.internal.follow.SyncSpaces;
 import io.agentsync.internal.session.ArrivalLog.Call;
@@ -35,6 +34,7 @@ import io.agentsync.model.SyncStory;
 import io.agentsync.model.Timeouts;
 import io.agentsync.model.UnknownSyncPointException;
 import io.agentsync.model.UnreadableSyncPointException;
+import io.agentsync.model.report.Audience;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -114,9 +114,9 @@ public final class AgentSynchronizer implements AutoCloseable {
   AgentSynchronizer(
       JournalStore store,
       Optional<String> run,
-      Supplier<RemedyCommands> remedies,
+      Supplier<Audience> audience,
       SynchronizerBuilder settings) {
-    this(new SharedParts(store, run, remedies, settings), run, false);
+    this(new SharedParts(store, run, audience, settings), run, false);
   }
 
   private AgentSynchronizer(SharedParts shared, Optional<String> run, boolean view) {

@@ -1,6 +1,5 @@
 package io.agentsync;
 
-import io.agentsync.admin.RemedyCommands;
 import io.agentsync.admin.StoreAdmin;
 import io.agentsync.internal.clock.StoreClock;
 import io.agentsync.internal.follow.ReadOnlyWatch;
@@ -15,6 +14,7 @@ import io.agentsync.model.Moment;
 import io.agentsync.model.ReadOnlyStoreException;
 import io.agentsync.model.SyncResult;
 import io.agentsync.model.TimeSource;
+import io.agentsync.model.report.Audience;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -41,7 +41,7 @@ final class SharedParts {
   /** The handle of the synchronizer itself. Each view has its own. */
   final StoreHandle handle;
 
-  private final Supplier<RemedyCommands> remedies;
+  private final Supplier<Audience> findAudience;
   private final String operator;
   private final Optional<ListenerThread> listener;
 
@@ -50,12 +50,12 @@ final class SharedParts {
 
   // Created lazily, because most agents never need them.
   private @Nullable SynchronizedAgentRegistry registry;
-  private @Nullable RemedyCommands commands;
+  private @Nullable Audience audience;
 
   SharedParts(
       JournalStore store,
       Optional<String> run,
-      Supplier<RemedyCommands> remedies,
+      Supplier<Audience> findAudience,
       SynchronizerBuilder settings) {
     this.store = store;
     this.time = StoreClock.of(store, settings.time);
@@ -64,9 +64,9 @@ final class SharedParts {
     this.handle =
         new StoreHandle(store, time, settings.shutdownGrace, listener, settings.sampling());
     run.ifPresent(handle::useRun);
-    handle.describeStoreAs(() -> remedies.get().description());
+    handle.describeStoreAs(() -> findAudience.get().description().orElseThrow().get());
     this.arrivals = new ArrivalLog(store, time, handle);
-    this.remedies = remedies;
+    this.findAudience = findAudience;
     this.operator = settings.operator();
     List<WaitObserver> all = new ArrayList<>(settings.observers);
     if (listener.isPresent()) {
@@ -92,10 +92,10 @@ final class SharedParts {
 
   /** Creates the operations on a run, or on the whole store. */
   synchronized StoreAdmin admin(Optional<String> run, StoreHandle owner) {
-    if (commands == null) {
-      commands = remedies.get();
+    if (audience == null) {
+      audience = findAudience.get();
     }
-    return new StoreAdmin(store, syncPoints(run), time, commands, owner, arrivals, operator);
+    return new StoreAdmin(store, syncPoints(run), time, audience, owner, arrivals, operator);
   }
 
   /**

@@ -1,6 +1,5 @@
 package io.agentsync;
 
-import io.agentsync.admin.RemedyCommands;
 import io.agentsync.internal.machine.SystemTime;
 import io.agentsync.journal.Location;
 import io.agentsync.model.Arguments;
@@ -10,6 +9,7 @@ import io.agentsync.model.Names;
 import io.agentsync.model.StoreException;
 import io.agentsync.model.TimeSource;
 import io.agentsync.model.Timeouts;
+import io.agentsync.model.report.Audience;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -203,10 +203,10 @@ public final class SynchronizerBuilder {
         RunName.find(run, environment),
         () -> {
           StoreLocation unnamed = StoreLocation.find(Optional.empty(), variables, from);
-          return new RemedyCommands(
-              location.absolute(),
-              location.describe(unnamed, from),
-              remedy -> location.inCommands(remedy, unnamed));
+          String here = location.absolute();
+          String description = location.describe(unnamed, from);
+          return new Audience(
+              Optional.of(here), Optional.of(() -> description), here.equals(unnamed.absolute()));
         },
         this);
   }

@@ -1,6 +1,5 @@
 package io.agentsync;
 
-import io.agentsync.admin.RemedyCommands;
 import io.agentsync.journal.Engines;
 import io.agentsync.journal.JournalStore;
 import io.agentsync.journal.ServerClock;
@@ -9,6 +8,7 @@ import io.agentsync.model.Durability;
 import io.agentsync.model.Moment;
 import io.agentsync.model.StoreUnreachableException;
 import io.agentsync.model.TimeSource;
+import io.agentsync.model.report.Audience;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
@@ -119,7 +119,7 @@ final class Machines implements AutoCloseable {
           new AgentSynchronizer(
               store,
               Optional.empty(),
-              () -> new RemedyCommands(location, location, remedy -> remedy),
+              () -> new Audience(Optional.of(location), Optional.of(() -> location), true),
               AgentSynchronizer.builder().time(this));
       opened.add(process);
       return process;

@@ -6,6 +6,7 @@ import io.agentsync.internal.diagnosis.GatherOutcomes;
 import io.agentsync.internal.evidence.WorkerEvidence;
 import io.agentsync.internal.follow.ActivityReader;
 import io.agentsync.internal.follow.AgentReader;
+import io.agentsync.internal.follow.BoundedRead;
 import io.agentsync.internal.follow.CombinedStore;
 import io.agentsync.internal.follow.SyncPointReader;
 import io.agentsync.internal.follow.SyncSpaces;
@@ -46,11 +47,13 @@ import io.agentsync.model.SyncStory;
 import io.agentsync.model.TimeSource;
 import io.agentsync.model.UnknownSyncPointException;
 import io.agentsync.model.UnreadableSyncPointException;
+import io.agentsync.model.report.Audience;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.TimeoutException;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -81,12 +84,12 @@ public final class StoreAdmin {
   private final Space space;
   private final TimeSource clock;
   private final TimeSource time;
-  private final RemedyCommands remedies;
+  private final Audience audience;
   private final StoreHandle handle;
   private final ArrivalLog arrivals;
   private final AgentReader agents;
   private final StoreInspector inspector;
-  private final OperatorRepairs repairs;
+  private final Reports reports;
 
   /**
    * Creates an instance for the run of {@code space}, or for the whole store if it has no run.
@@ -97,7 +100,7 @@ public final class StoreAdmin {
       JournalStore store,
       Space space,
       TimeSource time,
-      RemedyCommands remedies,
+      Audience audience,
       StoreHandle handle,
       ArrivalLog arrivals,
       String operator) {
@@ -106,12 +109,18 @@ public final class StoreAdmin {
     this.space = space;
     this.clock = time;
     this.time = StoreClock.forReaders(time);
-    this.remedies = remedies;
+    this.audience = audience;
     this.handle = handle;
     this.arrivals = arrivals;
     this.agents = new AgentReader(store, this.time);
-    this.inspector = new StoreInspector(combined, this.time);
-    this.repairs = new OperatorRepairs(store, inspector, handle, this.time, operator);
+    this.inspector = new StoreInspector(combined, this.time, audience);
+    OperatorRepairs repairs = new OperatorRepairs(store, inspector, handle, this.time, operator);
+    this.reports = new Reports(space, this::spaces, inspector, repairs);
+  }
+
+  /** Returns the surveys, diagnoses and repairs in their typed form. */
+  public Reports reports() {
+    return reports;
   }
 
   /**
@@ -146,6 +155,23 @@ public final class StoreAdmin {
     return store.locationExists();
   }
 
+  /**
+   * Runs a read, and gives up on it if a server takes too long. A store on this machine is read
+   * without a limit.
+   *
+   * @return empty if the time ran out, or the thread was interrupted
+   */
+  public <T> Optional<T> readWithin(Duration limit, Supplier<T> read) {
+    try {
+      return Optional.of(new BoundedRead<>(store, "sync-diag-read", read).await(limit));
+    } catch (TimeoutException e) {
+      return Optional.empty();
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      return Optional.empty();
+    }
+  }
+
   /** Returns the sorted IDs of all sync points, without reading their records. */
   public List<String> syncPointIds() {
     return new SyncPointReader(combined).list(space).stream().map(JournalName::id).toList();
@@ -153,7 +179,7 @@ public final class StoreAdmin {
 
   /** Returns the status of all sync points, sorted by run and ID, along with any read errors. */
   public StoreSurvey survey() {
-    return remedies.complete(inspector.survey(space.run(), spaces()));
+    return reports.survey().toStoreSurvey();
   }
 
   /** Returns all registered agents, sorted by ID, along with any read errors. */
@@ -232,23 +258,23 @@ public final class StoreAdmin {
       return " For details, call diagnoseSyncIssues(\"%s\").".formatted(syncId);
     }
     String run = space.run().map(name -> " --run " + name).orElse("");
-    String command = remedies.complete("sync-diag diagnose " + syncId + run);
+    String command = audience.inCommands("sync-diag diagnose " + syncId + run);
     return " For details, run: " + command;
   }
 
   /** Diagnoses all sync points, reading the registry only once. */
   public StoreDiagnosis diagnoseAll() {
-    return remedies.complete(inspector.diagnoseAll(spaces()));
+    return reports.diagnoseAll().toStoreDiagnosis();
   }
 
   /** Checks that the store's location is suitable and that all of its records can be read. */
   public List<Check> checkUp() {
-    return remedies.complete(check().run(agents()));
+    return withStore(check().run(agents()));
   }
 
   /** Checks only that the store's location is suitable. The store does not have to exist yet. */
   public List<Check> checkUpPlace() {
-    return remedies.complete(check().place());
+    return withStore(check().place());
   }
 
   /** Returns whether this process samples its agents when they stop making progress. */
@@ -279,14 +305,14 @@ public final class StoreAdmin {
    * generation or 0.
    */
   public RepairReport repair(String syncId, long generation, SyncRepair how) {
-    return repairs.repair(point(syncId), generation, Arguments.require("how", how));
+    return reports.repair(syncId, generation, how).report();
   }
 
   /**
    * Performs a dry run of {@link #repair}: returns or throws the same thing, but changes nothing.
    */
   public RepairReport previewRepair(String syncId, long generation, SyncRepair how) {
-    return repairs.preview(point(syncId), generation, Arguments.require("how", how));
+    return reports.previewRepair(syncId, generation, how).report();
   }
 
   /**
@@ -325,7 +351,7 @@ public final class StoreAdmin {
    * @throws UnreadableSyncPointException if all of its records are damaged
    */
   public SyncStatus status(String syncId) {
-    return inspector.status(point(syncId));
+    return reports.status(syncId).status();
   }
 
   /** Returns the gather with the given ID, even if it has been cleaned up. */
@@ -343,25 +369,18 @@ public final class StoreAdmin {
   /** Returns a gather with the evidence about its workers, even if none was stored in time. */
   @SuppressWarnings("exports")
   public GatherOutcomes explain(GatherSnapshot gather) {
-    return new GatherOutcomes(
-        new WorkerEvidence(store, time).completed(gather), remedies::complete);
+    return new GatherOutcomes(new WorkerEvidence(store, time).completed(gather), audience);
   }
 
-  /**
-   * Returns the gather that a status stands for, or empty for an ordinary sync point. This does not
-   * read the store. It answers for the entries of this instance's last {@link #survey} or {@link
-   * #diagnoseAll}, and for what {@link #diagnose}, {@link #status} and {@link #findInAllRuns} have
-   * returned since.
-   */
+  /** Reads the gather that a status stands for; empty for an ordinary sync point. */
   public Optional<GatherStatus> gatherOf(SyncStatus status) {
-    return inspector
-        .gatherOf(Arguments.require("status", status))
-        .map(found -> new GatherOutcomes(found, remedies::complete).status());
+    Arguments.require("status", status);
+    return inspector.gather(new Space(space.kind(), status.run()).journal(status.syncId()));
   }
 
   /** Diagnoses a sync point. One that has been cleaned up is diagnosed from its history. */
   public SyncDiagnosis diagnose(String syncId) {
-    return remedies.complete(inspector.diagnose(point(syncId)));
+    return reports.diagnose(syncId).toSyncDiagnosis();
   }
 
   /**
@@ -371,7 +390,7 @@ public final class StoreAdmin {
    * @throws UnknownSyncPointException if there is no such generation
    */
   public SyncDiagnosis diagnose(String syncId, long generation) {
-    return remedies.complete(inspector.diagnose(point(syncId), generation));
+    return reports.diagnose(syncId, generation).toSyncDiagnosis();
   }
 
   /** Like {@link #survey}, but throws the first read error as a {@link StoreException}. */
@@ -438,6 +457,14 @@ public final class StoreAdmin {
   public Courier courier(String gatherId, String worker, Consumer<String> notes) {
     JournalName gather = SyncSpaces.gather(space.journal(Names.require("gather ID", gatherId)));
     return new Courier(new Courier.Route(store, clock, handle, arrivals, gather), worker, notes);
+  }
+
+  private List<Check> withStore(List<Check> checks) {
+    return checks.stream()
+        .map(
+            it ->
+                new Check(it.name(), it.grade(), it.found(), it.remedy().map(audience::inCommands)))
+        .toList();
   }
 
   private StoreCheck check() {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.agentsync.AgentSynchronizer;
 import io.agentsync.model.GatherStatus;
 import io.agentsync.model.SyncStatus;
+import io.agentsync.model.report.WaitStatus;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
@@ -17,7 +18,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Telling gathers from sync points in what has already been read. */
+/** Telling gathers from sync points in the results of the administration. */
 class GatherOfTest {
 
   @TempDir Path store;
@@ -39,21 +40,27 @@ class GatherOfTest {
     sync.meet("plain", "a", Set.of("a"));
     sync.inRun("job").gathers().deliver("plain", "w2", "second");
 
-    List<SyncStatus> all = sync.survey().syncPoints();
+    List<WaitStatus> all = sync.admin().reports().survey().points();
 
     assertThat(all).hasSize(3);
-    assertThat(all.stream().flatMap(it -> sync.admin().gatherOf(it).stream()))
+    assertThat(all.stream().flatMap(it -> it.gather().stream()))
         .flatMap(GatherStatus::succeeded)
         .containsExactly("w1", "w2");
   }
 
   @Test
-  void theAnswerIsWhatWasReadLast() {
-    SyncStatus status = sync.diagnoseAll().syncPoints().get(0).status();
+  void aReportKeepsTheGatherAsItWasRead() {
+    WaitStatus read = sync.admin().reports().diagnoseAll().points().get(0).point();
     sync.gathers().deliver("findings", "w2", "second");
-    assertThat(sync.admin().gatherOf(status).orElseThrow().succeeded()).containsExactly("w1");
+    sync.diagnoseAll();
 
-    sync.diagnoseSyncIssues("findings");
+    assertThat(read.gather().orElseThrow().succeeded()).containsExactly("w1");
+  }
+
+  @Test
+  void gatherOfReadsTheStore() {
+    SyncStatus status = sync.getSyncStatus("findings");
+    sync.gathers().deliver("findings", "w2", "second");
 
     assertThat(sync.admin().gatherOf(status).orElseThrow().succeeded()).containsExactly("w1", "w2");
   }
@@ -76,7 +83,7 @@ class GatherOfTest {
 
     try (AgentSynchronizer next = AgentSynchronizer.open(store)) {
       next.admin().saveSurveys(saved::get, saved::put);
-      assertThat(next.admin().gatherOf(next.survey().syncPoints().get(0))).isPresent();
+      assertThat(next.admin().reports().survey().points().get(0).gather()).isPresent();
     }
   }
 }

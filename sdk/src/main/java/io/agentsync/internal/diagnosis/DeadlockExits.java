@@ -2,8 +2,9 @@ package io.agentsync.internal.diagnosis;
 
 import static io.agentsync.internal.diagnosis.Phrases.some;
 
-import io.agentsync.model.Remedy;
 import io.agentsync.model.SyncStatus;
+import io.agentsync.model.report.Action;
+import io.agentsync.model.report.Advice;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -31,7 +32,7 @@ final class DeadlockExits {
    * @param agents the agents that are waiting for each other
    * @param points the sync points that the deadlock blocks
    */
-  static List<Remedy> of(Set<String> agents, List<Facts> points, int most) {
+  static List<Advice> of(Set<String> agents, List<Facts> points, int most) {
     List<Facts> cycle =
         points.stream()
             .filter(point -> !Collections.disjoint(agents, point.status().arrived()))
@@ -41,7 +42,7 @@ final class DeadlockExits {
                     .thenComparingLong(point -> -point.past().usage().rounds()))
             .limit(most)
             .toList();
-    List<Remedy> exits = new ArrayList<>();
+    List<Advice> exits = new ArrayList<>();
     for (Facts point : cycle) {
       exits.add(exit(exits.isEmpty() ? "Let" : "Or let", point, agents));
     }
@@ -60,7 +61,7 @@ final class DeadlockExits {
         && point.status().missing().stream().filter(agents::contains).count() == 1;
   }
 
-  private static Remedy exit(String let, Facts point, Set<String> agents) {
+  private static Advice exit(String let, Facts point, Set<String> agents) {
     SyncStatus status = point.status();
     List<String> stuck = status.missing().stream().filter(agents::contains).toList();
     boolean excuse = canExcuse(point, agents);
@@ -74,9 +75,9 @@ final class DeadlockExits {
                 point.gather().isPresent()
                     ? ", which gives up " + Phrases.count(resultsLost(point, agents), "result")
                     : " (" + passes(point) + ")");
-    return excuse
-        ? Remedies.command(words, "excuse", status, stuck.get(0))
-        : Remedies.command(words, "force", status);
+    Action.Target target = Remedies.target(point);
+    return new Advice(
+        words, excuse ? new Action.Excuse(target, stuck.get(0)) : new Action.Force(target));
   }
 
   /** Returns a phrase such as {@code a has passed it 3 times, b and c 2 times}. */

@@ -8,24 +8,29 @@ import static io.agentsync.internal.diagnosis.Phrases.time;
 import io.agentsync.model.Cause;
 import io.agentsync.model.CauseKind;
 import io.agentsync.model.Finding;
+import io.agentsync.model.GatherStatus;
 import io.agentsync.model.Names;
 import io.agentsync.model.Participant;
 import io.agentsync.model.Problem;
 import io.agentsync.model.Severity;
-import io.agentsync.model.SyncDiagnosis;
 import io.agentsync.model.SyncState;
 import io.agentsync.model.SyncStatus;
+import io.agentsync.model.report.Audience;
+import io.agentsync.model.report.Explanation;
+import io.agentsync.model.report.WaitDiagnosis;
+import io.agentsync.model.report.WaitStatus;
 import io.agentsync.model.text.CauseTraits;
 import io.agentsync.model.text.CauseTraits.Trait;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -34,6 +39,9 @@ import java.util.stream.Stream;
  */
 public final class Diagnosis {
 
+  /** The remarks that add nothing once the sync point has a cause. */
+  private static final Set<String> COVERED_BY_ANY_CAUSE = Set.of("ended-badly", "damaged-records");
+
   private Diagnosis() {}
 
   /**
@@ -41,37 +49,55 @@ public final class Diagnosis {
    *
    * @param found the causes of its waits and failures
    */
-  public static SyncDiagnosis of(Facts facts, List<Cause> found) {
-    List<Cause> causes = RootCauses.worstFirst(found, facts.now());
-    List<Cause> shown =
-        facts.status().state() == SyncState.READY && facts.gather().isEmpty()
+  public static WaitDiagnosis of(
+      Facts facts, Optional<GatherStatus> gather, List<Explanation> found, Audience audience) {
+    List<Explanation> causes =
+        RootCauses.worstFirst(found, facts.now()).stream().map(it -> it.to(audience)).toList();
+    boolean unused = facts.status().state() == SyncState.READY && facts.gather().isEmpty();
+    List<Explanation> shown =
+        unused
             ? RootCauses.beforeFirstArrival(facts)
-            : causes.stream().filter(cause -> cause.kind() != CauseKind.DAMAGED).toList();
-    Map<String, Finding> byCode = new LinkedHashMap<>();
-    for (Cause cause : shown) {
-      Finding next = finding(cause, facts);
-      byCode.merge(
-          next.code(),
-          next,
-          (first, any) ->
-              joined(
-                  first,
-                  next,
-                  Names.sorted(
-                      Stream.concat(first.agents().stream(), next.agents().stream()).toList())));
-    }
-    Stream.concat(Remarks.on(facts), state(facts, shown).stream())
-        .forEach(
-            next ->
-                byCode.merge(
-                    next.code(), next, (first, any) -> joined(first, next, next.agents())));
-    List<Finding> findings = new ArrayList<>(byCode.values());
-    findings.sort(Comparator.comparing(Finding::severity).reversed());
+            : causes.stream().filter(it -> it.cause().kind() != CauseKind.DAMAGED).toList();
+    // Before the first arrival, nothing suggests that an agent is using another store.
+    Audience reader = unused ? audience.withoutDescription() : audience;
+    List<Finding> ofCauses = shown.stream().map(it -> finding(it, facts, reader)).toList();
+    List<Finding> ofState = state(facts, shown, reader);
+    List<Finding> findings =
+        merged(ofCauses, Stream.concat(Remarks.on(facts, audience), ofState.stream()).toList());
 
+    Set<String> explained = new HashSet<>();
+    if (!causes.isEmpty()) {
+      explained.addAll(COVERED_BY_ANY_CAUSE);
+      Stream.concat(ofCauses.stream(), ofState.stream()).forEach(it -> explained.add(it.code()));
+    }
     List<Problem> problems = new ArrayList<>(facts.problems());
     List<Participant> participants = facts.participants();
     problems.addAll(facts.registry().problems());
-    return new SyncDiagnosis(facts.shown(), participants, causes, findings, problems);
+    return new WaitDiagnosis(
+        new WaitStatus(facts.shown(), gather),
+        participants,
+        causes,
+        findings,
+        findings.stream().filter(it -> !explained.contains(it.code())).toList(),
+        problems);
+  }
+
+  /** Returns one finding for each code, the worst first. */
+  private static List<Finding> merged(List<Finding> ofCauses, List<Finding> others) {
+    Map<String, Finding> byCode = new LinkedHashMap<>();
+    for (Finding next : ofCauses) {
+      byCode.merge(next.code(), next, (first, any) -> joined(first, next, agentsOf(first, next)));
+    }
+    for (Finding next : others) {
+      byCode.merge(next.code(), next, (first, any) -> joined(first, next, next.agents()));
+    }
+    return byCode.values().stream()
+        .sorted(Comparator.comparing(Finding::severity).reversed())
+        .toList();
+  }
+
+  private static Set<String> agentsOf(Finding one, Finding other) {
+    return Names.sorted(Stream.concat(one.agents().stream(), other.agents().stream()).toList());
   }
 
   /** Merges two findings, because programs expect each code to occur only once. */
@@ -86,7 +112,8 @@ public final class Diagnosis {
         agents);
   }
 
-  private static Finding finding(Cause cause, Facts facts) {
+  private static Finding finding(Explanation found, Facts facts, Audience audience) {
+    Cause cause = found.cause();
     String chain = cause.waits().size() > 1 ? "; " + String.join("; ", cause.waits()) : "";
     return new Finding(
         code(cause, facts),
@@ -95,7 +122,7 @@ public final class Diagnosis {
             ? cause.message() + ": " + cause.evidence()
             : cause.message(),
         cause.evidence() + chain,
-        remedy(cause),
+        audience.text(found.advice()),
         cause.over() ? facts.status().missing() : cause.agents());
   }
 
@@ -124,13 +151,13 @@ public final class Diagnosis {
   }
 
   /** Describes the progress of an open generation, with the remedy for its first cause. */
-  private static List<Finding> state(Facts facts, List<Cause> causes) {
+  private static List<Finding> state(Facts facts, List<Explanation> causes, Audience audience) {
     SyncStatus status = facts.status();
     if (!status.open() || causes.isEmpty()) {
       return List.of();
     }
-    Cause first = causes.get(0);
-    String remedy = remedy(first);
+    Cause first = causes.get(0).cause();
+    String remedy = audience.text(causes.get(0).advice());
     String waited =
         facts.gather().isPresent()
             ? GatherRemarks.waited(status)
@@ -194,14 +221,5 @@ public final class Diagnosis {
                     status.arrived().size() == 1 || status.required().size() == 1 ? "has" : "have");
     state.add(new Finding("missing-agents", severity, missing, waited, remedy, status.missing()));
     return state;
-  }
-
-  private static String remedy(Cause cause) {
-    return cause.remedies().stream()
-        .map(
-            each ->
-                each.command().isEmpty() ? each.advice() : each.advice() + " " + each.line() + ";")
-        .collect(Collectors.joining(" "))
-        .replaceFirst(";$", "");
   }
 }

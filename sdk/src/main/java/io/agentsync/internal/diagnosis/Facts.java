@@ -16,6 +16,7 @@ import io.agentsync.model.Participant;
 import io.agentsync.model.Problem;
 import io.agentsync.model.SyncState;
 import io.agentsync.model.SyncStatus;
+import io.agentsync.model.text.WaitKind;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -137,6 +138,10 @@ public record Facts(
     public AgentEnd(Optional<Instant> departed, Optional<Instant> failed, Optional<String> action) {
       this(departed, failed, action, Optional.empty());
     }
+  }
+
+  WaitKind kind() {
+    return gather.isPresent() ? WaitKind.GATHER : WaitKind.BARRIER;
   }
 
   /** Returns the status as users see it: in a gather, the workers that have delivered. */

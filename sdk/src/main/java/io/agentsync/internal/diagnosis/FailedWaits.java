@@ -12,11 +12,13 @@ import io.agentsync.internal.syncpoint.SyncPoint;
 import io.agentsync.internal.syncpoint.SyncStatuses;
 import io.agentsync.model.Cause;
 import io.agentsync.model.CauseKind;
-import io.agentsync.model.Remedy;
 import io.agentsync.model.Severity;
 import io.agentsync.model.SyncResult;
 import io.agentsync.model.SyncState;
 import io.agentsync.model.SyncStatus;
+import io.agentsync.model.report.Advice;
+import io.agentsync.model.report.Audience;
+import io.agentsync.model.report.Explanation;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -61,6 +63,11 @@ public final class FailedWaits {
 
     /** Returns the cause as its agents get it: without the outcome, which they know. */
     public Cause cause() {
+      return explanation().cause();
+    }
+
+    /** Returns the {@link #cause} with its actions. */
+    public Explanation explanation() {
       Severity severity = point.state() == SyncState.ERROR ? Severity.ERROR : Severity.INFO;
       CauseText text = new CauseText(facts, severity, point.run(), due, true, gather);
       boolean allMissing =
@@ -78,7 +85,7 @@ public final class FailedWaits {
   }
 
   /** Returns the causes of failures for an observer, merging failures that share a cause. */
-  public static List<Cause> explain(List<Failure> failures) {
+  public static List<Explanation> explain(List<Failure> failures) {
     Map<Object, List<Failure>> together = new LinkedHashMap<>();
     for (Failure each : failures) {
       together
@@ -95,9 +102,10 @@ public final class FailedWaits {
     return together.values().stream().map(FailedWaits::merged).toList();
   }
 
-  private static Cause merged(List<Failure> same) {
+  private static Explanation merged(List<Failure> same) {
     SyncStatus point = same.get(0).point();
-    Cause first = same.get(0).cause();
+    Explanation own = same.get(0).explanation();
+    Cause first = own.cause();
     Set<String> syncIds = new TreeSet<>();
     Set<String> blocked = new TreeSet<>();
     for (Failure failure : same) {
@@ -112,24 +120,28 @@ public final class FailedWaits {
           case AGENT_LOST -> some(syncIds) + " ended early";
           default -> same.get(0).gather() ? some(syncIds) + " failed" : were + "aborted";
         };
-    List<Remedy> remedies = new ArrayList<>(first.remedies());
+    List<Advice> remedies = new ArrayList<>(own.advice());
     remedies.add(same.get(0).uncollected() ? Remedies.collect(point) : Remedies.cleanup(point));
-    return new Cause(
-        first.kind(),
-        first.severity(),
-        first.run(),
-        first.agents(),
-        blocked,
-        syncIds,
-        first.syncId(),
-        same.stream()
-            .flatMap(failure -> failure.point().endedAt().stream())
-            .max(Comparator.naturalOrder()),
-        true,
-        first.kind() == CauseKind.ABORTED ? were + first.message() : first.message() + ": " + end,
-        first.evidence(),
-        first.waits(),
-        remedies);
+    Cause cause =
+        new Cause(
+            first.kind(),
+            first.severity(),
+            first.run(),
+            first.agents(),
+            blocked,
+            syncIds,
+            first.syncId(),
+            same.stream()
+                .flatMap(failure -> failure.point().endedAt().stream())
+                .max(Comparator.naturalOrder()),
+            true,
+            first.kind() == CauseKind.ABORTED
+                ? were + first.message()
+                : first.message() + ": " + end,
+            first.evidence(),
+            first.waits(),
+            List.of());
+    return Explanation.of(cause, remedies, cause.message());
   }
 
   /** Explains a timeout from its journal alone, when there was no time to read anything else. */
@@ -150,17 +162,22 @@ public final class FailedWaits {
 
   /** Returns the cause of a call that was refused, with what it takes to be accepted. */
   public static Cause ofRefusal(
-      JoinRequest call, SyncResult result, SyncPoint state, Optional<String> run, Instant now) {
+      JoinRequest call,
+      SyncResult result,
+      SyncPoint state,
+      Optional<String> run,
+      Instant now,
+      Audience audience) {
     CauseFacts facts = refusal(call.agent(), call.expected(), result.required());
     CauseText text = new CauseText(facts, Severity.ERROR, run, now, false);
     long number = result.generation();
     TeamChange change = new TeamChange(call.syncId(), number, run, state.boundSpec().isPresent());
-    Remedy remedy =
+    Advice advice =
         state.generation(number).filter(Generation::open).isPresent()
             ? change.afterRefusal(text)
             : change.withoutOpenGeneration(
                 text, state.ended(number).filter(ended -> ended.outcome().success()).isPresent());
-    return ofCall(facts, result, run, now).with(List.of(remedy));
+    return ofCall(facts, result, run, now).with(List.of(audience.remedy(advice)));
   }
 
   /** Returns a cause that concerns one call, such as a warning about its outcome. */
@@ -168,32 +185,40 @@ public final class FailedWaits {
       CauseFacts facts, SyncResult result, Optional<String> run, Instant now) {
     Severity severity = result.success() ? Severity.WARNING : Severity.ERROR;
     return cause(
-        new CauseText(facts, severity, run, now, false),
-        facts.agents(),
-        Set.of(),
-        result.syncId(),
-        Optional.of(now));
+            new CauseText(facts, severity, run, now, false),
+            facts.agents(),
+            Set.of(),
+            result.syncId(),
+            Optional.of(now))
+        .cause();
   }
 
-  private static Cause cause(
+  private static Explanation cause(
       CauseText text,
       Set<String> agents,
       Set<String> blocked,
       String syncId,
       Optional<Instant> end) {
-    return new Cause(
-        text.cause().kind(),
-        text.severity(),
-        text.run(),
-        agents,
-        blocked,
-        Set.of(syncId),
-        syncId,
-        end,
-        true,
-        text.message(),
-        text.evidence(),
-        text.waits(),
-        List.of(new Remedy(text.advice(), List.of())));
+    Cause cause =
+        new Cause(
+            text.cause().kind(),
+            text.severity(),
+            text.run(),
+            agents,
+            blocked,
+            Set.of(syncId),
+            syncId,
+            end,
+            true,
+            text.message(),
+            text.evidence(),
+            text.waits(),
+            List.of());
+    return Explanation.of(cause, List.of(Remedies.advice(text)), cause.message());
+  }
+
+  public static Cause ofRefusal(
+      JoinRequest call, SyncResult result, SyncPoint state, Optional<String> run, Instant now) {
+    return ofRefusal(call, result, state, run, now, Audience.ANYONE);
   }
 }

@@ -17,6 +17,7 @@ import io.agentsync.model.SyncResult;
 import io.agentsync.model.SyncState;
 import io.agentsync.model.SyncStatus;
 import io.agentsync.model.WorkerFailure;
+import io.agentsync.model.report.Audience;
 import io.agentsync.model.text.CauseTraits;
 import io.agentsync.model.text.CauseTraits.Trait;
 import java.time.Duration;
@@ -30,14 +31,9 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.UnaryOperator;
 
-/**
- * Puts the causes that are stored with a gather into words (G-11).
- *
- * @param located adds the store's location to the advice of a cause
- */
-public record GatherOutcomes(GatherSnapshot gather, UnaryOperator<Cause> located) {
+/** Puts the causes that are stored with a gather into words (G-11). */
+public record GatherOutcomes(GatherSnapshot gather, Audience audience) {
 
   /** Returns the success of a lead that has no workers, which is recorded nowhere. */
   public static <T> Gathered<T> ofNoWorkers(
@@ -208,8 +204,10 @@ public record GatherOutcomes(GatherSnapshot gather, UnaryOperator<Cause> located
 
   private Cause cause(CauseFacts facts) {
     SyncStatus wait = SyncStatuses.withWaiting(point(), gather.status().leads());
-    return located.apply(
-        new Failure(wait, gather.due(), facts, true, !gather.status().collected()).cause());
+    return new Failure(wait, gather.due(), facts, true, !gather.status().collected())
+        .explanation()
+        .to(audience)
+        .cause();
   }
 
   private SyncStatus point() {

@@ -9,6 +9,8 @@ import io.agentsync.model.Severity;
 import io.agentsync.model.SyncOutcome;
 import io.agentsync.model.SyncStatus;
 import io.agentsync.model.WorkerFailure;
+import io.agentsync.model.report.Action;
+import io.agentsync.model.report.Audience;
 import io.agentsync.model.text.FreeText;
 import java.util.Collection;
 import java.util.Map;
@@ -18,18 +20,18 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /** The findings that only a gather has, and its wording of some that sync points have too. */
-record GatherRemarks(Facts facts, GatherStatus gather) {
+record GatherRemarks(Facts facts, GatherStatus gather, Audience audience) {
 
   /** Keeps the evidence readable if many workers have failed. */
   private static final int MOST_FAILURES = 3;
 
   private static final int LONGEST_MESSAGE = 200;
 
-  static Stream<Finding> on(Facts facts) {
+  static Stream<Finding> on(Facts facts, Audience audience) {
     SyncStatus point = facts.status();
     return facts.gather().stream()
         .map(it -> GatherSnapshot.of(point.syncId(), point.run(), it, it.changedAt()).status())
-        .flatMap(it -> new GatherRemarks(facts, it).all());
+        .flatMap(it -> new GatherRemarks(facts, it, audience).all());
   }
 
   private Stream<Finding> all() {
@@ -160,9 +162,9 @@ record GatherRemarks(Facts facts, GatherStatus gather) {
                 .formatted(Phrases.count(gather.succeeded().size(), "result")),
             open
                 ? "start the lead to collect the results"
-                : "read the results with: sync-diag wait "
-                    + gather.point().syncId()
-                    + Phrases.run(gather.point()),
+                : "read the results with: "
+                    + audience.line(
+                        new Action.Collect(gather.point().syncId(), gather.point().run())),
             Set.of()));
   }
 

@@ -3,7 +3,6 @@ package io.agentsync.internal.diagnosis;
 import static io.agentsync.internal.diagnosis.Phrases.each;
 import static io.agentsync.internal.diagnosis.Phrases.list;
 import static io.agentsync.internal.diagnosis.Phrases.reason;
-import static io.agentsync.internal.diagnosis.Phrases.run;
 import static io.agentsync.internal.diagnosis.Phrases.time;
 
 import io.agentsync.internal.syncpoint.SyncRecord.Excuse;
@@ -18,7 +17,8 @@ import io.agentsync.model.Severity;
 import io.agentsync.model.SyncOutcome;
 import io.agentsync.model.SyncState;
 import io.agentsync.model.SyncStatus;
-import io.agentsync.model.text.ShellWord;
+import io.agentsync.model.report.Action;
+import io.agentsync.model.report.Audience;
 import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
@@ -32,11 +32,11 @@ final class Remarks {
 
   private Remarks() {}
 
-  static Stream<Finding> on(Facts facts) {
+  static Stream<Finding> on(Facts facts, Audience audience) {
     boolean gather = facts.gather().isPresent();
     Stream<Finding> common =
         Stream.of(
-                proposal(facts),
+                proposal(facts, audience),
                 mismatchedSets(facts),
                 duplicateAgents(facts),
                 damagedRecords(facts),
@@ -47,10 +47,10 @@ final class Remarks {
                 extendedDeadline(facts),
                 gather ? null : cleanedUp(facts))
             .filter(Objects::nonNull);
-    return Stream.concat(common, GatherRemarks.on(facts));
+    return Stream.concat(common, GatherRemarks.on(facts, audience));
   }
 
-  private static @Nullable Finding proposal(Facts facts) {
+  private static @Nullable Finding proposal(Facts facts, Audience audience) {
     SyncStatus status = facts.status();
     List<AgentInfo> proposing =
         facts.registry().proposing().stream()
@@ -68,16 +68,12 @@ final class Remarks {
                 "%s proposes to continue without %s"
                     .formatted(agent.agentId(), agent.proposal().orElseThrow().without())),
         each(proposing, agent -> agent.proposal().orElseThrow().reason()),
-        "to accept, run: "
-            + each(
-                proposing,
-                agent ->
-                    "sync-diag excuse %s %s%s"
-                        .formatted(
-                            ShellWord.of(status.syncId() + "#" + status.generation()),
-                            agent.proposal().orElseThrow().without(),
-                            run(status))),
+        "to accept, run: " + each(proposing, agent -> audience.line(accept(facts, agent))),
         ids(proposing));
+  }
+
+  private static Action accept(Facts facts, AgentInfo proposer) {
+    return new Action.Excuse(Remedies.target(facts), proposer.proposal().orElseThrow().without());
   }
 
   private static boolean isAbout(SyncStatus status, Proposal proposal) {
@@ -222,8 +218,8 @@ final class Remarks {
         list(agents, "was", "were") + " excused by " + Phrases.and(actors),
         each(excuses, excuse -> excuse.agent() + ": " + reason(excuse.reason())),
         facts.status().open()
-            ? "nothing to do; an excused agent that %s in time still counts"
-                .formatted(facts.gather().isPresent() ? "delivers" : "arrives")
+            ? "nothing to do; an excused agent that %ss in time still counts"
+                .formatted(facts.kind().arrive())
             : "nothing to do; the generation ended without " + Phrases.some(agents),
         agents);
   }

@@ -6,8 +6,9 @@ import io.agentsync.internal.deadlock.WaitAnalysis.WaitRoot;
 import io.agentsync.internal.syncpoint.CauseFacts;
 import io.agentsync.internal.syncpoint.CauseFacts.Fact;
 import io.agentsync.model.CauseKind;
-import io.agentsync.model.Remedy;
 import io.agentsync.model.SyncStatus;
+import io.agentsync.model.report.Action;
+import io.agentsync.model.report.Advice;
 import io.agentsync.model.text.CauseTraits;
 import io.agentsync.model.text.CauseTraits.Trait;
 import java.time.Duration;
@@ -15,7 +16,6 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -23,10 +23,8 @@ import java.util.stream.Stream;
 
 /**
  * Chooses the remedies for a cause in an open wait: the advice from {@link CauseText}, followed by
- * {@code sync-diag} commands that are ready to paste. {@link TeamChange} handles a wrong team, and
- * {@link DeadlockExits} handles a deadlock.
- *
- * <p>Every repair command includes the generation, so a stale command cannot affect a later wait.
+ * the repairs that an operator can make. {@link TeamChange} handles a wrong team, and {@link
+ * DeadlockExits} handles a deadlock.
  */
 final class Remedies {
 
@@ -47,24 +45,35 @@ final class Remedies {
   }
 
   /** Returns the ways to end a wait, the best first. */
-  List<Remedy> of(CauseText cause, WaitRoot where) {
-    List<Remedy> remedies = new ArrayList<>(teamChanges(cause, where));
+  List<Advice> of(CauseText cause, WaitRoot where) {
+    List<Advice> remedies = new ArrayList<>(teamChanges(cause, where));
     if (remedies.isEmpty() && !cause.advice().isEmpty()) {
-      remedies.add(new Remedy(cause.advice(), List.of()));
+      remedies.add(advice(cause));
     }
-    for (Remedy next : commands(cause, where)) {
-      if (next.command().isEmpty()
-          || remedies.stream().noneMatch(earlier -> earlier.command().equals(next.command()))) {
+    for (Advice next : commands(cause, where)) {
+      if (!next.hasCommand()
+          || remedies.stream().noneMatch(earlier -> earlier.action().equals(next.action()))) {
         remedies.add(next);
       }
     }
     return remedies;
   }
 
+  /** Returns the advice that belongs to the text of a cause. */
+  static Advice advice(CauseText cause) {
+    String text = cause.advice();
+    if (cause.cause().kind() == CauseKind.NEVER_STARTED) {
+      return new Advice(text, new Action.CheckStore());
+    }
+    return text.contains("se a longer timeout")
+        ? new Advice(text, new Action.LongerTimeout())
+        : Advice.manual(text);
+  }
+
   /** Returns the advice with its command, if an open generation would keep it from working. */
-  private List<Remedy> teamChanges(CauseText cause, WaitRoot where) {
+  private List<Advice> teamChanges(CauseText cause, WaitRoot where) {
     CauseKind kind = cause.cause().kind();
-    List<Remedy> found = new ArrayList<>();
+    List<Advice> found = new ArrayList<>();
     for (Facts point : facts(where)) {
       SyncStatus status = point.status();
       List<String> missing = missing(status, where);
@@ -76,20 +85,21 @@ final class Remedies {
       TeamChange change =
           new TeamChange(
               status.syncId(), status.generation(), status.run(), point.past().usage().declared());
-      Remedy remedy;
+      Advice remedy;
       if (kind == CauseKind.DIFFERENT_SETS && hasRefused(point, missing)) {
         remedy = change.afterRefusal(cause);
       } else if (kind == CauseKind.WAITS_FOR_ITSELF && !point.quorum()) {
         String words = "%s To let the open generation complete, excuse the name %s:";
         remedy =
-            command(
-                words.formatted(cause.advice(), missing.get(0)), "excuse", status, missing.get(0));
+            new Advice(
+                words.formatted(cause.advice(), missing.get(0)),
+                new Action.Excuse(target(point), missing.get(0)));
       } else if (kind == CauseKind.MISSPELT_AGENT || kind == CauseKind.WAITS_FOR_ITSELF) {
         remedy = change.afterTypo(cause);
       } else {
         continue;
       }
-      found.add(found.isEmpty() ? remedy : new Remedy(andAt(status), remedy.command()));
+      found.add(found.isEmpty() ? remedy : new Advice(andAt(status), remedy.action()));
     }
     return firstOf(found);
   }
@@ -98,7 +108,7 @@ final class Remedies {
     return point.mismatches().stream().anyMatch(refusal -> agents.contains(refusal.agent()));
   }
 
-  private List<Remedy> commands(CauseText cause, WaitRoot where) {
+  private List<Advice> commands(CauseText cause, WaitRoot where) {
     if (cause.has(Fact.RESTARTED)) {
       // The agent is running again, so diagnose --fix must not drop it.
       return List.of();
@@ -108,9 +118,8 @@ final class Remedies {
       case NONE -> List.of();
       case DOCTOR ->
           List.of(
-              new Remedy(
-                  "Find out which other program is writing to the store:",
-                  List.of("sync-diag", "doctor")));
+              new Advice(
+                  "Find out which other program is writing to the store:", new Action.Doctor()));
       case CONTINUE_WITHOUT -> unlessOverdue(cause, where, () -> without(where));
       case MORE_TIME ->
           unlessOverdue(
@@ -123,8 +132,8 @@ final class Remedies {
   }
 
   /** After the deadline, any repair but an extension would find the generation timed out. */
-  private List<Remedy> unlessOverdue(
-      CauseText cause, WaitRoot where, Supplier<List<Remedy>> repairs) {
+  private List<Advice> unlessOverdue(
+      CauseText cause, WaitRoot where, Supplier<List<Advice>> repairs) {
     if (where.syncIds().stream().noneMatch(this::overdue)) {
       return repairs.get();
     }
@@ -134,20 +143,23 @@ final class Remedies {
         : moreTime(cause, where);
   }
 
-  private List<Remedy> abortOneSpelling(CauseText cause, WaitRoot where) {
+  private List<Advice> abortOneSpelling(CauseText cause, WaitRoot where) {
     if (cause.has(Fact.GATHER)) {
       // The gather with the lead is still good, and no agent is waiting at the other one.
       return List.of();
     }
-    SyncStatus smallest = smallerSpelling(cause.cause(), where);
+    Facts point = smallerSpelling(cause.cause(), where);
+    SyncStatus smallest = point.status();
     String words = "To release %s from %s, abort that generation:";
     return List.of(
-        command(words.formatted(some(smallest.arrived()), smallest.syncId()), "abort", smallest));
+        new Advice(
+            words.formatted(some(smallest.arrived()), smallest.syncId()),
+            new Action.Abort(target(point))));
   }
 
-  private List<Remedy> extendOrContinue(WaitRoot where) {
+  private List<Advice> extendOrContinue(WaitRoot where) {
     List<Facts> pressed = facts(where).stream().filter(Facts::nearDeadline).toList();
-    List<Remedy> remedies = new ArrayList<>();
+    List<Advice> remedies = new ArrayList<>();
     for (Facts point : pressed.isEmpty() ? List.of(points.apply(where.syncId())) : pressed) {
       remedies.add(
           extend(remedies.isEmpty() ? "Extend the deadline:" : andAt(point.status()), point));
@@ -175,12 +187,12 @@ final class Remedies {
     return Activity.in(cause.cause()).isProgress();
   }
 
-  private List<Remedy> moreTime(CauseText cause, WaitRoot where) {
+  private List<Advice> moreTime(CauseText cause, WaitRoot where) {
     String first =
         isProgressing(cause)
             ? "The deadline of %s has passed. Extend it:"
             : "The deadline of %s has passed. To keep the wait open while you fix the cause:";
-    List<Remedy> found = new ArrayList<>();
+    List<Advice> found = new ArrayList<>();
     for (String syncId : where.syncIds()) {
       if (overdue(syncId)) {
         String words = found.isEmpty() ? first : "Do the same at %s:";
@@ -190,38 +202,36 @@ final class Remedies {
     return firstOf(found);
   }
 
-  static Remedy cleanup(SyncStatus point) {
-    return new Remedy(
-        "To remove failed sync points from the list:",
-        words(List.of("cleanup", "--state", "error"), point.run()));
+  static Advice cleanup(SyncStatus point) {
+    return new Advice(
+        "To remove failed sync points from the list:", new Action.Cleanup(point.run()));
   }
 
   /** Suggests no cleanup, because only a person can decide to discard results (G-9). */
-  static Remedy collect(SyncStatus gather) {
-    return new Remedy(
+  static Advice collect(SyncStatus gather) {
+    return new Advice(
         "No lead has collected the results of %s, so a cleanup keeps them unless it is given --uncollected-older-than. To read them:"
             .formatted(gather.syncId()),
-        words(List.of("wait", gather.syncId()), gather.run()));
-  }
-
-  private SyncStatus status(String syncId) {
-    return points.apply(syncId).status();
+        new Action.Collect(gather.syncId(), gather.run()));
   }
 
   /** Returns a command for each blocked sync point that lets the other agents continue. */
-  private List<Remedy> without(WaitRoot where) {
-    List<Remedy> found = new ArrayList<>();
+  private List<Advice> without(WaitRoot where) {
+    List<Advice> found = new ArrayList<>();
     for (Facts facts : facts(where).stream().sorted(GATHERS_LAST).toList()) {
       String syncId = facts.status().syncId();
       List<String> missing = missing(facts.status(), where);
       String words = found.isEmpty() ? "Or continue without %s:" : "Do the same at %2$s:";
       if (where.agents().isEmpty() && facts.gather().isPresent()) {
         found.add(
-            command("Or end the gather with the results that it has:", "force", facts.status()));
+            new Advice(
+                "Or end the gather with the results that it has:",
+                new Action.Force(target(facts))));
       } else if (missing.size() == 1 && !facts.quorum()) {
         found.add(
-            command(
-                words.formatted(missing.get(0), syncId), "excuse", facts.status(), missing.get(0)));
+            new Advice(
+                words.formatted(missing.get(0), syncId),
+                new Action.Excuse(target(facts), missing.get(0))));
       } else if (!missing.isEmpty()
           && (facts.quorum()
               || missing.size() == facts.status().missing().size() + facts.unnamed())) {
@@ -229,37 +239,37 @@ final class Remedies {
         Set<String> skipped = facts.status().missing();
         String who =
             missing.size() > 1 && missing.size() == skipped.size() ? "them" : some(skipped);
-        found.add(command(words.formatted(who, syncId), "force", facts.status()));
+        found.add(new Advice(words.formatted(who, syncId), new Action.Force(target(facts))));
       }
     }
     return firstOf(found);
   }
 
   /** Shortens a list with one command for each sync point, and says so. */
-  private static List<Remedy> firstOf(List<Remedy> all) {
+  private static List<Advice> firstOf(List<Advice> all) {
     if (all.size() <= MOST_COMMANDS) {
       return all;
     }
-    List<Remedy> first = new ArrayList<>(all.subList(0, MOST_COMMANDS));
+    List<Advice> first = new ArrayList<>(all.subList(0, MOST_COMMANDS));
     String words =
         "These are the first %d of %d sync points. After repairing them, run diagnose again.";
-    first.add(new Remedy(words.formatted(MOST_COMMANDS, all.size()), List.of()));
+    first.add(Advice.manual(words.formatted(MOST_COMMANDS, all.size())));
     return first;
   }
 
   /** Adds half of the time so far, and at least as much as the sync point usually takes. */
-  private static Remedy extend(String words, Facts point) {
+  private static Advice extend(String words, Facts point) {
     Duration more =
         Collections.max(
             List.of(
                 LEAST_EXTENSION,
                 point.whole().dividedBy(2),
                 point.past().usual().orElse(Duration.ZERO)));
-    return command(words, "extend", point.status(), more.toMinutes() + "m");
+    return new Advice(words, new Action.Extend(target(point), more));
   }
 
   /** Returns the sync point to abort: the spelling at which fewer agents are waiting. */
-  private SyncStatus smallerSpelling(CauseFacts cause, WaitRoot where) {
+  private Facts smallerSpelling(CauseFacts cause, WaitRoot where) {
     List<String> spellings =
         Stream.of(Fact.POINT, Fact.NAME).flatMap(fact -> cause.get(fact).stream()).toList();
     return where.syncIds().stream()
@@ -269,23 +279,11 @@ final class Remedies {
             GATHERS_LAST
                 .thenComparingInt(point -> point.status().arrived().size())
                 .thenComparing(point -> point.status().syncId(), Comparator.reverseOrder()))
-        .map(Facts::status)
-        .orElseGet(() -> status(where.syncId()));
+        .orElseGet(() -> points.apply(where.syncId()));
   }
 
-  static Remedy command(String words, String subcommand, SyncStatus point, String... more) {
-    List<String> command = new ArrayList<>();
-    command.add(subcommand);
-    command.add(point.syncId() + "#" + point.generation());
-    command.addAll(List.of(more));
-    return new Remedy(words, words(command, point.run()));
-  }
-
-  static List<String> words(List<String> command, Optional<String> run) {
-    List<String> words = new ArrayList<>();
-    words.add("sync-diag");
-    words.addAll(command);
-    run.ifPresent(name -> words.addAll(List.of("--run", name)));
-    return words;
+  static Action.Target target(Facts point) {
+    SyncStatus status = point.status();
+    return new Action.Target(point.kind(), status.run(), status.syncId(), status.generation());
   }
 }

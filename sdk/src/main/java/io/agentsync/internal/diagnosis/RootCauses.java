@@ -13,6 +13,7 @@ import io.agentsync.model.CauseKind;
 import io.agentsync.model.Liveness;
 import io.agentsync.model.Severity;
 import io.agentsync.model.SyncStatus;
+import io.agentsync.model.report.Explanation;
 import io.agentsync.model.text.CauseTraits;
 import io.agentsync.model.text.CauseTraits.Trait;
 import java.time.Duration;
@@ -72,7 +73,7 @@ public final class RootCauses {
   }
 
   /** Returns all causes, in any order. */
-  public List<Cause> all() {
+  public List<Explanation> all() {
     List<Root> roots = new ArrayList<>(roots(false).stream().map(this::byDeadlines).toList());
     OtherRoots others = new OtherRoots(points);
     roots.addAll(others.deaths(roots));
@@ -81,7 +82,7 @@ public final class RootCauses {
   }
 
   /** Returns the worst causes to report to waiting agents, who already know their deadline. */
-  public List<Cause> news(String syncId) {
+  public List<Explanation> news(String syncId) {
     return rootsAt(syncId, false)
         .filter(root -> root.severity() != Severity.INFO)
         .limit(MOST_NEWS)
@@ -154,7 +155,7 @@ public final class RootCauses {
   /**
    * Returns the causes that are no reason for an alarm, but show where an agent has been pausing.
    */
-  public List<Cause> pauses(String syncId) {
+  public List<Explanation> pauses(String syncId) {
     Instant began = point(syncId).now().minus(Progress.NOTEWORTHY_PAUSE);
     return rootsAt(syncId, false)
         .filter(root -> root.severity() == Severity.INFO)
@@ -184,7 +185,7 @@ public final class RootCauses {
   }
 
   /** Returns what would hold up the first agent at a sync point that is ready. */
-  static List<Cause> beforeFirstArrival(Facts ready) {
+  static List<Explanation> beforeFirstArrival(Facts ready) {
     RootCauses found =
         new RootCauses(List.of(ready), new Sightings(List.of(), id -> List.of()), Instant.MAX);
     return worstFirst(
@@ -213,20 +214,18 @@ public final class RootCauses {
   }
 
   /** Sorts causes, the worst first. */
-  public static List<Cause> worstFirst(List<Cause> causes, Instant now) {
-    return causes.stream()
-        .sorted(
-            Comparator.comparing(RootCauses::rank)
-                .thenComparing(Comparator.comparing(Cause::severity).reversed())
-                .thenComparing(
-                    cause ->
-                        cause.kind() == CauseKind.DEADLINE_NEAR
-                            || cause.kind() == CauseKind.DEADLINE_PASSED)
-                .thenComparing(
-                    Comparator.<Cause>comparingLong(cause -> lost(cause, now)).reversed())
-                .thenComparing(Cause::syncId)
-                .thenComparing(cause -> cause.kind() == CauseKind.BUSY))
-        .toList();
+  public static List<Explanation> worstFirst(List<Explanation> causes, Instant now) {
+    Comparator<Cause> order =
+        Comparator.comparing(RootCauses::rank)
+            .thenComparing(Comparator.comparing(Cause::severity).reversed())
+            .thenComparing(
+                cause ->
+                    cause.kind() == CauseKind.DEADLINE_NEAR
+                        || cause.kind() == CauseKind.DEADLINE_PASSED)
+            .thenComparing(Comparator.<Cause>comparingLong(cause -> lost(cause, now)).reversed())
+            .thenComparing(Cause::syncId)
+            .thenComparing(cause -> cause.kind() == CauseKind.BUSY);
+    return causes.stream().sorted(Comparator.comparing(Explanation::cause, order)).toList();
   }
 
   /** Ranks stuck waits first, then failed waits, then waits that appear healthy. */
@@ -425,7 +424,7 @@ public final class RootCauses {
         : root;
   }
 
-  private Cause cause(Root root) {
+  private Explanation cause(Root root) {
     WaitRoot where = root.where();
     Facts first = point(where.syncId());
     CauseText text =
@@ -435,22 +434,24 @@ public final class RootCauses {
       waits.add(
           "and so on, at " + Phrases.count(where.syncIds().size() - MOST_WAITS, "more sync point"));
     }
-    return new Cause(
-        root.cause().kind(),
-        root.severity(),
-        text.run(),
-        where.agents(),
-        where.blocked(),
-        where.syncIds(),
-        where.syncId(),
-        where.syncIds().stream()
-            .flatMap(id -> status(id).startedAt().stream())
-            .min(Comparator.naturalOrder()),
-        false,
-        text.message(),
-        text.evidence(),
-        waits,
-        new Remedies(this::point).of(text, where));
+    Cause cause =
+        new Cause(
+            root.cause().kind(),
+            root.severity(),
+            text.run(),
+            where.agents(),
+            where.blocked(),
+            where.syncIds(),
+            where.syncId(),
+            where.syncIds().stream()
+                .flatMap(id -> status(id).startedAt().stream())
+                .min(Comparator.naturalOrder()),
+            false,
+            text.message(),
+            text.evidence(),
+            waits,
+            List.of());
+    return Explanation.of(cause, new Remedies(this::point).of(text, where), cause.message());
   }
 
   static WaitRoot where(

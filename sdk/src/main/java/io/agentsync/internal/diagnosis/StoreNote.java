@@ -28,18 +28,4 @@ public final class StoreNote {
     remedies.set(0, new Remedy(first.advice() + " This store is " + store + ".", first.command()));
     return cause.with(remedies);
   }
-
-  /** Adds the store to the remedy of a finding, which begins with the advice for its cause. */
-  public static String addTo(String remedy, List<Cause> causes, String store) {
-    for (Cause cause : causes) {
-      if (cause.kind() == CauseKind.NEVER_STARTED && remedy.startsWith(advice(cause))) {
-        return advice(addTo(cause, store)) + remedy.substring(advice(cause).length());
-      }
-    }
-    return remedy;
-  }
-
-  private static String advice(Cause cause) {
-    return cause.remedies().stream().findFirst().map(Remedy::advice).orElse("");
-  }
 }

@@ -1,7 +1,8 @@
 package io.agentsync.internal.diagnosis;
 
-import io.agentsync.model.Remedy;
-import java.util.List;
+import io.agentsync.model.report.Action;
+import io.agentsync.model.report.Advice;
+import io.agentsync.model.text.WaitKind;
 import java.util.Optional;
 
 /**
@@ -17,7 +18,7 @@ record TeamChange(String syncId, long generation, Optional<String> run, boolean 
   private static final String DECLARE = "declare %s again with createSyncPoint";
 
   /** Returns the advice for agents that the open generation has refused. */
-  Remedy afterRefusal(CauseText cause) {
+  Advice afterRefusal(CauseText cause) {
     String setting = cause.disputedSetting();
     if (cause.refusedAgentIsRequired()) {
       return abort(
@@ -39,7 +40,7 @@ record TeamChange(String syncId, long generation, Optional<String> run, boolean 
   }
 
   /** Returns the advice for an open generation that is waiting for a name that no agent uses. */
-  Remedy afterTypo(CauseText cause) {
+  Advice afterTypo(CauseText cause) {
     return abort(
         "%s If %s %s,"
             .formatted(
@@ -56,7 +57,7 @@ record TeamChange(String syncId, long generation, Optional<String> run, boolean 
    *
    * @param completed whether the call was for a generation that had completed
    */
-  Remedy withoutOpenGeneration(CauseText cause, boolean completed) {
+  Advice withoutOpenGeneration(CauseText cause, boolean completed) {
     String setting = cause.disputedSetting();
     String advice;
     if (completed && run.isPresent()) {
@@ -70,11 +71,11 @@ record TeamChange(String syncId, long generation, Optional<String> run, boolean 
     } else {
       advice = cause.advice();
     }
-    return new Remedy(advice, List.of());
+    return Advice.manual(advice);
   }
 
-  private Remedy abort(String condition, String setting) {
-    return new Remedy(
+  private Advice abort(String condition, String setting) {
+    return new Advice(
         "%s abort %s#%d, which still requires the old %s, and then %srestart all agents:"
             .formatted(
                 condition,
@@ -82,6 +83,6 @@ record TeamChange(String syncId, long generation, Optional<String> run, boolean 
                 generation,
                 setting,
                 declared ? DECLARE.formatted(syncId) + " and " : ""),
-        Remedies.words(List.of("abort", syncId + "#" + generation), run));
+        new Action.Abort(new Action.Target(WaitKind.BARRIER, run, syncId, generation)));
   }
 }

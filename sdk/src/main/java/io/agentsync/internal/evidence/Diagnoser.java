@@ -17,13 +17,14 @@ import io.agentsync.internal.syncpoint.Generation;
 import io.agentsync.internal.syncpoint.SyncRecord.Arrive;
 import io.agentsync.internal.syncpoint.SyncStatuses;
 import io.agentsync.journal.JournalName;
-import io.agentsync.model.Cause;
 import io.agentsync.model.CauseKind;
 import io.agentsync.model.Moment;
-import io.agentsync.model.SyncDiagnosis;
 import io.agentsync.model.SyncOutcome;
 import io.agentsync.model.SyncState;
 import io.agentsync.model.SyncStatus;
+import io.agentsync.model.report.Audience;
+import io.agentsync.model.report.Explanation;
+import io.agentsync.model.report.WaitDiagnosis;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -77,7 +78,7 @@ public final class Diagnoser {
   }
 
   /** Finds the causes of all waits and failures. */
-  public List<Cause> causes() {
+  public List<Explanation> causes() {
     List<Facts> open = new ArrayList<>();
     List<Failure> failed = new ArrayList<>();
     for (Subject subject : subjects) {
@@ -86,7 +87,7 @@ public final class Diagnoser {
       }
       failure(subject).ifPresent(failed::add);
     }
-    List<Cause> causes = new ArrayList<>(FailedWaits.explain(failed));
+    List<Explanation> causes = new ArrayList<>(FailedWaits.explain(failed));
     if (!open.isEmpty()) {
       causes.addAll(new RootCauses(open, sightings(), Instant.MAX).all());
     }
@@ -99,11 +100,25 @@ public final class Diagnoser {
    * @param causes the results of {@link #causes} that concern this sync point
    * @param cleanedUp whether it was read from the history
    */
-  public SyncDiagnosis diagnose(Subject subject, List<Cause> causes, boolean cleanedUp) {
+  public WaitDiagnosis diagnose(
+      Subject subject, List<Explanation> causes, boolean cleanedUp, Audience audience) {
     // Failures with one cause are listed as one, but each has its own evidence.
-    List<Cause> own = new ArrayList<>(FailedWaits.explain(failure(subject).stream().toList()));
-    causes.stream().filter(cause -> !cause.over()).forEach(own::add);
-    return Diagnosis.of(facts(subject, cleanedUp), own);
+    List<Explanation> own =
+        new ArrayList<>(FailedWaits.explain(failure(subject).stream().toList()));
+    causes.stream().filter(it -> !it.cause().over()).forEach(own::add);
+    return Diagnosis.of(facts(subject, cleanedUp), subject.gather(now, audience), own, audience);
+  }
+
+  /**
+   * Diagnoses a generation that is no longer the newest. No command can change it, and a cleanup
+   * would act on the newest one instead.
+   */
+  public WaitDiagnosis diagnoseEarlier(Subject earlier, Audience audience) {
+    List<Explanation> own =
+        FailedWaits.explain(failure(earlier).stream().toList()).stream()
+            .map(Explanation::withoutCommands)
+            .toList();
+    return Diagnosis.of(facts(earlier, false), earlier.gather(now, audience), own, audience);
   }
 
   private Optional<Failure> failure(Subject subject) {

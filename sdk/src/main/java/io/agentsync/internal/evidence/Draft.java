@@ -5,6 +5,7 @@ import io.agentsync.internal.syncpoint.Generation;
 import io.agentsync.journal.Space;
 import io.agentsync.model.Cause;
 import io.agentsync.model.CauseKind;
+import io.agentsync.model.report.Explanation;
 import io.agentsync.model.text.CauseTraits;
 import io.agentsync.model.text.CauseTraits.Trait;
 import java.util.List;
@@ -18,7 +19,7 @@ record Draft(Question question, Generation generation, WaitEvidence waits, Answe
   }
 
   boolean hasNews() {
-    return question.end().isEmpty() && answer.news().stream().anyMatch(question::isNew);
+    return question.end().isEmpty() && answer.explanations().stream().anyMatch(question::isNew);
   }
 
   boolean claimsNeverSeen() {
@@ -35,13 +36,16 @@ record Draft(Question question, Generation generation, WaitEvidence waits, Answe
         generation,
         waits,
         answer.with(
-            answer.news().stream().filter(it -> !isNeverSeen(it.kind())).toList(),
+            answer.explanations().stream().filter(it -> !isNeverSeen(it.cause().kind())).toList(),
             it -> !isNeverSeen(it.kind())));
   }
 
   /** Returns the causes that a second read has to confirm (SP-22). */
   List<Cause> toConfirm() {
-    return answer.news().stream().filter(question::isToConfirm).toList();
+    return answer.explanations().stream()
+        .filter(question::isToConfirm)
+        .map(Explanation::cause)
+        .toList();
   }
 
   private static boolean isNeverSeen(CauseKind kind) {

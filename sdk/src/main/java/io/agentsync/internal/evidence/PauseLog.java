@@ -1,8 +1,8 @@
 package io.agentsync.internal.evidence;
 
 import io.agentsync.internal.diagnosis.RootCauses;
-import io.agentsync.model.Cause;
 import io.agentsync.model.SyncStatus;
+import io.agentsync.model.report.Explanation;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.LinkedHashSet;
@@ -37,12 +37,12 @@ final class PauseLog {
     if (!LOG.isInfoEnabled() || now.isBefore(startFor(point, now))) {
       return;
     }
-    for (Cause cause : causes.pauses(point.syncId())) {
-      if (logged.add(List.of(point.run(), point.syncId(), point.generation(), cause.message()))) {
+    for (Explanation pause : causes.pauses(point.syncId())) {
+      if (logged.add(List.of(point.run(), point.syncId(), point.generation(), pause.key()))) {
         LOG.info(
             "This process is still waiting at {}: {}",
             point.syncId(),
-            String.join(" ", cause.summary()));
+            String.join(" ", pause.cause().summary()));
       }
       if (logged.size() > MOST_REMEMBERED) {
         logged.remove(logged.iterator().next());

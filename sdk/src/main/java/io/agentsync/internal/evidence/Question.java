@@ -5,12 +5,13 @@ import io.agentsync.internal.evidence.WaitExplainer.Wait;
 import io.agentsync.journal.JournalName;
 import io.agentsync.journal.Space;
 import io.agentsync.model.AgentInfo;
-import io.agentsync.model.Cause;
+import io.agentsync.model.report.Explanation;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
 
@@ -18,18 +19,18 @@ import java.util.function.Predicate;
  * A question about a wait.
  *
  * @param end the end of the wait, if that has come or is near
- * @param reported the causes that the waiting agents already know
+ * @param reported the keys of the causes that the waiting agents already know
  */
 record Question(
-    Wait about, Optional<Instant> end, List<Cause> reported, CompletableFuture<Answer> answer) {
+    Wait about, Optional<Instant> end, Set<String> reported, CompletableFuture<Answer> answer) {
 
   /** A known deadlock is confirmed again, since it may be stored with the end. */
-  boolean isToConfirm(Cause cause) {
-    return isNew(cause) || cause.circular();
+  boolean isToConfirm(Explanation found) {
+    return isNew(found) || found.cause().circular();
   }
 
-  boolean isNew(Cause cause) {
-    return reported.stream().noneMatch(it -> it.message().equals(cause.message()));
+  boolean isNew(Explanation found) {
+    return !reported.contains(found.key());
   }
 
   /** Returns the sync points at which the heartbeats of missing agents say that they wait. */

@@ -1,17 +1,21 @@
 package io.agentsync.internal.evidence;
 
+import io.agentsync.internal.diagnosis.GatherOutcomes;
 import io.agentsync.internal.diagnosis.Sightings.Sighting;
 import io.agentsync.internal.diagnosis.TrackRecord;
 import io.agentsync.internal.follow.JournalReader.Reading;
 import io.agentsync.internal.syncpoint.Gather;
+import io.agentsync.internal.syncpoint.GatherSnapshot;
 import io.agentsync.internal.syncpoint.Generation;
 import io.agentsync.internal.syncpoint.SyncPoint;
 import io.agentsync.internal.syncpoint.SyncRecord.Arrive;
 import io.agentsync.internal.syncpoint.SyncStatuses;
 import io.agentsync.journal.JournalName;
+import io.agentsync.model.GatherStatus;
 import io.agentsync.model.Moment;
 import io.agentsync.model.Problem;
 import io.agentsync.model.SyncStatus;
+import io.agentsync.model.report.Audience;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -99,5 +103,13 @@ public record Subject(
         .map(open -> SyncStatuses.status(name.id(), open, now).inRun(name.space().run()))
         .map(later -> new Subject(name, later, newest, past, seen, problems, torn))
         .orElse(this);
+  }
+
+  /** Returns the state of the gather, with the causes that it has stored; empty for a barrier. */
+  public Optional<GatherStatus> gather(Moment now, Audience audience) {
+    return newest
+        .flatMap(Generation::asGather)
+        .map(it -> GatherSnapshot.of(name.id(), status.run(), it, now))
+        .map(it -> new GatherOutcomes(it, audience).status());
   }
 }

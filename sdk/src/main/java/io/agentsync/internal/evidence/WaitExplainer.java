@@ -14,6 +14,7 @@ import io.agentsync.model.Cause;
 import io.agentsync.model.CauseKind;
 import io.agentsync.model.Moment;
 import io.agentsync.model.TimeSource;
+import io.agentsync.model.report.Explanation;
 import io.agentsync.model.text.CauseTraits;
 import io.agentsync.model.text.CauseTraits.Trait;
 import java.time.Duration;
@@ -128,7 +129,7 @@ public final class WaitExplainer {
    * The causes of a wait at one moment.
    *
    * @param validUntil when time alone may change the causes
-   * @param news what to report to its agents
+   * @param explanations what to report to its agents
    * @param ofFailure what to store if it fails; empty if that is not certain
    * @param ofWorkers in a gather, what to store about each missing worker
    */
@@ -136,12 +137,21 @@ public final class WaitExplainer {
       Wait about,
       Moment at,
       Instant validUntil,
-      List<Cause> news,
+      List<Explanation> explanations,
       Optional<CauseFacts> ofFailure,
       Map<String, CauseFacts> ofWorkers) {
 
+    public List<Cause> news() {
+      return Explanation.causes(explanations);
+    }
+
+    /** Returns what the next question needs to recognize these causes. */
+    public Set<String> keys() {
+      return explanations.stream().map(Explanation::key).collect(Collectors.toSet());
+    }
+
     /** Returns an answer with other news, and with only those causes to store that are certain. */
-    Answer with(List<Cause> otherNews, Predicate<CauseFacts> certain) {
+    Answer with(List<Explanation> otherNews, Predicate<CauseFacts> certain) {
       Map<String, CauseFacts> workers = new TreeMap<>(ofWorkers);
       workers.values().removeIf(certain.negate());
       return new Answer(about, at, validUntil, otherNews, ofFailure.filter(certain), workers);
@@ -160,9 +170,9 @@ public final class WaitExplainer {
   /**
    * Asks what to report to the agents of a wait.
    *
-   * @param reported the causes that they already know
+   * @param reported the keys of the causes that they already know
    */
-  public CompletableFuture<Answer> askForNews(Wait wait, List<Cause> reported) {
+  public CompletableFuture<Answer> askForNews(Wait wait, Set<String> reported) {
     return ask(
         new Question(wait, Optional.empty(), reported, new CompletableFuture<>()),
         pace.untilNews());
@@ -170,7 +180,7 @@ public final class WaitExplainer {
 
   /** Asks after a delay why a wait ends. Cancelling the answer withdraws the question. */
   public CompletableFuture<Answer> askAboutEnd(Wait wait, Instant end, Duration delay) {
-    return ask(new Question(wait, Optional.of(end), List.of(), new CompletableFuture<>()), delay);
+    return ask(new Question(wait, Optional.of(end), Set.of(), new CompletableFuture<>()), delay);
   }
 
   private CompletableFuture<Answer> ask(Question question, Duration delay) {
@@ -444,11 +454,11 @@ public final class WaitExplainer {
         question.end().isPresent()
             ? after.knowing(found.about().point().id(), draft.generation())
             : after;
-    List<Cause> news =
-        found.news().stream()
-            .filter(cause -> !question.isToConfirm(cause) || draft.waits().confirms(cause, later))
+    List<Explanation> news =
+        found.explanations().stream()
+            .filter(it -> !question.isToConfirm(it) || draft.waits().confirms(it.cause(), later))
             .toList();
-    boolean confirmed = news.size() == found.news().size();
+    boolean confirmed = news.size() == found.explanations().size();
     boolean inHindsight = !draft.generation().open() || isPast(question.end(), found.at());
     // The cause with which a generation has ended needs no proof.
     boolean certain =
@@ -504,8 +514,12 @@ public final class WaitExplainer {
     if (end.isEmpty()) {
       pauses.log(point.status(), causes, now.wall());
     }
-    List<Cause> news = past.isPresent() ? List.of() : causes.news(point.name().id());
+    List<Explanation> news = past.isPresent() ? List.of() : causes.news(point.name().id());
     return new Answer(
         wait, now, validUntil, news, ofFailure, WorkerEvidence.ofWorkers(point, causes));
+  }
+
+  public CompletableFuture<Answer> askForNews(Wait wait, List<Cause> reported) {
+    return askForNews(wait, reported.stream().map(Cause::message).collect(Collectors.toSet()));
   }
 }

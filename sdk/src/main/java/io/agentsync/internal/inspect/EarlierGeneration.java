@@ -11,29 +11,28 @@ import io.agentsync.internal.syncpoint.SyncPoint;
 import io.agentsync.internal.syncpoint.SyncStatuses;
 import io.agentsync.journal.JournalName;
 import io.agentsync.journal.JournalStore;
-import io.agentsync.model.Cause;
-import io.agentsync.model.Finding;
 import io.agentsync.model.Moment;
-import io.agentsync.model.Remedy;
-import io.agentsync.model.SyncDiagnosis;
 import io.agentsync.model.TimeSource;
+import io.agentsync.model.report.Audience;
+import io.agentsync.model.report.WaitDiagnosis;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
 /** Diagnoses a generation that is no longer the newest, from the journals of its sync point. */
-record EarlierGeneration(JournalStore store, TimeSource time, JournalName point, long number) {
+record EarlierGeneration(
+    JournalStore store, TimeSource time, JournalName point, long number, Audience audience) {
 
   /**
    * Returns the diagnosis, or empty if no journal has the generation.
    *
    * @param current the sync points of the same run, which explain a timeout without a stored cause
    */
-  Optional<SyncDiagnosis> diagnose(List<Subject> current) {
+  Optional<WaitDiagnosis> diagnose(List<Subject> current) {
     return new JournalHistory(store).read(point).with(number).map(it -> diagnose(it, current));
   }
 
-  private SyncDiagnosis diagnose(Reading<SyncPoint> journal, List<Subject> current) {
+  private WaitDiagnosis diagnose(Reading<SyncPoint> journal, List<Subject> current) {
     Moment now = time.now();
     Subject whole = Subject.of(point, journal, now).orElseThrow();
     List<Subject> all = new ArrayList<>(current);
@@ -52,37 +51,8 @@ record EarlierGeneration(JournalStore store, TimeSource time, JournalName point,
             whole.problems(),
             whole.torn());
     Surroundings runs = new Surroundings(store, time);
-    SyncDiagnosis found =
-        new Diagnoser(
-                all, AgentFacts.ofAll(store, time), id -> runs.inOtherRuns(point.space(), id), now)
-            .diagnose(earlier, List.of(), false);
-    List<Cause> causes = found.causes().stream().map(EarlierGeneration::withoutCommands).toList();
-    return new SyncDiagnosis(
-        found.status(),
-        found.participants(),
-        causes,
-        found.findings().stream().map(finding -> withAdviceOf(causes, finding)).toList(),
-        found.problems());
-  }
-
-  /** No command can change a past generation, and a cleanup would act on the newest one instead. */
-  private static Cause withoutCommands(Cause cause) {
-    List<Remedy> advice = cause.remedies().stream().filter(it -> it.command().isEmpty()).toList();
-    return cause.with(advice);
-  }
-
-  private static Finding withAdviceOf(List<Cause> causes, Finding finding) {
-    if (causes.isEmpty() || !finding.code().equals("ended-badly")) {
-      return finding;
-    }
-    String advice =
-        String.join(" ", causes.get(0).remedies().stream().map(Remedy::advice).toList());
-    return new Finding(
-        finding.code(),
-        finding.severity(),
-        finding.message(),
-        finding.evidence(),
-        advice,
-        finding.agents());
+    return new Diagnoser(
+            all, AgentFacts.ofAll(store, time), id -> runs.inOtherRuns(point.space(), id), now)
+        .diagnoseEarlier(earlier, audience);
   }
 }

@@ -13,6 +13,7 @@ import io.agentsync.journal.Space;
 import io.agentsync.model.Cause;
 import io.agentsync.model.Problem;
 import io.agentsync.model.TimeSource;
+import io.agentsync.model.report.Explanation;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -46,15 +47,21 @@ final class Examination {
 
   /** The sync points of a space with their causes, and the reasons why some are not among them. */
   record Examined(
-      List<Subject> subjects, List<Problem> problems, Diagnoser diagnoser, List<Cause> causes) {
+      List<Subject> subjects,
+      List<Problem> problems,
+      Diagnoser diagnoser,
+      List<Explanation> causes) {
 
     private List<Cause> alarms() {
-      return causes.stream().filter(WaitEvidence::needsConfirmation).toList();
+      return causes.stream()
+          .map(Explanation::cause)
+          .filter(WaitEvidence::needsConfirmation)
+          .toList();
     }
 
     private Examined without(List<Cause> doubtful) {
-      List<Cause> confirmed = new ArrayList<>(causes);
-      confirmed.removeAll(doubtful);
+      List<Explanation> confirmed =
+          causes.stream().filter(it -> !doubtful.contains(it.cause())).toList();
       return new Examined(subjects, problems, diagnoser, confirmed);
     }
   }

@@ -20,6 +20,8 @@ import io.agentsync.model.RepairReport;
 import io.agentsync.model.SyncRepair;
 import io.agentsync.model.SyncStatus;
 import io.agentsync.model.TimeSource;
+import io.agentsync.model.report.WaitRepair;
+import io.agentsync.model.report.WaitStatus;
 import java.util.List;
 import java.util.Optional;
 
@@ -34,20 +36,22 @@ public record OperatorRepairs(
   private static final String PREVIEW = "preview";
 
   /** Repairs a generation; 0 for the open one. */
-  public RepairReport repair(JournalName point, long generation, SyncRepair how) {
-    SyncStatus found = storeInspector.status(point);
-    return sessionHandle
-        .session()
-        .run(SyncSpaces.locate(store, point), operation(point, generation, how))
-        .inRun(point.space().run())
-        .foundAs(found);
+  public WaitRepair repair(JournalName point, long generation, SyncRepair how) {
+    WaitStatus found = storeInspector.status(point);
+    RepairReport report =
+        sessionHandle
+            .session()
+            .run(SyncSpaces.locate(store, point), operation(point, generation, how))
+            .inRun(point.space().run());
+    return new WaitRepair(report.foundAs(found.status()), found.gather());
   }
 
   /** Returns what a repair would do now, and writes nothing. */
-  public RepairReport preview(JournalName point, long generation, SyncRepair how) {
-    storeInspector.status(point);
-    return preview(new CombinedStore(store), operation(point, generation, how), point, time.now())
-        .inRun(point.space().run());
+  public WaitRepair preview(JournalName point, long generation, SyncRepair how) {
+    WaitStatus found = storeInspector.status(point);
+    RepairReport report =
+        preview(new CombinedStore(store), operation(point, generation, how), point, time.now());
+    return new WaitRepair(report.inRun(point.space().run()), found.gather());
   }
 
   /**

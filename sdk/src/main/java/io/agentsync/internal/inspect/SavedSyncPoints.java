@@ -6,6 +6,7 @@ import io.agentsync.internal.diagnosis.Sightings.Sighting;
 import io.agentsync.internal.diagnosis.TrackRecord;
 import io.agentsync.internal.evidence.Subject;
 import io.agentsync.internal.inspect.KnownSyncPoints.Known;
+import io.agentsync.internal.syncpoint.Generation;
 import io.agentsync.journal.Space;
 import io.agentsync.model.Names;
 import io.agentsync.model.SyncOutcome;
@@ -167,7 +168,7 @@ record SavedSyncPoints(
   static boolean fits(Subject subject) {
     SyncStatus status = subject.status();
     return status.state() == SyncState.COMPLETED
-        && !SeenGathers.isGather(subject)
+        && subject.newest().flatMap(Generation::asGather).isEmpty()
         && status.arrived().equals(status.required())
         && status.arrived().equals(subject.seen().keySet())
         && status.excused().isEmpty()

@@ -9,24 +9,25 @@ import io.agentsync.internal.follow.SyncPointReader;
 import io.agentsync.internal.inspect.Examination.Examined;
 import io.agentsync.internal.inspect.Examination.SpaceReader;
 import io.agentsync.internal.inspect.SubjectReader.InSpace;
-import io.agentsync.internal.syncpoint.GatherSnapshot;
 import io.agentsync.internal.syncpoint.Generation;
 import io.agentsync.internal.syncpoint.SyncPoint;
 import io.agentsync.journal.JournalName;
 import io.agentsync.journal.JournalStore;
 import io.agentsync.journal.Space;
 import io.agentsync.model.AgentSyncException;
-import io.agentsync.model.Blocker;
-import io.agentsync.model.Cause;
+import io.agentsync.model.GatherStatus;
 import io.agentsync.model.Problem;
-import io.agentsync.model.StoreDiagnosis;
-import io.agentsync.model.StoreSurvey;
-import io.agentsync.model.SyncDiagnosis;
 import io.agentsync.model.SyncStatus;
 import io.agentsync.model.SyncStory;
 import io.agentsync.model.TimeSource;
 import io.agentsync.model.UnknownSyncPointException;
 import io.agentsync.model.UnreadableSyncPointException;
+import io.agentsync.model.report.Audience;
+import io.agentsync.model.report.Diagnoses;
+import io.agentsync.model.report.Explanation;
+import io.agentsync.model.report.Survey;
+import io.agentsync.model.report.WaitDiagnosis;
+import io.agentsync.model.report.WaitStatus;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -48,13 +49,14 @@ public final class StoreInspector {
   private final JournalHistory history;
   private final TimeSource time;
   private final SubjectReader subjects;
-  private final SeenGathers gathers = new SeenGathers();
+  private final Audience audience;
 
-  public StoreInspector(JournalStore store, TimeSource time) {
+  public StoreInspector(JournalStore store, TimeSource time, Audience audience) {
     this.store = store;
     this.reader = new SyncPointReader(store);
     this.history = new JournalHistory(store);
     this.time = time;
+    this.audience = audience;
     this.subjects = new SubjectReader(time);
   }
 
@@ -64,13 +66,17 @@ public final class StoreInspector {
   }
 
   /** Returns the newest generation of a sync point. */
-  public SyncStatus status(JournalName point) {
-    return status(point, reader.read(point).orElseThrow(() -> unknown(point)));
+  public WaitStatus status(JournalName point) {
+    Reading<SyncPoint> reading = reader.read(point).orElseThrow(() -> unknown(point));
+    return statusOf(
+        Subject.of(point, reading, time.now())
+            .orElseThrow(() -> unknown(point, reading.problems())));
   }
 
-  /** Returns the gather behind a status that was read last, without its results. */
-  public Optional<GatherSnapshot> gatherOf(SyncStatus status) {
-    return gathers.of(status);
+  /** Returns the gather that a name stands for, even if it has been cleaned up. */
+  public Optional<GatherStatus> gather(JournalName point) {
+    return currentOrArchived(point, reader.read(point))
+        .flatMap(it -> it.gather(time.now(), audience));
   }
 
   /** Returns the newest generation of a sync point as its journal has it. */
@@ -79,26 +85,22 @@ public final class StoreInspector {
   }
 
   /** Returns the newest generations of all sync points in some spaces. */
-  public StoreSurvey survey(Optional<String> run, List<Space> spaces) {
-    List<SyncStatus> found = new ArrayList<>();
-    List<Cause> causes = new ArrayList<>();
+  public Survey survey(Optional<String> run, List<Space> spaces) {
+    List<WaitStatus> found = new ArrayList<>();
+    List<Explanation> causes = new ArrayList<>();
     List<Problem> problems = new ArrayList<>();
-    List<Subject> seen = new ArrayList<>();
     examination(false)
         .examine(
             spaces,
             read -> {
               problems.addAll(read.problems());
               for (Subject subject : read.subjects()) {
-                found.add(subject.status());
+                found.add(statusOf(subject));
                 problems.addAll(subject.problems());
               }
               causes.addAll(read.causes());
-              read.subjects().stream().filter(SeenGathers::isGather).forEach(seen::add);
             });
-    gathers.replace(seen, time.now());
-    List<Cause> sorted = worstFirst(causes);
-    return new StoreSurvey(run, found, Blocker.among(sorted), problems, sorted);
+    return new Survey(run, found, worstFirst(causes), problems);
   }
 
   /** Returns the sync points of one ID in all runs, and in none. */
@@ -106,19 +108,21 @@ public final class StoreInspector {
     List<JournalName> names = store.spaces(kind).stream().map(space -> space.journal(id)).toList();
     SyncPointReader batch = new SyncPointReader(BatchedStore.of(store, names));
     return names.stream()
-        .flatMap(name -> batch.read(name).flatMap(reading -> statusIfKnown(name, reading)).stream())
+        .flatMap(name -> batch.read(name).flatMap(it -> Subject.of(name, it, time.now())).stream())
+        .map(Subject::status)
         .toList();
   }
 
   /** Diagnoses a sync point; by its history if it was cleaned up. */
-  public SyncDiagnosis diagnose(JournalName point) {
+  public WaitDiagnosis diagnose(JournalName point) {
     AtomicBoolean cleanedUp = new AtomicBoolean();
     SpaceReader ownLast =
         (view, spaces) -> {
           Optional<Reading<SyncPoint>> current =
               new SyncPointReader(BatchedStore.of(view, List.of(point))).read(point);
           cleanedUp.set(current.isEmpty());
-          Subject own = currentOrArchived(point, current);
+          List<Problem> damage = current.map(Reading::problems).orElse(List.of());
+          Subject own = currentOrArchived(point, current).orElseThrow(() -> unknown(point, damage));
           List<Subject> all = new ArrayList<>(subjects.read(view, point.space()));
           all.removeIf(other -> other.name().equals(point));
           all.add(own);
@@ -126,21 +130,20 @@ public final class StoreInspector {
         };
     Examined read = new Examination(store, time, ownLast).examine(point.space());
     Subject subject = read.subjects().get(read.subjects().size() - 1);
-    gathers.add(subject, time.now());
-    List<Cause> causes =
-        read.causes().stream().filter(cause -> cause.concerns(subject.status())).toList();
-    return read.diagnoser().diagnose(subject, causes, cleanedUp.get());
+    List<Explanation> causes =
+        read.causes().stream().filter(it -> it.cause().concerns(subject.status())).toList();
+    return read.diagnoser().diagnose(subject, causes, cleanedUp.get(), audience);
   }
 
   /** Diagnoses one generation of a sync point; the newest if {@code generation} is 0. */
-  public SyncDiagnosis diagnose(JournalName point, long generation) {
-    SyncDiagnosis newest = diagnose(point);
+  public WaitDiagnosis diagnose(JournalName point, long generation) {
+    WaitDiagnosis newest = diagnose(point);
     if (generation == 0 || generation == newest.status().generation()) {
       return newest;
     }
     String place = point.space().in(store.location());
     JournalStore view = BatchedStore.ofAll(store);
-    return new EarlierGeneration(view, time, point, generation)
+    return new EarlierGeneration(view, time, point, generation, audience)
         .diagnose(subjects.read(view, point.space()))
         .orElseThrow(() -> new UnknownSyncPointException(point.id(), generation, place));
   }
@@ -153,11 +156,11 @@ public final class StoreInspector {
     return BlockedAgents.at(points, new AgentFacts(view, time));
   }
 
-  private Subject currentOrArchived(JournalName point, Optional<Reading<SyncPoint>> current) {
+  private Optional<Subject> currentOrArchived(
+      JournalName point, Optional<Reading<SyncPoint>> current) {
     return current
         .or(() -> history.read(point).newest())
-        .flatMap(reading -> Subject.of(point, reading, time.now()))
-        .orElseThrow(() -> unknown(point, current.map(Reading::problems).orElse(List.of())));
+        .flatMap(reading -> Subject.of(point, reading, time.now()));
   }
 
   /** Explains all records of a sync point, also of one that was cleaned up. */
@@ -179,11 +182,10 @@ public final class StoreInspector {
   }
 
   /** Diagnoses all sync points in some spaces. */
-  public StoreDiagnosis diagnoseAll(List<Space> spaces) {
-    List<SyncDiagnosis> found = new ArrayList<>();
-    List<Cause> causes = new ArrayList<>();
+  public Diagnoses diagnoseAll(List<Space> spaces) {
+    List<WaitDiagnosis> found = new ArrayList<>();
+    List<Explanation> causes = new ArrayList<>();
     List<Problem> problems = new ArrayList<>();
-    List<Subject> seen = new ArrayList<>();
     examination(true)
         .examine(
             spaces,
@@ -191,24 +193,21 @@ public final class StoreInspector {
               problems.addAll(read.problems());
               causes.addAll(read.causes());
               found.addAll(diagnoseEach(read));
-              read.subjects().stream().filter(SeenGathers::isGather).forEach(seen::add);
             });
-    gathers.replace(seen, time.now());
-    List<Cause> sorted = worstFirst(causes);
-    return new StoreDiagnosis(found, Blocker.among(sorted), problems, sorted);
+    return new Diagnoses(found, worstFirst(causes), problems);
   }
 
-  private static List<SyncDiagnosis> diagnoseEach(Examined read) {
-    Map<String, List<Cause>> byPoint = new HashMap<>();
-    for (Cause cause : read.causes()) {
-      cause
-          .syncIds()
-          .forEach(id -> byPoint.computeIfAbsent(id, its -> new ArrayList<>()).add(cause));
+  private List<WaitDiagnosis> diagnoseEach(Examined read) {
+    Map<String, List<Explanation>> byPoint = new HashMap<>();
+    for (Explanation each : read.causes()) {
+      for (String id : each.cause().syncIds()) {
+        byPoint.computeIfAbsent(id, its -> new ArrayList<>()).add(each);
+      }
     }
-    List<SyncDiagnosis> found = new ArrayList<>();
+    List<WaitDiagnosis> found = new ArrayList<>();
     for (Subject subject : read.subjects()) {
-      List<Cause> own = byPoint.getOrDefault(subject.name().id(), List.of());
-      found.add(read.diagnoser().diagnose(subject, own, false));
+      List<Explanation> own = byPoint.getOrDefault(subject.name().id(), List.of());
+      found.add(read.diagnoser().diagnose(subject, own, false, audience));
     }
     return found;
   }
@@ -222,24 +221,20 @@ public final class StoreInspector {
     return new Examination(store, time, (view, spaces) -> subjects.read(view, spaces, whole));
   }
 
-  private List<Cause> worstFirst(List<Cause> causes) {
-    return RootCauses.worstFirst(causes, time.now().wall());
+  private List<Explanation> worstFirst(List<Explanation> causes) {
+    return RootCauses.worstFirst(causes, time.now().wall()).stream()
+        .map(it -> it.to(audience))
+        .toList();
   }
 
-  private SyncStatus status(JournalName point, Reading<SyncPoint> reading) {
-    return statusIfKnown(point, reading).orElseThrow(() -> unknown(point, reading.problems()));
+  private WaitStatus statusOf(Subject subject) {
+    return new WaitStatus(subject.status(), subject.gather(time.now(), audience));
   }
 
   private AgentSyncException unknown(JournalName point, List<Problem> problems) {
     return problems.stream().allMatch(Problem::unused)
         ? unknown(point)
         : new UnreadableSyncPointException(point.id(), problems);
-  }
-
-  private Optional<SyncStatus> statusIfKnown(JournalName point, Reading<SyncPoint> reading) {
-    Optional<Subject> subject = Subject.of(point, reading, time.now());
-    subject.ifPresent(it -> gathers.add(it, time.now()));
-    return subject.map(Subject::status);
   }
 
   private UnknownSyncPointException unknown(JournalName point) {

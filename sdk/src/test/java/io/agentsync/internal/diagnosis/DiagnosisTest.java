@@ -21,6 +21,8 @@ import io.agentsync.model.SyncDiagnosis;
 import io.agentsync.model.SyncOutcome;
 import io.agentsync.model.SyncState;
 import io.agentsync.model.SyncStatus;
+import io.agentsync.model.report.Audience;
+import io.agentsync.model.report.Explanation;
 import io.agentsync.model.text.CauseTraits;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -409,7 +411,8 @@ class DiagnosisTest {
             Optional.empty(),
             List.of());
     Sightings none = new Sightings(List.of(), id -> List.of());
-    return Diagnosis.of(facts, new RootCauses(List.of(facts), none, Instant.MAX).all());
+    List<Explanation> causes = new RootCauses(List.of(facts), none, Instant.MAX).all();
+    return Diagnosis.of(facts, Optional.empty(), causes, Audience.ANYONE).toSyncDiagnosis();
   }
 
   private List<String> codes() {

@@ -25,6 +25,7 @@ import io.agentsync.model.SyncState;
 import io.agentsync.model.SyncStatus;
 import io.agentsync.model.ThreadEvidence;
 import io.agentsync.model.ThreadEvidence.State;
+import io.agentsync.model.report.Explanation;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -212,7 +213,7 @@ class RunningAgentsTest {
     b.pausing(0).thread(State.COMPUTING);
     worker("c").thread(State.NETWORK);
 
-    assertThat(RootCauses.worstFirst(causes().all(), NOW))
+    assertThat(Explanation.causes(RootCauses.worstFirst(causes().all(), NOW)))
         .extracting(Cause::agents)
         .containsExactly(Set.of("c"), Set.of("b"));
   }
@@ -280,7 +281,7 @@ class RunningAgentsTest {
   }
 
   private Cause live() {
-    return causes().all().get(0);
+    return causes().all().get(0).cause();
   }
 
   private CauseText stored() {

@@ -14,6 +14,7 @@ import io.agentsync.model.AgentInfo;
 import io.agentsync.model.Cause;
 import io.agentsync.model.CauseKind;
 import io.agentsync.model.Liveness;
+import io.agentsync.model.report.Audience;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -194,7 +195,7 @@ class ConfirmedCausesTest {
   private List<Cause> alarms(Read read) {
     boolean remote = read == Read.SURVEY_IN_BATCHES || read == Read.DIAGNOSE_IN_BATCHES;
     JournalStore seen = remote ? new RemoteStore(store.scripted()).store() : store.scripted();
-    StoreInspector inspector = new StoreInspector(seen, SystemTime.INSTANCE);
+    StoreInspector inspector = new StoreInspector(seen, SystemTime.INSTANCE, Audience.ANYONE);
     List<Cause> causes =
         switch (read) {
           case SURVEY, SURVEY_IN_BATCHES ->

@@ -1,0 +1,108 @@
+package io.agentsync.model.report;
+
+import io.agentsync.model.text.WaitKind;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** What a piece of {@link Advice} asks for, in a form that code can act on. */
+public sealed interface Action {
+
+  /** Returns the command that does it, without {@code --store}; empty if there is none. */
+  default List<String> command() {
+    return List.of();
+  }
+
+  /** Something that only the text of the advice describes. */
+  record Manual() implements Action {}
+
+  /** Making sure that an agent uses the same store as the reader. */
+  record CheckStore() implements Action {}
+
+  /** Giving the next wait a longer timeout. */
+  record LongerTimeout() implements Action {}
+
+  /** Checking the store for damage. */
+  record Doctor() implements Action {
+    @Override
+    public List<String> command() {
+      return words(Optional.empty(), "doctor");
+    }
+  }
+
+  /** Removing the failed sync points. */
+  record Cleanup(Optional<String> run) implements Action {
+    @Override
+    public List<String> command() {
+      return words(run, "cleanup", "--state", "error");
+    }
+  }
+
+  /** Reading the results of a gather that has ended. */
+  record Collect(String gatherId, Optional<String> run) implements Action {
+    @Override
+    public List<String> command() {
+      return words(run, "wait", gatherId);
+    }
+  }
+
+  /** A change to an open generation. */
+  sealed interface Repair extends Action {
+    Target target();
+  }
+
+  /** Moving the deadline by a whole number of minutes. */
+  record Extend(Target target, Duration by) implements Repair {
+    public Extend {
+      by = Duration.ofMinutes(by.toMinutes());
+    }
+
+    @Override
+    public List<String> command() {
+      return words(target.run(), "extend", target.id(), by.toMinutes() + "m");
+    }
+  }
+
+  /** Continuing without one agent. */
+  record Excuse(Target target, String agent) implements Repair {
+    @Override
+    public List<String> command() {
+      return words(target.run(), "excuse", target.id(), agent);
+    }
+  }
+
+  /** Continuing without any of the missing agents. */
+  record Force(Target target) implements Repair {
+    @Override
+    public List<String> command() {
+      return words(target.run(), "force", target.id());
+    }
+  }
+
+  /** Ending the wait as failed. */
+  record Abort(Target target) implements Repair {
+    @Override
+    public List<String> command() {
+      return words(target.run(), "abort", target.id());
+    }
+  }
+
+  /**
+   * What a repair changes. It names the generation, so a stale command cannot affect a later wait.
+   */
+  record Target(WaitKind kind, Optional<String> run, String syncId, long generation) {
+
+    /** Returns the generation as commands name it, such as {@code review#3}. */
+    public String id() {
+      return syncId + "#" + generation;
+    }
+  }
+
+  private static List<String> words(Optional<String> run, String... arguments) {
+    List<String> words = new ArrayList<>(List.of("sync-diag"));
+    words.addAll(List.of(arguments));
+    run.ifPresent(name -> words.addAll(List.of("--run", name)));
+    return words;
+  }
+}

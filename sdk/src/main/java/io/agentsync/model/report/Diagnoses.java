@@ -1,0 +1,26 @@
+package io.agentsync.model.report;
+
+import io.agentsync.model.Blocker;
+import io.agentsync.model.Cause;
+import io.agentsync.model.Problem;
+import io.agentsync.model.StoreDiagnosis;
+import io.agentsync.model.SyncDiagnosis;
+import java.util.List;
+
+/**
+ * The diagnoses of all barriers and gathers of a run or a store.
+ *
+ * @param explanations the causes, the worst first
+ */
+public record Diagnoses(
+    List<WaitDiagnosis> points, List<Explanation> explanations, List<Problem> problems) {
+
+  public List<Cause> causes() {
+    return Explanation.causes(explanations);
+  }
+
+  public StoreDiagnosis toStoreDiagnosis() {
+    List<SyncDiagnosis> each = points.stream().map(WaitDiagnosis::toSyncDiagnosis).toList();
+    return new StoreDiagnosis(each, Blocker.among(causes()), problems, causes());
+  }
+}

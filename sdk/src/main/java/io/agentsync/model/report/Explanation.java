@@ -1,0 +1,69 @@
+package io.agentsync.model.report;
+
+import io.agentsync.model.Cause;
+import io.agentsync.model.CauseKind;
+import io.agentsync.model.Remedy;
+import io.agentsync.model.text.CauseTraits;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * A cause, with what code needs to act on it without reading its words.
+ *
+ * @param advice what the remedies of the cause were made from, in the same order
+ * @param key an opaque value that is equal if the same cause is found again
+ */
+public record Explanation(Cause cause, List<Advice> advice, String key) {
+
+  public Explanation {
+    advice = List.copyOf(advice);
+  }
+
+  /** Gives a cause the remedies for some advice, without naming a store. */
+  public static Explanation of(Cause cause, List<Advice> advice, String key) {
+    return new Explanation(cause, advice, key).to(Audience.ANYONE);
+  }
+
+  public static List<Cause> causes(List<Explanation> explanations) {
+    return explanations.stream().map(Explanation::cause).toList();
+  }
+
+  /** Returns this explanation with its remedies worded for a reader. */
+  public Explanation to(Audience audience) {
+    return new Explanation(cause.with(advice.stream().map(audience::remedy).toList()), advice, key);
+  }
+
+  public Explanation withoutCommands() {
+    return of(cause, advice.stream().filter(it -> !it.hasCommand()).toList(), key);
+  }
+
+  public List<Action> actions() {
+    return advice.stream().map(Advice::action).toList();
+  }
+
+  /** Returns the remedy that was made from one piece of the advice. */
+  public Remedy remedy(Advice step) {
+    return cause.remedies().get(advice.indexOf(step));
+  }
+
+  /**
+   * Returns the first repair that is safe without a person's decision, as {@link Cause#fix} does.
+   */
+  public Optional<Advice> fix() {
+    if (cause.over() || !cause.urgent()) {
+      return Optional.empty();
+    }
+    return advice.stream()
+        .filter(it -> it.action() instanceof Action.Repair repair && isSafe(repair))
+        .findFirst();
+  }
+
+  private boolean isSafe(Action.Repair repair) {
+    return switch (CauseTraits.of(cause.kind()).fix()) {
+      case MANUAL -> false;
+      case EXTEND_ONLY -> repair instanceof Action.Extend;
+      case AUTOMATIC ->
+          cause.kind() == CauseKind.MISSPELT_SYNC_POINT || !(repair instanceof Action.Abort);
+    };
+  }
+}

@@ -1,0 +1,30 @@
+package io.agentsync.model.report;
+
+import io.agentsync.model.Blocker;
+import io.agentsync.model.Cause;
+import io.agentsync.model.Problem;
+import io.agentsync.model.StoreSurvey;
+import io.agentsync.model.SyncStatus;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The barriers and gathers of a run or a store.
+ *
+ * @param explanations the causes, the worst first
+ */
+public record Survey(
+    Optional<String> run,
+    List<WaitStatus> points,
+    List<Explanation> explanations,
+    List<Problem> problems) {
+
+  public List<Cause> causes() {
+    return Explanation.causes(explanations);
+  }
+
+  public StoreSurvey toStoreSurvey() {
+    List<SyncStatus> statuses = points.stream().map(WaitStatus::status).toList();
+    return new StoreSurvey(run, statuses, Blocker.among(causes()), problems, causes());
+  }
+}

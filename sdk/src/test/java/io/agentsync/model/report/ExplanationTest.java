@@ -1,0 +1,84 @@
+package io.agentsync.model.report;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.agentsync.model.Cause;
+import io.agentsync.model.CauseKind;
+import io.agentsync.model.Remedy;
+import io.agentsync.model.Severity;
+import io.agentsync.model.text.WaitKind;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+class ExplanationTest {
+
+  private static final Action.Target TARGET =
+      new Action.Target(WaitKind.BARRIER, Optional.of("job"), "p", 3);
+  private static final Audience READER =
+      new Audience(Optional.of("/s"), Optional.of(() -> "/s (set by an option)"), false);
+
+  @ParameterizedTest
+  @EnumSource
+  void applicationsAndTheToolChooseTheSameFix(CauseKind kind) {
+    for (Action action :
+        List.of(
+            new Action.Abort(TARGET),
+            new Action.Force(TARGET),
+            new Action.Excuse(TARGET, "extend"),
+            new Action.Extend(TARGET, Duration.ofHours(1)))) {
+      Explanation found =
+          explanation(kind, Advice.manual("Look."), new Advice("Or:", action)).to(READER);
+
+      assertThat(found.fix().map(found::remedy)).isEqualTo(found.cause().fix());
+    }
+  }
+
+  @Test
+  void wordingAdviceAgainNamesTheStoreOnlyOnce() {
+    Explanation found =
+        explanation(
+            CauseKind.NEVER_STARTED,
+            new Advice("Start b.", new Action.CheckStore()),
+            new Advice("Or:", new Action.Force(TARGET)));
+
+    assertThat(found.to(READER).to(READER).cause().remedies())
+        .containsExactly(
+            new Remedy("Start b. This store is /s (set by an option).", List.of()),
+            new Remedy(
+                "Or:", List.of("sync-diag", "--store", "/s", "force", "p#3", "--run", "job")));
+  }
+
+  @Test
+  void anAgentThatIsNamedLikeTheToolIsNotTakenForACommand() {
+    assertThat(
+            READER.text(
+                List.of(
+                    Advice.manual("Restart sync-diag now."),
+                    new Advice("Or:", new Action.Doctor()))))
+        .isEqualTo("Restart sync-diag now. Or: sync-diag --store /s doctor");
+  }
+
+  private static Explanation explanation(CauseKind kind, Advice... advice) {
+    Cause cause =
+        new Cause(
+            kind,
+            Severity.ERROR,
+            TARGET.run(),
+            Set.of("b"),
+            Set.of("a"),
+            Set.of("p"),
+            "p",
+            Optional.empty(),
+            false,
+            "",
+            "",
+            List.of(),
+            List.of());
+    return Explanation.of(cause, List.of(advice), "key");
+  }
+}
