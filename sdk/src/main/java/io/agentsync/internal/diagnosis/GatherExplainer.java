@@ -184,7 +184,7 @@ record GatherExplainer(SyncPoint point) {
     if (places > 0) {
       parts.add(count(places, "unnamed worker") + " missing");
     }
-    if (open.waitingLeads().isEmpty()) {
+    if (open.waiting().isEmpty()) {
       parts.add("no lead is waiting");
     }
     return "still open, " + String.join("; ", parts);

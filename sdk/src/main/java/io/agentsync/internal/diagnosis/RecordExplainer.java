@@ -69,7 +69,7 @@ record RecordExplainer(SyncPoint point) {
       return effect(
           record.rotated()
               ? "closed this journal because of its size; the sync point continues in the next journal"
-              : point.gather().isPresent() ? "removed the gather" : "removed the sync point");
+              : "removed the " + point.kind().noun());
     }
     return ignored(
         point
@@ -233,8 +233,7 @@ record RecordExplainer(SyncPoint point) {
     return ending(
         record,
         generation(record.generation(), record.nonce()),
-        (point.gather().isPresent() ? "aborted the gather" : "aborted the generation")
-            + why(record.reason()),
+        "aborted the " + point.kind().generation() + why(record.reason()),
         "one of the arrivals that it refers to had been withdrawn");
   }
 

@@ -1,10 +1,8 @@
 package io.agentsync.internal.diagnosis;
 
 import io.agentsync.internal.syncpoint.End;
-import io.agentsync.internal.syncpoint.Gather;
 import io.agentsync.internal.syncpoint.Generation;
 import io.agentsync.internal.syncpoint.SyncPoint;
-import io.agentsync.internal.syncpoint.SyncRecord.Arrive;
 import io.agentsync.model.FailedGeneration;
 import io.agentsync.model.Problem;
 import io.agentsync.model.StoreHealth;
@@ -79,36 +77,10 @@ public final class Statistics {
   private void count(Generation generation, End end) {
     byOutcome.merge(end.outcome(), 1L, Long::sum);
     generation.first().ifPresent(first -> waits.add(first.at().elapsedUntil(end.at())));
-    if (end.outcome() != SyncOutcome.COMPLETED) {
-      return;
-    }
-    if (generation instanceof Gather gather) {
-      countLastWorker(gather);
-    } else {
-      countStraggler(generation);
-    }
-  }
-
-  /** Counts the time that the last worker cost the leads. The other workers wait for no one. */
-  private void countLastWorker(Gather gather) {
-    int leads = Math.max(1, gather.waitingLeads().size());
-    gather
-        .finalDelivery()
-        .map(last -> new Straggler(last.worker(), 1, last.took().multipliedBy(leads)))
-        .ifPresent(straggler -> stragglers.merge(straggler.agent(), straggler, Statistics::sum));
-  }
-
-  /** Counts the time that the last agent cost: all others waited for it since the one before. */
-  private void countStraggler(Generation generation) {
-    Set<String> agents = new HashSet<>();
-    List<Arrive> arrivals =
-        generation.claims().stream().filter(claim -> agents.add(claim.agent())).toList();
-    int others = arrivals.size() - 1;
-    if (others > 0) {
-      Arrive last = arrivals.get(others);
-      Duration each = arrivals.get(others - 1).at().elapsedUntil(last.at());
-      Straggler straggler = new Straggler(last.agent(), 1, each.multipliedBy(others));
-      stragglers.merge(last.agent(), straggler, Statistics::sum);
+    if (end.outcome() == SyncOutcome.COMPLETED) {
+      generation
+          .straggler()
+          .ifPresent(last -> stragglers.merge(last.agent(), last, Statistics::sum));
     }
   }
 

@@ -2,6 +2,7 @@ package io.agentsync.internal.session;
 
 import io.agentsync.internal.deadlock.FailFastMonitor;
 import io.agentsync.internal.diagnosis.RootCauses;
+import io.agentsync.internal.syncpoint.Barrier;
 import io.agentsync.internal.syncpoint.CauseFacts;
 import io.agentsync.internal.syncpoint.Deadline;
 import io.agentsync.internal.syncpoint.DeadlineClock;
@@ -81,17 +82,24 @@ final class GenerationMonitor {
 
   /** Returns the record that ends the generation and, in a gather, those about single workers. */
   List<SyncRecord> dueRecords(Generation open, OperationRunner operations, Moment now) {
-    SyncRecord end = endingRecord(open, operations, now).orElse(null);
-    if (!(open instanceof Gather gather)) {
-      return end == null ? List.of() : List.of(end);
+    SyncRecord overdue = endAtDeadline(open, operations, now);
+    if (open instanceof Gather gather) {
+      return dueInGather(gather, overdue, operations, now);
     }
+    SyncRecord end =
+        overdue != null ? overdue : earlyEnd((Barrier) open, operations, now).orElse(null);
+    return end == null ? List.of() : List.of(end);
+  }
+
+  private List<SyncRecord> dueInGather(
+      Gather gather, @Nullable SyncRecord end, OperationRunner operations, Moment now) {
     if (end != null) {
-      Duration late = deadlines.untilNext(open, now).orElse(Duration.ZERO);
+      Duration late = deadlines.untilNext(gather, now).orElse(Duration.ZERO);
       return afterEvidence(causes.ofMissingWorkers(gather, now.wallAfter(late)), List.of(end), now);
     }
     Duration grace =
-        operations.anyWaiting() && losses.isDue(open, now)
-            ? operations.shortestGrace(open.number())
+        operations.anyWaiting() && losses.isDue(gather, now)
+            ? operations.shortestGrace(gather.number())
             : null;
     List<Lose> lost = grace == null ? List.of() : losses.lostWorkers(gather, grace, ids, now);
     if (lost.isEmpty()) {
@@ -111,8 +119,8 @@ final class GenerationMonitor {
     return all;
   }
 
-  /** Returns the record that ends the generation; empty if it stays open. */
-  Optional<? extends SyncRecord> endingRecord(
+  /** Returns the record that ends an overdue generation; null if it has time left. */
+  private @Nullable SyncRecord endAtDeadline(
       Generation open, OperationRunner operations, Moment now) {
     if (foreign != null) {
       foreign.check(open, operations.anyActive() || operations.anyReading(), now);
@@ -123,12 +131,18 @@ final class GenerationMonitor {
     } else if (left != null && !operations.sparesOverdue()) {
       Deadline passed = deadlines.judge(open, now).orElseThrow();
       Optional<CauseFacts> cause = causes.ofDeadline(open, now.wallAfter(left), now);
-      return Optional.of(open.endAtDeadline(passed, cause, ids.next(), now));
+      return open.endAtDeadline(passed, cause, ids.next(), now);
     }
+    return null;
+  }
+
+  /** Returns the record that ends a barrier after a reboot, a loss or a deadlock. */
+  private Optional<? extends SyncRecord> earlyEnd(
+      Barrier open, OperationRunner operations, Moment now) {
     if (earlierBoots.left(open, now)) {
       return earlierBoots.end(open, ids.next(), now);
     }
-    if (!operations.anyWaiting() || open instanceof Gather) {
+    if (!operations.anyWaiting()) {
       return Optional.empty();
     }
     boolean failFast = operations.failFast(open.number());

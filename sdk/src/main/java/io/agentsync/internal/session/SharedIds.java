@@ -7,6 +7,7 @@ import io.agentsync.internal.syncpoint.SyncRecord;
 import io.agentsync.journal.JournalName;
 import io.agentsync.journal.JournalStore;
 import io.agentsync.model.InvalidRequestException;
+import io.agentsync.model.text.WaitKind;
 
 /**
  * Keeps a sync point from beginning under the ID of a gather, and the reverse (G-1). This class is
@@ -36,17 +37,25 @@ final class SharedIds {
     if (journal.state().nextNumber() > 1 || checkedOpening == journal.openings()) {
       return;
     }
-    boolean gather = SyncSpaces.isGather(name);
-    if (SyncSpaces.isUsed(store, gather ? SyncSpaces.syncPoint(name) : SyncSpaces.gather(name))) {
+    if (SyncSpaces.isGather(name)) {
+      requireUnused(SyncSpaces.syncPoint(name), WaitKind.BARRIER, WaitKind.GATHER, "meet or sync");
+    } else {
+      requireUnused(
+          SyncSpaces.gather(name), WaitKind.GATHER, WaitKind.BARRIER, "deliver and gather");
+    }
+    checkedOpening = journal.openings();
+  }
+
+  private void requireUnused(JournalName other, WaitKind owner, WaitKind wanted, String calls) {
+    if (SyncSpaces.isUsed(store, other)) {
       throw new InvalidRequestException(
           "\"%s\" in %s is the ID of a %s, so a %s cannot use it. Choose another ID, or use %s."
               .formatted(
                   name.id(),
                   name.space().in(store.location()),
-                  gather ? "sync point" : "gather",
-                  gather ? "gather" : "sync point",
-                  gather ? "meet or sync" : "deliver and gather"));
+                  owner.noun(),
+                  wanted.noun(),
+                  calls));
     }
-    checkedOpening = journal.openings();
   }
 }

@@ -203,13 +203,7 @@ final class WaitCauses {
   Optional<CauseFacts> ofDeadline(Generation open, Instant deadline, Moment now) {
     Optional<PausedProcess> pause = pauseAt(deadline);
     Optional<CauseFacts> found =
-        ofDeadline(open, deadline)
-            // A delivery since the last answer has made its cause unsafe, but not its evidence.
-            .or(
-                () ->
-                    open.asGather()
-                        .flatMap(
-                            it -> GatherOutcomes.worstOf(ofMissingWorkers(it, deadline).values())));
+        open instanceof Gather gather ? ofGather(gather, deadline) : ofBarrier(open, deadline);
     if (pause.isEmpty()) {
       return found;
     }
@@ -222,28 +216,46 @@ final class WaitCauses {
     return pause.get().ofTimeout(found, own, open.missing(), waited);
   }
 
-  private Optional<CauseFacts> ofDeadline(Generation open, Instant deadline) {
-    CompletableFuture<Answer> pending = beforeDeadline;
-    if (open instanceof Gather gather
-        && (pending == null || pending.isDone() || store.onOneMachine())) {
-      // One worker's cause may be known from the news, while the others still lack theirs.
-      int wanted = Math.min(gather.missing().size(), WorkerEvidence.MOST_WORKERS);
-      if (ofMissingWorkers(gather, deadline).size() < wanted) {
-        Optional<Answer> unused = askIfThereIsTime(Wait.of(point, open), deadline);
-      }
-      return ready(Wait.of(point, open), deadline, any -> true);
-    }
-    if (pending == null || pending.isDone() || store.onOneMachine()) {
+  private Optional<CauseFacts> ofBarrier(Generation open, Instant deadline) {
+    CompletableFuture<Answer> pending = questionAtServer();
+    if (pending == null) {
       return ofEnd(open, deadline, any -> true);
     }
-    // A second question would only queue up behind this one, and add to the store's load.
     Wait wait = Wait.of(point, open);
-    return ready(wait, deadline, any -> !(open instanceof Gather))
-        .or(
-            () -> {
-              Threads.await(Math.min(LATE_ANSWER.toNanos(), spareNanos.getAsLong()), pending);
-              return ready(wait, deadline, any -> true);
-            });
+    Optional<CauseFacts> known = ready(wait, deadline, any -> true);
+    if (known.isPresent()) {
+      return known;
+    }
+    awaitBriefly(pending);
+    return ready(wait, deadline, any -> true);
+  }
+
+  private Optional<CauseFacts> ofGather(Gather open, Instant deadline) {
+    CompletableFuture<Answer> pending = questionAtServer();
+    Wait wait = Wait.of(point, open);
+    int wanted = Math.min(open.missing().size(), WorkerEvidence.MOST_WORKERS);
+    if (pending != null) {
+      awaitBriefly(pending);
+    } else if (ofMissingWorkers(open, deadline).size() < wanted) {
+      // One worker's cause may be known from the news, while the others still lack theirs.
+      Optional<Answer> unused = askIfThereIsTime(wait, deadline);
+    }
+    // A delivery since the last answer has made its cause unsafe, but not its evidence.
+    return ready(wait, deadline, any -> true)
+        .or(() -> GatherOutcomes.worstOf(ofMissingWorkers(open, deadline).values()));
+  }
+
+  /**
+   * Returns the last question if it is still waiting for a server. A second question would only
+   * queue up behind it, and add to the store's load.
+   */
+  private @Nullable CompletableFuture<Answer> questionAtServer() {
+    CompletableFuture<Answer> pending = beforeDeadline;
+    return pending == null || pending.isDone() || store.onOneMachine() ? null : pending;
+  }
+
+  private void awaitBriefly(CompletableFuture<Answer> pending) {
+    Threads.await(Math.min(LATE_ANSWER.toNanos(), spareNanos.getAsLong()), pending);
   }
 
   /** Returns the pause of this process that included a deadline. */

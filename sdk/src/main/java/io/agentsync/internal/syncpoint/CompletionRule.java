@@ -2,7 +2,7 @@ package io.agentsync.internal.syncpoint;
 
 /**
  * Decides when a generation is complete and when it can no longer complete (SP-8). A rule requires
- * either all agents or a quorum. {@link Generation} consults it after each arrival, withdrawal and
+ * either all agents or a quorum. {@link Barrier} consults it after each arrival, withdrawal and
  * excuse.
  */
 public sealed interface CompletionRule {

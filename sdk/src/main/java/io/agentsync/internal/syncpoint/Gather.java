@@ -12,7 +12,6 @@ import io.agentsync.internal.syncpoint.GatherRecord.Evidence;
 import io.agentsync.internal.syncpoint.GatherRecord.Lead;
 import io.agentsync.internal.syncpoint.GatherRecord.Lose;
 import io.agentsync.internal.syncpoint.GatherRecord.Start;
-import io.agentsync.internal.syncpoint.SyncRecord.Arrive;
 import io.agentsync.internal.syncpoint.SyncRecord.Excuse;
 import io.agentsync.internal.syncpoint.SyncRecord.Extend;
 import io.agentsync.internal.syncpoint.SyncRecord.Force;
@@ -24,9 +23,10 @@ import io.agentsync.model.CauseKind;
 import io.agentsync.model.Delivery.Status;
 import io.agentsync.model.Moment;
 import io.agentsync.model.Names;
+import io.agentsync.model.Straggler;
 import io.agentsync.model.SyncOutcome;
-import io.agentsync.model.SyncState;
 import io.agentsync.model.WorkerFailure;
+import io.agentsync.model.text.WaitKind;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
@@ -43,9 +43,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * The only generation in the journal of a gather (G-1 to G-11).
  *
- * <p>At a sync point, the agents that arrive are also the ones that wait. Here they differ: the
- * {@link #claims} are the waiting leads, while {@link #arrived} and {@link #missing} are workers.
- * Deadlines, repairs, durability and removal work as in any other generation.
+ * <p>At a {@link Barrier}, the agents that arrive are also the ones that wait. Here they differ:
+ * the {@link #claims} are the waiting leads, while {@link #arrived} and {@link #missing} are
+ * workers. Deadlines, repairs, durability and removal work as in any other generation.
  */
 public final class Gather extends Generation {
 
@@ -58,6 +58,10 @@ public final class Gather extends Generation {
   /** Describes a missing worker that, unlike other workers, has not recorded its start. */
   public static final String NOT_STARTED = "had not started on this gather";
 
+  /**
+   * Stands for a result without room (G-10). Every version recognizes it by its message, which is
+   * therefore a constant of the store format and cannot be reworded.
+   */
   static final WorkerFailure NO_ROOM =
       WorkerFailure.reported("its result did not fit: all results together are limited to 16 MiB");
 
@@ -83,14 +87,24 @@ public final class Gather extends Generation {
   private Moment changedAt;
 
   Gather(GatherRecord first) {
-    super(NUMBER, first.op(), Spec.ofWorkers(Set.of(), Duration.ZERO), false, first.at());
+    super(NUMBER, first.op(), Duration.ZERO, first.at());
     this.lastOp = first.op();
     this.changedAt = first.at();
   }
 
-  /** Returns whether a stored failure is the one that stands for a result without room (G-10). */
+  /** Returns whether a stored failure is {@link #NO_ROOM}. */
   public static boolean isNoRoom(String failure) {
     return NO_ROOM.message().equals(failure);
+  }
+
+  @Override
+  public WaitKind kind() {
+    return WaitKind.GATHER;
+  }
+
+  @Override
+  public Optional<Gather> asGather() {
+    return Optional.of(this);
   }
 
   /** Returns the plan; empty until there has been a lead. */
@@ -106,10 +120,10 @@ public final class Gather extends Generation {
     return Spec.ofWorkers(known, plan().map(GatherPlan::timeout).orElse(Duration.ZERO));
   }
 
-  /** Returns {@code READY} until there has been a lead, even if that lead has since gone. */
+  /** Returns whether there has been a lead, even if that lead has since gone. */
   @Override
-  public SyncState state() {
-    return open() && plan().isPresent() ? SyncState.SYNCING : super.state();
+  boolean hasBegun() {
+    return plan().isPresent();
   }
 
   /** Returns the workers that have delivered a result or a failure, sorted. */
@@ -183,7 +197,8 @@ public final class Gather extends Generation {
   }
 
   /** Returns the leads that are waiting, or that were waiting at the end, sorted. */
-  public Set<String> waitingLeads() {
+  @Override
+  public Set<String> waiting() {
     return Names.sorted(claims.agents());
   }
 
@@ -232,6 +247,13 @@ public final class Gather extends Generation {
   /** Returns the delivery that ended this gather, if one did. */
   public Optional<LastDelivery> finalDelivery() {
     return Optional.ofNullable(last).filter(it -> end != null && end.op().equals(it.op()));
+  }
+
+  /** Only the leads have waited for the last worker. */
+  @Override
+  public Optional<Straggler> straggler() {
+    int waited = Math.max(1, waiting().size());
+    return finalDelivery().map(it -> new Straggler(it.worker(), 1, it.took().multipliedBy(waited)));
   }
 
   /** Returns the size of all results together, as G-10 counts it. */
@@ -451,26 +473,14 @@ public final class Gather extends Generation {
   }
 
   @Override
-  void force(Force record) {
-    if (plan().isPresent() && record.deadline().isEmpty()) {
-      super.force(record);
-    }
+  boolean canBeForcedBy(Force record) {
+    return hasBegun() && record.deadline().isEmpty();
   }
 
   /** Only takes the lead off the waiting agents: the gather stays open without it (G-3). */
   @Override
   void withdraw(Withdraw record) {
     claims.remove(record.claim());
-  }
-
-  @Override
-  void arrive(Arrive record, @Nullable Spec view) {
-    // No agent arrives at a gather.
-  }
-
-  @Override
-  void lost(Lost record) {
-    // Workers are lost one at a time, by Lose.
   }
 
   private boolean isAwaited(String worker) {

@@ -50,7 +50,7 @@ public record GatherSnapshot(
             SyncStatuses.status(id, gather, now).inRun(run),
             gather.plan().map(GatherPlan::size),
             gather.plan().flatMap(GatherPlan::atLeast),
-            gather.waitingLeads(),
+            gather.waiting(),
             gather.succeeded(),
             gather.failures(),
             gather.unexpected(),

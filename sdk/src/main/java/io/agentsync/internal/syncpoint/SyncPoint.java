@@ -7,6 +7,7 @@ import io.agentsync.internal.syncpoint.SyncRecord.Head;
 import io.agentsync.internal.syncpoint.SyncRecord.Removed;
 import io.agentsync.internal.syncpoint.SyncRecord.Withdraw;
 import io.agentsync.model.Moment;
+import io.agentsync.model.text.WaitKind;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
@@ -271,6 +272,12 @@ public final class SyncPoint implements JournalState<SyncRecord> {
     return Optional.ofNullable(openOrNull());
   }
 
+  /** Returns which kind of wait this journal holds. */
+  public WaitKind kind() {
+    Generation newest = newestOrNull();
+    return newest == null ? WaitKind.BARRIER : newest.kind();
+  }
+
   /** Returns the gather, if this is the journal of one. */
   public Optional<Gather> gather() {
     return newest().flatMap(Generation::asGather);
@@ -390,7 +397,7 @@ public final class SyncPoint implements JournalState<SyncRecord> {
   void declare(Declare record) {
     if (canOpen(record.generation())) {
       bound = record.spec();
-      add(new Generation(record.generation(), record.op(), record.spec(), true, record.at()));
+      addBarrier(new Barrier(record.generation(), record.op(), record.spec(), true, record.at()));
     }
   }
 
@@ -401,7 +408,9 @@ public final class SyncPoint implements JournalState<SyncRecord> {
     Generation open = openOrNull();
     Spec view = resolve(record.view());
     if (open != null && open.number() == record.generation()) {
-      open.arrive(record, view);
+      if (open instanceof Barrier barrier) {
+        barrier.arrive(record, view);
+      }
     } else if (canOpen(record.generation()) && view != null) {
       openBy(record, view);
     } else if (record.generation() >= nextNumber()) {
@@ -438,9 +447,8 @@ public final class SyncPoint implements JournalState<SyncRecord> {
   private void openBy(Arrive record, Spec view) {
     Spec spec = bound != null ? bound : view;
     if (spec.implies(view) && spec.required().contains(record.agent())) {
-      Generation opened =
-          new Generation(record.generation(), record.op(), spec, false, record.at());
-      add(opened);
+      Barrier opened = new Barrier(record.generation(), record.op(), spec, false, record.at());
+      addBarrier(opened);
       opened.arrive(record, spec);
     } else {
       ignored.add(record.op());
@@ -448,8 +456,12 @@ public final class SyncPoint implements JournalState<SyncRecord> {
     }
   }
 
+  private void addBarrier(Barrier barrier) {
+    barrier.withdrawInAdvance(withdrawnInAdvance);
+    add(barrier);
+  }
+
   private void add(Generation generation) {
-    generation.withdrawInAdvance(withdrawnInAdvance);
     withdrawnInAdvance.clear();
     ignored.clear();
     generations.add(generation);
@@ -480,7 +492,7 @@ public final class SyncPoint implements JournalState<SyncRecord> {
   }
 
   private boolean canOpen(long number) {
-    return number == nextNumber() && openOrNull() == null && !(newestOrNull() instanceof Gather);
+    return number == nextNumber() && openOrNull() == null && kind() == WaitKind.BARRIER;
   }
 
   private long after() {

@@ -283,7 +283,9 @@ public sealed interface SyncRecord
 
     @Override
     public void applyTo(SyncPoint point) {
-      point.open(generation, nonce).ifPresent(open -> open.lost(this));
+      if (point.open(generation, nonce).orElse(null) instanceof Barrier open) {
+        open.lost(this);
+      }
     }
   }
 

@@ -71,7 +71,7 @@ public final class SyncStatuses {
 
   /** Returns a generation that is ready, but that no record has opened yet. */
   private static Generation unopened(long number, Spec spec, Moment now) {
-    return new Generation(number, "", spec, true, now);
+    return new Barrier(number, "", spec, true, now);
   }
 
   /** Returns when a generation times out; empty if no deadline runs. */

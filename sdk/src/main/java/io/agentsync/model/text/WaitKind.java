@@ -24,6 +24,11 @@ public enum WaitKind {
     return noun;
   }
 
+  /** Returns what users call one generation of the wait. A gather has only one. */
+  public String generation() {
+    return this == GATHER ? noun : "generation";
+  }
+
   /** Returns what users call an agent that is waited for. */
   public String member() {
     return member;

@@ -97,7 +97,7 @@ class GatherRulesTest {
 
     point.accept(new Withdraw(op(), 1, gather().nonce(), lead, "lead", at(1)));
 
-    assertThat(gather().waitingLeads()).isEmpty();
+    assertThat(gather().waiting()).isEmpty();
     assertThat(gather().deadlines()).extracting(Deadline::after).containsExactly(TIMEOUT);
   }
 
@@ -315,6 +315,17 @@ class GatherRulesTest {
     assertThat(deliver("b", 2)).isEqualTo(Status.TOO_LARGE);
     assertThat(gather().payloads()).containsOnlyKeys("a");
     assertThat(gather().failures().get("b").message()).contains("16 MiB");
+  }
+
+  @Test
+  void g10_theFailureThatOtherVersionsStoreForALargeResultIsRecognized() {
+    WorkerFailure stored =
+        WorkerFailure.reported(
+            "its result did not fit: all results together are limited to 16 MiB");
+
+    point.accept(new Deliver("large", "a", Optional.empty(), 0, Optional.of(stored), at(1)));
+
+    assertThat(gather().receipt("large")).contains(Status.TOO_LARGE);
   }
 
   private Gather gather() {

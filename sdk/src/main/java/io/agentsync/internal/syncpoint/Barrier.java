@@ -1,0 +1,282 @@
+package io.agentsync.internal.syncpoint;
+
+import io.agentsync.internal.syncpoint.CompletionRule.Tally;
+import io.agentsync.internal.syncpoint.CompletionRule.Verdict;
+import io.agentsync.internal.syncpoint.SyncPoint.ArrivalFate;
+import io.agentsync.internal.syncpoint.SyncRecord.Abort;
+import io.agentsync.internal.syncpoint.SyncRecord.Arrive;
+import io.agentsync.internal.syncpoint.SyncRecord.Excuse;
+import io.agentsync.internal.syncpoint.SyncRecord.Force;
+import io.agentsync.internal.syncpoint.SyncRecord.Lost;
+import io.agentsync.internal.syncpoint.SyncRecord.Timeout;
+import io.agentsync.internal.syncpoint.SyncRecord.Withdraw;
+import io.agentsync.model.ArrivalStatus;
+import io.agentsync.model.Moment;
+import io.agentsync.model.Names;
+import io.agentsync.model.Straggler;
+import io.agentsync.model.SyncOutcome;
+import io.agentsync.model.text.WaitKind;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One use of a sync point, at which the agents that arrive wait for each other. It ends in one of
+ * three ways:
+ *
+ * <ul>
+ *   <li>Its {@link CompletionRule} says so, after an arrival, a withdrawal or an excuse.
+ *   <li>All arrivals have been withdrawn. A declared generation becomes ready again instead.
+ *   <li>A record ends it: {@link Timeout}, {@link Lost}, {@link Abort} or {@link Force}.
+ * </ul>
+ */
+public final class Barrier extends Generation {
+
+  private final Spec spec;
+  private final boolean declared;
+  private final Map<String, Moment> withdrawals = new HashMap<>();
+  private final Map<String, ArrivalFate> notCounted = new HashMap<>();
+  private @Nullable Map<String, Object> finalPayloads;
+
+  Barrier(long number, String nonce, Spec spec, boolean declared, Moment openedAt) {
+    super(number, nonce, spec.timeout(), openedAt);
+    this.spec = spec;
+    this.declared = declared;
+  }
+
+  @Override
+  public WaitKind kind() {
+    return WaitKind.BARRIER;
+  }
+
+  @Override
+  public Spec spec() {
+    return spec;
+  }
+
+  @Override
+  boolean hasBegun() {
+    return !claims.empty();
+  }
+
+  @Override
+  public Set<String> arrived() {
+    Set<String> arrived = claims.agents();
+    return arrived.size() == spec.required().size() ? spec.required() : Names.sorted(arrived);
+  }
+
+  @Override
+  public Set<String> waiting() {
+    return arrived();
+  }
+
+  @Override
+  public Set<String> missing() {
+    if (claims.agents().size() == spec.required().size()) {
+      return Set.of();
+    }
+    TreeSet<String> missing = new TreeSet<>(spec.required());
+    missing.removeAll(claims.agents());
+    missing.removeAll(excuses.keySet());
+    return Collections.unmodifiableSet(missing);
+  }
+
+  @Override
+  public Set<String> excused() {
+    if (excuses.isEmpty()) {
+      return Set.of();
+    }
+    TreeSet<String> absent = new TreeSet<>(excuses.keySet());
+    absent.removeAll(claims.agents());
+    return Collections.unmodifiableSet(absent);
+  }
+
+  @Override
+  public Map<String, Object> payloads() {
+    Map<String, Object> payloads = finalPayloads;
+    if (payloads == null) {
+      payloads = Collections.unmodifiableMap(claims.payloads());
+      // After the end they never change, and every waiting call asks for them.
+      finalPayloads = end == null ? null : payloads;
+    }
+    return payloads;
+  }
+
+  @Override
+  public Optional<Moment> left(String agent) {
+    return Optional.ofNullable(withdrawals.get(agent));
+  }
+
+  /** All others have waited for the last agent since the one before it arrived. */
+  @Override
+  public Optional<Straggler> straggler() {
+    Set<String> agents = new HashSet<>();
+    List<Arrive> arrivals = claims().stream().filter(claim -> agents.add(claim.agent())).toList();
+    int others = arrivals.size() - 1;
+    if (others <= 0) {
+      return Optional.empty();
+    }
+    Arrive last = arrivals.get(others);
+    Duration each = arrivals.get(others - 1).at().elapsedUntil(last.at());
+    return Optional.of(new Straggler(last.agent(), 1, each.multipliedBy(others)));
+  }
+
+  @Override
+  public int spare() {
+    Tally tally = tally();
+    return enoughAtDeadline()
+        .map(least -> Math.max(0, tally.arrived() + tally.awaited() - least))
+        .orElseGet(() -> spec.rule().spare(tally));
+  }
+
+  @Override
+  public SyncRecord endAtDeadline(
+      Deadline passed, Optional<CauseFacts> cause, String op, Moment at) {
+    return enoughHaveArrived()
+        ? Force.of(this, enoughAtDeadline().orElseThrow(), passed, cause, op, at)
+        : Timeout.of(this, passed, cause, op, at);
+  }
+
+  private boolean enoughHaveArrived() {
+    return enoughAtDeadline().filter(least -> claims.agents().size() >= least).isPresent();
+  }
+
+  /** Returns the number of agents that is enough at the deadline; empty if all are needed. */
+  private Optional<Integer> enoughAtDeadline() {
+    return spec.quorum().isPresent() ? Optional.empty() : claims.enoughAtDeadline();
+  }
+
+  @Override
+  ArrivalFate fate(String op) {
+    ArrivalFate refused = notCounted.get(op);
+    return refused == null ? super.fate(op) : refused;
+  }
+
+  void withdrawInAdvance(Collection<String> ops) {
+    for (String op : ops) {
+      notCounted.put(op, ArrivalFate.WITHDRAWN);
+    }
+  }
+
+  void arrive(Arrive record, @Nullable Spec view) {
+    boolean fits = view != null && spec.implies(view) && spec.required().contains(record.agent());
+    if (notCounted.containsKey(record.op()) || (!fits && claims.holds(record.op()))) {
+      return;
+    }
+    if (view == null) {
+      notCounted.put(record.op(), ArrivalFate.IGNORED);
+    } else if (!fits) {
+      notCounted.put(record.op(), ArrivalFate.MISMATCHED);
+      note(mismatchOf(record, view));
+    } else if (claims.add(record)) {
+      deadlines.arrived(record);
+      applyRule(record.op(), record.at(), Optional.empty());
+    }
+  }
+
+  @Override
+  void withdraw(Withdraw record) {
+    Arrive withdrawn = claims.remove(record.claim());
+    notCounted.put(record.claim(), ArrivalFate.WITHDRAWN);
+    deadlines.withdrawn(record.claim());
+    if (withdrawn == null) {
+      return;
+    }
+    withdrawals.put(withdrawn.agent(), record.at());
+    if (!claims.empty()) {
+      applyRule(record.op(), record.at(), Optional.empty());
+      return;
+    }
+    deadlines.allWithdrawn();
+    if (!declared) {
+      Optional<String> reason = Optional.of("everyone withdrew");
+      end = new End(SyncOutcome.ABORTED, reason, Optional.empty(), record.op(), record.at());
+    }
+  }
+
+  @Override
+  void excuse(Excuse record) {
+    if (missing().contains(record.agent())) {
+      excuses.put(record.agent(), record);
+      applyRule(record.op(), record.at(), Optional.of(record.actor()));
+    }
+  }
+
+  @Override
+  void timeout(Timeout record) {
+    if (deadlines.running(record.deadline()).isPresent()) {
+      Optional<String> reason = Optional.of("still missing: " + String.join(", ", missing()));
+      end =
+          new End(
+              SyncOutcome.TIMED_OUT,
+              reason,
+              Optional.empty(),
+              record.op(),
+              record.at(),
+              record.cause(),
+              due(Optional.of(record.deadline()), record.at()));
+    }
+  }
+
+  void lost(Lost record) {
+    if (missing().containsAll(record.agents()) && hopelessWithout(record.agents())) {
+      Optional<String> reason = Optional.of(record.reason());
+      end =
+          new End(
+              SyncOutcome.AGENT_LOST,
+              reason,
+              Optional.empty(),
+              record.op(),
+              record.at(),
+              Optional.of(record.causeOrLoss()),
+              record.at().wall());
+    }
+  }
+
+  @Override
+  boolean canBeForcedBy(Force record) {
+    return record.deadline().isEmpty()
+        || (deadlines.running(record.deadline().get()).isPresent() && enoughHaveArrived());
+  }
+
+  /** Ends the generation if its rule is met, or can no longer be met. */
+  private void applyRule(String op, Moment at, Optional<String> actor) {
+    Verdict verdict = spec.rule().judge(tally());
+    if (verdict == Verdict.COMPLETE) {
+      end = new End(SyncOutcome.COMPLETED, excusedWords(), actor, op, at);
+    } else if (verdict == Verdict.HOPELESS) {
+      end = new End(SyncOutcome.ABORTED, Optional.of(whyHopeless()), actor, op, at);
+    }
+  }
+
+  private Tally tally() {
+    int arrived = claims.agents().size();
+    int awaited = spec.required().size() - arrived - excused().size();
+    return new Tally(claims.ok(), claims.failed(), arrived, awaited);
+  }
+
+  /** The wording of the reasons in this class is fixed by {@code shared-state/vectors}. */
+  private String whyHopeless() {
+    TreeSet<String> failed = new TreeSet<>();
+    for (Arrive arrival : claims.inOrder()) {
+      if (arrival.status() == ArrivalStatus.FAILED) {
+        failed.add(arrival.agent());
+      }
+    }
+    String names = String.join(", ", failed);
+    if (spec.rule() instanceof CompletionRule.Quorum quorum) {
+      String whyNot = failed.isEmpty() ? "" : "; failed: " + names;
+      String without = excusedWords().map(absent -> "; " + absent).orElse("");
+      return "%d with OK can no longer be reached%s%s".formatted(quorum.least(), whyNot, without);
+    }
+    return names + " arrived with status FAILED";
+  }
+}
