@@ -8,6 +8,7 @@ import io.agentsync.model.Arguments;
 import io.agentsync.model.Names;
 import io.agentsync.model.SyncRepair;
 import io.agentsync.model.report.Diagnoses;
+import io.agentsync.model.report.Story;
 import io.agentsync.model.report.Survey;
 import io.agentsync.model.report.WaitDiagnosis;
 import io.agentsync.model.report.WaitRepair;
@@ -56,6 +57,10 @@ public final class Reports {
 
   public WaitDiagnosis diagnose(String syncId, long generation) {
     return inspector.diagnose(point(syncId), generation);
+  }
+
+  public Story story(String syncId) {
+    return inspector.story(point(syncId));
   }
 
   public WaitRepair repair(String syncId, long generation, SyncRepair how) {

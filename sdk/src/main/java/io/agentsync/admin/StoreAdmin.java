@@ -246,7 +246,7 @@ public final class StoreAdmin {
    * @throws UnknownSyncPointException if nothing has been recorded for it
    */
   public SyncStory story(String syncId) {
-    return inspector.story(point(syncId));
+    return reports.story(syncId).story();
   }
 
   /**

@@ -21,9 +21,12 @@ import io.agentsync.model.Problem;
 import io.agentsync.model.StoreException;
 import io.agentsync.model.StoryLine;
 import io.agentsync.model.SyncStory;
+import io.agentsync.model.report.Story;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /** Reads all journals of a sync point, archived ones included, and writes nothing. */
@@ -110,24 +113,30 @@ final class JournalHistory {
     }
 
     /** Explains all that happened; empty if nothing is known. */
-    Optional<SyncStory> story(JournalName name, Moment now, FailureCollector failures) {
-      journals.stream()
-          .filter(JournalTranscript::counts)
-          .forEach(journal -> failures.accept(name, fold(journal.lines())));
+    Optional<Story> story(JournalName name, Moment now, FailureCollector failures) {
+      Set<Long> succeeded = new HashSet<>();
+      for (JournalTranscript journal : journals) {
+        if (journal.counts()) {
+          SyncPoint state = fold(journal.lines());
+          state.generations().stream()
+              .filter(it -> it.end().filter(end -> end.outcome().success()).isPresent())
+              .forEach(it -> succeeded.add(it.number()));
+          failures.accept(name, state);
+        }
+      }
       List<StoryLine> lines = new ArrayList<>();
       journals.forEach(journal -> lines.addAll(JournalExplainer.explain(journal, now)));
       unreadable.forEach(problem -> lines.add(JournalExplainer.unreadable(problem)));
       Optional<Generation> newest = newest().flatMap(reading -> reading.state().newest());
-      return lines.isEmpty()
-          ? Optional.empty()
-          : Optional.of(
-              new SyncStory(
-                  name.id(),
-                  lines,
-                  newest.flatMap(Generation::end).map(End::outcome),
-                  damaged(),
-                  unreadable,
-                  failures.result()));
+      SyncStory story =
+          new SyncStory(
+              name.id(),
+              lines,
+              newest.flatMap(Generation::end).map(End::outcome),
+              damaged(),
+              unreadable,
+              failures.result());
+      return lines.isEmpty() ? Optional.empty() : Optional.of(new Story(story, succeeded));
     }
   }
 

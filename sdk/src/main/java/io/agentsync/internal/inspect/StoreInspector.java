@@ -18,13 +18,13 @@ import io.agentsync.model.AgentSyncException;
 import io.agentsync.model.GatherStatus;
 import io.agentsync.model.Problem;
 import io.agentsync.model.SyncStatus;
-import io.agentsync.model.SyncStory;
 import io.agentsync.model.TimeSource;
 import io.agentsync.model.UnknownSyncPointException;
 import io.agentsync.model.UnreadableSyncPointException;
 import io.agentsync.model.report.Audience;
 import io.agentsync.model.report.Diagnoses;
 import io.agentsync.model.report.Explanation;
+import io.agentsync.model.report.Story;
 import io.agentsync.model.report.Survey;
 import io.agentsync.model.report.WaitDiagnosis;
 import io.agentsync.model.report.WaitStatus;
@@ -164,7 +164,7 @@ public final class StoreInspector {
   }
 
   /** Explains all records of a sync point, also of one that was cleaned up. */
-  public SyncStory story(JournalName point) {
+  public Story story(JournalName point) {
     return history
         .read(point)
         .story(point, time.now(), failures(BatchedStore.ofAll(store)))
