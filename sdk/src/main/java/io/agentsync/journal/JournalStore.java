@@ -17,6 +17,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 
 /**
  * A collection of {@linkplain Journal journals} shared by any number of processes. This is the main
@@ -315,6 +316,18 @@ public interface JournalStore extends AutoCloseable {
 
   /** Opens a notifier for one of this process's sessions. The caller must close it. */
   Notifier notifier(Session session);
+
+  /**
+   * As {@link #notifier(Session)}, which this calls by default. An engine whose notifier polls can
+   * override it to check only the journals that matter, since a watched space may hold any number
+   * of them.
+   *
+   * @param awaited returns the journals that the session's calls are waiting for at the moment. It
+   *     is thread-safe, and does not block.
+   */
+  default Notifier notifier(Session session, Supplier<Collection<JournalName>> awaited) {
+    return notifier(session);
+  }
 
   /**
    * Deletes archived journals that have reached the given age. Implementations let {@link

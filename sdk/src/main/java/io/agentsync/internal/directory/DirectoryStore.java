@@ -21,6 +21,7 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
@@ -32,6 +33,7 @@ import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -343,9 +345,19 @@ final class DirectoryStore implements JournalStore, StoreCheckup {
 
   @Override
   public Notifier notifier(Session session) {
+    return openNotifier(session, Optional.empty());
+  }
+
+  @Override
+  public Notifier notifier(Session session, Supplier<Collection<JournalName>> awaited) {
+    return openNotifier(session, Optional.of(awaited));
+  }
+
+  private Notifier openNotifier(
+      Session session, Optional<Supplier<Collection<JournalName>>> awaited) {
     StateFiles.createDirectories(layout.sockets());
     Notifier notifier =
-        SocketNotifier.open(layout.sockets(), session.id())
+        SocketNotifier.open(layout.sockets(), session.id(), awaited)
             .orElseGet(() -> new FileWatchNotifier(layout));
     return session instanceof DirectorySession own ? own.restoringFiles(notifier) : notifier;
   }

@@ -1,6 +1,5 @@
 package io.agentsync.internal.directory;
 
-import io.agentsync.internal.engine.AwaitedJournals;
 import io.agentsync.internal.engine.QueuedNotifier;
 import io.agentsync.journal.JournalName;
 import io.agentsync.journal.Notifier;
@@ -16,6 +15,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -35,7 +35,7 @@ final class PollingNotifier implements Notifier {
 
   private final DirectoryLayout layout;
   private final Notifier socket;
-  private final AwaitedJournals awaited;
+  private final Supplier<Collection<JournalName>> awaited;
   private final Set<Space> spaces = ConcurrentHashMap.newKeySet();
   private final AtomicBoolean woken = new AtomicBoolean();
   private Map<JournalName, Long> lengths = Map.of();
@@ -48,7 +48,9 @@ final class PollingNotifier implements Notifier {
    * @param awaited if empty, every journal of the watched spaces counts as awaited
    */
   PollingNotifier(
-      DirectoryLayout layout, Optional<Notifier> socket, Optional<AwaitedJournals> awaited) {
+      DirectoryLayout layout,
+      Optional<Notifier> socket,
+      Optional<Supplier<Collection<JournalName>>> awaited) {
     this.layout = layout;
     this.socket = socket.orElseGet(NoSocket::new);
     this.awaited = awaited.orElse(this::allWatched);
@@ -93,7 +95,7 @@ final class PollingNotifier implements Notifier {
   /** Reports a journal that is new here too, since it may have grown after its caller read it. */
   private void check(Set<JournalName> changed) {
     Map<JournalName, Long> found = new HashMap<>();
-    for (JournalName journal : awaited.now()) {
+    for (JournalName journal : awaited.get()) {
       long length = length(journal);
       found.put(journal, length);
       if (length != lengths.getOrDefault(journal, 0L)) {

@@ -1,6 +1,5 @@
 package io.agentsync.internal.directory;
 
-import io.agentsync.internal.engine.AwaitedJournals;
 import io.agentsync.internal.engine.NotificationText;
 import io.agentsync.internal.machine.WakeUps;
 import io.agentsync.journal.JournalName;
@@ -19,6 +18,7 @@ import java.nio.channels.SocketChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Iterator;
@@ -28,6 +28,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.locks.LockSupport;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -82,13 +83,14 @@ final class SocketNotifier implements Notifier {
    *
    * @return empty if the session has to watch files
    */
-  static Optional<Notifier> open(Path directory, String session) {
+  static Optional<Notifier> open(
+      Path directory, String session, Optional<Supplier<Collection<JournalName>>> awaited) {
     Optional<Notifier> socket = listen(directory, session);
     if (WakeUps.ofPlatform().watchesFiles()) {
       return socket;
     }
     DirectoryLayout layout = new DirectoryLayout(Objects.requireNonNull(directory.getParent()));
-    return Optional.of(new PollingNotifier(layout, socket, AwaitedJournals.offered()));
+    return Optional.of(new PollingNotifier(layout, socket, awaited));
   }
 
   /** Opens the socket of a session; empty if the system has no such sockets or the path is long. */

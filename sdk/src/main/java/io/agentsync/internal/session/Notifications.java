@@ -1,6 +1,5 @@
 package io.agentsync.internal.session;
 
-import io.agentsync.internal.engine.AwaitedJournals;
 import io.agentsync.internal.follow.AgentJournals;
 import io.agentsync.internal.thread.BestEffort;
 import io.agentsync.internal.thread.Threads;
@@ -103,7 +102,7 @@ final class Notifications implements Runnable {
     if (known != null) {
       return known;
     }
-    Notifier opened = AwaitedJournals.openNotifier(store, session, this::awaited);
+    Notifier opened = store.notifier(session, this::awaited);
     synchronized (spaces) {
       notifier = opened;
       for (Space space : spaces.keySet()) {

@@ -2,7 +2,6 @@ package io.agentsync.internal.directory;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.agentsync.internal.engine.AwaitedJournals;
 import io.agentsync.journal.JournalName;
 import io.agentsync.journal.Notifier;
 import io.agentsync.journal.Space;
@@ -11,10 +10,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -119,11 +120,11 @@ class PollingNotifierTest {
     }
   }
 
-  private Notifier withoutSocket(AwaitedJournals awaited) {
+  private Notifier withoutSocket(Supplier<Collection<JournalName>> awaited) {
     return new PollingNotifier(layout, Optional.empty(), Optional.of(awaited));
   }
 
-  private Notifier withSocket(AwaitedJournals awaited) {
+  private Notifier withSocket(Supplier<Collection<JournalName>> awaited) {
     Sockets.assumeAvailable();
     Notifier socket = SocketNotifier.listen(directory, SESSION).orElseThrow();
     return new PollingNotifier(layout, Optional.of(socket), Optional.of(awaited));

@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * A process without free file descriptors that is sent a notification. It prints how often its wait
@@ -23,7 +24,8 @@ final class StarvedNotifier {
 
   /** Runs in a process with a low limit; takes the directory of the sockets. */
   public static void main(String[] args) throws IOException {
-    Notifier notifier = SocketNotifier.open(Path.of(args[0]), "starved").orElseThrow();
+    Notifier notifier =
+        SocketNotifier.open(Path.of(args[0]), "starved", Optional.empty()).orElseThrow();
     notifier.await(Duration.ofMillis(1));
     count(notifier, 1);
     List<InputStream> all = new ArrayList<>();

@@ -84,7 +84,10 @@ public final class TestProcess {
               case "openSession" -> proxy(JournalStore.Session.class, (any, id, none) -> session);
               case "durability" -> durability;
               case "withShortTimeout" -> store;
-              case "notifier" -> notifier;
+              case "notifier" -> {
+                notifier.awaited = (Supplier<?>) arguments[1];
+                yield notifier;
+              }
               default -> method.invoke(store, arguments);
             };
           } catch (InvocationTargetException e) {
@@ -265,6 +268,7 @@ public final class TestProcess {
   static final class ScriptedNotifier implements Notifier {
     final List<String> notified = new CopyOnWriteArrayList<>();
     Supplier<Set<JournalName>> answer = Set::of;
+    Supplier<?> awaited = List::of;
 
     @Override
     public void notifySessions(Set<String> sessions, JournalName journal) {
