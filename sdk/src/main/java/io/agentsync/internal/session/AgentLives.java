@@ -41,8 +41,7 @@ final class AgentLives {
   /** Lets this many reads happen back to back, so that a few quick waits are all probed. */
   private static final int PROBE_BURST = 8;
 
-  final WatchedAgents watched;
-
+  private final WatchedAgents watched;
   private final JournalStore store;
   private final TimeSource time;
   private final Map<String, Observation> observations = RecentlyUsed.map();
@@ -52,10 +51,14 @@ final class AgentLives {
 
   private volatile @Nullable Unregistered unregistered;
 
-  AgentLives(JournalStore store, TimeSource time) {
+  AgentLives(JournalStore store, TimeSource time, Ticker ticker) {
     this.store = store;
     this.time = time;
-    this.watched = new WatchedAgents(store, time, this);
+    this.watched = new WatchedAgents(store, time, ticker, this);
+  }
+
+  WatchedAgents watched() {
+    return watched;
   }
 
   /** An agent's newest registration, and the record that ended it. */

@@ -47,7 +47,7 @@ final class AgentTransaction {
     this.agent = name.id();
     this.time = time;
     this.ids = ids;
-    this.longest = JournalRotation.limit(longest);
+    this.longest = longest;
     this.journal = new JournalFollower<>(AgentJournals.KIND, store, name);
   }
 

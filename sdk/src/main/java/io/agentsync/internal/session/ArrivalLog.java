@@ -155,12 +155,12 @@ public final class ArrivalLog {
     Optional<StoreSession> session = handle.present();
     return followed.contains(agent)
         || rejected.contains(agent)
-        || (session.isPresent() && session.get().agents.arrivals.areWanted(agent));
+        || (session.isPresent() && session.get().agents().arrivals().areWanted(agent));
   }
 
   private void arrived(String agent) {
     rejected.remove(agent);
-    handle.present().ifPresent(session -> session.agents.arrivals.endStep(agent));
+    handle.present().ifPresent(session -> session.agents().arrivals().endStep(agent));
     record(agent, since -> new Arrived(since, time.now().wall()));
   }
 

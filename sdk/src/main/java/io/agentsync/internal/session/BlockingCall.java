@@ -38,19 +38,18 @@ final class BlockingCall<T> implements Withdrawable, PendingOperation.Sink<T> {
    *
    * @param begun runs before the thread blocks
    */
-  T runAndAwait(Object owner, Optional<Duration> maxWait, Runnable begun) {
-    StoreSession session = worker.session;
-    session.work.begin(this, owner);
-    session.notifications.beginWaiting();
+  T runAndAwait(CallContext context, Object owner, Optional<Duration> maxWait, Runnable begun) {
+    context.work().begin(this, owner);
+    context.notifications().beginWaiting();
     try {
       begin();
-      session.notifications.ensureLeader();
-      session.work.withdrawIfOver(this, owner);
+      context.notifications().ensureLeader();
+      context.work().withdrawIfOver(this, owner);
       begun.run();
       return await(maxWait);
     } finally {
-      session.notifications.stopWaiting();
-      session.work.end(this);
+      context.notifications().stopWaiting();
+      context.work().end(this);
     }
   }
 

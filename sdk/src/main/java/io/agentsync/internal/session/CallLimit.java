@@ -15,6 +15,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,9 +27,9 @@ import org.jspecify.annotations.Nullable;
  * so that the wait still ends on time. That deadline is never earlier than it would have been
  * without the delay, so the other agents lose nothing.
  *
- * <p>This class is thread-safe. Times are {@link System#nanoTime} values.
+ * <p>This class is thread-safe. Times are {@link Ticker} values.
  */
-final class CallLimit {
+final class CallLimit implements TimeLimit {
 
   /** An ordinary arrival takes less than this, and so keeps its full timeout. */
   private static final long FREE_DELAY = Duration.ofMillis(250).toNanos();
@@ -54,12 +55,11 @@ final class CallLimit {
   /** Keeps sums of times from overflowing. */
   private static final Duration LONGEST = Duration.ofDays(36_500);
 
-  /** Opens when the call has arrived, has ended, or has met an outage. */
-  final CountDownLatch underway = new CountDownLatch(1);
-
   /** The request of a call that arrives; null for observers and repairs. */
   final @Nullable JoinRequest request;
 
+  private final Ticker ticker;
+  private final CountDownLatch underway = new CountDownLatch(1);
   private final long began;
   private long start;
   private Duration timeout;
@@ -73,7 +73,8 @@ final class CallLimit {
   private boolean expired;
   private boolean answered;
 
-  CallLimit(Operation<?> operation, long now) {
+  CallLimit(Operation<?> operation, Ticker ticker) {
+    this.ticker = ticker;
     this.request =
         operation instanceof JoinOperation join
             ? join.request()
@@ -82,8 +83,8 @@ final class CallLimit {
         Optional.ofNullable(request)
             .flatMap(its -> its.timeout().or(() -> its.view().map(Spec::timeout)))
             .orElse(WITHOUT_TIMEOUT);
-    this.began = now;
-    this.start = now;
+    this.began = ticker.nanos();
+    this.start = began;
   }
 
   static long nanos(Duration time) {
@@ -126,13 +127,10 @@ final class CallLimit {
         : one;
   }
 
-  /**
-   * Admits a step that appends a record, and shortens the timeout of a delayed arrival.
-   *
-   * @return null if the call has been given up, and must not arrive anymore
-   */
+  /** Shortens the timeout of a delayed arrival. */
+  @Override
   @SuppressWarnings("unchecked") // An operation is replaced by one of its own type.
-  synchronized <T> Step.@Nullable Append<T> admit(Step.Append<T> step, SyncPoint point, long now) {
+  public synchronized <T> Step.@Nullable Append<T> admit(Step.Append<T> step, SyncPoint point) {
     if (step.record() instanceof Lead lead) {
       // If the lead gives up from now on, it needs the time to withdraw or to collect.
       arrival = lead.asArrival();
@@ -153,7 +151,7 @@ final class CallLimit {
     timeout = next.timeout().orElse(ofSpec);
     // In an extended generation, only a timeout below the spec's brings a deadline (SP-10).
     fullTimeout |= isExtended(point.open().orElse(null)) && timeout.compareTo(ofSpec) >= 0;
-    long delay = now - start - FREE_DELAY;
+    long delay = ticker.nanos() - start - FREE_DELAY;
     if (delay <= 0 || fullTimeout) {
       return step;
     }
@@ -189,8 +187,8 @@ final class CallLimit {
     underway.countDown();
   }
 
-  /** Notes whether the call waits for the history to be read. */
-  synchronized void readsHistory(boolean reads) {
+  @Override
+  public synchronized void readsHistory(boolean reads) {
     readsHistory = reads;
   }
 
@@ -213,8 +211,9 @@ final class CallLimit {
   }
 
   /** Keeps a process that is merely short of CPU time from discarding an outcome that it has. */
-  synchronized void outcomeKnown(long now) {
-    postpone(now + TO_EXPLAIN);
+  @Override
+  public synchronized void outcomeKnown() {
+    postpone(ticker.nanos() + TO_EXPLAIN);
   }
 
   synchronized void postpone(long until) {
@@ -247,8 +246,8 @@ final class CallLimit {
     return expired;
   }
 
-  /** Claims the call for the worker's answer; returns false if it has expired. */
-  synchronized boolean answer() {
+  @Override
+  public synchronized boolean answer() {
     answered = !expired;
     return answered;
   }
@@ -257,14 +256,29 @@ final class CallLimit {
     return answered || expired;
   }
 
-  /** Returns whether the call has expired without having written an arrival. */
-  synchronized boolean isAbandoned() {
+  @Override
+  public synchronized boolean isAbandoned() {
     return expired && arrival == null;
   }
 
   /** Returns whether the call may have an arrival in a generation whose deadline is yet to come. */
   synchronized boolean mustWithdraw() {
     return arrival != null && (canceled || (fullTimeout && deadline.isEmpty()));
+  }
+
+  @Override
+  public boolean isDropped() {
+    return isOver() && !isCanceled();
+  }
+
+  @Override
+  public void markUnderway() {
+    underway.countDown();
+  }
+
+  @Override
+  public void awaitUnderway(Duration maxWait) throws InterruptedException {
+    boolean unused = underway.await(maxWait.toNanos(), TimeUnit.NANOSECONDS);
   }
 
   synchronized boolean isCanceled() {

@@ -27,6 +27,7 @@ import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeoutException;
+import java.util.function.ObjLongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -56,6 +57,8 @@ final class CallLimits {
   /** Keeps a canceled call within 2 s, even if its withdrawal cannot be written. */
   private static final long LAST_APPEND = Duration.ofMillis(600).toNanos();
 
+  private final SessionContext context;
+  private final Ticker ticker;
   private final SyncPointWorker worker;
   private final JournalFollower<SyncRecord, SyncPoint> journal;
   private final PastGenerations past;
@@ -72,10 +75,13 @@ final class CallLimits {
   private volatile String nonce = "";
 
   CallLimits(
+      SessionContext context,
       SyncPointWorker worker,
       JournalFollower<SyncRecord, SyncPoint> journal,
       PastGenerations past,
       BackgroundThreads threads) {
+    this.context = context;
+    this.ticker = context.ticker();
     this.worker = worker;
     this.journal = journal;
     this.past = past;
@@ -84,13 +90,21 @@ final class CallLimits {
 
   /** Starts the time of a call. */
   synchronized void add(PendingOperation<?> call) {
-    CallLimit limit = call.startLimit();
+    CallLimit limit = new CallLimit(call.operation(), ticker);
+    call.limitBy(limit);
     calls.put(call, limit);
     plan(limit.due());
   }
 
-  /** Takes into account that a call's limit has moved. */
-  synchronized void changed(CallLimit limit) {
+  /** Brings the limit of a call forward, because its caller has given up. */
+  void shorten(PendingOperation<?> call, ObjLongConsumer<CallLimit> how) {
+    if (call.limit() instanceof CallLimit limit && !limit.isOver()) {
+      how.accept(limit, ticker.nanos());
+      changed(limit);
+    }
+  }
+
+  private synchronized void changed(CallLimit limit) {
     plan(limit.due());
   }
 
@@ -102,7 +116,7 @@ final class CallLimits {
    */
   synchronized void afterTurn(
       SyncPoint point, @Nullable Duration left, @Nullable Throwable failure) {
-    long now = System.nanoTime();
+    long now = ticker.nanos();
     Generation open = point.open().orElse(null);
     number = open == null ? point.nextNumber() : open.number();
     nonce = open == null ? "" : open.nonce();
@@ -122,7 +136,7 @@ final class CallLimits {
             if (!recovered && !limit.hasDeadline()) {
               limit.restart(now);
             }
-            limit.underway.countDown();
+            limit.markUnderway();
           }
         });
     planAll();
@@ -138,7 +152,7 @@ final class CallLimits {
 
   /** Returns for how long a turn may wait for something that it can do without; may be negative. */
   synchronized long spareNanos() {
-    long now = System.nanoTime();
+    long now = ticker.nanos();
     long spare = Long.MAX_VALUE;
     for (CallLimit limit : calls.values()) {
       // A caller that leaves must not rush decisions that affect the others.
@@ -166,7 +180,7 @@ final class CallLimits {
     if (due.isEmpty()) {
       return;
     }
-    long now = System.nanoTime();
+    long now = ticker.nanos();
     long left = Math.max(0, due.getAsLong() - now);
     long delay = left > CallLimit.TO_END ? left - CallLimit.TO_END : Math.min(left, STEP);
     if (timer == null || now + delay - firesAt < 0) {
@@ -179,7 +193,7 @@ final class CallLimits {
   }
 
   private synchronized void check() {
-    long now = System.nanoTime();
+    long now = ticker.nanos();
     boolean paused = now - firesAt > PAUSED;
     timer = null;
     calls.forEach(
@@ -203,10 +217,7 @@ final class CallLimits {
     if (cutOff && limit.ridesOutOutage()) {
       limit.restart(now);
       limit.postpone(now + ONE_TURN);
-    } else if (limit.hasDeadline()
-        && !limit.isCanceled()
-        && !cutOff
-        && !worker.turns.inProgress()) {
+    } else if (limit.hasDeadline() && !limit.isCanceled() && !cutOff && !worker.isInTurn()) {
       // The store is not slow: nothing has asked it yet.
       limit.postpone(now + ONE_TURN);
       threads.execute(worker::poll);
@@ -231,16 +242,15 @@ final class CallLimits {
 
   /** Appends a withdrawal past the worker, which may still be reading when the process exits. */
   private void withdraw(Arrive arrival) {
-    StoreSession session = worker.session;
     Withdraw record =
         new Withdraw(
-            session.ids.next(),
+            context.ids().next(),
             arrival.generation(),
             arrival.generation() == number && !nonce.isEmpty() ? nonce : arrival.op(),
             arrival.op(),
             arrival.agent(),
-            session.time.now());
-    Optional<Journal> found = session.shortTimeoutStore.open(worker.point);
+            context.time().now());
+    Optional<Journal> found = context.store().open(worker.point());
     if (found.isPresent()) {
       try (Journal current = found.get()) {
         current.append(List.of(SyncPointJournals.KIND.encode(record)));
@@ -256,7 +266,7 @@ final class CallLimits {
     }
     SyncPoint known =
         SyncPoint.startingAt(new Head(1, number - 1, 0, Optional.empty(), false, Optional.empty()));
-    Step<SyncResult> step = new NeverArrived(request).next(known, worker.session.time.now(), "");
+    Step<SyncResult> step = new NeverArrived(request).next(known, context.time().now(), "");
     return ((Step.Done<SyncResult>) step).result();
   }
 
@@ -273,7 +283,7 @@ final class CallLimits {
             ? " The outcome of the generation is unknown."
             : limit.request != null ? " No arrival was recorded." : "";
     return new StoreException(
-        worker.point + " in " + worker.session.shortTimeoutStore.location(),
+        worker.point() + " in " + context.store().location(),
         "gave up after %s while %s.%s Retry, which continues the read in the same process, or use a longer timeout or smaller payloads."
             .formatted(
                 Durations.format(limit.age(now).truncatedTo(ChronoUnit.SECONDS)), what, effect),

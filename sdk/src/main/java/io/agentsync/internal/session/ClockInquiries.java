@@ -45,10 +45,11 @@ final class ClockInquiries {
   /** Enough for a process 20 ms away to answer. */
   private static final Duration PAUSE = Duration.ofMillis(150);
 
+  private final Ticker ticker;
   private final SessionClock time;
   private final JournalStore store;
   private final Session session;
-  private final Notifications notifications;
+  private final Peers peers;
   private final IntSupplier slots;
 
   private final List<Inquiry> open = new CopyOnWriteArrayList<>();
@@ -66,18 +67,14 @@ final class ClockInquiries {
    *
    * @param slots reserves a note of the session
    */
-  ClockInquiries(
-      SessionClock time,
-      JournalStore store,
-      Session session,
-      Notifications notifications,
-      IntSupplier slots) {
+  ClockInquiries(SessionContext context, SessionClock time, Peers peers, IntSupplier slots) {
     this.time = time;
-    this.store = store;
-    this.session = session;
-    this.notifications = notifications;
+    this.ticker = context.ticker();
+    this.store = context.store();
+    this.session = context.session();
+    this.peers = peers;
     this.slots = slots;
-    notifications.listenFor(QUESTION, this::planAnswer);
+    peers.listenFor(QUESTION, this::planAnswer);
   }
 
   /**
@@ -89,7 +86,7 @@ final class ClockInquiries {
    */
   CompletableFuture<Duration> ask(List<Arrive> witnesses) {
     Inquiry inquiry =
-        new Inquiry(witnesses, System.nanoTime(), time.clock.now(), new CompletableFuture<>());
+        new Inquiry(witnesses, ticker.nanos(), time.clock.now(), new CompletableFuture<>());
     open.add(inquiry);
     planRound(Duration.ZERO);
     return inquiry.jump();
@@ -112,7 +109,7 @@ final class ClockInquiries {
       Set<String> silent = new HashSet<>();
       inquiries.forEach(inquiry -> evaluate(inquiry, running, silent));
       if (!silent.isEmpty()) {
-        notifications.notifySessions(silent, QUESTION);
+        peers.notifySessions(silent, QUESTION);
       }
     } catch (StoreException e) {
       // The next round tries again.
@@ -168,8 +165,8 @@ final class ClockInquiries {
         .findFirst();
   }
 
-  private static boolean isOver(Inquiry inquiry) {
-    return System.nanoTime() - inquiry.askedAt() >= TIMEOUT.toNanos();
+  private boolean isOver(Inquiry inquiry) {
+    return ticker.nanos() - inquiry.askedAt() >= TIMEOUT.toNanos();
   }
 
   private static String sessionOf(Arrive witness) {

@@ -45,19 +45,22 @@ final class DeadlockScanner {
   /** Bounds the memory that is held for runs in which no agent is waiting anymore. */
   private static final Duration FORGOTTEN_AFTER = Duration.ofMinutes(10);
 
+  private final Ticker ticker;
   private final WaitingAgentsReader reader;
   private final @Nullable WaitsAcrossRuns remote;
   private final TimeSource time;
   private final Map<Space, WaitGraphSnapshot> newest = new ConcurrentHashMap<>();
   final Set<Space> asked = ConcurrentHashMap.newKeySet();
   private final ScheduledThreadPoolExecutor scheduler = Threads.scheduler("agent-sync-deadlocks");
-  private volatile long notBefore = System.nanoTime();
+  private volatile long notBefore;
   private final Set<Space> unreadable = ConcurrentHashMap.newKeySet();
 
-  DeadlockScanner(JournalStore store, TimeSource time) {
+  DeadlockScanner(JournalStore store, TimeSource time, Ticker ticker) {
     this.reader = new WaitingAgentsReader(store);
     this.remote = BatchedStore.paysOff(store) ? new WaitsAcrossRuns(store) : null;
     this.time = time;
+    this.ticker = ticker;
+    this.notBefore = ticker.nanos();
   }
 
   /** Returns the newest snapshot of a space, and asks for a newer one. Never waits for it. */
@@ -73,7 +76,7 @@ final class DeadlockScanner {
   }
 
   private void scheduleScan(Space space) {
-    long pause = Math.max(0, notBefore - System.nanoTime());
+    long pause = Math.max(0, notBefore - ticker.nanos());
     Future<?> unused = scheduler.schedule(() -> runScan(space), pause, TimeUnit.NANOSECONDS);
   }
 
@@ -82,7 +85,7 @@ final class DeadlockScanner {
       // The scan of another space has covered it.
       return;
     }
-    if (notBefore - System.nanoTime() > 0) {
+    if (notBefore - ticker.nanos() > 0) {
       // Another space was scanned in between.
       scheduleScan(space);
       return;
@@ -92,7 +95,7 @@ final class DeadlockScanner {
 
   /** Takes a snapshot now. */
   void scan(Space space) {
-    long start = System.nanoTime();
+    long start = ticker.nanos();
     Set<Space> spaces = new HashSet<>(asked);
     spaces.add(space);
     try {
@@ -106,8 +109,8 @@ final class DeadlockScanner {
         read(spaces, () -> together.read(spaces));
       }
     } finally {
-      long took = System.nanoTime() - start;
-      notBefore = System.nanoTime() + Math.max(PAUSE_NANOS, REST * took);
+      long took = ticker.nanos() - start;
+      notBefore = ticker.nanos() + Math.max(PAUSE_NANOS, REST * took);
       asked.removeAll(spaces);
     }
   }

@@ -34,7 +34,7 @@ final class ForeignDeadlines {
   /** Leaves a waiting process a second to end the generation within the limit of SP-12. */
   private static final Duration LONGEST_DELAY = Duration.ofMillis(900);
 
-  private final StoreSession session;
+  private final SessionContext context;
   private final ClockInquiries inquiries;
   private final DeadlineClock deadlines;
   private final LongSupplier spareNanos;
@@ -46,12 +46,12 @@ final class ForeignDeadlines {
   private record Check(String deadline, long began, CompletableFuture<Duration> jump) {}
 
   ForeignDeadlines(
-      StoreSession session,
+      SessionContext context,
       ClockInquiries inquiries,
       DeadlineClock deadlines,
       LongSupplier spareNanos) {
     this.spareNanos = spareNanos;
-    this.session = session;
+    this.context = context;
     this.inquiries = inquiries;
     this.deadlines = deadlines;
   }
@@ -92,10 +92,10 @@ final class ForeignDeadlines {
       if (witnesses.isEmpty() && !deadlines.wasOverdueAtFirstSight(passed)) {
         return true;
       }
-      check = new Check(passed.id(), System.nanoTime(), inquiries.ask(witnesses));
+      check = new Check(passed.id(), context.ticker().nanos(), inquiries.ask(witnesses));
       pending = check;
     }
-    long waited = System.nanoTime() - check.began();
+    long waited = context.ticker().nanos() - check.began();
     // A call without spare time has passed its own timeout, whatever the server's clock did.
     long spare = spareNanos.getAsLong();
     if (urgent) {
@@ -103,7 +103,7 @@ final class ForeignDeadlines {
     } else if (!check.jump().isDone() && waited < LONGEST_DELAY.toNanos() && spare > 0) {
       return false;
     }
-    deadlines.correct(passed, check.jump().getNow(Duration.ZERO), session.time.now());
+    deadlines.correct(passed, check.jump().getNow(Duration.ZERO), context.time().now());
     return true;
   }
 
@@ -112,7 +112,7 @@ final class ForeignDeadlines {
     Map<String, Arrive> bySession = new LinkedHashMap<>();
     for (Arrive claim : open.claims()) {
       String other = claim.session().orElse(null);
-      if (session.id().equals(other) || bySession.size() == MOST_WITNESSES) {
+      if (context.session().id().equals(other) || bySession.size() == MOST_WITNESSES) {
         break;
       }
       if (other != null && claim.at().hasServerTime()) {

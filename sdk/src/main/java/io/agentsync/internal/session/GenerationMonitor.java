@@ -27,7 +27,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides whether an open generation has to end without all of its agents. {@link SyncPointWorker}
+ * Decides whether an open generation has to end without all of its agents. {@code SyncPointWorker}
  * asks on every turn, and appends the record that this class returns. There are four reasons,
  * checked in this order: the deadline has passed, the machine was rebooted, a missing agent is
  * lost, or the agents are deadlocked.
@@ -53,18 +53,22 @@ final class GenerationMonitor {
   private final OperationIds ids;
 
   GenerationMonitor(
-      StoreSession session, JournalName name, WaitCauses causes, LongSupplier spareNanos) {
+      SessionContext context,
+      JournalName name,
+      WaitCauses causes,
+      AgentLives lives,
+      DeadlockScanner scanner,
+      @Nullable ClockInquiries inquiries,
+      LongSupplier spareNanos) {
     this.name = name;
     this.causes = causes;
     this.foreign =
-        session.inquiries == null
-            ? null
-            : new ForeignDeadlines(session, session.inquiries, deadlines, spareNanos);
-    this.losses = new LostAgentMonitor(session.lives, name, spareNanos);
-    this.earlierBoots = new EarlierBoots(session.shortTimeoutStore);
-    this.scanner = session.deadlocks;
+        inquiries == null ? null : new ForeignDeadlines(context, inquiries, deadlines, spareNanos);
+    this.losses = new LostAgentMonitor(lives, context.ticker(), name, spareNanos);
+    this.earlierBoots = new EarlierBoots(context.store());
+    this.scanner = scanner;
     this.deadlocks = new FailFastMonitor(name.id());
-    this.ids = session.ids;
+    this.ids = context.ids();
   }
 
   DeadlineClock deadlines() {
@@ -81,7 +85,7 @@ final class GenerationMonitor {
   }
 
   /** Returns the record that ends the generation and, in a gather, those about single workers. */
-  List<SyncRecord> dueRecords(Generation open, OperationRunner operations, Moment now) {
+  List<SyncRecord> dueRecords(Generation open, LocalOperations operations, Moment now) {
     SyncRecord overdue = endAtDeadline(open, operations, now);
     if (open instanceof Gather gather) {
       return dueInGather(gather, overdue, operations, now);
@@ -92,7 +96,7 @@ final class GenerationMonitor {
   }
 
   private List<SyncRecord> dueInGather(
-      Gather gather, @Nullable SyncRecord end, OperationRunner operations, Moment now) {
+      Gather gather, @Nullable SyncRecord end, LocalOperations operations, Moment now) {
     if (end != null) {
       Duration late = deadlines.untilNext(gather, now).orElse(Duration.ZERO);
       return afterEvidence(causes.ofMissingWorkers(gather, now.wallAfter(late)), List.of(end), now);
@@ -121,7 +125,7 @@ final class GenerationMonitor {
 
   /** Returns the record that ends an overdue generation; null if it has time left. */
   private @Nullable SyncRecord endAtDeadline(
-      Generation open, OperationRunner operations, Moment now) {
+      Generation open, LocalOperations operations, Moment now) {
     if (foreign != null) {
       foreign.check(open, operations.anyActive() || operations.anyReading(), now);
     }
@@ -138,7 +142,7 @@ final class GenerationMonitor {
 
   /** Returns the record that ends a barrier after a reboot, a loss or a deadlock. */
   private Optional<? extends SyncRecord> earlyEnd(
-      Barrier open, OperationRunner operations, Moment now) {
+      Barrier open, LocalOperations operations, Moment now) {
     if (earlierBoots.left(open, now)) {
       return earlierBoots.end(open, ids.next(), now);
     }

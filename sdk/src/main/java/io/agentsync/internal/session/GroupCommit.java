@@ -9,7 +9,7 @@ import java.util.concurrent.atomic.AtomicInteger;
  * writes them all. This delays nobody, because the generation cannot complete without the last
  * agent.
  *
- * <p>This class is thread-safe. Times are {@link System#nanoTime} values.
+ * <p>This class is thread-safe. Times are {@link Ticker} values.
  */
 final class GroupCommit {
 

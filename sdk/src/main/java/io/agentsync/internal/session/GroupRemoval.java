@@ -110,8 +110,8 @@ public final class GroupRemoval {
         try (StoreLock lock = store.lock(JournalFollower.REMOVAL, JournalFollower.LOCK_TIMEOUT)) {
           opened.forEach(
               (name, journal) -> {
-                String op = own.ids.next();
-                Optional<? extends R> record = closing.of(journal.state(), op, own.time.now());
+                String op = own.newOperationId();
+                Optional<? extends R> record = closing.of(journal.state(), op, own.time().now());
                 try {
                   record.ifPresent(it -> journal.remove(it, op));
                 } finally {

@@ -34,7 +34,7 @@ import org.slf4j.LoggerFactory;
  * Writes the heartbeats of a session's agents to the session's notes (R-3). Heartbeats are batched
  * and written at most once a second, so their cost does not depend on how often agents report.
  *
- * <p>An agent gets an automatic heartbeat every ten seconds while it is waiting or has an {@link
+ * <p>An agent gets an automatic heartbeat every ten seconds while it is waiting or has an {@code
  * AgentLease}. Other agents get one for each call to {@link #record}. An agent's <em>cell</em> is
  * the note slot that holds its heartbeat.
  */

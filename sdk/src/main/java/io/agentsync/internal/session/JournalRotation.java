@@ -33,12 +33,6 @@ final class JournalRotation {
   private static final Logger LOG = LoggerFactory.getLogger(JournalRotation.class);
 
   /**
-   * A journal with an open generation cannot be rotated, so this multiple of the limit caps its
-   * growth.
-   */
-  private static final int FULL_FACTOR = 16;
-
-  /**
    * Spaces out the retries of a postponed rotation, so that not every arrival pays for the lock.
    */
   private static final int TRIES_PER_LENGTH = 64;
@@ -50,22 +44,13 @@ final class JournalRotation {
   private final long full;
   private long rotateAtBytes;
 
-  JournalRotation(
-      JournalFollower<SyncRecord, SyncPoint> journal,
-      TimeSource time,
-      OperationIds ids,
-      long longest) {
+  JournalRotation(SessionContext context, JournalFollower<SyncRecord, SyncPoint> journal) {
     this.journal = journal;
-    this.time = time;
-    this.ids = ids;
-    this.longest = limit(longest);
-    this.full = FULL_FACTOR * longest;
-    this.rotateAtBytes = this.longest;
-  }
-
-  /** Returns the length at which journals are rotated. Tests shorten it with a system property. */
-  static long limit(long normal) {
-    return Math.min(normal, Long.getLong("agentsync.test.journalLimit", normal));
+    this.time = context.time();
+    this.ids = context.ids();
+    this.longest = context.limits().longestJournal();
+    this.full = context.limits().fullJournal();
+    this.rotateAtBytes = longest;
   }
 
   boolean isDue() {

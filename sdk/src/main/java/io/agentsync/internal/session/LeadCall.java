@@ -21,13 +21,14 @@ public record LeadCall(
     Consumer<CompletableFuture<?>> begun) {
 
   /** Blocks until the gather ends. Returns nothing if the lead has given up before that. */
-  Optional<Answer> await(SyncPointWorker worker, StoreHandle owner) {
+  Optional<Answer> await(CallContext context, SyncPointWorker worker, StoreHandle owner) {
     BlockingCall<Optional<Answer>> call =
         new BlockingCall<>(worker, LeadOperation.of(request), lossGrace.orElse(null));
     CompletableFuture<Boolean> handle = new CompletableFuture<>();
-    worker.session.agents.waitAt(call, request.lead(), request.id());
+    context.agents().waitAt(call, request.lead(), request.id());
     try {
       return call.runAndAwait(
+          context,
           owner,
           maxWait,
           () -> {
@@ -41,7 +42,7 @@ public record LeadCall(
           });
     } finally {
       handle.complete(true);
-      worker.session.agents.stopWaiting(call, request.lead());
+      context.agents().stopWaiting(call, request.lead());
     }
   }
 }

@@ -73,6 +73,7 @@ final class LostAgentMonitor {
   /** The proof that an agent is gone, and the exception that it ended with, if that counts here. */
   private record Loss(String evidence, Optional<CauseFacts> thrown) {}
 
+  private final Ticker ticker;
   private final AgentLives lives;
   private final JournalName name;
   private final LongSupplier spareNanos;
@@ -90,10 +91,11 @@ final class LostAgentMonitor {
 
   private boolean unreadable;
 
-  LostAgentMonitor(AgentLives lives, JournalName name, LongSupplier spareNanos) {
+  LostAgentMonitor(AgentLives lives, Ticker ticker, JournalName name, LongSupplier spareNanos) {
     this.name = name;
     this.spareNanos = spareNanos;
     this.lives = lives;
+    this.ticker = ticker;
   }
 
   /**
@@ -150,16 +152,16 @@ final class LostAgentMonitor {
   }
 
   private void noteAlive(Set<String> agents, Moment now) {
-    if (lives.watched.isActive()) {
+    if (lives.watched().isActive()) {
       lives.noteAllAlive(agents, now, spareNanos.getAsLong() - TOO_SHORT_NANOS);
       return;
     }
-    long end = System.nanoTime() + LONGEST_DELAY.toNanos();
+    long end = ticker.nanos() + LONGEST_DELAY.toNanos();
     SignsOfLifeReader sessions = lives.sessions();
     int read = 0;
     try {
       for (String agent : agents) {
-        if (read++ >= FEW && System.nanoTime() - end >= 0) {
+        if (read++ >= FEW && ticker.nanos() - end >= 0) {
           return;
         }
         lives.noteAlive(agent, sessions, now);
@@ -175,8 +177,7 @@ final class LostAgentMonitor {
     // Two polls may be slightly less than a second apart, so their distance cannot decide.
     boolean due =
         hasPassed(FIRST_PAUSE, open.openedAt(), now)
-            && (last == null
-                || Notifications.tickAfter(last.nanos()) != Notifications.tickAfter(now.nanos()));
+            && (last == null || Ticker.tickAfter(last.nanos()) != Ticker.tickAfter(now.nanos()));
     if (due) {
       lastCheck = now;
     }
@@ -197,7 +198,7 @@ final class LostAgentMonitor {
       suspects.clear();
     }
     try {
-      Set<String> next = lives.watched.isActive() ? open.missing() : nextMissing(open);
+      Set<String> next = lives.watched().isActive() ? open.missing() : nextMissing(open);
       suspects.removeAll(next);
       suspects.addAll(gone(open, next, grace, failFast, now).keySet());
       suspects.retainAll(open.missing());
@@ -218,7 +219,7 @@ final class LostAgentMonitor {
   List<Lose> lostWorkers(Gather open, Duration grace, OperationIds ids, Moment now) {
     List<Lose> lost = new ArrayList<>();
     try {
-      Set<String> next = lives.watched.isActive() ? open.missing() : nextMissing(open);
+      Set<String> next = lives.watched().isActive() ? open.missing() : nextMissing(open);
       Map<String, Loss> gone = gone(open, next, grace, false, now);
       // A child of the command may have taken over the worker's name, and have ended since.
       gone.keySet().removeIf(it -> open.supervisorOf(it).filter(lives::isAlive).isPresent());
@@ -292,8 +293,8 @@ final class LostAgentMonitor {
       Moment asOf = now;
       Optional<String> start = open.asGather().flatMap(gather -> gather.startOf(agent));
       Moment startSeen = start.map(op -> startsSeen.computeIfAbsent(op, its -> now)).orElse(own);
-      if (lives.watched.isActive()) {
-        Finding finding = lives.watched.find(agent).orElse(null);
+      if (lives.watched().isActive()) {
+        Finding finding = lives.watched().find(agent).orElse(null);
         // A read that began before the wait may have missed that the agent was restarted.
         if (finding == null || isBefore(finding.at(), own) || isBefore(finding.at(), startSeen)) {
           continue;

@@ -19,6 +19,8 @@ import java.util.concurrent.ForkJoinWorkerThread;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -34,18 +36,23 @@ import org.slf4j.LoggerFactory;
  * thread, which saves a handoff between threads. For all other calls, this class has a background
  * thread that acts as the leader.
  */
-final class Notifications implements Runnable {
+final class Notifications implements Peers, Runnable {
 
   private static final Logger LOG = LoggerFactory.getLogger(Notifications.class);
-
-  /** The polling interval, which bounds the delay that a lost notification can cause (W-1). */
-  private static final Duration PAUSE = Duration.ofSeconds(1);
 
   /** How often {@link #stop} checks whether the leader has left, so that closing is quick. */
   private static final long CLOSING_NANOS = Duration.ofMillis(1).toNanos();
 
-  final ProcessPauses pauses = new ProcessPauses();
+  /** A call for which a thread blocks in {@link #await}. */
+  interface BlockedCall {
+    /** Returns whether the call has its result or its failure. */
+    boolean isSettled();
 
+    @Nullable Thread caller();
+  }
+
+  private final Ticker ticker;
+  private final ProcessPauses pauses;
   private final JournalStore store;
   private final Session session;
   private final Map<JournalName, SyncPointWorker> workers;
@@ -54,18 +61,18 @@ final class Notifications implements Runnable {
   private final Map<Space, Integer> spaces = new HashMap<>();
 
   private final Map<JournalName, Runnable> signals = new ConcurrentHashMap<>();
-  private final VersionPoller versions;
+  private final StoreMode mode;
   private final Thread thread = Threads.daemon("agent-sync-notifications", this);
   private final AtomicReference<@Nullable Thread> leader = new AtomicReference<>(thread);
   private final AtomicInteger waits = new AtomicInteger();
 
   /** The calls of the threads that wait here; one of them is the leader. */
-  private final Set<SyncFuture> blocked = ConcurrentHashMap.newKeySet();
+  private final Set<BlockedCall> blocked = ConcurrentHashMap.newKeySet();
 
   private volatile boolean stopped;
   private volatile @Nullable Notifier notifier;
-  private volatile @Nullable RegisteredAgents agents;
-  private volatile @Nullable SyncPointWorkers swept;
+  private volatile @Nullable Consumer<String> agentListener;
+  private volatile @Nullable LongSupplier sweeper;
   private volatile long wakesAt;
   private volatile boolean expectedSooner;
 
@@ -74,12 +81,18 @@ final class Notifications implements Runnable {
    *
    * @param workers a live view of all workers
    */
-  Notifications(JournalStore store, Session session, Map<JournalName, SyncPointWorker> workers) {
+  Notifications(
+      JournalStore store,
+      SessionContext context,
+      Map<JournalName, SyncPointWorker> workers,
+      StoreMode mode) {
     this.store = store;
-    this.session = session;
+    this.session = context.session();
+    this.ticker = context.ticker();
+    this.pauses = context.pauses();
     this.workers = workers;
-    this.versions = new VersionPoller(store, workers);
-    this.wakesAt = System.nanoTime();
+    this.mode = mode;
+    this.wakesAt = ticker.nanos();
   }
 
   /**
@@ -115,7 +128,7 @@ final class Notifications implements Runnable {
   private List<JournalName> awaited() {
     return workers.values().stream()
         .filter(worker -> worker.nextPollAt().isPresent())
-        .map(worker -> worker.point)
+        .map(SyncPointWorker::point)
         .toList();
   }
 
@@ -154,30 +167,32 @@ final class Notifications implements Runnable {
     }
   }
 
-  /** Has the background thread close the journals of these workers once they are unused. */
-  void sweep(SyncPointWorkers owner) {
-    swept = owner;
+  /**
+   * Has the background thread close unused journals.
+   *
+   * @param sweepIfDue returns the nanoseconds until it is next due, or {@link Long#MAX_VALUE}
+   */
+  void sweepBy(LongSupplier sweepIfDue) {
+    sweeper = sweepIfDue;
     LockSupport.unpark(thread);
   }
 
-  /** Passes changes of agents on from now on. */
-  void listenFor(RegisteredAgents registered) {
-    if (agents == null) {
+  @Override
+  public void listenForAgents(Consumer<String> listener) {
+    if (agentListener == null) {
       listenTo(AgentJournals.SPACE);
     }
-    agents = registered;
+    agentListener = listener;
     LockSupport.unpark(thread);
   }
 
-  /**
-   * Runs a listener, which must not block, for each notification with a name that no journal has.
-   */
-  void listenFor(JournalName signal, Runnable listener) {
+  @Override
+  public void listenFor(JournalName signal, Runnable listener) {
     signals.put(signal, listener);
   }
 
-  /** Notifies other processes that a journal has changed, without waiting for them. */
-  void notifySessions(Set<String> sessions, JournalName journal) {
+  @Override
+  public void notifySessions(Set<String> sessions, JournalName journal) {
     notifier().notifySessions(sessions, journal);
   }
 
@@ -216,7 +231,7 @@ final class Notifications implements Runnable {
    * @return false if the thread has to wait in another way
    * @throws InterruptedException if the thread is interrupted first
    */
-  boolean await(SyncFuture call) throws InterruptedException {
+  boolean await(BlockedCall call) throws InterruptedException {
     Thread agent = Thread.currentThread();
     if (isShared(agent)) {
       ensureLeader();
@@ -249,10 +264,10 @@ final class Notifications implements Runnable {
     }
   }
 
-  private void lead(SyncFuture call) {
+  private void lead(BlockedCall call) {
     try {
       while (!call.isSettled() && !stopped && !Thread.currentThread().isInterrupted()) {
-        listen(PAUSE);
+        listen(Ticker.TICK);
       }
     } finally {
       leader.set(null);
@@ -261,7 +276,7 @@ final class Notifications implements Runnable {
 
   /** Wakes a call that can become the leader; returns false if there is none. */
   private boolean wakeNextLeader() {
-    for (SyncFuture call : blocked) {
+    for (BlockedCall call : blocked) {
       if (!call.isSettled()) {
         LockSupport.unpark(call.caller());
         return true;
@@ -287,7 +302,7 @@ final class Notifications implements Runnable {
 
   void stop() {
     stopped = true;
-    versions.close();
+    mode.stopPolling();
     wakeLeader();
     LockSupport.unpark(thread);
     Threads.join(thread);
@@ -295,8 +310,8 @@ final class Notifications implements Runnable {
       // A thread that was stopped before it could open the notifier is still the first leader.
       leader.compareAndSet(thread, null);
     }
-    long deadline = System.nanoTime() + PAUSE.toNanos();
-    while (leader.get() != null && System.nanoTime() - deadline < 0) {
+    long deadline = ticker.nanos() + Ticker.TICK.toNanos();
+    while (leader.get() != null && ticker.nanos() - deadline < 0) {
       LockSupport.parkNanos(CLOSING_NANOS);
     }
     Notifier open = notifier;
@@ -326,18 +341,18 @@ final class Notifications implements Runnable {
               e);
         }
         failing = true;
-        LockSupport.parkNanos(this, PAUSE.toNanos());
+        LockSupport.parkNanos(this, Ticker.TICK.toNanos());
       }
     }
   }
 
   /** Listens while calls wait without a leader. Otherwise, polls once a second for its agents. */
   private void listenOrRest() {
-    SyncPointWorkers owner = swept;
-    long untilSweep = owner == null ? Long.MAX_VALUE : owner.sweepIfDue();
+    LongSupplier sweep = sweeper;
+    long untilSweep = sweep == null ? Long.MAX_VALUE : sweep.getAsLong();
     boolean needed = waits.get() > 0 && leader.get() == null && !wakeNextLeader();
-    if (!needed && agents != null) {
-      LockSupport.parkNanos(this, PAUSE.toNanos());
+    if (!needed && agentListener != null) {
+      LockSupport.parkNanos(this, Ticker.TICK.toNanos());
     } else if (!needed && untilSweep != Long.MAX_VALUE) {
       LockSupport.parkNanos(this, untilSweep);
     } else if (!needed) {
@@ -345,7 +360,7 @@ final class Notifications implements Runnable {
     }
     if (leader.compareAndSet(null, thread)) {
       try {
-        listen(needed ? PAUSE : Duration.ZERO);
+        listen(needed ? Ticker.TICK : Duration.ZERO);
       } finally {
         leader.set(null);
       }
@@ -358,20 +373,20 @@ final class Notifications implements Runnable {
    * @param maxWait the maximum wait
    */
   private void listen(Duration maxWait) {
-    long now = System.nanoTime();
+    long now = ticker.nanos();
     // Otherwise the last plan holds, also for workers that have nothing to do at this moment: an
     // agent that arrives again need not wake this thread.
     if (expectedSooner || now - wakesAt >= 0) {
       expectedSooner = false;
       // Set before the workers are asked: an agent that begins to wait meanwhile wakes the thread.
-      wakesAt = nextTick();
+      wakesAt = ticker.nextTick();
       wakesAt = nextPoll();
     }
     long wait = Math.min(maxWait.toNanos(), Math.max(0, wakesAt - now));
     boolean done = false;
     try {
       Set<JournalName> notified = notifier().await(Duration.ofNanos(wait));
-      pauses.slept(now, System.nanoTime());
+      pauses.slept(now, ticker.nanos());
       for (JournalName changed : notified) {
         wakeWorker(changed);
       }
@@ -386,7 +401,7 @@ final class Notifications implements Runnable {
   }
 
   private void pollWhereDue() {
-    long now = System.nanoTime();
+    long now = ticker.nanos();
     if (now - wakesAt >= 0) {
       for (SyncPointWorker worker : workers.values()) {
         if (isDue(worker, now)) {
@@ -397,7 +412,7 @@ final class Notifications implements Runnable {
   }
 
   private void poll(SyncPointWorker worker) {
-    if (versions.hasChanged(worker.point)) {
+    if (mode.mayHaveChanged(worker.point())) {
       worker.poll();
     } else {
       worker.pollUnchanged();
@@ -406,35 +421,23 @@ final class Notifications implements Runnable {
 
   private void wakeWorker(JournalName changed) {
     SyncPointWorker worker = workers.get(changed);
-    RegisteredAgents registered = agents;
+    Consumer<String> agents = agentListener;
     if (worker == null) {
       Runnable listener = signals.get(changed);
       if (listener != null) {
         listener.run();
-      } else if (registered != null) {
-        registered.journalChanged(changed);
+      } else if (agents != null && changed.space().equals(AgentJournals.SPACE)) {
+        agents.accept(changed.id());
       }
-    } else if (isDue(worker, System.nanoTime())) {
+    } else if (isDue(worker, ticker.nanos())) {
       worker.poll();
     } else {
       worker.notified();
     }
   }
 
-  /**
-   * Returns the next full second by {@link System#nanoTime}, so that all workers share a wake-up.
-   */
-  static long nextTick() {
-    return tickAfter(System.nanoTime());
-  }
-
-  static long tickAfter(long nanos) {
-    long tick = PAUSE.toNanos();
-    return (Math.floorDiv(nanos, tick) + 1) * tick;
-  }
-
   private long nextPoll() {
-    long next = nextTick();
+    long next = ticker.nextTick();
     for (SyncPointWorker worker : workers.values()) {
       OptionalLong poll = worker.nextPollAt();
       if (poll.isPresent() && poll.getAsLong() - next < 0) {

@@ -43,6 +43,7 @@ final class OngoingWork {
     }
   }
 
+  private final Ticker ticker;
   private final Map<Withdrawable, Object> owners = new ConcurrentHashMap<>();
   private final Map<Object, Duration> graces = new ConcurrentHashMap<>();
   private final Set<Object> closedOwners =
@@ -51,6 +52,10 @@ final class OngoingWork {
   private final Condition ownerLeft = lock.newCondition();
   private volatile boolean exiting;
   private volatile boolean closed;
+
+  OngoingWork(Ticker ticker) {
+    this.ticker = ticker;
+  }
 
   /** Lets the work of an owner continue for a grace period after the JVM has begun to exit. */
   void allowGrace(Object owner, Duration grace) {
@@ -95,7 +100,7 @@ final class OngoingWork {
    * Withdraws the work of each owner when its grace period is over, and returns when none is left.
    */
   void exit() {
-    long start = System.nanoTime();
+    long start = ticker.nanos();
     exiting = true;
     withdraw(this::isOver);
     while (awaitEndOfGrace(start)) {
@@ -127,7 +132,7 @@ final class OngoingWork {
     try {
       while (!graces.isEmpty()) {
         Duration shortest = Collections.min(graces.values());
-        if (ownerLeft.awaitNanos(start + shortest.toNanos() - System.nanoTime()) <= 0) {
+        if (ownerLeft.awaitNanos(start + shortest.toNanos() - ticker.nanos()) <= 0) {
           warnAboutEndOfGrace(shortest);
           graces.values().removeIf(shortest::equals);
           return true;

@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>One thread at a time may use it; {@link #submit} and {@link #cancel} are for all threads.
  */
-final class OperationRunner {
+final class OperationRunner implements LocalOperations {
 
   private final JournalFollower<SyncRecord, SyncPoint> journal;
   private final OutcomePublisher outcomes;
@@ -138,16 +138,18 @@ final class OperationRunner {
     return active.isEmpty() && waiting.isEmpty();
   }
 
-  boolean anyActive() {
+  @Override
+  public boolean anyActive() {
     return !active.isEmpty();
   }
 
-  boolean anyWaiting() {
+  @Override
+  public boolean anyWaiting() {
     return waiting.size() > (waiting.containsKey(0L) ? 1 : 0);
   }
 
-  /** Returns whether an operation waits for the history, or for the next journal. */
-  boolean anyReading() {
+  @Override
+  public boolean anyReading() {
     return waiting.containsKey(0L);
   }
 
@@ -162,13 +164,13 @@ final class OperationRunner {
     return waiting.getOrDefault(generation, List.of());
   }
 
-  /** Returns whether a deadlock ends the wait of one of the operations. */
-  boolean failFast(long generation) {
+  @Override
+  public boolean failFast(long generation) {
     return failFastUsed && waitingFor(generation).stream().anyMatch(PendingOperation::failFast);
   }
 
-  /** Returns the shortest loss grace of the operations; null if none has one. */
-  @Nullable Duration shortestGrace(long generation) {
+  @Override
+  public @Nullable Duration shortestGrace(long generation) {
     Duration shortest = null;
     for (PendingOperation<?> operation : waitingFor(generation)) {
       Duration grace = operation.lossGrace();
@@ -179,8 +181,8 @@ final class OperationRunner {
     return shortest;
   }
 
-  /** Returns whether an active operation asks for more time than the deadline that has passed. */
-  boolean sparesOverdue() {
+  @Override
+  public boolean sparesOverdue() {
     return active.stream().anyMatch(operation -> operation.operation().sparesOverdue());
   }
 
@@ -300,7 +302,7 @@ final class OperationRunner {
     if (operation.operation().needsDurability()) {
       outcomes.makeDurable();
     }
-    operation.outcomeKnown();
+    operation.limit().outcomeKnown();
     Object explained = value;
     if (value instanceof SyncResult result && operation.operation() instanceof JoinOperation join) {
       explained = causes.explain(result, join.request(), journal.state(), now);

@@ -42,20 +42,23 @@ final class OutcomePublisher {
   private final Durability durability;
   private final OperationIds ids;
   private final String session;
-  private final Notifications notifications;
+  private final Peers peers;
   private final JournalName point;
   private long settled;
   private long durableBytes;
   private @Nullable Publication publication;
 
   OutcomePublisher(
-      StoreSession of, JournalName point, JournalFollower<SyncRecord, SyncPoint> journal) {
+      SessionContext context,
+      Peers peers,
+      JournalName point,
+      JournalFollower<SyncRecord, SyncPoint> journal) {
     this.point = point;
     this.journal = journal;
-    this.durability = of.durability;
-    this.ids = of.ids;
-    this.session = of.id();
-    this.notifications = of.notifications;
+    this.durability = context.durability();
+    this.ids = context.ids();
+    this.session = context.session().id();
+    this.peers = peers;
   }
 
   /**
@@ -185,7 +188,7 @@ final class OutcomePublisher {
     others.remove(session);
     if (!others.isEmpty()) {
       LOG.debug("Notifying sessions {}.", others);
-      notifications.notifySessions(others, point);
+      peers.notifySessions(others, point);
     }
   }
 

@@ -41,7 +41,7 @@ final class PendingOperation<T> implements Runnable {
   private final boolean failFast;
   private Operation<T> operation;
   private @Nullable AgentSyncException appendFailure;
-  private volatile @Nullable CallLimit limit;
+  private volatile TimeLimit limit = TimeLimit.NONE;
   private boolean readsHistory;
   private int appends;
   private volatile @Nullable T result;
@@ -98,8 +98,7 @@ final class PendingOperation<T> implements Runnable {
   /** Passes the result or the failure on, unless the call has expired. */
   @Override
   public void run() {
-    CallLimit time = limit;
-    if (time == null || time.answer()) {
+    if (limit.answer()) {
       pass(result, failure);
     }
   }
@@ -125,37 +124,22 @@ final class PendingOperation<T> implements Runnable {
         sink.done(Objects.requireNonNull(value));
       }
     } finally {
-      CallLimit time = limit;
-      if (time != null) {
-        time.underway.countDown();
-      }
+      limit.markUnderway();
     }
   }
 
   /** Gives the operation a time limit, before it is submitted. */
-  CallLimit startLimit() {
-    CallLimit started = new CallLimit(operation, System.nanoTime());
-    limit = started;
-    return started;
+  void limitBy(TimeLimit time) {
+    limit = time;
   }
 
-  /** Returns the time limit; null if the store is on this machine. */
-  @Nullable CallLimit limit() {
+  TimeLimit limit() {
     return limit;
-  }
-
-  /** Notes that the outcome is known, and only has to be put into words. */
-  void outcomeKnown() {
-    CallLimit time = limit;
-    if (time != null) {
-      time.outcomeKnown(System.nanoTime());
-    }
   }
 
   /** Returns whether the call has expired, and has left nothing to withdraw. */
   boolean isAbandoned() {
-    CallLimit time = limit;
-    return time != null && time.isAbandoned();
+    return limit.isAbandoned();
   }
 
   /** Returns the agent that is trying to arrive, if there is one. */
@@ -193,8 +177,7 @@ final class PendingOperation<T> implements Runnable {
 
   /** Takes a step that appends, and returns its record; null if it may not arrive anymore. */
   @Nullable SyncRecord append(Step.Append<T> step, SyncPoint point) {
-    CallLimit time = limit;
-    Step.Append<T> admitted = time == null ? step : time.admit(step, point, System.nanoTime());
+    Step.Append<T> admitted = limit.admit(step, point);
     if (admitted == null) {
       return null;
     }
@@ -220,10 +203,7 @@ final class PendingOperation<T> implements Runnable {
   private void continueWith(Operation<T> next, boolean history) {
     operation = next;
     readsHistory = history;
-    CallLimit time = limit;
-    if (time != null) {
-      time.readsHistory(history);
-    }
+    limit.readsHistory(history);
   }
 
   /** Starts over in another journal. */
@@ -233,8 +213,7 @@ final class PendingOperation<T> implements Runnable {
 
   /** Continues with what is left to do after the caller has given up. */
   void giveUp() {
-    CallLimit time = limit;
-    dropped = time != null && time.isOver() && !time.isCanceled();
+    dropped = limit.isDropped();
     if (operation instanceof WaitingOperation<T> waiting) {
       operation = waiting.givenUp();
     }

@@ -6,8 +6,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Notices when this process has not been running, for example after SIGSTOP or during a long
- * garbage collection. While an agent waits, {@link Notifications} sleeps for at most a second at a
- * time, so a sleep that takes much longer reveals a pause. Times are by {@link System#nanoTime}.
+ * garbage collection. While an agent waits, {@code Notifications} sleeps for at most a second at a
+ * time, so a sleep that takes much longer reveals a pause. Times are by the {@link Ticker}.
  */
 final class ProcessPauses {
 

@@ -57,22 +57,17 @@ public final class RegisteredAgents {
 
   private static final Logger LOG = LoggerFactory.getLogger(RegisteredAgents.class);
 
-  /**
-   * Keeps an agent's journal short, because every change and every liveness check reads all of it.
-   */
-  private static final long LONGEST_JOURNAL = 256L * 1024;
-
   /** Keeps a cleanup from hanging while another process holds the lock for removals. */
   private static final Duration REMOVAL_TIMEOUT = Duration.ofSeconds(5);
 
-  final WantedArrivals arrivals = new WantedArrivals();
-
+  private final WantedArrivals arrivals = new WantedArrivals();
   private final JournalStore store;
   private final Session session;
   private final TimeSource time;
   private final OperationIds ids;
+  private final long longestJournal;
   private final JournalReader<AgentRecord, AgentState> reader;
-  private final Notifications notifications;
+  private final Peers peers;
   private final SlotPool slots = new SlotPool();
   private final Heartbeats heartbeats;
   private final ActivityLog activityLog;
@@ -96,19 +91,16 @@ public final class RegisteredAgents {
     }
   }
 
+  /** Creates the registry of a session. Changes go through {@code store}, with its full timeout. */
   RegisteredAgents(
-      JournalStore store,
-      Session session,
-      TimeSource time,
-      OperationIds ids,
-      Notifications notifications,
-      ActivityLog activityLog) {
+      JournalStore store, SessionContext context, Peers peers, ActivityLog activityLog) {
     this.store = store;
-    this.session = session;
+    this.session = context.session();
     this.heldBy = session.id();
-    this.time = time;
-    this.ids = ids;
-    this.notifications = notifications;
+    this.time = context.time();
+    this.ids = context.ids();
+    this.longestJournal = context.limits().longestAgentJournal();
+    this.peers = peers;
     this.reader = new JournalReader<>(AgentJournals.KIND, store);
     this.heartbeats =
         new Heartbeats(
@@ -137,7 +129,7 @@ public final class RegisteredAgents {
       Registration made =
           run(agent, RegisterAgent.of(agent, store.location(), holder, process, profile));
       used = made.slot().filter(taken -> taken == slot).isPresent();
-      notifications.listenFor(this);
+      peers.listenForAgents(heartbeats::doubt);
       heartbeats.hold(agent, made);
       return made;
     } finally {
@@ -362,7 +354,7 @@ public final class RegisteredAgents {
     } else {
       ended
           .flatMap(Registration::session)
-          .ifPresent(other -> notifications.notifySessions(Set.of(other), AgentJournals.of(agent)));
+          .ifPresent(other -> peers.notifySessions(Set.of(other), AgentJournals.of(agent)));
     }
     return ended.isPresent();
   }
@@ -399,11 +391,8 @@ public final class RegisteredAgents {
     sampled.arrived(agent);
   }
 
-  /** Notes that another process has changed a journal. */
-  void journalChanged(JournalName journal) {
-    if (journal.space().equals(AgentJournals.SPACE)) {
-      heartbeats.doubt(journal.id());
-    }
+  WantedArrivals arrivals() {
+    return arrivals;
   }
 
   /**
@@ -491,6 +480,6 @@ public final class RegisteredAgents {
   }
 
   private AgentTransaction transaction(JournalName agent) {
-    return new AgentTransaction(store, agent, time, ids, LONGEST_JOURNAL);
+    return new AgentTransaction(store, agent, time, ids, longestJournal);
   }
 }

@@ -1,7 +1,6 @@
 package io.agentsync.internal.session;
 
 import io.agentsync.internal.clock.StoreClock;
-import io.agentsync.internal.session.WaitCauses.ToldCauses;
 import io.agentsync.journal.JournalName;
 import io.agentsync.journal.JournalStore;
 import io.agentsync.model.AgentSyncException;
@@ -156,19 +155,19 @@ public final class StoreHandle {
   public <T> T tellingCauses(JournalName point, Consumer<Cause> listener, Supplier<T> waiting) {
     ToldCauses own = new ToldCauses(point, listener);
     causeListeners.add(own);
-    present().ifPresent(begun -> begun.causeListeners.addIfAbsent(own));
+    present().ifPresent(begun -> begun.causeListeners().addAll(List.of(own)));
     try {
       return waiting.get();
     } finally {
       causeListeners.remove(own);
-      Optional.ofNullable(session).ifPresent(begun -> begun.causeListeners.remove(own));
+      Optional.ofNullable(session).ifPresent(begun -> begun.causeListeners().remove(own));
     }
   }
 
   /** Returns whether the JVM has begun to exit while this handle's session was open. */
   public boolean isExiting() {
     StoreSession known = session;
-    return known != null && known.work.isExiting();
+    return known != null && known.isExiting();
   }
 
   /** Returns the session, if this handle has used it. */
@@ -193,9 +192,9 @@ public final class StoreHandle {
       if (mine == null) {
         mine = root == this ? beginSession() : root.session();
         String name = run;
-        outcomesOfRun = name == null ? null : mine.delivered.hold(name);
+        outcomesOfRun = name == null ? null : mine.holdRun(name);
         session = mine;
-        mine.causeListeners.addAllAbsent(causeListeners);
+        mine.causeListeners().addAll(causeListeners);
       }
       return mine;
     } finally {
@@ -205,14 +204,14 @@ public final class StoreHandle {
 
   private StoreSession beginSession() {
     StoreSession mine = acquire(store, time, began);
-    if (time instanceof StoreClock own && mine.time instanceof StoreClock shared) {
+    if (time instanceof StoreClock own && mine.time() instanceof StoreClock shared) {
       own.follow(shared);
     }
     if (!shutdownGrace.isZero()) {
       mine.allowGrace(this, shutdownGrace);
     }
     if (description != null) {
-      mine.storeDescription = description;
+      mine.causeListeners().describeStoreAs(description);
     }
     return mine;
   }

@@ -6,7 +6,6 @@ import io.agentsync.internal.evidence.WaitExplainer;
 import io.agentsync.internal.follow.ActivityLog;
 import io.agentsync.internal.follow.CombinedStore;
 import io.agentsync.internal.registry.Profile;
-import io.agentsync.internal.session.WaitCauses.ToldCauses;
 import io.agentsync.internal.syncpoint.AfterGeneration;
 import io.agentsync.internal.syncpoint.ArriveOperation;
 import io.agentsync.internal.syncpoint.Generation;
@@ -26,7 +25,6 @@ import io.agentsync.journal.JournalStore.Session;
 import io.agentsync.journal.Space;
 import io.agentsync.model.AgentSyncException;
 import io.agentsync.model.ArrivalStatus;
-import io.agentsync.model.Durability;
 import io.agentsync.model.Moment;
 import io.agentsync.model.RepairReport;
 import io.agentsync.model.SyncOptions;
@@ -37,12 +35,12 @@ import io.agentsync.model.text.StoredPayload;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
-import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -56,31 +54,21 @@ import org.jspecify.annotations.Nullable;
  */
 public final class StoreSession {
 
-  /** Bounds how much a process has to read before its first arrival at a sync point (J-8). */
-  private static final long LONGEST_JOURNAL = 4L * 1024 * 1024;
-
-  // What the workers and calls of this session share.
-  final JournalStore shortTimeoutStore;
-  final TimeSource time;
-  final @Nullable ClockInquiries inquiries;
-  final Durability durability;
-  final long longestJournal;
-  final OperationIds ids;
+  // Tests drive these parts by hand.
+  final SessionContext context;
   final DeliveredOutcomes delivered;
-  final SyncPointWorkers workers = new SyncPointWorkers(this);
-  final OngoingWork work = new OngoingWork();
-  final ExecutorService callbacks = Threads.executor("agent-sync-callbacks");
-  final RegisteredAgents agents;
-  final ActivityLog activityLog;
   final Notifications notifications;
-  final AgentLives lives;
-  final DeadlockScanner deadlocks;
-  final WaitExplainer explainer;
-  final CopyOnWriteArrayList<ToldCauses> causeListeners = new CopyOnWriteArrayList<>();
-  volatile @Nullable Supplier<String> storeDescription;
+  final SyncPointWorkers workers;
 
+  private final OngoingWork work;
+  private final RegisteredAgents agents;
+  private final ActivityLog activityLog;
+  private final DeadlockScanner deadlocks;
+  private final WaitExplainer explainer;
+  private final CallContext calls;
+  private final CauseListeners causeListeners = new CauseListeners();
+  private final ExecutorService callbacks = Threads.executor("agent-sync-callbacks");
   private final @Nullable SessionClock clock;
-  private final Session signOfLife;
   private final ReentrantLock closing = new ReentrantLock();
   private final GatherDeadlines gatherDeadlines = new GatherDeadlines(Duration.ofSeconds(10));
   private boolean closed;
@@ -88,7 +76,8 @@ public final class StoreSession {
   /** Opens a session, and begins to listen for notifications. */
   static StoreSession open(JournalStore store, TimeSource time, Moment began) {
     WaitExplainer explainer = new WaitExplainer(new CombinedStore(store.withShortTimeout()), time);
-    StoreSession session = new StoreSession(store, time, began, LONGEST_JOURNAL, explainer);
+    StoreSession session =
+        new StoreSession(store, time, Ticker.SYSTEM, began, SessionLimits.standard(), explainer);
     session.notifications.start();
     return session;
   }
@@ -96,35 +85,42 @@ public final class StoreSession {
   StoreSession(
       JournalStore store,
       TimeSource time,
+      Ticker ticker,
       Moment began,
-      long longestJournal,
+      SessionLimits limits,
       WaitExplainer explainer) {
-    this.shortTimeoutStore = store.withShortTimeout();
-    this.time = time;
-    this.longestJournal = longestJournal;
-    this.explainer = explainer;
+    Session signOfLife;
     if (time instanceof StoreClock shared) {
       shared.calibrate();
-      this.signOfLife = store.openSession(shared.upperBound(began));
+      signOfLife = store.openSession(shared.upperBound(began));
       this.clock = new SessionClock(shared);
       this.delivered = new DeliveredOutcomes(began, shared);
     } else {
-      this.signOfLife = store.openSession(began);
+      signOfLife = store.openSession(began);
       this.clock = null;
       this.delivered = new DeliveredOutcomes(began);
     }
-    this.ids = new OperationIds(id());
-    this.durability = store.durability();
-    this.lives = new AgentLives(shortTimeoutStore, time);
-    this.deadlocks = new DeadlockScanner(new CombinedStore(store), time);
-    this.notifications = new Notifications(store, signOfLife, workers.all());
-    this.activityLog = new ActivityLog(shortTimeoutStore, time);
-    this.agents = new RegisteredAgents(store, signOfLife, time, ids, notifications, activityLog);
-    this.inquiries =
+    this.context = SessionContext.of(store, signOfLife, time, ticker, limits);
+
+    ConcurrentMap<JournalName, SyncPointWorker> inUse = new ConcurrentHashMap<>();
+    AgentLives lives = new AgentLives(context.store(), time, ticker);
+    StoreMode mode = StoreMode.of(context, inUse.values(), lives.watched());
+    this.notifications = new Notifications(store, context, inUse, mode);
+
+    this.activityLog = new ActivityLog(context.store(), time);
+    this.agents = new RegisteredAgents(store, context, notifications, activityLog);
+    this.work = new OngoingWork(ticker);
+    this.calls = new CallContext(time, work, notifications, agents, callbacks);
+
+    this.explainer = explainer;
+    this.deadlocks = new DeadlockScanner(new CombinedStore(store), time, ticker);
+    ClockInquiries inquiries =
         clock == null
             ? null
-            : new ClockInquiries(
-                clock, shortTimeoutStore, signOfLife, notifications, agents::reserveSlot);
+            : new ClockInquiries(context, clock, notifications, agents::reserveSlot);
+    Monitors monitors =
+        new Monitors(context, lives, deadlocks, inquiries, explainer, causeListeners, inUse::size);
+    this.workers = new SyncPointWorkers(context, inUse, mode, monitors, notifications);
     if (clock != null) {
       // Last, so that a failure above leaves no thread behind.
       clock.start();
@@ -133,12 +129,30 @@ public final class StoreSession {
 
   /** Returns the ID by which other processes currently know this one. */
   public String id() {
-    return signOfLife.id();
+    return context.session().id();
+  }
+
+  TimeSource time() {
+    return context.time();
+  }
+
+  CauseListeners causeListeners() {
+    return causeListeners;
+  }
+
+  /** Returns whether the JVM has begun to exit. */
+  boolean isExiting() {
+    return work.isExiting();
+  }
+
+  /** Returns an object that keeps a run from being forgotten for as long as it is reachable. */
+  Object holdRun(String run) {
+    return delivered.hold(run);
   }
 
   /** Returns an ID for a record that no other record has. */
   public String newOperationId() {
-    return ids.next();
+    return context.ids().next();
   }
 
   /** Returns the deadlines of the gathers that this process is working for. */
@@ -181,7 +195,7 @@ public final class StoreSession {
 
   /** Forgets which outcomes an agent has received in a run, as if its process had just started. */
   public void beginAnew(Space run, String agent) {
-    delivered.beginAnew(run, agent, clock == null ? time.now() : clock.beginning());
+    delivered.beginAnew(run, agent, clock == null ? time().now() : clock.beginning());
   }
 
   /**
@@ -199,7 +213,7 @@ public final class StoreSession {
       SyncOptions options) {
     SyncPointWorker worker = enter(point);
     try {
-      SyncFuture future = new SyncFuture(worker, owner, agent, expected, options, null);
+      SyncFuture future = newFuture(worker, owner, agent, expected, options, null);
       future.arrive();
       return future;
     } finally {
@@ -228,7 +242,7 @@ public final class StoreSession {
     SyncPointWorker worker = enter(point);
     try {
       SyncFuture future =
-          new SyncFuture(worker, owner, agent, expected, options, Thread.currentThread());
+          newFuture(worker, owner, agent, expected, options, Thread.currentThread());
       future.arrive();
       begun.accept(future);
       return future.await();
@@ -253,7 +267,22 @@ public final class StoreSession {
     return status;
   }
 
-  JoinRequest request(
+  /** Returns the future of a call that has not begun. Only a blocking call has a caller. */
+  SyncFuture newFuture(
+      SyncPointWorker worker,
+      StoreHandle owner,
+      String agent,
+      Optional<Spec> expected,
+      SyncOptions options,
+      @Nullable Thread caller) {
+    DeliveredOutcomes.Told told = delivered.of(worker.point(), agent);
+    JoinRequest request =
+        request(
+            worker.point(), agent, Optional.of(id()), told.lookback(options), expected, options);
+    return new SyncFuture(calls, worker, owner, request, told, options, caller);
+  }
+
+  private JoinRequest request(
       JournalName point,
       String agent,
       Optional<String> holder,
@@ -262,7 +291,7 @@ public final class StoreSession {
       SyncOptions options) {
     return new JoinRequest(
         point.id(),
-        point.space().in(shortTimeoutStore.location()),
+        point.space().in(context.store().location()),
         agent,
         holder,
         lookback,
@@ -295,7 +324,7 @@ public final class StoreSession {
       Object owner, JournalName point, WaitingOperation<T> operation, Optional<Duration> maxWait) {
     SyncPointWorker worker = enter(point);
     try {
-      return new BlockingCall<>(worker, operation).runAndAwait(owner, maxWait, () -> {});
+      return new BlockingCall<>(worker, operation).runAndAwait(calls, owner, maxWait, () -> {});
     } finally {
       worker.leave();
     }
@@ -308,7 +337,7 @@ public final class StoreSession {
   public Optional<Answer> lead(StoreHandle owner, JournalName gather, LeadCall call) {
     SyncPointWorker worker = enter(gather);
     try {
-      return call.await(worker, owner);
+      return call.await(calls, worker, owner);
     } finally {
       worker.leave();
     }
@@ -397,9 +426,9 @@ public final class StoreSession {
 
   private void endSession() {
     if (agents.stop()) {
-      signOfLife.end(time.now());
+      context.session().end(time().now());
     } else {
-      signOfLife.close();
+      context.session().close();
     }
   }
 }

@@ -3,12 +3,12 @@ package io.agentsync.internal.session;
 import io.agentsync.internal.session.OngoingWork.Withdrawable;
 import io.agentsync.internal.syncpoint.JoinOperation.FindGeneration;
 import io.agentsync.internal.syncpoint.JoinRequest;
-import io.agentsync.internal.syncpoint.Spec;
 import io.agentsync.model.AgentSyncException;
 import io.agentsync.model.Moment;
 import io.agentsync.model.SyncOptions;
 import io.agentsync.model.SyncOutcome;
 import io.agentsync.model.SyncResult;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
@@ -35,12 +35,12 @@ import org.jspecify.annotations.Nullable;
  * callback cannot delay other agents.
  */
 public final class SyncFuture extends AwaitedFuture<SyncResult>
-    implements PendingOperation.Sink<SyncResult>, Withdrawable {
+    implements PendingOperation.Sink<SyncResult>, Notifications.BlockedCall, Withdrawable {
 
   /** If an arrival takes longer, the caller gets the future first, and so is able to cancel it. */
-  private static final long ARRIVAL_SECONDS = 2;
+  private static final Duration TO_ARRIVE = Duration.ofSeconds(2);
 
-  private final StoreSession session;
+  private final CallContext context;
   private final StoreHandle owner;
   private final String agent;
   private final DeliveredOutcomes.Told told;
@@ -60,38 +60,31 @@ public final class SyncFuture extends AwaitedFuture<SyncResult>
   /**
    * Creates the future of a call that has not begun.
    *
-   * @param expected the spec that the agent expects; empty to accept the newest one
+   * @param told the outcomes that the agent has received at this sync point
    * @param caller the thread that blocks on this future; null if the call does not block
    */
   SyncFuture(
+      CallContext context,
       SyncPointWorker worker,
       StoreHandle owner,
-      String agent,
-      Optional<Spec> expected,
+      JoinRequest request,
+      DeliveredOutcomes.Told told,
       SyncOptions options,
       @Nullable Thread caller) {
     super(null);
+    this.context = context;
     this.worker = worker;
-    this.session = worker.session;
     this.owner = owner;
-    this.agent = agent;
+    this.agent = request.agent();
+    this.told = told;
     this.caller = caller;
-    this.told = session.delivered.of(worker.point, agent);
-    JoinRequest request =
-        session.request(
-            worker.point,
-            agent,
-            Optional.of(session.id()),
-            told.lookback(options),
-            expected,
-            options);
     this.operation =
         new PendingOperation<>(
             new FindGeneration(request),
             this,
             options.lossGrace().orElse(null),
             options.failFast());
-    this.start = session.time.now();
+    this.start = context.time().now();
   }
 
   /**
@@ -99,15 +92,15 @@ public final class SyncFuture extends AwaitedFuture<SyncResult>
    * immediately.
    */
   void arrive() {
-    session.work.begin(this, owner);
-    session.notifications.beginWaiting();
+    context.work().begin(this, owner);
+    context.notifications().beginWaiting();
     try {
-      session.agents.waitAt(this, agent, worker.point.id());
+      context.agents().waitAt(this, agent, worker.point().id());
       if (caller != null) {
         worker.enqueue(operation);
       } else {
         worker.submit(operation);
-        session.notifications.ensureLeader();
+        context.notifications().ensureLeader();
         awaitArrival();
       }
     } catch (RuntimeException | Error e) {
@@ -115,25 +108,22 @@ public final class SyncFuture extends AwaitedFuture<SyncResult>
       stopWaiting();
       throw e;
     }
-    session.work.withdrawIfOver(this, owner);
+    context.work().withdrawIfOver(this, owner);
   }
 
   /** Waits for the background thread that writes the arrival, if the store is on a server. */
   private void awaitArrival() {
-    CallLimit limit = operation.limit();
     try {
-      if (limit != null) {
-        boolean unused = limit.underway.await(ARRIVAL_SECONDS, TimeUnit.SECONDS);
-      }
+      operation.limit().awaitUnderway(TO_ARRIVE);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
   }
 
   private void stopWaiting() {
-    session.notifications.stopWaiting();
-    session.work.end(this);
-    session.agents.stopWaiting(this, agent);
+    context.notifications().stopWaiting();
+    context.work().end(this);
+    context.agents().stopWaiting(this, agent);
   }
 
   /**
@@ -145,7 +135,7 @@ public final class SyncFuture extends AwaitedFuture<SyncResult>
    */
   SyncResult await() throws InterruptedException {
     worker.runQueuedUnlessOthersFollow();
-    return resultOf(this, agent, worker.point.id());
+    return resultOf(this, agent, worker.point().id());
   }
 
   /** Waits for the future of an arrival, and throws its failure as a blocking call does. */
@@ -191,7 +181,7 @@ public final class SyncFuture extends AwaitedFuture<SyncResult>
     if (result.outcome().ofGeneration()) {
       told.tell(result.generation());
     }
-    SyncResult outcome = result.withWaited(start.elapsedUntil(session.time.now()));
+    SyncResult outcome = result.withWaited(start.elapsedUntil(context.time().now()));
     if (outcome.outcome() == SyncOutcome.WITHDRAWN && owner.isExiting()) {
       outcome = withReason(outcome, agent + " gave up because its process is shutting down");
     }
@@ -283,20 +273,22 @@ public final class SyncFuture extends AwaitedFuture<SyncResult>
     } finally {
       settled.countDown();
       if (caller != null && caller != Thread.currentThread()) {
-        session.notifications.wake(caller);
+        context.notifications().wake(caller);
       }
     }
     // A thread that is blocked here completes the future when it wakes.
     if (blocked.get() == 0 && caller == null) {
-      session.callbacks.execute(how);
+      context.callbacks().execute(how);
     }
   }
 
-  @Nullable Thread caller() {
+  @Override
+  public @Nullable Thread caller() {
     return caller;
   }
 
-  boolean isSettled() {
+  @Override
+  public boolean isSettled() {
     return settled.getCount() == 0;
   }
 
@@ -315,7 +307,7 @@ public final class SyncFuture extends AwaitedFuture<SyncResult>
       // Notifications knows no time limit.
       if (Thread.currentThread() == caller
           && nanos == Long.MAX_VALUE
-          && session.notifications.await(this)) {
+          && context.notifications().await(this)) {
         return true;
       }
       return Thread.currentThread() instanceof ForkJoinWorkerThread

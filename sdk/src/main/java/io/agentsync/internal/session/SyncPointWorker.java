@@ -6,7 +6,6 @@ import static io.agentsync.internal.session.Turns.SHORT_LOCK_WAIT;
 import io.agentsync.internal.follow.JournalFollower;
 import io.agentsync.internal.follow.SyncPointJournals;
 import io.agentsync.internal.follow.SyncPointReader;
-import io.agentsync.internal.session.SyncPointWorkers.Release;
 import io.agentsync.internal.syncpoint.DeadlineClock;
 import io.agentsync.internal.syncpoint.Generation;
 import io.agentsync.internal.syncpoint.SyncPoint;
@@ -22,7 +21,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.ObjLongConsumer;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -58,6 +57,14 @@ final class SyncPointWorker {
   /** A read this recent is fresh enough to append an arrival without reading again first. */
   private static final Duration JUST_NOW = Duration.ofMillis(10);
 
+  /** What became of a journal that was to be closed. */
+  enum Release {
+    IN_USE,
+    CLOSED,
+    /** Closed, and the worker knows nothing that another process could not read. */
+    FORGETTABLE
+  }
+
   private final JournalFollower<SyncRecord, SyncPoint> journal;
   private final OperationRunner operations;
   private final GenerationMonitor monitor;
@@ -65,14 +72,17 @@ final class SyncPointWorker {
   private final JournalRotation rotation;
   final StoreOutage outage;
   private final TimeSource time;
-  final StoreSession session;
-  final JournalName point;
-  final Turns turns;
+  private final Ticker ticker;
+  private final JournalStore store;
+  private final Notifications notifications;
+  private final Consumer<JournalName> journalOpened;
+  private final JournalName point;
+  private final TurnLock lock;
+  private final Turns turns;
   private final BatchAppender appender;
   private final PastGenerations past;
   private final KeptResults results = new KeptResults();
-  private final @Nullable CallLimits limits;
-  private final GroupCommit groupCommit = new GroupCommit(System.nanoTime());
+  private final GroupCommit groupCommit;
   private final AtomicInteger users = new AtomicInteger();
   private volatile long nextPoll;
   private volatile boolean awaited;
@@ -87,47 +97,52 @@ final class SyncPointWorker {
   private boolean journalClosed = true;
   private int openings;
 
-  SyncPointWorker(StoreSession session, JournalName point) {
-    JournalStore store = session.shortTimeoutStore;
-    WaitCauses causes = new WaitCauses(session, point, this::spareNanos);
-    this.session = session;
+  /**
+   * Creates a worker whose journal is still closed.
+   *
+   * @param journalOpened is called each time the journal is about to be opened
+   */
+  SyncPointWorker(
+      SessionContext context,
+      JournalName point,
+      StoreMode mode,
+      Monitors monitors,
+      Notifications notifications,
+      Consumer<JournalName> journalOpened) {
+    this.store = context.store();
+    this.time = context.time();
+    this.ticker = context.ticker();
     this.point = point;
-    this.time = session.time;
+    this.notifications = notifications;
+    this.journalOpened = journalOpened;
+    this.groupCommit = new GroupCommit(ticker.nanos());
     this.journal = new JournalFollower<>(SyncPointJournals.KIND, store, point, results::trim);
-    this.monitor = new GenerationMonitor(session, point, causes, this::spareNanos);
-    this.outcomes = new OutcomePublisher(session, point, journal);
-    this.rotation = new JournalRotation(journal, time, session.ids, session.longestJournal);
+    this.past = new PastGenerations(store, point, this::readHistory);
+    this.lock = new TurnLock(this, notifications);
+    this.turns = mode.turnsOf(this, lock, journal, past);
+    WaitCauses causes = monitors.causesAt(point, turns::spareNanos);
+    this.monitor = monitors.monitorAt(point, causes, turns::spareNanos);
+    this.outcomes = new OutcomePublisher(context, notifications, point, journal);
+    this.rotation = new JournalRotation(context, journal);
     this.appender = new BatchAppender(journal, monitor);
-    BackgroundThreads threads = session.workers.backgroundThreads();
-    this.turns = new Turns(this, threads);
-    this.past =
-        new PastGenerations(
-            store, point, threads == null ? Runnable::run : read -> readAside(threads, read));
-    this.limits = threads == null ? null : new CallLimits(this, journal, past, threads);
+    SharedIds sharedIds = new SharedIds(store, point, journal);
     this.operations =
         new OperationRunner(
-            journal,
-            outcomes,
-            rotation,
-            past,
-            causes,
-            session.ids,
-            new SharedIds(store, point, journal),
-            results);
+            journal, outcomes, rotation, past, causes, context.ids(), sharedIds, results);
     this.outage = new StoreOutage(journal, operations, monitor.deadlines());
     this.now = time.now();
   }
 
-  private long spareNanos() {
-    return limits == null ? Long.MAX_VALUE : limits.spareNanos();
+  private void readHistory(Runnable read) {
+    turns.readHistory(read);
   }
 
-  private void readAside(BackgroundThreads threads, Runnable read) {
-    threads.execute(
-        () -> {
-          read.run();
-          turns.requestAndTake();
-        });
+  JournalName point() {
+    return point;
+  }
+
+  boolean isInTurn() {
+    return turns.inProgress();
   }
 
   /** Runs an operation until it is done or waits; this or another thread passes its result on. */
@@ -138,9 +153,7 @@ final class SyncPointWorker {
 
   /** Queues an operation, so that one append can hold the records of several agents. */
   void enqueue(PendingOperation<?> operation) {
-    if (limits != null) {
-      limits.add(operation);
-    }
+    turns.callBegun(operation);
     // Requests no turn: the thread that has just woken this agent would take it immediately.
     operations.submit(operation);
   }
@@ -149,8 +162,8 @@ final class SyncPointWorker {
    * Runs all queued operations, or leaves them to an agent that follows, or else to the next poll.
    */
   void runQueuedUnlessOthersFollow() {
-    if (groupCommit.othersFollow(System.nanoTime())) {
-      session.notifications.schedule(this);
+    if (groupCommit.othersFollow(ticker.nanos())) {
+      notifications.schedule(this);
     } else {
       runQueued();
     }
@@ -159,36 +172,33 @@ final class SyncPointWorker {
   /** Runs all queued operations, unless another thread does that. */
   void runQueued() {
     if (operations.anySubmitted()) {
-      turns.request();
+      lock.request();
     }
     turns.take(LONG_LOCK_WAIT);
   }
 
   /** Gives an operation up; its sink receives the result. */
   void cancel(PendingOperation<?> operation) {
-    giveUp(operation, CallLimit::cancel);
+    turns.callCanceled(operation);
+    giveUp(operation);
   }
 
   /** As {@link #cancel}, for an observer that still wants to know if the generation has ended. */
   void endWait(PendingOperation<?> operation) {
-    giveUp(operation, CallLimit::endOfWait);
+    turns.waitEnded(operation);
+    giveUp(operation);
   }
 
-  private void giveUp(PendingOperation<?> operation, ObjLongConsumer<CallLimit> how) {
-    CallLimit limit = operation.limit();
-    if (limits != null && limit != null && !limit.isOver()) {
-      how.accept(limit, System.nanoTime());
-      limits.changed(limit);
-    }
+  private void giveUp(PendingOperation<?> operation) {
     operations.cancel(operation);
-    turns.request();
+    lock.request();
     turns.take(LONG_LOCK_WAIT);
   }
 
   /** Reads what another process has notified this one of. */
   void notified() {
     notified.set(true);
-    turns.request();
+    lock.request();
     turns.take(SHORT_LOCK_WAIT);
   }
 
@@ -203,7 +213,7 @@ final class SyncPointWorker {
 
   /** Polls a journal that is known to be unchanged, and reads it only if that is needed anyway. */
   void pollUnchanged() {
-    turns.request();
+    lock.request();
     turns.take(SHORT_LOCK_WAIT);
   }
 
@@ -213,23 +223,21 @@ final class SyncPointWorker {
    * @return whether this call removed it
    */
   boolean remove(Predicate<Generation> wanted, Duration maxWait) {
-    turns.lock.lock();
+    lock.lock();
     try {
       holdJournal();
       journal.waitAtMost(LONG_LOCK_WAIT);
       journal.readOn();
-      turns.request();
+      lock.request();
       moveToNextJournal();
       return rotation.remove(wanted, this::readNewest, maxWait);
     } finally {
-      turns.unlockAndCatchUp();
+      unlockAndCatchUp();
     }
   }
 
   private Optional<Generation> readNewest() {
-    return new SyncPointReader(session.shortTimeoutStore)
-        .read(point)
-        .flatMap(reading -> reading.state().newest());
+    return new SyncPointReader(store).read(point).flatMap(reading -> reading.state().newest());
   }
 
   /** Takes one turn, under the lock. Returns what to do once the lock is released. */
@@ -242,7 +250,7 @@ final class SyncPointWorker {
     }
     work(maxWait.compareTo(SHORT_LOCK_WAIT) > 0);
     if (outcomes.returning() > 0) {
-      groupCommit.met(outcomes.returning(), System.nanoTime());
+      groupCommit.met(outcomes.returning(), ticker.nanos());
     }
     return outcomes.takePublication();
   }
@@ -253,7 +261,7 @@ final class SyncPointWorker {
   private void holdJournal() {
     if (journalClosed) {
       journalClosed = false;
-      session.workers.journalOpened(point);
+      journalOpened.accept(point);
     }
   }
 
@@ -389,29 +397,26 @@ final class SyncPointWorker {
   /** Ends every turn, even one that has failed. */
   void planNextPoll() {
     awaited = !isIdle();
-    nextPoll = Notifications.nextTick();
+    nextPoll = ticker.nextTick();
     Duration due = awaited ? outage.untilDue(journal.state(), time.now()).orElse(null) : null;
     if (due != null && due.toSeconds() <= 0) {
       long pause = Math.max(SHORTEST_PAUSE_NANOS, due.toNanos());
-      nextPoll = Math.min(System.nanoTime() + pause, nextPoll);
+      nextPoll = Math.min(ticker.nanos() + pause, nextPoll);
     }
-    if (limits != null) {
-      SyncPoint state = journal.state();
-      limits.afterTurn(state, outage.untilDeadline(state, time.now()), outage.failure());
-    }
+    turns.afterTurn(journal.state(), outage);
   }
 
   /**
-   * Returns when {@link #poll} has to be called, by {@link System#nanoTime}; empty if no operation
+   * Returns when {@link #poll} has to be called, by the {@link Ticker}; empty if no operation
    * waits. During a turn that is the next tick: the thread says afterwards if it has to be sooner.
    */
   OptionalLong nextPollAt() {
     boolean queued = operations.anySubmitted();
-    if (!queued && !awaited && !turns.requested()) {
+    if (!queued && !awaited && !lock.requested()) {
       return OptionalLong.empty();
     }
     if (turns.inProgress()) {
-      return OptionalLong.of(Notifications.nextTick());
+      return OptionalLong.of(ticker.nextTick());
     }
     return OptionalLong.of(queued ? groupCommit.until() : nextPoll);
   }
@@ -442,11 +447,11 @@ final class SyncPointWorker {
 
   /** Closes the journal if it is not needed. */
   Release release() {
-    if (!turns.lock.tryLock()) {
+    if (!lock.tryLock()) {
       return Release.IN_USE;
     }
     try {
-      if (!isIdle() || turns.requested()) {
+      if (!isIdle() || lock.requested()) {
         return Release.IN_USE;
       }
       past.forget();
@@ -454,7 +459,13 @@ final class SyncPointWorker {
       journalClosed = true;
       return journal.remembersNothing() ? Release.FORGETTABLE : Release.CLOSED;
     } finally {
-      turns.unlockAndCatchUp();
+      unlockAndCatchUp();
     }
+  }
+
+  /** Releases the lock, and does what other threads have left to this one meanwhile. */
+  private void unlockAndCatchUp() {
+    lock.unlock();
+    turns.take(LONG_LOCK_WAIT);
   }
 }

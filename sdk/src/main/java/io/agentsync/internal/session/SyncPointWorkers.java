@@ -1,18 +1,18 @@
 package io.agentsync.internal.session;
 
+import io.agentsync.internal.session.SyncPointWorker.Release;
 import io.agentsync.journal.JournalName;
 import io.agentsync.model.StoreException;
-import java.time.Duration;
 import java.util.Collections;
 import java.util.Map;
 import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentMap;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -28,35 +28,43 @@ final class SyncPointWorkers {
   /** Bounds the file descriptors and memory that idle journals hold. */
   static final int MANY = 256;
 
-  /** A file is closed by the second sweep after its last use, and so well within a minute. */
-  private static final Duration BETWEEN_SWEEPS = Duration.ofSeconds(20);
-
   /** Bounds how long closing a session waits for turns in progress. */
   private static final long LAST_TURN_NANOS = 200_000_000;
 
   private static final Logger LOG = LoggerFactory.getLogger(SyncPointWorkers.class);
 
-  /** What became of a journal that was to be closed. */
-  enum Release {
-    IN_USE,
-    CLOSED,
-    /** Closed, and the worker knows nothing that another process could not read. */
-    FORGETTABLE
-  }
-
-  private final StoreSession session;
-  private final Map<JournalName, SyncPointWorker> all = new ConcurrentHashMap<>();
+  private final SessionContext context;
+  private final Ticker ticker;
+  private final StoreMode mode;
+  private final Monitors monitors;
+  private final Notifications notifications;
+  private final Map<JournalName, SyncPointWorker> all;
   private final Queue<JournalName> opened = new LinkedBlockingQueue<>();
   private final AtomicInteger openJournals = new AtomicInteger();
   private final Set<JournalName> usedSinceSweep = ConcurrentHashMap.newKeySet();
   private final AtomicBoolean sweeping = new AtomicBoolean();
-  private volatile long betweenSweeps = BETWEEN_SWEEPS.toNanos();
-  private volatile long lastSweep = System.nanoTime();
-  private @Nullable BackgroundThreads threads;
-  private boolean chosen;
+  private final long betweenSweeps;
+  private volatile long lastSweep;
 
-  SyncPointWorkers(StoreSession session) {
-    this.session = session;
+  /**
+   * Creates the workers of a session.
+   *
+   * @param all an empty map, which this class fills and other parts read
+   */
+  SyncPointWorkers(
+      SessionContext context,
+      ConcurrentMap<JournalName, SyncPointWorker> all,
+      StoreMode mode,
+      Monitors monitors,
+      Notifications notifications) {
+    this.context = context;
+    this.ticker = context.ticker();
+    this.all = all;
+    this.mode = mode;
+    this.monitors = monitors;
+    this.notifications = notifications;
+    this.betweenSweeps = context.limits().betweenSweeps().toNanos();
+    this.lastSweep = ticker.nanos();
   }
 
   /** Returns a live view of all workers. */
@@ -74,10 +82,11 @@ final class SyncPointWorkers {
     while (true) {
       SyncPointWorker worker = all.get(point);
       if (worker == null) {
-        SyncPointWorker created = new SyncPointWorker(session, point);
-        session.notifications.listenTo(point.space());
+        SyncPointWorker created =
+            new SyncPointWorker(context, point, mode, monitors, notifications, this::journalOpened);
+        notifications.listenTo(point.space());
         if (all.putIfAbsent(point, created) != null) {
-          session.notifications.stopListeningTo(point.space());
+          notifications.stopListeningTo(point.space());
         }
       } else if (worker.enter()) {
         noteUse(point);
@@ -90,80 +99,62 @@ final class SyncPointWorkers {
   }
 
   private void noteUse(JournalName point) {
-    if (session.shortTimeoutStore.onOneMachine() && !usedSinceSweep.contains(point)) {
+    if (mode.holdsFiles() && !usedSinceSweep.contains(point)) {
       usedSinceSweep.add(point);
       if (sweeping.compareAndSet(false, true)) {
-        lastSweep = System.nanoTime();
-        session.notifications.sweep(this);
+        lastSweep = ticker.nanos();
+        notifications.sweepBy(this::sweepIfDue);
       }
     }
   }
 
   /**
-   * Closes the journals that were not used since the last sweep, if it is time to.
+   * Sweeps if it is time to.
    *
    * @return the nanoseconds until the next sweep, or {@link Long#MAX_VALUE} if there is no worker
    */
-  long sweepIfDue() {
-    if (sweeping.get() && System.nanoTime() - lastSweep >= betweenSweeps) {
-      lastSweep = System.nanoTime();
-      Set<JournalName> used = Set.copyOf(usedSinceSweep);
-      usedSinceSweep.removeAll(used);
-      all.forEach(
-          (point, worker) -> {
-            if (!used.contains(point) && close(point, worker) && opened.remove(point)) {
-              openJournals.decrementAndGet();
-            }
-          });
+  private long sweepIfDue() {
+    if (sweeping.get() && ticker.nanos() - lastSweep >= betweenSweeps) {
+      lastSweep = ticker.nanos();
+      sweep();
       // In this order, so that a worker that is added meanwhile is not missed.
       sweeping.set(false);
       if (!all.isEmpty()) {
         sweeping.set(true);
       }
     }
-    return sweeping.get() ? lastSweep + betweenSweeps - System.nanoTime() : Long.MAX_VALUE;
+    return sweeping.get() ? lastSweep + betweenSweeps - ticker.nanos() : Long.MAX_VALUE;
   }
 
-  /** Changes the time between sweeps, so that a test does not have to idle for a minute. */
-  void sweepEvery(Duration pause) {
-    betweenSweeps = pause.toNanos();
-    session.notifications.sweep(this);
+  /** Closes the journals that were not used since the last sweep. */
+  void sweep() {
+    Set<JournalName> used = Set.copyOf(usedSinceSweep);
+    usedSinceSweep.removeAll(used);
+    all.forEach(
+        (point, worker) -> {
+          if (!used.contains(point) && close(point, worker) && opened.remove(point)) {
+            openJournals.decrementAndGet();
+          }
+        });
   }
 
   /** Notes that a worker has opened its journal. */
-  void journalOpened(JournalName point) {
+  private void journalOpened(JournalName point) {
     opened.add(point);
     openJournals.incrementAndGet();
   }
 
-  /** Returns the threads that take the workers' turns; null if the callers' threads do. */
-  synchronized @Nullable BackgroundThreads backgroundThreads() {
-    if (!chosen) {
-      threads = session.shortTimeoutStore.onOneMachine() ? null : new BackgroundThreads();
-      chosen = true;
-    }
-    return threads;
-  }
-
-  /** Treats any store like one on this machine, so that a test can control each turn. */
-  synchronized void stayOnCallersThreads() {
-    chosen = true;
-  }
-
   /** Closes all journals that are not needed, and lets the background threads end. */
   void releaseAll() {
-    BackgroundThreads background = backgroundThreads();
     // The thread of a call that was just withdrawn may still have its turn. On a server, that turn
     // may be a slow read, and no file is open.
-    long end = System.nanoTime() + (background == null ? LAST_TURN_NANOS : 0);
+    long end = ticker.nanos() + (mode.holdsFiles() ? LAST_TURN_NANOS : 0);
     for (SyncPointWorker worker : all.values()) {
-      while (worker.release() == Release.IN_USE && System.nanoTime() - end < 0) {
+      while (worker.release() == Release.IN_USE && ticker.nanos() - end < 0) {
         LockSupport.parkNanos(1_000_000);
       }
     }
-    if (background != null) {
-      background.close();
-    }
+    mode.stopTurns();
   }
 
   private void releaseOldest() {
@@ -193,7 +184,7 @@ final class SyncPointWorkers {
     } finally {
       if (release == Release.FORGETTABLE) {
         all.remove(point);
-        session.notifications.stopListeningTo(point.space());
+        notifications.stopListeningTo(point.space());
       } else {
         worker.undoRetire();
       }

@@ -5,7 +5,9 @@ import io.agentsync.journal.JournalName;
 import io.agentsync.journal.JournalStore;
 import io.agentsync.model.Moment;
 import io.agentsync.model.StoreException;
+import io.agentsync.model.TimeSource;
 import java.time.Duration;
+import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -42,7 +44,10 @@ final class VersionPoller {
   private record Response(long askedAt, Map<JournalName, Long> versions) {}
 
   private final JournalStore store;
-  private final Map<JournalName, SyncPointWorker> workers;
+  private final TimeSource time;
+  private final Ticker ticker;
+  private final Collection<SyncPointWorker> workers;
+  private final WatchedAgents agents;
   private final ScheduledExecutorService thread = Threads.scheduler("agent-sync-versions");
   private final AtomicBoolean running = new AtomicBoolean();
 
@@ -60,9 +65,12 @@ final class VersionPoller {
    *
    * @param workers a live view of all workers
    */
-  VersionPoller(JournalStore store, Map<JournalName, SyncPointWorker> workers) {
-    this.store = store;
+  VersionPoller(SessionContext context, Collection<SyncPointWorker> workers, WatchedAgents agents) {
+    this.store = context.store();
+    this.time = context.time();
+    this.ticker = context.ticker();
     this.workers = workers;
+    this.agents = agents;
   }
 
   /**
@@ -70,20 +78,20 @@ final class VersionPoller {
    * caller then has its worker read. Never waits for the store.
    */
   boolean hasChanged(JournalName point) {
-    if (!useful || store.onOneMachine()) {
+    if (!useful) {
       return true;
     }
     start();
     Response last = newest;
     Long version =
-        System.nanoTime() - last.askedAt() < RECENT_NANOS ? last.versions().get(point) : null;
+        ticker.nanos() - last.askedAt() < RECENT_NANOS ? last.versions().get(point) : null;
     return version == null || !version.equals(read.put(point, version));
   }
 
   /** Polls from the next tick on, for as long as any worker waits. */
   private void start() {
     if (!running.get() && running.compareAndSet(false, true)) {
-      planRound(Notifications.nextTick());
+      planRound(ticker.nextTick());
     }
   }
 
@@ -92,22 +100,22 @@ final class VersionPoller {
   }
 
   private void planRound(long tick) {
-    long delay = tick - lead - System.nanoTime();
+    long delay = tick - lead - ticker.nanos();
     Future<?> unused = thread.schedule(() -> round(tick), delay, TimeUnit.NANOSECONDS);
   }
 
   private void round(long tick) {
-    long start = System.nanoTime();
+    long start = ticker.nanos();
     boolean again = true;
     try {
       List<SyncPointWorker> waiting =
-          workers.values().stream().filter(worker -> worker.nextPollAt().isPresent()).toList();
+          workers.stream().filter(worker -> worker.nextPollAt().isPresent()).toList();
       again = !waiting.isEmpty() && poll(waiting, start);
     } finally {
       if (again) {
-        long took = System.nanoTime() - start;
+        long took = ticker.nanos() - start;
         lead = Math.min(SHORTEST_LEAD_NANOS + took, LONGEST_LEAD_NANOS);
-        planRound(Notifications.tickAfter(tick - System.nanoTime() > 0 ? tick : System.nanoTime()));
+        planRound(Ticker.tickAfter(tick - ticker.nanos() > 0 ? tick : ticker.nanos()));
       } else {
         newest = new Response(start, Map.of());
         running.set(false);
@@ -117,14 +125,12 @@ final class VersionPoller {
 
   /** Returns false if the engine has no versions. */
   private boolean poll(List<SyncPointWorker> waiting, long start) {
-    StoreSession session = waiting.get(0).session;
-    WatchedAgents agents = session.lives.watched;
-    Moment asked = session.time.now();
+    Moment asked = time.now();
     Set<JournalName> names = new HashSet<>(agents.journals());
-    waiting.forEach(worker -> names.add(worker.point));
+    waiting.forEach(worker -> names.add(worker.point()));
     Map<JournalName, Long> versions;
     try {
-      versions = store.withShortTimeout().versionsOf(names);
+      versions = store.versionsOf(names);
     } catch (StoreException e) {
       LOG.debug("The versions of the awaited sync points could not be read.", e);
       newest = new Response(start, Map.of());

@@ -32,7 +32,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.Comparator;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -41,8 +40,8 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.IntSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -102,12 +101,12 @@ final class WaitCauses {
    */
   private static final Duration TIME_TO_COLLECT = Duration.ofMinutes(10);
 
-  private final StoreSession session;
+  private final SessionContext context;
   private final JournalName point;
   private final JournalStore store;
   private final WaitExplainer explainer;
-  private final List<ToldCauses> listeners;
-  private final SyncPointWorkers workers;
+  private final CauseListeners listeners;
+  private final IntSupplier pointsInUse;
   private final LongSupplier spareNanos;
   private @Nullable ToldCauses log;
   private String nonce = "";
@@ -119,14 +118,20 @@ final class WaitCauses {
   private boolean replayLogged;
   private volatile @Nullable Answer newest;
 
-  WaitCauses(StoreSession session, JournalName point, LongSupplier spareNanos) {
-    this.spareNanos = spareNanos;
-    this.session = session;
+  WaitCauses(
+      SessionContext context,
+      JournalName point,
+      WaitExplainer explainer,
+      CauseListeners listeners,
+      IntSupplier pointsInUse,
+      LongSupplier spareNanos) {
+    this.context = context;
     this.point = SyncSpaces.syncPoint(point);
-    this.store = session.shortTimeoutStore;
-    this.explainer = session.explainer;
-    this.listeners = session.causeListeners;
-    this.workers = session.workers;
+    this.store = context.store();
+    this.explainer = explainer;
+    this.listeners = listeners;
+    this.pointsInUse = pointsInUse;
+    this.spareNanos = spareNanos;
   }
 
   /** Notes that a generation is open, and how much time it has left. */
@@ -134,7 +139,7 @@ final class WaitCauses {
     if (askedAt == null || !open.nonce().equals(nonce)) {
       nonce = open.nonce();
       askedAt = now;
-      pause = open.number() > MANY || workers.all().size() > MANY ? FIRST_OF_MANY : FIRST;
+      pause = open.number() > MANY || pointsInUse.getAsInt() > MANY ? FIRST_OF_MANY : FIRST;
       log = null;
       cancelLastQuestion();
     }
@@ -181,9 +186,7 @@ final class WaitCauses {
     newest = answer;
     List<Cause> causes = answer.news().stream().map(this::namingTheStore).toList();
     logged.accept(causes, gather);
-    listeners.stream()
-        .filter(each -> each.point.equals(point))
-        .forEach(each -> each.accept(causes, gather));
+    listeners.at(point).forEach(each -> each.accept(causes, gather));
   }
 
   private Cause namingTheStore(Cause cause) {
@@ -192,7 +195,7 @@ final class WaitCauses {
             cause.remedies().stream()
                 .map(it -> it.command().isEmpty() ? it : it.in(store.location()))
                 .toList());
-    Supplier<String> description = session.storeDescription;
+    Supplier<String> description = listeners.storeDescription();
     // Describing the store searches for a Git repository, which other causes need not wait for.
     return description != null && cause.kind() == CauseKind.NEVER_STARTED
         ? StoreNote.addTo(named, description.get())
@@ -209,7 +212,7 @@ final class WaitCauses {
     }
     Set<String> own =
         open.claims().stream()
-            .filter(claim -> claim.session().equals(Optional.of(session.id())))
+            .filter(claim -> claim.session().equals(Optional.of(context.session().id())))
             .map(Arrive::agent)
             .collect(Collectors.toSet());
     Duration waited = open.first().map(Arrive::at).orElse(open.openedAt()).elapsedUntil(now);
@@ -260,13 +263,9 @@ final class WaitCauses {
 
   /** Returns the pause of this process that included a deadline. */
   private Optional<PausedProcess> pauseAt(Instant deadline) {
-    long nanos = System.nanoTime();
-    long ago = Duration.between(deadline, session.time.now().wall()).toMillis();
-    return session
-        .notifications
-        .pauses
-        .at(nanos - TimeUnit.MILLISECONDS.toNanos(ago))
-        .map(PausedProcess::new);
+    long nanos = context.ticker().nanos();
+    long ago = Duration.between(deadline, context.time().now().wall()).toMillis();
+    return context.pauses().at(nanos - TimeUnit.MILLISECONDS.toNanos(ago)).map(PausedProcess::new);
   }
 
   /**
@@ -429,35 +428,5 @@ final class WaitCauses {
     return ended.end().orElseThrow().due().plus(TIME_TO_COLLECT).isAfter(now.wall())
         && ended.claims().stream()
             .anyMatch(claim -> claim.agent().equals(agent) && !claim.blocking());
-  }
-
-  /** Receives the causes of a wait again and again, and passes each on once while it lasts. */
-  static final class ToldCauses {
-
-    private final JournalName point;
-    private final Consumer<Cause> listener;
-    private final Set<List<?>> toldInGather = new HashSet<>();
-    private List<String> told = List.of();
-
-    ToldCauses(JournalName point, Consumer<Cause> listener) {
-      this.point = point;
-      this.listener = listener;
-    }
-
-    synchronized void accept(List<Cause> causes, boolean gather) {
-      for (Cause cause : causes) {
-        if (gather ? noteInGather(cause) : !told.contains(cause.message())) {
-          listener.accept(cause);
-        }
-      }
-      told = causes.stream().map(Cause::message).toList();
-    }
-
-    /** Returns whether a cause names a new agent. Its message changes with each delivery. */
-    private boolean noteInGather(Cause cause) {
-      Set<String> agents = cause.agents().isEmpty() ? Set.of("") : cause.agents();
-      return toldInGather.addAll(
-          agents.stream().map(agent -> List.of(cause.kind(), cause.severity(), agent)).toList());
-    }
   }
 }

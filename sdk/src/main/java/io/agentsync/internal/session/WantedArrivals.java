@@ -3,7 +3,7 @@ package io.agentsync.internal.session;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** The agents of one session whose arrivals the {@link ArrivalLog} has to write. */
+/** The agents of one session whose arrivals the {@code ArrivalLog} has to write. */
 final class WantedArrivals {
 
   /** Registered by this session but not held by it, so no sampler reports their arrivals. */

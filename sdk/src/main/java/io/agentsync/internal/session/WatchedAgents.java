@@ -49,22 +49,24 @@ final class WatchedAgents {
     }
   }
 
+  private final Ticker ticker;
   private final JournalStore store;
   private final TimeSource time;
   private final AgentLives lives;
   private final VersionCache<Optional<LastRegistration>> journals;
   private final Executor thread = Threads.scheduler("agent-sync-probes");
 
-  /** When each agent was last asked about, by {@link System#nanoTime}. */
+  /** When each agent was last asked about, by the {@link Ticker}. */
   private final Map<String, Long> askedAt = new ConcurrentHashMap<>();
 
   private volatile Optional<Findings> newest = Optional.empty();
   private volatile boolean active;
   private Probe next = new Probe();
 
-  WatchedAgents(JournalStore store, TimeSource time, AgentLives lives) {
+  WatchedAgents(JournalStore store, TimeSource time, Ticker ticker, AgentLives lives) {
     this.store = store;
     this.time = time;
+    this.ticker = ticker;
     this.lives = lives;
     this.journals =
         new VersionCache<>(names -> BatchedStore.fresh(store, names), LastRegistration::read);
@@ -82,7 +84,7 @@ final class WatchedAgents {
    * @throws StoreException if the agent could not be read
    */
   Optional<Finding> find(String agent) {
-    askedAt.put(agent, System.nanoTime());
+    askedAt.put(agent, ticker.nanos());
     return newest
         .filter(it -> it.published().elapsedUntil(time.now()).compareTo(RECENT) < 0)
         .map(it -> it.byAgent().get(agent))
@@ -115,7 +117,7 @@ final class WatchedAgents {
     try {
       if (!probe.agents().isEmpty()) {
         forgetUnasked();
-        probe.agents().forEach(agent -> askedAt.put(agent, System.nanoTime()));
+        probe.agents().forEach(agent -> askedAt.put(agent, ticker.nanos()));
         List<JournalName> names = probe.agents().stream().map(AgentJournals::of).toList();
         Moment start = time.now();
         Map<JournalName, Long> versions = store.versionsOf(names);
@@ -136,7 +138,7 @@ final class WatchedAgents {
   }
 
   private void forgetUnasked() {
-    long now = System.nanoTime();
+    long now = ticker.nanos();
     askedAt.values().removeIf(asked -> now - asked > WATCH_NANOS);
   }
 

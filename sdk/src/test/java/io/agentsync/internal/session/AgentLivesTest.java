@@ -10,7 +10,7 @@ class AgentLivesTest {
 
   private final ManualClock time = new ManualClock("here");
   private final ScriptedStore store = new ScriptedStore();
-  private final AgentLives lives = new AgentLives(store.scripted(), time);
+  private final AgentLives lives = new AgentLives(store.scripted(), time, Ticker.SYSTEM);
 
   @Test
   void theRegistryIsReadOnceForAllSyncPoints() {

@@ -143,7 +143,7 @@ class AgentStartTest {
 
   @Test
   void sp13_anAgentIsGoneWithItsProcess() throws Exception {
-    AgentLives lives = new AgentLives(store.plain(), time);
+    AgentLives lives = new AgentLives(store.plain(), time, Ticker.SYSTEM);
     Process process = start("sleep", "60");
     time.advance(DAY);
     Moment opening = time.now();

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 /** Time in which a process does not run is not held against the server (SP-12). */
 class CallLimitTest {
 
-  private final CallLimit limit = new CallLimit(WatchOperation.of("p", "memory", 1), 0);
+  private final CallLimit limit = new CallLimit(WatchOperation.of("p", "memory", 1), () -> 0);
 
   CallLimitTest() {
     limit.waitsUntil(OptionalLong.of(millis(10_000)), false);

@@ -18,7 +18,7 @@ class ClosingDuringOutageTest {
 
   private static int requestsToClose(int agents) {
     ScriptedStore store = new ScriptedStore();
-    OngoingWork work = new OngoingWork();
+    OngoingWork work = new OngoingWork(Ticker.SYSTEM);
     try (TestRegistry registry = new TestRegistry(store.scripted(), new ManualTime())) {
       Profile profile = new Profile("role", Set.of(), Map.of());
       for (int i = 0; i < agents; i++) {

@@ -145,8 +145,8 @@ final class FinishedJobsMain {
             Duration.ZERO,
             Optional.empty());
     SyncPointWorkers workers = handle.session().workers;
-    workers.sweepEvery(Duration.ofMillis(100));
     for (int pauses = 0; pauses < 600 && !workers.all().isEmpty(); pauses++) {
+      workers.sweep();
       Thread.sleep(100);
     }
     handle.close();

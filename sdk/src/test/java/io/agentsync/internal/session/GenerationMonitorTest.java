@@ -3,6 +3,7 @@ package io.agentsync.internal.session;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.agentsync.internal.codec.SyncRecordCodec;
+import io.agentsync.internal.evidence.WaitExplainer;
 import io.agentsync.internal.syncpoint.CompletionRule;
 import io.agentsync.internal.syncpoint.ExpectedSpec;
 import io.agentsync.internal.syncpoint.Generation;
@@ -34,17 +35,26 @@ class GenerationMonitorTest {
 
   private final ManualClock time = new ManualClock("boot");
   private final JournalStore store = new ScriptedStore().plain();
-  private final StoreSession session = new TestProcess("mine", store, time).real;
+  private final DeadlockScanner scanner = new DeadlockScanner(store, time, Ticker.SYSTEM);
+  private final Monitors monitors =
+      new Monitors(
+          SessionContext.of(
+              store, store.openSession(time.now()), time, Ticker.SYSTEM, SessionLimits.standard()),
+          new AgentLives(store, time, Ticker.SYSTEM),
+          scanner,
+          null,
+          new WaitExplainer(store, time),
+          new CauseListeners(),
+          () -> 1);
   private final GenerationMonitor monitor =
-      new GenerationMonitor(
-          session,
+      monitors.monitorAt(
           TestProcess.POINT,
-          new WaitCauses(session, TestProcess.POINT, () -> Long.MAX_VALUE),
+          monitors.causesAt(TestProcess.POINT, () -> Long.MAX_VALUE),
           () -> Long.MAX_VALUE);
 
   @BeforeEach
   void scanOnlyByHand() {
-    session.deadlocks.close();
+    scanner.close();
   }
 
   @Test
@@ -52,11 +62,11 @@ class GenerationMonitorTest {
     Generation open = openedAt(time.now());
     time.advance(Duration.ofMillis(999));
     assertThat(monitor.deadlock(open, time.now())).isEmpty();
-    assertThat(session.deadlocks.asked).isEmpty();
+    assertThat(scanner.asked).isEmpty();
 
     time.advance(Duration.ofMillis(1));
     assertThat(monitor.deadlock(open, time.now())).isEmpty();
-    assertThat(session.deadlocks.asked).containsExactly(TestProcess.POINT.space());
+    assertThat(scanner.asked).containsExactly(TestProcess.POINT.space());
   }
 
   @Test
@@ -65,12 +75,12 @@ class GenerationMonitorTest {
     block("p", "a");
     block("q", "b");
     time.advance(Duration.ofSeconds(2));
-    session.deadlocks.scan(TestProcess.POINT.space());
+    scanner.scan(TestProcess.POINT.space());
     assertThat(monitor.deadlock(open, time.now())).isEmpty();
     assertThat(monitor.deadlock(open, time.now())).isEmpty();
 
     time.advance(Duration.ofSeconds(1));
-    session.deadlocks.scan(TestProcess.POINT.space());
+    scanner.scan(TestProcess.POINT.space());
 
     assertThat(monitor.deadlock(open, time.now()).orElseThrow().claims()).containsExactly("a1");
   }
@@ -78,11 +88,11 @@ class GenerationMonitorTest {
   @Test
   void sp15_oneScanCoversEveryRunThatWasAskedAbout() {
     Space run = new Space("syncpoints", Optional.of("job"));
-    assertThat(session.deadlocks.newest(run)).isEmpty();
+    assertThat(scanner.newest(run)).isEmpty();
 
-    session.deadlocks.scan(TestProcess.POINT.space());
+    scanner.scan(TestProcess.POINT.space());
 
-    assertThat(session.deadlocks.newest(run)).isPresent();
+    assertThat(scanner.newest(run)).isPresent();
   }
 
   @Test

@@ -131,7 +131,7 @@ class JournalRotationTest {
           .run(UpdateAgent.beat());
     }
 
-    assertThat(new AgentLives(store.plain(), time).of("a", time.now()).state())
+    assertThat(new AgentLives(store.plain(), time, Ticker.SYSTEM).of("a", time.now()).state())
         .isEqualTo(AgentLives.AgentLife.State.DEREGISTERED);
   }
 

@@ -27,7 +27,7 @@ class LostAgentMonitorTest {
 
   private final ManualClock time = new ManualClock("boot");
   private final ScriptedStore store = new ScriptedStore();
-  private final AgentLives lives = new AgentLives(store.scripted(), time);
+  private final AgentLives lives = new AgentLives(store.scripted(), time, Ticker.SYSTEM);
   private final LostAgentMonitor monitor = monitorIn(Optional.empty());
   private final OperationIds ids = new OperationIds("s");
 
@@ -278,7 +278,7 @@ class LostAgentMonitorTest {
 
   private LostAgentMonitor monitorIn(Optional<String> run) {
     return new LostAgentMonitor(
-        lives, new Space("syncpoints", run).journal("p"), () -> Long.MAX_VALUE);
+        lives, Ticker.SYSTEM, new Space("syncpoints", run).journal("p"), () -> Long.MAX_VALUE);
   }
 
   private TestRegistry live(String agent) {

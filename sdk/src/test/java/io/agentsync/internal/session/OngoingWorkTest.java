@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(20)
 class OngoingWorkTest {
 
-  private final OngoingWork work = new OngoingWork();
+  private final OngoingWork work = new OngoingWork(Ticker.SYSTEM);
 
   @Test
   void sp06_eachOwnerHasAGraceOfItsOwn() throws Exception {

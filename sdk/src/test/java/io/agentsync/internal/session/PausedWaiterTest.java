@@ -18,7 +18,7 @@ class PausedWaiterTest {
 
   private void pausedUntil(int secondsAgo, int seconds) {
     long until = System.nanoTime() - Duration.ofSeconds(secondsAgo).toNanos();
-    process.real.notifications.pauses.slept(until - Duration.ofSeconds(seconds).toNanos(), until);
+    process.real.context.pauses().slept(until - Duration.ofSeconds(seconds).toNanos(), until);
   }
 
   private Cause cause(RecordingSink<SyncResult> call) {

@@ -208,9 +208,9 @@ class RegistrationTest {
     one.register("a");
     assertThat(one.agents.heartbeat("a")).isTrue();
     assertThat(other.agents.deregister("a")).isTrue();
-    assertThat(other.notifier.notified).containsExactly(one.session.id());
+    assertThat(other.peers.notified).containsExactly(one.session.id());
 
-    one.agents.journalChanged(AgentJournals.of("a"));
+    one.peers.agentChanged.accept("a");
     assertThat(one.agents.heartbeat("a")).isFalse();
     assertThat(reader.info("a")).isEmpty();
     assertThat(reader.survey().agents()).isEmpty();
@@ -274,7 +274,8 @@ class RegistrationTest {
 
   @Test
   void r01_theEndOfAnExecutionDoesNotChangeAnAgentThatWasTakenOver() {
-    AgentLease lease = AgentLease.take(one.agents, new OngoingWork(), "a", any -> PROFILE);
+    AgentLease lease =
+        AgentLease.take(one.agents, new OngoingWork(Ticker.SYSTEM), "a", any -> PROFILE);
     other.agents.deregister("a");
     Registration taken = other.register("a");
 
@@ -348,7 +349,7 @@ class RegistrationTest {
 
   @Test
   void sp13_anAgentIsGoneAfterItsProcess_notAfterALateHeartbeat() {
-    AgentLives lives = new AgentLives(store.plain(), time);
+    AgentLives lives = new AgentLives(store.plain(), time, Ticker.SYSTEM);
     Moment before = time.now();
     assertThat(lives.of("a", before)).isEqualTo(AgentLife.UNREGISTERED);
     time.advance(SECOND);
@@ -366,12 +367,13 @@ class RegistrationTest {
     time.advance(SECOND);
     assertThat(lives.of("a", time.now()).goneSince()).hasValue(seen);
     assertThat(lives.of("a", time.now()).livedAfter()).isFalse();
-    assertThat(new AgentLives(store.plain(), time).of("a", before).livedAfter()).isTrue();
+    assertThat(new AgentLives(store.plain(), time, Ticker.SYSTEM).of("a", before).livedAfter())
+        .isTrue();
   }
 
   @Test
   void sp13_aDeregisteredAgentIsGoneUntilItIsRegisteredAgain() {
-    AgentLives lives = new AgentLives(store.plain(), time);
+    AgentLives lives = new AgentLives(store.plain(), time, Ticker.SYSTEM);
     Moment opening = time.now();
     one.register("a");
     one.agents.deregister("a");

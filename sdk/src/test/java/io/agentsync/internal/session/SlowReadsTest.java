@@ -50,8 +50,9 @@ class SlowReadsTest {
       new StoreSession(
           distant.store,
           time,
+          Ticker.SYSTEM,
           time.now(),
-          1 << 20,
+          new SessionLimits(1 << 20, 16 << 20, 1 << 20, LONG),
           new WaitExplainer(new ScriptedStore().plain(), time));
   private final StoreHandle owner = new StoreHandle(plain, time, Duration.ZERO, Optional.empty());
   private final TestProcess other = new TestProcess("other", plain, time);
@@ -250,7 +251,7 @@ class SlowReadsTest {
   private SyncFuture enqueue(Duration timeout) {
     SyncPointWorker worker = session.workers.enter(POINT);
     SyncFuture future =
-        new SyncFuture(
+        session.newFuture(
             worker, owner, "a", team("a", "b", timeout), within(timeout), Thread.currentThread());
     future.arrive();
     worker.runQueued();

@@ -2,7 +2,9 @@ package io.agentsync.internal.session;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.agentsync.internal.evidence.WaitExplainer;
 import io.agentsync.internal.syncpoint.CompletionRule;
+import io.agentsync.internal.syncpoint.IsOpenOperation;
 import io.agentsync.internal.syncpoint.Spec;
 import io.agentsync.journal.Engines;
 import io.agentsync.journal.JournalStore;
@@ -20,6 +22,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -28,6 +31,30 @@ import org.junit.jupiter.api.Timeout.ThreadMode;
 /** The end of a process's life in a store. */
 @Timeout(value = 20, threadMode = ThreadMode.SEPARATE_THREAD)
 class StoreSessionTest {
+
+  @Test
+  @Timeout(60)
+  void theBackgroundThreadClosesAJournalThatIsNoLongerUsed() throws InterruptedException {
+    ManualClock time = new ManualClock("here");
+    JournalStore memory = new ScriptedStore().plain();
+    SessionLimits limits = new SessionLimits(1 << 20, 16 << 20, 1 << 20, Duration.ofMillis(1));
+    AtomicLong nanos = new AtomicLong();
+    StoreSession session =
+        new StoreSession(
+            memory, time, nanos::get, time.now(), limits, new WaitExplainer(memory, time));
+    session.notifications.start();
+    try {
+      session.run(TestProcess.POINT, new IsOpenOperation());
+      assertThat(session.workers.all()).hasSize(1);
+
+      while (!session.workers.all().isEmpty()) {
+        nanos.addAndGet(limits.betweenSweeps().toNanos());
+        Thread.sleep(1);
+      }
+    } finally {
+      session.close();
+    }
+  }
 
   @Test
   void sp06_anAgentThatCallsAfterTheCloseIsWithdrawn() throws Exception {

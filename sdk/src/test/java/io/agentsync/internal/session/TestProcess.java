@@ -46,6 +46,7 @@ public final class TestProcess {
 
   private final String session;
   final StoreSession real;
+  final WaitExplainer explainer;
   final ScriptedNotifier notifier = new ScriptedNotifier();
   private final SyncPointWorker worker;
   private @Nullable PendingOperation<?> newestCall;
@@ -63,14 +64,17 @@ public final class TestProcess {
     this.session = session;
     // Causes are looked for in an empty store, so that no other thread meets the faults of a test.
     JournalStore empty = Engines.open("memory://unexplained", Durability.PROCESS);
+    this.explainer = new WaitExplainer(empty, time);
+    SessionLimits usual = SessionLimits.standard();
+    SessionLimits limits =
+        new SessionLimits(
+            longestJournal,
+            16 * longestJournal,
+            usual.longestAgentJournal(),
+            usual.betweenSweeps());
     this.real =
         new StoreSession(
-            named(store, durability),
-            time,
-            time.now(),
-            longestJournal,
-            new WaitExplainer(empty, time));
-    real.workers.stayOnCallersThreads();
+            named(store, durability), time, Ticker.SYSTEM, time.now(), limits, explainer);
     this.worker = real.workers.enter(POINT);
   }
 
@@ -190,8 +194,8 @@ public final class TestProcess {
   /** Returns the future of an agent that has not arrived yet. */
   SyncFuture future(String agent, String... others) {
     StoreHandle owner =
-        new StoreHandle(real.shortTimeoutStore, real.time, Duration.ZERO, Optional.empty());
-    return new SyncFuture(
+        new StoreHandle(real.context.store(), real.time(), Duration.ZERO, Optional.empty());
+    return real.newFuture(
         worker, owner, agent, view(agent, others), SyncOptions.none(), Thread.currentThread());
   }
 

@@ -3,11 +3,15 @@ package io.agentsync.internal.session;
 import io.agentsync.internal.follow.ActivityLog;
 import io.agentsync.internal.registry.Profile;
 import io.agentsync.internal.registry.Registration;
+import io.agentsync.journal.JournalName;
 import io.agentsync.journal.JournalStore;
 import io.agentsync.journal.JournalStore.Session;
 import io.agentsync.model.TimeSource;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Consumer;
 
 /** The registry as one process uses it: with a session of its own, without notifications. */
 final class TestRegistry implements AutoCloseable {
@@ -16,25 +20,34 @@ final class TestRegistry implements AutoCloseable {
 
   final Session session;
   final RegisteredAgents agents;
-  final TestProcess.ScriptedNotifier notifier = new TestProcess.ScriptedNotifier();
+  final ScriptedPeers peers = new ScriptedPeers();
   private final TimeSource time;
 
   TestRegistry(JournalStore store, TimeSource time) {
     this.time = time;
     this.session = store.openSession(time.now());
-    JournalStore notifying =
-        TestProcess.proxy(
-            JournalStore.class,
-            (any, asked, own) -> asked.getName().equals("withShortTimeout") ? store : notifier);
-    Notifications notifications = new Notifications(notifying, session, Map.of());
-    this.agents =
-        new RegisteredAgents(
-            store,
-            session,
-            time,
-            new OperationIds(session.id()),
-            notifications,
-            new ActivityLog(store, time));
+    SessionContext context =
+        SessionContext.of(store, session, time, Ticker.SYSTEM, SessionLimits.standard());
+    this.agents = new RegisteredAgents(store, context, peers, new ActivityLog(store, time));
+  }
+
+  /** Notes which sessions are notified, and lets a test deliver a notification. */
+  static final class ScriptedPeers implements Peers {
+    final List<String> notified = new ArrayList<>();
+    Consumer<String> agentChanged = agent -> {};
+
+    @Override
+    public void notifySessions(Set<String> sessions, JournalName journal) {
+      notified.addAll(sessions);
+    }
+
+    @Override
+    public void listenFor(JournalName signal, Runnable listener) {}
+
+    @Override
+    public void listenForAgents(Consumer<String> listener) {
+      agentChanged = listener;
+    }
   }
 
   Registration register(String agent) {

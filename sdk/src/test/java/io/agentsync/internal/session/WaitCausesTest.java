@@ -25,7 +25,7 @@ class WaitCausesTest {
     time.advance(Duration.ofSeconds(4));
     process.poll();
 
-    assertThat(hasChecked(process.real.explainer)).isTrue();
+    assertThat(hasChecked(process.explainer)).isTrue();
   }
 
   private static boolean hasChecked(WaitExplainer explainer) throws InterruptedException {

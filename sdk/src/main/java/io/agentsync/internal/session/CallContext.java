@@ -1,0 +1,19 @@
+package io.agentsync.internal.session;
+
+import io.agentsync.model.TimeSource;
+import java.util.concurrent.Executor;
+
+/**
+ * The parts of a session that a waiting call reports to.
+ *
+ * @param work withdraws the call when its owner is closed
+ * @param notifications listens for as long as any call waits
+ * @param agents shows other processes where the agent is waiting
+ * @param callbacks completes the futures for which no thread blocks
+ */
+record CallContext(
+    TimeSource time,
+    OngoingWork work,
+    Notifications notifications,
+    RegisteredAgents agents,
+    Executor callbacks) {}

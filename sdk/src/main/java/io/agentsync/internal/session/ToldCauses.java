@@ -1,0 +1,42 @@
+package io.agentsync.internal.session;
+
+import io.agentsync.journal.JournalName;
+import io.agentsync.model.Cause;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Consumer;
+
+/** Receives the causes of a wait again and again, and passes each on once while it lasts. */
+final class ToldCauses {
+
+  private final JournalName point;
+  private final Consumer<Cause> listener;
+  private final Set<List<?>> toldInGather = new HashSet<>();
+  private List<String> told = List.of();
+
+  ToldCauses(JournalName point, Consumer<Cause> listener) {
+    this.point = point;
+    this.listener = listener;
+  }
+
+  boolean isAt(JournalName other) {
+    return point.equals(other);
+  }
+
+  synchronized void accept(List<Cause> causes, boolean gather) {
+    for (Cause cause : causes) {
+      if (gather ? noteInGather(cause) : !told.contains(cause.message())) {
+        listener.accept(cause);
+      }
+    }
+    told = causes.stream().map(Cause::message).toList();
+  }
+
+  /** Returns whether a cause names a new agent. Its message changes with each delivery. */
+  private boolean noteInGather(Cause cause) {
+    Set<String> agents = cause.agents().isEmpty() ? Set.of("") : cause.agents();
+    return toldInGather.addAll(
+        agents.stream().map(agent -> List.of(cause.kind(), cause.severity(), agent)).toList());
+  }
+}
