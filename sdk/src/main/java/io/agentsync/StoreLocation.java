@@ -1,7 +1,6 @@
 package io.agentsync;
 
 import io.agentsync.internal.machine.PathSyntax;
-import io.agentsync.internal.machine.UserShell;
 import io.agentsync.journal.DatabaseUrl;
 import io.agentsync.journal.Engines;
 import io.agentsync.journal.JournalStore;
@@ -44,13 +43,6 @@ public record StoreLocation(String location, boolean given) {
 
   /** The environment variable that names the store. */
   public static final String VARIABLE = "AGENT_SYNC_STORE";
-
-  static {
-    // Every store is opened through this class, so this comes before any suggested command.
-    if (UserShell.ofPlatform() == UserShell.CMD) {
-      ShellWord.useDoubleQuotes();
-    }
-  }
 
   /**
    * Determines the location of the store.

@@ -16,6 +16,7 @@ import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
+import io.agentsync.model.text.ShellWord;
 import java.io.File;
 import java.nio.file.Files;
 import java.util.Random;
@@ -79,7 +80,11 @@ class ArchitectureTest {
           .orShould()
           .accessTargetWhere(reads("systemUTC|systemDefaultZone|system", "java.time.."))
           .orShould()
-          .accessTargetWhere(reads("nanoTime|currentTimeMillis|getenv|getProperty", "java.lang"))
+          .accessTargetWhere(reads("nanoTime|currentTimeMillis|getenv", "java.lang"))
+          .orShould()
+          .accessTargetWhere(
+              reads("getProperty", "java.lang")
+                  .and(not(JavaAccess.Predicates.originOwner(type(ShellWord.class)))))
           .orShould()
           .accessTargetWhere(reads("randomUUID|random|shuffle|parallel.*", "java.."))
           .orShould()

@@ -9,7 +9,6 @@ import io.agentsync.cli.command.GlobalOptions;
 import io.agentsync.cli.command.OutputException;
 import io.agentsync.internal.machine.UserShell;
 import io.agentsync.model.Names;
-import io.agentsync.model.text.ShellWord;
 import java.io.File;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -64,7 +63,6 @@ public final class Main {
     Console console = Console.ofProcess();
     List<String> arguments = List.of(args);
     if (UserShell.ofPlatform() == UserShell.CMD) {
-      ShellWord.useDoubleQuotes();
       try {
         arguments = LauncherArguments.of(arguments, console.environment());
       } catch (CommandException e) {

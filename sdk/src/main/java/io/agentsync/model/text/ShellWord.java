@@ -11,22 +11,19 @@ public final class ShellWord {
   /** In PowerShell, a word that starts with "@" is a variable. */
   private static final String PLAIN_IN_CMD = "[A-Za-z0-9_./:\\\\+-][A-Za-z0-9_./:\\\\@+-]*";
 
-  /** This package cannot ask which system it runs on, so it is told. */
-  private static volatile boolean doubleQuotes;
+  /**
+   * Both {@code cmd.exe} and PowerShell accept double quotes, although they have no common way to
+   * protect {@code $name} or {@code %name%}. The model cannot use the package {@code machine}, and
+   * {@code Remedy.line()} takes no argument, so this class reads the system's name itself.
+   */
+  private static final boolean DOUBLE_QUOTES =
+      System.getProperty("os.name", "").startsWith("Windows");
 
   private ShellWord() {}
 
-  /**
-   * Makes this process quote with double quotes, which both {@code cmd.exe} and PowerShell accept.
-   * The two have no common way to protect {@code $name} or {@code %name%}.
-   */
-  public static void useDoubleQuotes() {
-    doubleQuotes = true;
-  }
-
   /** Returns whether words are quoted for the shells of Windows. */
   public static boolean usesDoubleQuotes() {
-    return doubleQuotes;
+    return DOUBLE_QUOTES;
   }
 
   /**
@@ -36,7 +33,7 @@ public final class ShellWord {
    * @param word any text that does not end with a line feed, which a shell may drop
    */
   public static String of(String word) {
-    if (doubleQuotes) {
+    if (DOUBLE_QUOTES) {
       return word.matches(PLAIN_IN_CMD)
           ? word
           : '"' + word.replaceAll("(\\\\+)(?=\"|\\z)", "$1$1").replace("\"", "\"\"") + '"';
@@ -59,7 +56,7 @@ public final class ShellWord {
     if (word.chars().allMatch(c -> c <= 0x7f)) {
       return of(word);
     }
-    if (doubleQuotes) {
+    if (DOUBLE_QUOTES) {
       return of(
           word.replace('\\', '/')
               .replace("%", "%25")
