@@ -1,6 +1,7 @@
 package io.agentsync.internal.codec;
 
 import io.agentsync.model.InvalidRequestException;
+import io.agentsync.model.text.Phrases;
 import java.lang.reflect.InaccessibleObjectException;
 import java.util.ArrayList;
 import java.util.List;
@@ -32,14 +33,15 @@ final class PayloadErrors {
         String.format(
             Locale.ROOT,
             "The payload of agent %s is too large: it is %d bytes (%d KiB) as JSON, which puts the"
-                + " arrival over its limit of %d KiB by at least %d byte%s. Store the data elsewhere"
+                + " arrival over its limit of %d KiB by at least %s. Store the data elsewhere"
                 + " and pass a path or a URL.",
             agent,
             payloadBytes,
             Math.round(payloadBytes / 1024.0),
             Json.LONGEST / 1024,
-            bytes - Json.LONGEST,
-            bytes - Json.LONGEST == 1 ? "" : "s"));
+            Phrases.count(bytes - Json.LONGEST, "byte")),
+        "its payload is too large (%s as JSON; the whole arrival must fit in %s)"
+            .formatted(Phrases.count(payloadBytes, "byte"), Phrases.size(Json.LONGEST)));
   }
 
   /** Explains why the mapper could not write a value. */

@@ -119,6 +119,7 @@ final class PayloadWriter {
 
   private static InvalidRequestException refusal(String agent, String reason) {
     return new InvalidRequestException(
-        "The payload of agent %s cannot be written as JSON: %s.".formatted(agent, reason));
+        "The payload of agent %s cannot be written as JSON: %s.".formatted(agent, reason),
+        "its payload cannot be written as JSON");
   }
 }

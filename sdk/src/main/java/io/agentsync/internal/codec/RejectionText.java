@@ -1,18 +1,14 @@
 package io.agentsync.internal.codec;
 
+import io.agentsync.model.InvalidRequestException;
 import io.agentsync.model.UnknownSyncPointException;
 import io.agentsync.model.WhichGenerationException;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /**
  * Says why an arrival was rejected, in words that may be stored. The messages of {@link
  * PayloadErrors} and {@link PayloadWriter} can quote the payload, so they are never passed on.
  */
 public final class RejectionText {
-
-  private static final Pattern TOO_LARGE =
-      Pattern.compile("The payload of agent \\S+ is too large: it is (\\d+) bytes");
 
   private RejectionText() {}
 
@@ -24,21 +20,20 @@ public final class RejectionText {
     if (failure instanceof WhichGenerationException) {
       return "a generation had already completed, and the call did not say which generation it meant";
     }
-    String message = String.valueOf(failure.getMessage());
-    Matcher tooLarge = TOO_LARGE.matcher(message);
-    if (tooLarge.lookingAt()) {
-      return "its payload is too large (%s bytes as JSON; the whole arrival must fit in %d KiB)"
-          .formatted(tooLarge.group(1), Json.LONGEST / 1024);
+    if (failure instanceof InvalidRequestException invalid
+        && invalid.payloadProblem().isPresent()) {
+      return invalid.payloadProblem().get();
     }
-    return message.startsWith("The payload of agent ")
-        ? "its payload cannot be written as JSON"
-        : clause(message);
+    return clause(String.valueOf(failure.getMessage()));
   }
 
   /** Returns the first sentence of a message that has nothing to do with the payload. */
   public static String clause(String message) {
-    String sentence = message.replaceFirst("(?s)\\.(\\s.*)?$", "");
-    return sentence.matches("(?s)[A-Z][a-z ].*")
+    int end = (message.replace('\n', ' ') + " ").indexOf(". ");
+    String sentence = end < 0 ? message : message.substring(0, end);
+    // An acronym keeps its first letter.
+    return sentence.length() > 1
+            && (Character.isLowerCase(sentence.charAt(1)) || sentence.charAt(1) == ' ')
         ? Character.toLowerCase(sentence.charAt(0)) + sentence.substring(1)
         : sentence;
   }
