@@ -22,9 +22,11 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import picocli.CommandLine.ParseResult;
 
 /** Diagnoses one sync point, or all of them. */
 @Command(
@@ -161,7 +163,7 @@ final class DiagnoseCommand extends Subcommand<ExitCode> {
       Remedy remedy = chosen.get().fix().orElseThrow();
       call.printNote("%s. %s".formatted(chosen.get().message(), remedy.advice()));
       call.printNote("  " + remedy.line());
-      return yes || call.agrees("Run it now?") ? call.run(remedy.command()) : code;
+      return yes || call.agrees("Run it now?") ? run(remedy.command()) : code;
     }
     boolean offered =
         causes.stream()
@@ -173,6 +175,14 @@ final class DiagnoseCommand extends Subcommand<ExitCode> {
             ? "--fix made no changes, because the right repair depends on your agents. Follow the advice above."
             : "--fix found nothing that it can repair.");
     return code;
+  }
+
+  /** Runs a repair command exactly as it was shown. */
+  private ExitCode run(List<String> command) {
+    CommandLine tool = CommandTree.of(call.console(), new GlobalOptions());
+    ParseResult parsed = tool.parseArgs(command.subList(1, command.size()).toArray(String[]::new));
+    RepairCommand repair = parsed.subcommand().commandSpec().commandLine().getCommand();
+    return repair.call();
   }
 
   /** Returns a gather, which is read again if evidence about its workers has to be derived. */

@@ -40,8 +40,6 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import picocli.CommandLine;
-import picocli.CommandLine.ParseResult;
 
 /** One run of the tool: opens the store, and prints results in the requested format. */
 final class Invocation {
@@ -384,12 +382,8 @@ final class Invocation {
     }
   }
 
-  /** Runs a suggested repair command. */
-  ExitCode run(List<String> command) {
-    CommandLine tool = CommandTree.of(console, new GlobalOptions());
-    ParseResult parsed = tool.parseArgs(command.subList(1, command.size()).toArray(String[]::new));
-    RepairCommand repair = parsed.subcommand().commandSpec().commandLine().getCommand();
-    return repair.call();
+  Console console() {
+    return console;
   }
 
   /** Prints a line for people to stdout. */

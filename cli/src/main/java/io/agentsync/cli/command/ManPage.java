@@ -22,7 +22,7 @@ final class ManPage {
   static String of(CommandLine tool) {
     SubcommandHelp help = SubcommandHelp.of(tool);
     ManPage page = new ManPage();
-    page.macro("TH SYNC-DIAG 1 \"\" \"sync-diag " + OverviewCommand.version() + "\"");
+    page.macro("TH SYNC-DIAG 1 \"\" \"sync-diag " + ToolVersion.number() + "\"");
     page.macro("SH NAME").text("sync-diag - use, diagnose and repair barriers across processes");
     page.macro("SH SYNOPSIS").text(help.synopsis());
     page.macro("SH DESCRIPTION").text(help.description());

@@ -36,7 +36,7 @@ final class McpCommand extends Subcommand<ExitCode> {
               synchronizer,
               call.time(),
               call::inCommands,
-              OverviewCommand.version(),
+              ToolVersion.number(),
               message -> call.write(message + "\n")));
     }
   }

@@ -14,7 +14,6 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.IVersionProvider;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.ScopeType;
 
@@ -24,7 +23,7 @@ import picocli.CommandLine.ScopeType;
     addMethodSubcommands = false,
     scope = ScopeType.INHERIT,
     mixinStandardHelpOptions = true,
-    versionProvider = OverviewCommand.Version.class,
+    versionProvider = ToolVersion.class,
     sortOptions = false,
     description =
         "Make processes (agents) wait for each other at named barriers, called sync"
@@ -67,20 +66,6 @@ final class OverviewCommand extends Subcommand<ExitCode> {
               call);
       call.print(new OverviewReport(stats, list, progress));
       return new ListFooter(call, list).print(call.noSyncPoints(synchronizer), stats.problems());
-    }
-  }
-
-  /** Returns the version of the tool. */
-  static String version() {
-    return Optional.ofNullable(OverviewCommand.class.getPackage().getImplementationVersion())
-        .orElse("(not packaged)");
-  }
-
-  /** Returns the versions of the tool and of Java. */
-  static final class Version implements IVersionProvider {
-    @Override
-    public String[] getVersion() {
-      return new String[] {"sync-diag " + version(), "Java " + System.getProperty("java.version")};
     }
   }
 }

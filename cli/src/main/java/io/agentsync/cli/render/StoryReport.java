@@ -34,7 +34,7 @@ public record StoryReport(
     for (StoryLine line : story.lines()) {
       table.row(
           Table.cell(line.generation() == 0 ? "-" : Long.toString(line.generation())),
-          Table.cell(line.at().map(narrow ? TimeAxis::label : JsonFields::iso).orElse("-")),
+          Table.cell(line.at().map(narrow ? TimeText::date : JsonFields::iso).orElse("-")),
           Table.cell(line.offset().map(StoryReport::offset).orElse("-")),
           Table.cell(tone(line), line.what()),
           Table.cell(Tone.STRONG, line.who().orElse("-")),

@@ -30,9 +30,6 @@ final class TimeAxis {
           86_400, 43_200, 21_600, 10_800, 3_600, 1_800, 900, 600, 300, 120, 60, 30, 15, 10, 5, 2,
           1);
 
-  private static final DateTimeFormatter LABEL =
-      DateTimeFormatter.ofPattern("MMM d HH:mm:ss", Locale.ENGLISH).withZone(ZoneOffset.UTC);
-
   /** A pause is marked if it takes more than this share of the whole time. */
   private static final double LONG_PAUSE = 0.025;
 
@@ -72,10 +69,6 @@ final class TimeAxis {
       spans.add(last);
     }
     this.length = last.end();
-  }
-
-  static String label(Instant time) {
-    return LABEL.format(time);
   }
 
   int column(Instant time) {

@@ -3,11 +3,25 @@ package io.agentsync.cli.render;
 import io.agentsync.model.text.Phrases;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.util.Locale;
 
-/** Formats times for people, relative to now. */
+/** Formats times for people. */
 public final class TimeText {
 
+  /** A holder class, because most subcommands need not load the names of months. */
+  private static final class Dates {
+    static final DateTimeFormatter FORMAT =
+        DateTimeFormatter.ofPattern("MMM d HH:mm:ss", Locale.ENGLISH).withZone(ZoneOffset.UTC);
+  }
+
   private TimeText() {}
+
+  /** Returns a date and time in UTC, such as {@code Mar 5 14:02:11}. */
+  static String date(Instant time) {
+    return Dates.FORMAT.format(time);
+  }
 
   /** Returns the time since an event, such as {@code 12s ago}. */
   public static String ago(Instant then, Instant now) {

@@ -131,7 +131,7 @@ record TimelineCauses(
         whatToDo(cause.remedies()),
         cause
             .since()
-            .map(time -> (cause.over() ? times : "since ") + TimeAxis.label(time))
+            .map(time -> (cause.over() ? times : "since ") + TimeText.date(time))
             .orElse("now"),
         card.places().isEmpty()
             ? Phrases.first(cause.syncIds(), MOST_PLACES)

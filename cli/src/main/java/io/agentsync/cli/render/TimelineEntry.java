@@ -87,7 +87,7 @@ record TimelineEntry(int index, GenerationTimes times, List<Cause> causes, Insta
         style(),
         name("", times.number(), times.run()),
         result(),
-        TimeAxis.label(from()),
+        TimeText.date(from()),
         index,
         Html.each(causes, cause -> Html.of("<p class='note'>%s</p>", cause.evidence())),
         times.syncId(),
