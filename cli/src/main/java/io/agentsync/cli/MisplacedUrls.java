@@ -1,13 +1,14 @@
 package io.agentsync.cli;
 
 import io.agentsync.journal.DatabaseUrl;
+import io.agentsync.model.text.Passwords;
 import java.util.List;
 
 /** Keeps an error from repeating a database URL that was typed in place of another argument. */
 record MisplacedUrls(List<String> arguments) {
 
   /** A URL up to where its password starts. A message may have cut or corrected the rest. */
-  private static final String START = "(?is)^(:/+.*?password=|:/+[^:]*:).*";
+  private static final String START = "(?is)^(:/+.*?" + Passwords.SECRET_WORDS + "=|:/+[^:]*:).*";
 
   /** How messages show the form of a URL. */
   private static final String EXAMPLE = "://user:password@";

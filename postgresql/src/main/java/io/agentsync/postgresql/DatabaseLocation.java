@@ -4,6 +4,7 @@ import io.agentsync.internal.engine.LocationSettings;
 import io.agentsync.internal.machine.PathSyntax;
 import io.agentsync.model.Durations;
 import io.agentsync.model.InvalidRequestException;
+import io.agentsync.model.text.Passwords;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -51,7 +52,9 @@ record DatabaseLocation(
       Pattern.compile("postgresql://(?:([^@/?]+)@)?([^@/?]*)(?:/([^@/?#\\s]*)/?)?(?:\\?(.*))?");
   private static final Pattern PASSWORD =
       Pattern.compile(
-          "(?is)^[^/]*//[^@/]*:(?!\\d+[/,]).*@|^[^/]*//[^/?]*:[^/?]*@|(password|passwd|pwd)\\s*(=|%3D)");
+          "(?is)^[^/]*//[^@/]*:(?!\\d+[/,]).*@|^[^/]*//[^/?]*:[^/?]*@|"
+              + Passwords.PASSWORD_WORDS
+              + "\\s*(=|%3D)");
   private static final Pattern SERVER =
       Pattern.compile("(?<host>[\\w.-]+|\\[[\\w:.%]+]|\\w*:\\w*:[\\w:.%]+)(?::(?<port>\\d+))?");
   private static final Pattern SCHEMA = Pattern.compile("(?!pg_|public$)[a-z_][a-z0-9_]{0,62}");

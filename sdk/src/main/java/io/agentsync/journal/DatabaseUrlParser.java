@@ -1,6 +1,7 @@
 package io.agentsync.journal;
 
 import io.agentsync.model.InvalidRequestException;
+import io.agentsync.model.text.Passwords;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
@@ -25,7 +26,8 @@ final class DatabaseUrlParser {
 
   /** The settings of libpq and of the engine whose values can contain an at sign. */
   private static final String TEXT_SETTINGS =
-      "user|password|passwd|pwd|passfile|service|options|dbname|(?:fallback_)?application_?name"
+      Passwords.PASSWORD_WORDS
+          + "|user|passfile|service|options|dbname|(?:fallback_)?application_?name"
           + "|ssl(?:cert|key|rootcert|crl|crldir|password|factoryarg)|kerberosServerName"
           + "|krbsrvname|jaasApplicationName";
 
@@ -47,7 +49,8 @@ final class DatabaseUrlParser {
               + ")(?:=.*)?");
 
   private static final Pattern ANY_SETTING = Pattern.compile("(?s)\\s*[A-Za-z][\\w.-]*\\s*=.*");
-  private static final Pattern OTHER_SECRET = Pattern.compile("(?i)(password|passwd|pwd)\\s*=");
+  private static final Pattern OTHER_SECRET =
+      Pattern.compile("(?i)" + Passwords.PASSWORD_WORDS + "\\s*=");
 
   private static final String SERVER =
       "(?:\\p{XDigit}*:\\p{XDigit}*:[\\p{XDigit}:.]+(?:%\\w+)?"

@@ -94,7 +94,8 @@ public record Location(String scheme, String address) {
      * What can introduce a password. A colon is harmless after "file", or before a port or path.
      */
     static final Pattern MAYBE_SECRET =
-        Pattern.compile("(?i)[@=]|(?<!^file):(?![/\\\\]|\\d+([/,]|$))| -|passw|secret|token");
+        Pattern.compile(
+            "(?i)[@=]|(?<!^file):(?![/\\\\]|\\d+([/,]|$))| -|" + Passwords.SECRET_WORDS);
 
     static final Pattern WINDOWS = Pattern.compile("([A-Za-z]:[\\\\/]|\\\\\\\\).*", Pattern.DOTALL);
   }

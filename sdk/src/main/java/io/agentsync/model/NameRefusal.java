@@ -1,5 +1,6 @@
 package io.agentsync.model;
 
+import io.agentsync.model.text.Passwords;
 import io.agentsync.model.text.SafeText;
 import java.util.Locale;
 import java.util.Optional;
@@ -29,7 +30,10 @@ final class NameRefusal {
   static String of(String what, String name) {
     int length = name.codePointCount(0, name.length());
     boolean tooLong = length > Names.LONGEST;
-    String shown = tooLong ? name.substring(0, name.offsetByCodePoints(0, SHOWN)) : name;
+    // The name may be a store's location that was given in the wrong place.
+    String safe = Passwords.mask(name);
+    boolean cut = tooLong && safe.codePointCount(0, safe.length()) > SHOWN;
+    String shown = cut ? safe.substring(0, safe.offsetByCodePoints(0, SHOWN)) : safe;
     Matcher hidden = HARD_TO_SEE.matcher(shown);
     String detail = "";
     if (tooLong) {
@@ -41,7 +45,7 @@ final class NameRefusal {
     return "\"%s%s\" is not a valid %s.%s Use %s. %s"
         .formatted(
             SafeText.of(shown),
-            tooLong ? "..." : "",
+            cut ? "..." : "",
             what,
             detail,
             Names.RULE,

@@ -2,6 +2,7 @@ package io.agentsync.cli.command;
 
 import io.agentsync.internal.machine.UserShell;
 import io.agentsync.journal.DatabaseUrl;
+import io.agentsync.model.text.Passwords;
 import io.agentsync.model.text.ShellWord;
 import java.util.ArrayList;
 import java.util.List;
@@ -40,8 +41,7 @@ public final class SuggestedCommand {
         ? "..."
         : DatabaseUrl.hide(argument)
             .replaceFirst("(?s)(://[^/:@]*:|^(?:--store=)?[\\w.-]+:(?![/ ])).*@", "$1***@")
-            .replaceFirst(
-                "(?is)((?:password|pwd|digest|secret|token|api_?key)\\w*\\s*=).*", "$1***");
+            .replaceFirst("(?is)(" + Passwords.SECRET_WORDS + "\\w*\\s*=).*", "$1***");
   }
 
   /** Returns a modifiable copy of the arguments of the command that is running. */
