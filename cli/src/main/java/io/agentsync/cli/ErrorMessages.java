@@ -6,6 +6,7 @@ import io.agentsync.cli.command.ExitCode;
 import io.agentsync.cli.command.GlobalOptions;
 import io.agentsync.cli.command.OutputException;
 import io.agentsync.cli.render.NagiosLine;
+import io.agentsync.cli.render.StoreOption;
 import io.agentsync.cli.render.TextEscaper;
 import io.agentsync.model.AgentSyncException;
 import io.agentsync.model.InvalidRequestException;
@@ -98,16 +99,17 @@ record ErrorMessages(Console console, GlobalOptions options, boolean nagios, Mis
     // A location that was not quoted, or lacks --store, is reported as a wrong argument.
     String safe = urls.keepOutOf(message);
     String line = code == ExitCode.USAGE ? Passwords.mask(safe) : safe;
+    StoreOption store = options.storeOption(console, urls.arguments());
     if (nagios) {
       NagiosLine unknown = NagiosLine.unknown(line);
       try {
         console.write(TextEscaper.text(unknown.text()) + "\n", StandardCharsets.UTF_8);
       } catch (OutputException e) {
-        console.printToStderr("sync-diag: " + line);
+        console.printToStderr("sync-diag: " + line, store);
       }
       return unknown.code();
     }
-    console.printToStderr("sync-diag: " + line);
+    console.printToStderr("sync-diag: " + line, store);
     return code.code();
   }
 }

@@ -94,7 +94,8 @@ record AnswerWriter(Console console, GlobalOptions options) {
             console.outIsTerminal() && UserShell.ofPlatform().showsColors(console.environment()),
             console.environment()),
         console.unicode(),
-        console.outIsTerminal() ? columns() : OptionalInt.empty());
+        console.outIsTerminal() ? columns() : OptionalInt.empty(),
+        options.storeOption(console, List.of()));
   }
 
   private OptionalInt columns() {

@@ -1,5 +1,6 @@
 package io.agentsync.cli.command;
 
+import io.agentsync.cli.render.StoreOption;
 import io.agentsync.cli.render.TextEscaper;
 import io.agentsync.internal.machine.Terminals;
 import io.agentsync.model.TimeSource;
@@ -73,7 +74,12 @@ public record Console(
 
   /** Prints one line for people to stderr. */
   public void printToStderr(String line) {
-    String shown = unicode() ? TextEscaper.text(line) : TextEscaper.ascii(line);
+    printToStderr(line, StoreOption.NONE);
+  }
+
+  /** Prints a line that may suggest a command. */
+  public void printToStderr(String line, StoreOption store) {
+    String shown = unicode() ? TextEscaper.text(line) : store.inAscii(line);
     try {
       err.write((shown + System.lineSeparator()).getBytes(charset));
       err.flush();

@@ -1,9 +1,14 @@
 package io.agentsync.cli.command;
 
+import io.agentsync.StoreLocation;
 import io.agentsync.cli.render.ColorPolicy;
+import io.agentsync.cli.render.StoreOption;
 import io.agentsync.journal.DatabaseUrl;
+import io.agentsync.model.text.Passwords;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ScopeType;
 
@@ -76,6 +81,20 @@ public final class GlobalOptions {
 
   public boolean verbose() {
     return verbose;
+  }
+
+  /**
+   * Returns the option that suggested commands use to name the store, or to repeat a typed word.
+   */
+  public StoreOption storeOption(Console console, List<String> typed) {
+    return new StoreOption(
+        () -> Stream.concat(Stream.of(location(console)), typed.stream()).toList());
+  }
+
+  /** Returns the absolute location of the store, without secrets. */
+  String location(Console console) {
+    return Passwords.mask(
+        StoreLocation.find(store, console.environment(), console.directory()).absolute());
   }
 
   Format format() {

@@ -7,7 +7,6 @@ import io.agentsync.SynchronizerBuilder;
 import io.agentsync.cli.live.UserEnvironment;
 import io.agentsync.cli.render.Report;
 import io.agentsync.cli.render.SyncReport;
-import io.agentsync.cli.render.TextEscaper;
 import io.agentsync.cli.render.TextStyle;
 import io.agentsync.cli.render.TextWidth;
 import io.agentsync.journal.DatabaseUrl;
@@ -228,7 +227,7 @@ final class Invocation {
     AgentSynchronizer synchronizer = builder.build();
     opened = synchronizer;
     if (options.verbose) {
-      console.printToStderr("sync-diag: using store " + synchronizer.location());
+      toStderr("sync-diag: using store " + synchronizer.location());
     }
     return synchronizer;
   }
@@ -372,7 +371,7 @@ final class Invocation {
 
   /** Asks a question, and returns whether the answer is yes. */
   boolean agrees(String question) {
-    console.printToStderr(question + " [y/N]");
+    toStderr(question + " [y/N]");
     try {
       String answer =
           new BufferedReader(new InputStreamReader(console.in(), console.charset())).readLine();
@@ -388,7 +387,7 @@ final class Invocation {
 
   /** Prints a line for people to stdout. */
   void printLine(String line) {
-    String shown = console.unicode() ? TextEscaper.text(line) : TextEscaper.ascii(line);
+    String shown = style().shown(line);
     toReader(() -> console.write(shown + "\n", console.charset()));
   }
 
@@ -427,21 +426,24 @@ final class Invocation {
 
   /** Prints a message to stderr, wrapped if it goes to a terminal that is too narrow for it. */
   private void printWrapped(String line) {
-    (console.errIsTerminal() ? style().message(line) : List.of(line))
-        .forEach(console::printToStderr);
+    (console.errIsTerminal() ? style().message(line) : List.of(line)).forEach(this::toStderr);
+  }
+
+  private void toStderr(String line) {
+    console.printToStderr(line, style().store());
   }
 
   /** Prints progress. */
   void printProgress(String line) {
     if (showsProgress()) {
-      console.printToStderr(line);
+      toStderr(line);
     }
   }
 
   /** Suggests the next command, on a terminal. */
   void printNext(String command) {
     if (forPeople() && showsProgress() && console.outIsTerminal()) {
-      console.printToStderr(inCommands("Next: sync-diag " + command));
+      toStderr(inCommands("Next: sync-diag " + command));
     }
   }
 
@@ -452,7 +454,7 @@ final class Invocation {
 
   /** Prints an error. */
   void printError(String line) {
-    console.printToStderr("sync-diag: " + line);
+    toStderr("sync-diag: " + line);
   }
 
   /** Prints what could not be read. The JSON formats include that in the output instead. */
@@ -465,7 +467,7 @@ final class Invocation {
 
   /** Returns the location of the store, whether it can be opened or not. */
   String location() {
-    return Passwords.mask(storeLocation().absolute());
+    return options.location(console);
   }
 
   private StoreLocation storeLocation() {

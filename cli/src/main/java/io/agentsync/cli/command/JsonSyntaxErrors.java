@@ -1,5 +1,6 @@
 package io.agentsync.cli.command;
 
+import io.agentsync.cli.render.JsonText;
 import java.util.List;
 import java.util.Objects;
 import java.util.regex.Matcher;
@@ -7,8 +8,6 @@ import java.util.regex.Pattern;
 
 /** Translates the JSON parser's errors, which are written for Java programmers, for users. */
 final class JsonSyntaxErrors {
-  private static final Pattern POSITION = Pattern.compile("line \\d+, column [1-9]\\d*");
-
   /** The first rule that matches the start of the parser's message applies. */
   private static final List<Rule> RULES =
       List.of(
@@ -33,11 +32,9 @@ final class JsonSyntaxErrors {
   private JsonSyntaxErrors() {}
 
   /** Describes what is wrong with the JSON and, if the parser knows, where. */
-  static String describe(IllegalArgumentException failure) {
+  static String describe(JsonText.InvalidJson failure) {
     Throwable original = Objects.requireNonNullElse(failure.getCause(), failure);
-    String problem = problem(String.valueOf(original.getMessage()));
-    Matcher position = POSITION.matcher(String.valueOf(failure.getMessage()));
-    return position.find() ? "%s (%s)".formatted(problem, position.group()) : problem;
+    return failure.withPosition(problem(String.valueOf(original.getMessage())));
   }
 
   private static String problem(String message) {

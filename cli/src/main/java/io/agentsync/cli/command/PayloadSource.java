@@ -112,7 +112,7 @@ final class PayloadSource {
     raw = given;
     try {
       return JsonText.read(given);
-    } catch (IllegalArgumentException e) {
+    } catch (JsonText.InvalidJson e) {
       throw CommandException.usage(
           "--payload is not valid JSON: %s; use a value such as 5, \"text\" or {\"files\":3}, or @FILE"
               .formatted(JsonSyntaxErrors.describe(e)));
@@ -158,7 +158,7 @@ final class PayloadSource {
     }
     try {
       return JsonText.read(text);
-    } catch (IllegalArgumentException e) {
+    } catch (JsonText.InvalidJson e) {
       throw refusal("the input is not valid JSON: " + JsonSyntaxErrors.describe(e));
     }
   }

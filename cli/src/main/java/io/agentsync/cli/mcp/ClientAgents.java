@@ -5,6 +5,7 @@ import io.agentsync.model.AgentConflictException;
 import io.agentsync.model.AgentInfo;
 import io.agentsync.model.AgentStatus;
 import io.agentsync.model.AgentSyncException;
+import io.agentsync.model.text.PermissionRequest;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashSet;
@@ -96,7 +97,7 @@ final class ClientAgents implements AutoCloseable {
     AgentInfo known =
         held(agent).filter(it -> conversationOf(it).equals(conversation)).orElse(null);
     // A subagent may make a call while a permission prompt for a command is open.
-    boolean asks = known != null && known.needs().orElse("").startsWith("permission to run ");
+    boolean asks = known != null && known.needs().flatMap(PermissionRequest::command).isPresent();
     if (known == null) {
       known =
           registry.registerConversation(

@@ -157,7 +157,7 @@ record HeaderView(
   }
 
   private TextStyle plain() {
-    return new TextStyle(false, style.unicode(), OptionalInt.empty());
+    return new TextStyle(false, style.unicode(), OptionalInt.empty(), style.store());
   }
 
   private boolean filtering() {

@@ -42,13 +42,30 @@ public final class JsonText {
     }
   }
 
+  /** A text is not JSON. The cause is the error of the parser. */
+  public static final class InvalidJson extends IllegalArgumentException {
+    private static final long serialVersionUID = 1L;
+
+    private final String position;
+
+    private InvalidJson(String reason, String position, Throwable cause) {
+      super(reason + position, cause);
+      this.position = position;
+    }
+
+    /** Returns a description of the error, followed by the line and column if they are known. */
+    public String withPosition(String description) {
+      return description + position;
+    }
+  }
+
   private JsonText() {}
 
   /**
    * Parses JSON into maps, lists and values, without losing a field or changing a number.
    *
-   * @throws IllegalArgumentException if the text is not JSON, or has a field twice; the message
-   *     names line and column
+   * @throws InvalidJson if the text is not JSON, or has a field twice; the message names line and
+   *     column
    */
   public static Object read(String text) {
     try {
@@ -59,11 +76,11 @@ public final class JsonText {
     } catch (JacksonException e) {
       String reason = e.getOriginalMessage().replaceFirst(FOR_PROGRAMMERS, "");
       TokenStreamLocation at = e.getLocation();
-      throw new IllegalArgumentException(
-          at == null
-              ? reason
-              : "%s (line %d, column %d)".formatted(reason, at.getLineNr(), at.getColumnNr()),
-          e);
+      String position =
+          at == null || at.getColumnNr() < 1
+              ? ""
+              : " (line %d, column %d)".formatted(at.getLineNr(), at.getColumnNr());
+      throw new InvalidJson(reason, position, e);
     }
   }
 

@@ -212,10 +212,8 @@ public record MeetAnswer(
             .filter(time -> Duration.between(time, now).toSeconds() > 0)
             .map(time -> " " + TimeText.ago(time, now))
             .orElse("");
-    // Leave out a reason that only repeats the list of missing agents.
-    Optional<String> reason =
-        end.reason()
-            .filter(text -> !text.equals("still missing: " + Phrases.listOr("none", missing())));
+    // The reason of a timeout only repeats the list of missing agents.
+    Optional<String> reason = end.reason().filter(any -> end.outcome() != SyncOutcome.TIMED_OUT);
     return "Outcome of %s: %s%s%s%s."
         .formatted(
             generation(point),

@@ -142,7 +142,8 @@ public final class Table {
     }
     int room = style.width().getAsInt();
     int last = rows.get(0).size() - 1;
-    List<String> whole = lines(new TextStyle(false, style.unicode(), OptionalInt.empty()));
+    List<String> whole =
+        lines(new TextStyle(false, style.unicode(), OptionalInt.empty(), style.store()));
     if (whole.stream().allMatch(line -> TextWidth.of(line) <= room)) {
       return lines(style);
     }
@@ -150,7 +151,8 @@ public final class Table {
     if (room - start >= LEAST) {
       List<String> lines = new ArrayList<>();
       for (String line :
-          lines(new TextStyle(style.colour(), style.unicode(), OptionalInt.empty()))) {
+          lines(
+              new TextStyle(style.colour(), style.unicode(), OptionalInt.empty(), style.store()))) {
         lines.addAll(TextWrapper.column(line, room, start));
       }
       return lines;

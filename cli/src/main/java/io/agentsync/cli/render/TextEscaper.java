@@ -1,9 +1,6 @@
 package io.agentsync.cli.render;
 
 import io.agentsync.model.text.SafeText;
-import io.agentsync.model.text.ShellWord;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /**
  * Escapes text from a store before it is printed. IDs, reasons and paths come from files that any
@@ -20,22 +17,7 @@ public final class TextEscaper {
 
   /** Escapes everything beyond ASCII, too. */
   public static String ascii(String text) {
-    return isPlain(text, false) ? text : SafeText.ascii(withStoreInAscii(text));
-  }
-
-  /** Rewrites the store in suggested commands, which would not work with escapes in its path. */
-  private static String withStoreInAscii(String text) {
-    if (ShellWord.usesDoubleQuotes()) {
-      return Pattern.compile("(?<=--store )\"([A-Za-z]:\\\\[^\"]*+)\"")
-          .matcher(text)
-          .replaceAll(store -> Matcher.quoteReplacement(ShellWord.inAscii(store.group(1))));
-    }
-    return Pattern.compile("--store '((?:[^']|'\\\\'')*+)'")
-        .matcher(text)
-        .replaceAll(
-            store ->
-                Matcher.quoteReplacement(
-                    "--store " + ShellWord.inAscii(store.group(1).replace("'\\''", "'"))));
+    return isPlain(text, false) ? text : SafeText.ascii(text);
   }
 
   /**

@@ -9,8 +9,14 @@ import java.util.OptionalInt;
  *
  * @param unicode whether it can show characters beyond ASCII
  * @param width columns of the terminal, if known
+ * @param store keeps suggested commands working without Unicode
  */
-public record TextStyle(boolean colour, boolean unicode, OptionalInt width) {
+public record TextStyle(boolean colour, boolean unicode, OptionalInt width, StoreOption store) {
+
+  /** Creates a style for text in which no command has to be adapted. */
+  public TextStyle(boolean colour, boolean unicode, OptionalInt width) {
+    this(colour, unicode, width, StoreOption.NONE);
+  }
 
   /** Returns escaped text in the color of its meaning. */
   public String paint(Tone tone, String text) {
@@ -19,12 +25,12 @@ public record TextStyle(boolean colour, boolean unicode, OptionalInt width) {
 
   /** Returns escaped text. */
   public String shown(String text) {
-    return unicode ? TextEscaper.text(text) : TextEscaper.ascii(text);
+    return unicode ? TextEscaper.text(text) : store.inAscii(text);
   }
 
   /** Returns the same style for another width. */
   public TextStyle within(int columns) {
-    return new TextStyle(colour, unicode, OptionalInt.of(columns));
+    return new TextStyle(colour, unicode, OptionalInt.of(columns), store);
   }
 
   /** Starts a report on one store with its location and an empty line. */
@@ -43,7 +49,7 @@ public record TextStyle(boolean colour, boolean unicode, OptionalInt width) {
   public List<String> message(String line) {
     String text = line.stripLeading();
     String indent = line.substring(0, line.length() - text.length());
-    return AdviceLines.of(indent, text, new TextStyle(false, unicode, width));
+    return AdviceLines.of(indent, text, new TextStyle(false, unicode, width, store));
   }
 
   /** Wraps the lines that are too long for the terminal, and indents their continuations. */

@@ -21,7 +21,11 @@ class AdviceLinesTest {
     String store = "/srv/J\u00fcrgen's  agents; \"old\", too";
     String command = "printf %s: --store " + ShellWord.of(store) + " excuse 'review#1' reviewer";
     List<String> lines =
-        AdviceLines.command("  ", command, new TextStyle(false, unicode, OptionalInt.of(columns)));
+        AdviceLines.command(
+            "  ",
+            command,
+            new TextStyle(
+                false, unicode, OptionalInt.of(columns), new StoreOption(() -> List.of(store))));
     Process shell = new ProcessBuilder("sh").start();
     try (var input = shell.getOutputStream()) {
       input.write((String.join("\n", lines) + "\n").getBytes(StandardCharsets.UTF_8));

@@ -200,7 +200,8 @@ class RenderTest {
   @Test
   void theStoreOfACommandSurvivesAnAsciiTerminal() throws Exception {
     String store = "/j\u00fc's 5%/\u20ac\ud83d\ude00";
-    String shown = TextEscaper.ascii("printf %s --store " + ShellWord.of(store));
+    String shown =
+        new StoreOption(() -> List.of(store)).inAscii("printf %s --store " + ShellWord.of(store));
 
     Process shell = new ProcessBuilder("sh", "-c", shown).start();
     assertThat(shell.getInputStream().readAllBytes())

@@ -8,6 +8,7 @@ import io.agentsync.internal.registry.Registration.Need;
 import io.agentsync.internal.registry.SignsOfLife;
 import io.agentsync.internal.registry.SignsOfLife.ProcessLife;
 import io.agentsync.model.Moment;
+import io.agentsync.model.text.PermissionRequest;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -17,8 +18,6 @@ import java.util.stream.Stream;
 
 /** Finds out from the processes of a coding client what the client itself does not report. */
 public final class ClientProcesses {
-
-  private static final String REQUEST = "permission to run ";
 
   /** Records of shells and starts of processes are known to the second. */
   private static final Duration PRECISION = Duration.ofSeconds(2);
@@ -70,12 +69,11 @@ public final class ClientProcesses {
    */
   static boolean runsPermittedCommand(Registration agent, SignsOfLife status) {
     boolean seen = status.named() == ProcessLife.RUNNING || status.named() == ProcessLife.OWN;
-    Need need = agent.need().filter(it -> it.what().startsWith(REQUEST)).orElse(null);
-    if (!seen || need == null) {
+    String command = agent.need().map(Need::what).flatMap(PermissionRequest::command).orElse(null);
+    if (!seen || command == null) {
       return false;
     }
-    String command = need.what().substring(REQUEST.length()).replaceFirst("\\.\\.\\.$", "");
-    Instant asked = byLocalClock(need.since()).minus(PRECISION);
+    Instant asked = byLocalClock(agent.need().orElseThrow().since()).minus(PRECISION);
     Optional<String> conversation = agent.profile().conversation();
     Stream<ProcessHandle> candidates =
         conversation.isPresent()

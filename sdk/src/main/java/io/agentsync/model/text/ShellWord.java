@@ -50,19 +50,22 @@ public final class ShellWord {
 
   /**
    * Quotes a word using ASCII only. Other characters become escapes of their UTF-8 bytes. The
-   * shells of Windows have no such escapes, so there the word must be a path, which becomes a URI.
+   * shells of Windows have no such escapes, so there a path with a drive becomes a URI, and any
+   * other word is only quoted.
    */
   public static String inAscii(String word) {
     if (word.chars().allMatch(c -> c <= 0x7f)) {
       return of(word);
     }
     if (DOUBLE_QUOTES) {
-      return of(
-          word.replace('\\', '/')
-              .replace("%", "%25")
-              .codePoints()
-              .mapToObj(c -> c <= 0x7f ? Character.toString(c) : utf8(c, "%%%02X"))
-              .collect(Collectors.joining("", "file:///", "")));
+      return !word.startsWith(":\\", 1)
+          ? of(word)
+          : of(
+              word.replace('\\', '/')
+                  .replace("%", "%25")
+                  .codePoints()
+                  .mapToObj(c -> c <= 0x7f ? Character.toString(c) : utf8(c, "%%%02X"))
+                  .collect(Collectors.joining("", "file:///", "")));
     }
     StringBuilder escaped = new StringBuilder("\"$(printf '");
     word.codePoints().forEach(c -> escaped.append(c <= 0x7f ? octal(c) : utf8(c, "\\%03o")));
