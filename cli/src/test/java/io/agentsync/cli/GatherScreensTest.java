@@ -10,10 +10,9 @@ import io.agentsync.cli.monitor.PollResult;
 import io.agentsync.cli.monitor.ScreenSize;
 import io.agentsync.cli.monitor.StoreChange;
 import io.agentsync.cli.monitor.ViewControls;
-import io.agentsync.cli.render.GatherIndex;
 import io.agentsync.cli.render.ProgressMark;
 import io.agentsync.cli.render.TextStyle;
-import io.agentsync.model.StoreSurvey;
+import io.agentsync.model.report.Survey;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -295,10 +294,9 @@ class GatherScreensTest {
   private PollResult.Snapshot snapshot() {
     try (AgentSynchronizer sync =
         AgentSynchronizer.builder().store(directory.toString()).time(ScreenStore.TIME).build()) {
-      StoreSurvey survey = sync.admin().survey();
-      GatherIndex gathers = GatherIndex.of(sync.admin()::gatherOf, survey.syncPoints());
+      Survey survey = sync.admin().reports().survey();
       return new PollResult.Snapshot(
-          ScreenStore.NOW, survey, List.of(), ProgressMark.NONE, Optional.empty(), gathers);
+          ScreenStore.NOW, survey, List.of(), ProgressMark.NONE, Optional.empty());
     }
   }
 }

@@ -10,7 +10,6 @@ import io.agentsync.cli.monitor.PollResult;
 import io.agentsync.cli.monitor.ScreenSize;
 import io.agentsync.cli.monitor.ViewControls;
 import io.agentsync.cli.render.DiagnosesReport;
-import io.agentsync.cli.render.GatherIndex;
 import io.agentsync.cli.render.ListReport;
 import io.agentsync.cli.render.ProgressMark;
 import io.agentsync.cli.render.RegistryReport;
@@ -18,8 +17,8 @@ import io.agentsync.cli.render.Report;
 import io.agentsync.cli.render.SyncPointOrder;
 import io.agentsync.cli.render.TextStyle;
 import io.agentsync.model.AgentInfo;
-import io.agentsync.model.StoreDiagnosis;
-import io.agentsync.model.StoreSurvey;
+import io.agentsync.model.report.Diagnoses;
+import io.agentsync.model.report.Survey;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -46,13 +45,12 @@ class ScreensTest {
   @ValueSource(ints = {5, 60, 2_000})
   void screensMatchTheReviewedFiles(int points) throws IOException {
     try (AgentSynchronizer store = ScreenStore.of(directory, points)) {
-      StoreSurvey survey = store.admin().survey();
-      StoreDiagnosis diagnosis = store.admin().diagnoseAll();
+      Survey survey = store.admin().reports().survey();
+      Diagnoses diagnosis = store.admin().reports().diagnoseAll();
       List<AgentInfo> agents = store.admin().agents().agents();
       ProgressMark progress = new ProgressReader(store.admin(), ScreenStore.NOW).ofAgents(agents);
       PollResult.Snapshot seen =
-          new PollResult.Snapshot(
-              ScreenStore.NOW, survey, agents, progress, Optional.empty(), GatherIndex.NONE);
+          new PollResult.Snapshot(ScreenStore.NOW, survey, agents, progress, Optional.empty());
       for (ScreenSize size : List.of(size(40, 10), size(80, 24), size(120, 40), size(200, 60))) {
         OptionalInt width = OptionalInt.of(size.columns());
         check(points, size, "", new TextStyle(false, true, width), seen, diagnosis);
@@ -72,15 +70,15 @@ class ScreensTest {
       String kind,
       TextStyle style,
       PollResult.Snapshot seen,
-      StoreDiagnosis diagnosis)
+      Diagnoses diagnosis)
       throws IOException {
-    StoreSurvey survey = seen.survey();
+    Survey survey = seen.survey();
     Report list =
         new ListReport(
             STORE,
             ScreenStore.NOW,
             survey.causes(),
-            SyncPointOrder.PROBLEMS.sort(survey.syncPoints(), survey.causes(), ScreenStore.NOW),
+            SyncPointOrder.PROBLEMS.sort(survey.points(), survey.causes(), ScreenStore.NOW),
             List.of());
     Report worst =
         new DiagnosesReport(
@@ -88,7 +86,7 @@ class ScreensTest {
             ScreenStore.NOW,
             diagnosis.causes(),
             1,
-            diagnosis.syncPoints(),
+            diagnosis.points(),
             List.of(),
             seen.progress(),
             false);

@@ -13,11 +13,11 @@ import io.agentsync.model.AgentInfo;
 import io.agentsync.model.Problem;
 import io.agentsync.model.RegistrySurvey;
 import io.agentsync.model.Severity;
-import io.agentsync.model.StoreDiagnosis;
 import io.agentsync.model.StoreException;
-import io.agentsync.model.SyncDiagnosis;
 import io.agentsync.model.SyncState;
 import io.agentsync.model.SyncStatus;
+import io.agentsync.model.report.Diagnoses;
+import io.agentsync.model.report.WaitDiagnosis;
 import io.agentsync.model.text.ShellWord;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -81,7 +81,9 @@ final class ChangesCheck {
       ChangesCheck check = new ChangesCheck(call, limits, new KnownProblems(DELAYS, memory.read()));
       ExitCode code;
       try (AgentSynchronizer synchronizer = call.open()) {
-        code = check.compare(synchronizer.admin().diagnoseAll(), synchronizer.admin().agents());
+        code =
+            check.compare(
+                synchronizer.admin().reports().diagnoseAll(), synchronizer.admin().agents());
       } catch (CommandException | StoreException e) {
         if (e instanceof CommandException && !memory.exists()) {
           // No agent has created the store yet.
@@ -102,7 +104,7 @@ final class ChangesCheck {
     return ExitCode.STORE;
   }
 
-  private ExitCode compare(StoreDiagnosis diagnosis, RegistrySurvey agents) {
+  private ExitCode compare(Diagnoses diagnosis, RegistrySurvey agents) {
     List<HealthProblem> unhealthy = HealthProblem.find(diagnosis, agents.agents(), limits);
     unhealthy.forEach(
         each ->
@@ -117,7 +119,7 @@ final class ChangesCheck {
       begin(unreadable(each.path(), each.reason()), each.path() + ": " + each.reason(), "doctor");
     }
     Set<String> undecided = new HashSet<>();
-    for (SyncDiagnosis each : diagnosis.syncPoints()) {
+    for (WaitDiagnosis each : diagnosis.points()) {
       SyncStatus point = each.status();
       String place = Kind.SYNC_POINT.named(HealthProblem.id(point.syncId(), point.run()));
       fates.put(place, fate(point));

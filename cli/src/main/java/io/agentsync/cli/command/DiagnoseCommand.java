@@ -4,19 +4,17 @@ import io.agentsync.AgentSynchronizer;
 import io.agentsync.cli.live.ProgressReader;
 import io.agentsync.cli.render.DiagnosesReport;
 import io.agentsync.cli.render.DiagnosisReport;
-import io.agentsync.cli.render.GatherIndex;
 import io.agentsync.cli.render.ProgressMark;
 import io.agentsync.cli.render.SyncPointOrder;
 import io.agentsync.cli.render.UnreadableReport;
-import io.agentsync.model.Cause;
-import io.agentsync.model.GatherStatus;
 import io.agentsync.model.Problem;
 import io.agentsync.model.Remedy;
-import io.agentsync.model.StoreDiagnosis;
-import io.agentsync.model.SyncDiagnosis;
 import io.agentsync.model.SyncStatus;
 import io.agentsync.model.UnknownSyncPointException;
 import io.agentsync.model.UnreadableSyncPointException;
+import io.agentsync.model.report.Diagnoses;
+import io.agentsync.model.report.Explanation;
+import io.agentsync.model.report.WaitDiagnosis;
 import java.time.Instant;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -81,38 +79,35 @@ final class DiagnoseCommand extends Subcommand<ExitCode> {
   private ExitCode one(AgentSynchronizer synchronizer, GenerationId wanted) {
     String syncId = call.fullId(synchronizer, wanted.syncId());
     try {
-      SyncDiagnosis diagnosis =
-          call.ask(synchronizer, syncId, () -> synchronizer.diagnoseSyncIssues(syncId));
+      WaitDiagnosis diagnosis =
+          call.ask(synchronizer, syncId, () -> synchronizer.admin().reports().diagnose(syncId));
       SyncStatus latest = diagnosis.status();
       boolean earlier = wanted.named() && wanted.generation() != latest.generation();
       if (earlier) {
         diagnosis = generation(synchronizer, latest, wanted.generation());
       }
-      GatherIndex gathers =
-          GatherIndex.ofDiagnoses(point -> withEvidence(synchronizer, point), List.of(diagnosis));
+      diagnosis = withEvidence(synchronizer, diagnosis);
       ProgressMark progress =
           new ProgressReader(synchronizer.admin(), call.now()).ofDiagnoses(List.of(diagnosis));
       call.print(
           new DiagnosisReport(
-              synchronizer.location(), call.now(), diagnosis, progress, call.verbose(), gathers));
+              synchronizer.location(), call.now(), diagnosis, progress, call.verbose()));
       if (earlier) {
         call.printNote("The latest generation of %s is %d.".formatted(syncId, latest.generation()));
       }
       call.printProblems(diagnosis.problems());
       return fixed(
-          synchronizer,
-          diagnosis.causes(),
-          diagnosis.healthy() ? ExitCode.DONE : ExitCode.FINDINGS);
+          diagnosis.explanations(), diagnosis.healthy() ? ExitCode.DONE : ExitCode.FINDINGS);
     } catch (UnreadableSyncPointException e) {
       call.print(new UnreadableReport(synchronizer.location(), syncId, e.problems()));
       return ExitCode.STORE;
     }
   }
 
-  private static SyncDiagnosis generation(
+  private static WaitDiagnosis generation(
       AgentSynchronizer synchronizer, SyncStatus latest, long number) {
     try {
-      return synchronizer.diagnoseSyncIssues(latest.syncId(), number);
+      return synchronizer.admin().reports().diagnose(latest.syncId(), number);
     } catch (UnknownSyncPointException e) {
       String why = number > latest.generation() ? "does not exist" : "is no longer recorded";
       throw new CommandException(
@@ -124,11 +119,10 @@ final class DiagnoseCommand extends Subcommand<ExitCode> {
   }
 
   private ExitCode all(AgentSynchronizer synchronizer) {
-    StoreDiagnosis found = synchronizer.admin().diagnoseAll();
+    Diagnoses found = synchronizer.admin().reports().diagnoseAll();
     Instant now = call.now();
-    List<SyncDiagnosis> inOrder =
-        SyncPointOrder.PROBLEMS.sort(found.syncPoints(), SyncDiagnosis::status, now);
-    GatherIndex gathers = GatherIndex.ofDiagnoses(synchronizer.admin()::gatherOf, inOrder);
+    List<WaitDiagnosis> inOrder =
+        SyncPointOrder.PROBLEMS.sort(found.points(), WaitDiagnosis::status, now);
     DiagnosesReport report =
         new DiagnosesReport(
             synchronizer.location(),
@@ -138,8 +132,7 @@ final class DiagnoseCommand extends Subcommand<ExitCode> {
             inOrder,
             found.problems(),
             new ProgressReader(synchronizer.admin(), call.now()).ofDiagnoses(inOrder),
-            call.verbose(),
-            gathers);
+            call.verbose());
     call.print(report);
     if (inOrder.isEmpty()) {
       call.printNote("No sync points in " + synchronizer.location());
@@ -150,23 +143,24 @@ final class DiagnoseCommand extends Subcommand<ExitCode> {
     call.printProblems(problems);
     return !found.problems().stream().allMatch(Problem::unused)
         ? ExitCode.STORE
-        : fixed(synchronizer, found.causes(), report.healthy() ? ExitCode.DONE : ExitCode.FINDINGS);
+        : fixed(found.explanations(), report.healthy() ? ExitCode.DONE : ExitCode.FINDINGS);
   }
 
   /** With {@code --fix}, runs one repair command. Returns {@code code} if none is run. */
-  private ExitCode fixed(AgentSynchronizer synchronizer, List<Cause> causes, ExitCode code) {
+  private ExitCode fixed(List<Explanation> causes, ExitCode code) {
     if (!fix) {
       return code;
     }
-    Optional<Cause> chosen = FixChoice.among(causes, synchronizer);
+    Optional<Explanation> chosen = FixChoice.among(causes);
     if (chosen.isPresent()) {
-      Remedy remedy = chosen.get().fix().orElseThrow();
-      call.printNote("%s. %s".formatted(chosen.get().message(), remedy.advice()));
+      Remedy remedy = chosen.get().remedy(chosen.get().fix().orElseThrow());
+      call.printNote("%s. %s".formatted(chosen.get().cause().message(), remedy.advice()));
       call.printNote("  " + remedy.line());
       return yes || call.agrees("Run it now?") ? run(remedy.command()) : code;
     }
     boolean offered =
         causes.stream()
+            .map(Explanation::cause)
             .filter(cause -> cause.urgent() && !cause.over())
             .flatMap(cause -> cause.remedies().stream())
             .anyMatch(remedy -> !remedy.command().isEmpty());
@@ -185,12 +179,11 @@ final class DiagnoseCommand extends Subcommand<ExitCode> {
     return repair.call();
   }
 
-  /** Returns a gather, which is read again if evidence about its workers has to be derived. */
-  private static Optional<GatherStatus> withEvidence(
-      AgentSynchronizer synchronizer, SyncStatus point) {
-    Optional<GatherStatus> known = synchronizer.admin().gatherOf(point);
-    return known.isEmpty() || point.open() || point.missing().isEmpty()
-        ? known
-        : synchronizer.gathers().status(point.syncId()).or(() -> known);
+  /** Reads a gather again if evidence about its workers has to be derived. */
+  private static WaitDiagnosis withEvidence(AgentSynchronizer synchronizer, WaitDiagnosis found) {
+    SyncStatus point = found.status();
+    return found.point().gather().isEmpty() || point.open() || point.missing().isEmpty()
+        ? found
+        : synchronizer.gathers().status(point.syncId()).map(found::withGather).orElse(found);
   }
 }

@@ -2,15 +2,16 @@ package io.agentsync.cli.command;
 
 import io.agentsync.AgentSynchronizer;
 import io.agentsync.cli.live.ProgressReader;
-import io.agentsync.cli.render.GatherIndex;
 import io.agentsync.cli.render.ProgressMark;
 import io.agentsync.cli.render.StoryReport;
 import io.agentsync.cli.render.TimelinePage;
 import io.agentsync.model.AgentInfo;
 import io.agentsync.model.Cause;
-import io.agentsync.model.StoreSurvey;
+import io.agentsync.model.GatherStatus;
 import io.agentsync.model.StoreTimeline;
 import io.agentsync.model.SyncStory;
+import io.agentsync.model.report.Survey;
+import io.agentsync.model.report.WaitStatus;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -83,16 +84,15 @@ final class ExplainCommand extends Subcommand<ExitCode> {
       Optional<String> syncId = id.map(GenerationId::syncId);
       syncId.ifPresent(one -> call.ask(synchronizer, one, () -> synchronizer.admin().story(one)));
       StoreTimeline timeline = synchronizer.admin().timeline(syncId);
-      StoreSurvey survey = synchronizer.admin().survey();
+      Survey survey = synchronizer.admin().reports().survey();
       List<Cause> open =
           survey.causes().stream()
               .filter(cause -> !cause.over() && syncId.map(cause.syncIds()::contains).orElse(true))
               .toList();
-      GatherIndex gathers =
-          GatherIndex.of(
-              synchronizer.admin()::gatherOf,
-              survey.syncPoints().stream()
-                  .filter(point -> syncId.map(point.syncId()::equals).orElse(true))
+      List<GatherStatus> gathers =
+          WaitStatus.gathers(
+              survey.points().stream()
+                  .filter(point -> syncId.map(point.status().syncId()::equals).orElse(true))
                   .toList());
       List<AgentInfo> agents = agents(synchronizer, syncId, open, survey);
       ProgressMark progress = new ProgressReader(synchronizer.admin(), call.now()).ofAgents(agents);
@@ -114,13 +114,11 @@ final class ExplainCommand extends Subcommand<ExitCode> {
 
   /** Returns all registered agents, or those that participate in one sync point or hold it up. */
   private static List<AgentInfo> agents(
-      AgentSynchronizer synchronizer,
-      Optional<String> syncId,
-      List<Cause> open,
-      StoreSurvey survey) {
+      AgentSynchronizer synchronizer, Optional<String> syncId, List<Cause> open, Survey survey) {
     Set<String> involved = new HashSet<>();
     open.forEach(cause -> involved.addAll(cause.agents()));
-    survey.syncPoints().stream()
+    survey.points().stream()
+        .map(WaitStatus::status)
         .filter(point -> syncId.equals(Optional.of(point.syncId())))
         .forEach(point -> involved.addAll(point.required()));
     return synchronizer.admin().agents().agents().stream()

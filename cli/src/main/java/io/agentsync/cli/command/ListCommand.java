@@ -1,16 +1,15 @@
 package io.agentsync.cli.command;
 
 import io.agentsync.AgentSynchronizer;
-import io.agentsync.admin.StoreAdmin;
 import io.agentsync.cli.render.BusyStore;
-import io.agentsync.cli.render.GatherIndex;
 import io.agentsync.cli.render.ListReport;
 import io.agentsync.cli.render.SyncPointOrder;
 import io.agentsync.model.GatherStatus;
 import io.agentsync.model.Names;
-import io.agentsync.model.StoreSurvey;
 import io.agentsync.model.SyncState;
 import io.agentsync.model.SyncStatus;
+import io.agentsync.model.report.Survey;
+import io.agentsync.model.report.WaitStatus;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -67,26 +66,19 @@ final class ListCommand extends Subcommand<ExitCode> {
       throw CommandException.usage("--limit must be at least 1, but is " + most());
     }
     try (AgentSynchronizer synchronizer = call.open()) {
-      StoreSurvey survey = synchronizer.admin().survey();
+      Survey survey = synchronizer.admin().reports().survey();
       Instant now = call.now();
-      List<SyncStatus> sorted = order.sort(survey.syncPoints(), survey.causes(), now);
+      List<WaitStatus> sorted = order.sort(survey.points(), survey.causes(), now);
       boolean byProblems = order == SyncPointOrder.PROBLEMS;
       if (byProblems && call.forPeople()) {
         sorted = new BusyStore(sorted).openFirst(sorted);
       }
-      List<SyncStatus> matching =
-          sorted.stream().filter(point -> wanted(point, synchronizer.admin())).toList();
-      List<SyncStatus> shown = matching.subList(0, Math.min(most(), matching.size()));
+      List<WaitStatus> matching = sorted.stream().filter(this::wanted).toList();
+      List<WaitStatus> shown = matching.subList(0, Math.min(most(), matching.size()));
       boolean summarize = byProblems && states.isEmpty() && limit.isEmpty();
       ListReport list =
           new ListReport(
-              synchronizer.location(),
-              now,
-              survey.causes(),
-              shown,
-              survey.problems(),
-              summarize,
-              GatherIndex.of(synchronizer.admin()::gatherOf, shown));
+              synchronizer.location(), now, survey.causes(), shown, survey.problems(), summarize);
       call.print(list);
       if (shown.size() < matching.size()) {
         call.printNote(
@@ -95,7 +87,7 @@ final class ListCommand extends Subcommand<ExitCode> {
       }
       return new ListFooter(call, list)
           .print(
-              survey.syncPoints().isEmpty()
+              survey.points().isEmpty()
                   ? call.noSyncPoints(synchronizer)
                   : "No matching sync points in " + list.store(),
               List.of());
@@ -112,14 +104,15 @@ final class ListCommand extends Subcommand<ExitCode> {
     return limit.orElse(Integer.MAX_VALUE);
   }
 
-  private boolean wanted(SyncStatus point, StoreAdmin admin) {
+  private boolean wanted(WaitStatus wait) {
+    SyncStatus point = wait.status();
     return (states.isEmpty() || states.contains(point.state()))
         && agent
             .map(
                 name ->
                     point.required().contains(name)
                         || point.arrived().contains(name)
-                        || admin.gatherOf(point).filter(it -> involves(it, name)).isPresent())
+                        || wait.gather().filter(it -> involves(it, name)).isPresent())
             .orElse(true);
   }
 }

@@ -6,6 +6,7 @@ import io.agentsync.model.Cause;
 import io.agentsync.model.Problem;
 import io.agentsync.model.SyncState;
 import io.agentsync.model.SyncStatus;
+import io.agentsync.model.report.WaitStatus;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
@@ -30,9 +31,13 @@ record ListFooter(Invocation call, ListReport list) {
   private Optional<SyncStatus> next() {
     return new BusyStore(list.points())
         .currentFirst(list.causes()).stream()
-            .flatMap(cause -> list.points().stream().filter(point -> isAt(point, cause)))
+            .flatMap(
+                cause ->
+                    list.points().stream()
+                        .map(WaitStatus::status)
+                        .filter(point -> isAt(point, cause)))
             .findFirst()
-            .or(() -> list.points().stream().findFirst());
+            .or(() -> list.points().stream().map(WaitStatus::status).findFirst());
   }
 
   private static boolean isAt(SyncStatus point, Cause cause) {

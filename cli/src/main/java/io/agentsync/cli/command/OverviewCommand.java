@@ -2,14 +2,13 @@ package io.agentsync.cli.command;
 
 import io.agentsync.AgentSynchronizer;
 import io.agentsync.cli.live.ProgressReader;
-import io.agentsync.cli.render.GatherIndex;
 import io.agentsync.cli.render.ListReport;
 import io.agentsync.cli.render.OverviewReport;
 import io.agentsync.cli.render.ProgressMark;
 import io.agentsync.cli.render.StatsReport;
 import io.agentsync.cli.render.SyncPointOrder;
-import io.agentsync.model.StoreSurvey;
-import io.agentsync.model.SyncStatus;
+import io.agentsync.model.report.Survey;
+import io.agentsync.model.report.WaitStatus;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -40,20 +39,11 @@ final class OverviewCommand extends Subcommand<ExitCode> {
   @Override
   public ExitCode call() {
     try (AgentSynchronizer synchronizer = call.open()) {
-      StoreSurvey survey = synchronizer.admin().survey();
+      Survey survey = synchronizer.admin().reports().survey();
       Instant now = call.now();
-      List<SyncStatus> points =
-          SyncPointOrder.PROBLEMS.sort(survey.syncPoints(), survey.causes(), now);
-      GatherIndex gathers = GatherIndex.of(synchronizer.admin()::gatherOf, points);
+      List<WaitStatus> points = SyncPointOrder.PROBLEMS.sort(survey.points(), survey.causes(), now);
       ListReport list =
-          new ListReport(
-              synchronizer.location(),
-              now,
-              survey.causes(),
-              points,
-              survey.problems(),
-              true,
-              gathers);
+          new ListReport(synchronizer.location(), now, survey.causes(), points, survey.problems());
       ProgressMark progress =
           new ProgressReader(synchronizer.admin(), call.now()).ofCauses(survey.causes());
       StatsReport stats =
@@ -62,7 +52,7 @@ final class OverviewCommand extends Subcommand<ExitCode> {
               synchronizer.admin().agents(),
               survey.causes(),
               Optional.empty(),
-              gathers,
+              WaitStatus.gathers(points),
               call);
       call.print(new OverviewReport(stats, list, progress));
       return new ListFooter(call, list).print(call.noSyncPoints(synchronizer), stats.problems());

@@ -1,13 +1,12 @@
 package io.agentsync.cli.command;
 
 import io.agentsync.AgentSynchronizer;
-import io.agentsync.admin.StoreAdmin;
-import io.agentsync.cli.render.GatherIndex;
+import io.agentsync.admin.Reports;
 import io.agentsync.cli.render.RepairSummary;
 import io.agentsync.model.RepairReport;
 import io.agentsync.model.SyncRepair;
+import io.agentsync.model.report.WaitRepair;
 import java.time.Duration;
-import java.util.List;
 import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -43,23 +42,18 @@ abstract class RepairCommand extends Subcommand<ExitCode> {
   public ExitCode call() {
     SyncRepair repair = repair();
     try (AgentSynchronizer synchronizer = call.open()) {
-      StoreAdmin admin = synchronizer.admin();
-      RepairReport report =
+      Reports reports = synchronizer.admin().reports();
+      WaitRepair result =
           call.ask(
               synchronizer,
               id.syncId(),
               () ->
                   dryRun
-                      ? admin.previewRepair(id.syncId(), id.generation(), repair)
-                      : admin.repair(id.syncId(), id.generation(), repair));
+                      ? reports.previewRepair(id.syncId(), id.generation(), repair)
+                      : reports.repair(id.syncId(), id.generation(), repair));
       RepairSummary summary =
-          new RepairSummary(
-              synchronizer.location(),
-              repair,
-              dryRun,
-              report,
-              call.now(),
-              GatherIndex.of(admin::gatherOf, List.of(report.before())));
+          new RepairSummary(synchronizer.location(), repair, dryRun, result, call.now());
+      RepairReport report = result.report();
       if (!call.forPeople() || report.effective()) {
         call.print(summary, dryRun);
       }

@@ -3,7 +3,6 @@ package io.agentsync.cli.command;
 import io.agentsync.AgentSynchronizer;
 import io.agentsync.cli.live.ProgressReader;
 import io.agentsync.cli.render.AgentRoles;
-import io.agentsync.cli.render.GatherIndex;
 import io.agentsync.cli.render.HealthProblem;
 import io.agentsync.cli.render.HealthProblem.WaitLimits;
 import io.agentsync.cli.render.HealthSummary;
@@ -13,11 +12,14 @@ import io.agentsync.cli.render.StatsReport;
 import io.agentsync.cli.render.TextEscaper;
 import io.agentsync.model.AgentSyncException;
 import io.agentsync.model.Cause;
+import io.agentsync.model.GatherStatus;
 import io.agentsync.model.Problem;
 import io.agentsync.model.RegistrySurvey;
-import io.agentsync.model.StoreDiagnosis;
-import io.agentsync.model.StoreSurvey;
 import io.agentsync.model.SyncStatistics;
+import io.agentsync.model.report.Diagnoses;
+import io.agentsync.model.report.Survey;
+import io.agentsync.model.report.WaitDiagnosis;
+import io.agentsync.model.report.WaitStatus;
 import io.agentsync.model.text.ShellWord;
 import java.time.Duration;
 import java.util.LinkedHashSet;
@@ -88,19 +90,20 @@ final class StatsCommand extends Subcommand<Object> {
     boolean checks = check || warnAfter.isPresent() || failAfter.isPresent();
     try (AgentSynchronizer synchronizer = call.open()) {
       RegistrySurvey agents = synchronizer.admin().agents();
-      Optional<StoreDiagnosis> diagnosis =
-          checks ? Optional.of(synchronizer.admin().diagnoseAll()) : Optional.empty();
+      Optional<Diagnoses> diagnosis =
+          checks ? Optional.of(synchronizer.admin().reports().diagnoseAll()) : Optional.empty();
       Optional<List<HealthProblem>> checked = diagnosis.map(found -> unhealthy(found, agents));
       List<Cause> causes;
-      GatherIndex gathers;
+      List<GatherStatus> gathers;
       if (diagnosis.isPresent()) {
         causes = diagnosis.get().causes();
         gathers =
-            GatherIndex.ofDiagnoses(synchronizer.admin()::gatherOf, diagnosis.get().syncPoints());
+            WaitStatus.gathers(
+                diagnosis.get().points().stream().map(WaitDiagnosis::point).toList());
       } else {
-        StoreSurvey survey = synchronizer.admin().survey();
+        Survey survey = synchronizer.admin().reports().survey();
         causes = survey.causes();
-        gathers = GatherIndex.of(synchronizer.admin()::gatherOf, survey.syncPoints());
+        gathers = WaitStatus.gathers(survey.points());
       }
       StatsReport report = report(synchronizer, agents, causes, checked, gathers, call);
       List<HealthProblem> unhealthy = checked.orElse(List.of());
@@ -114,7 +117,7 @@ final class StatsCommand extends Subcommand<Object> {
     }
   }
 
-  private List<HealthProblem> unhealthy(StoreDiagnosis diagnosis, RegistrySurvey agents) {
+  private List<HealthProblem> unhealthy(Diagnoses diagnosis, RegistrySurvey agents) {
     return HealthProblem.find(diagnosis, agents.agents(), limits());
   }
 
@@ -137,7 +140,7 @@ final class StatsCommand extends Subcommand<Object> {
   private int nagios() {
     NagiosLine line;
     try (AgentSynchronizer synchronizer = call.open()) {
-      StoreDiagnosis diagnosis = synchronizer.admin().diagnoseAll();
+      Diagnoses diagnosis = synchronizer.admin().reports().diagnoseAll();
       RegistrySurvey agents = synchronizer.admin().agents();
       line =
           diagnosis.problems().isEmpty()
@@ -161,7 +164,7 @@ final class StatsCommand extends Subcommand<Object> {
       RegistrySurvey agents,
       List<Cause> causes,
       Optional<List<HealthProblem>> unhealthy,
-      GatherIndex gathers,
+      List<GatherStatus> gathers,
       Invocation call) {
     SyncStatistics generations = synchronizer.admin().statistics();
     Set<Problem> problems = new LinkedHashSet<>(generations.problems());

@@ -1,13 +1,10 @@
 package io.agentsync.cli.command;
 
 import io.agentsync.AgentSynchronizer;
+import io.agentsync.admin.StoreAdmin;
 import io.agentsync.model.StoreException;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.FutureTask;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
 
 /** Keeps a read from a slow server from delaying a subcommand beyond its timeout (SP-12). */
@@ -17,7 +14,7 @@ final class TimelyRead {
   private static final Duration GRACE = Duration.ofMillis(1_500);
 
   private final String location;
-  private final boolean onServer;
+  private final StoreAdmin admin;
   private final Supplier<Duration> rest;
 
   /** What it took beyond the timeout to connect, which has a limit of its own. */
@@ -30,9 +27,9 @@ final class TimelyRead {
    */
   TimelyRead(AgentSynchronizer synchronizer, Supplier<Duration> rest) {
     this.location = synchronizer.location();
-    this.onServer = location.contains("://") && !location.startsWith("memory:");
+    this.admin = synchronizer.admin();
     this.rest = rest;
-    boolean unused = onServer && synchronizer.locationExists();
+    boolean unused = synchronizer.locationExists();
     Duration left = rest.get();
     this.connecting = left.isNegative() ? left.negated() : Duration.ZERO;
   }
@@ -43,27 +40,7 @@ final class TimelyRead {
    * @return empty if the time ran out, or the thread was interrupted
    */
   <T> Optional<T> of(Supplier<T> read) {
-    if (!onServer) {
-      return Optional.of(read.get());
-    }
-    FutureTask<T> task = new FutureTask<>(read::get);
-    Thread thread = new Thread(task, "sync-diag-read");
-    thread.setDaemon(true);
-    thread.start();
-    try {
-      return Optional.of(
-          task.get(rest.get().plus(connecting).plus(GRACE).toMillis(), TimeUnit.MILLISECONDS));
-    } catch (TimeoutException e) {
-      return Optional.empty();
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      return Optional.empty();
-    } catch (ExecutionException e) {
-      if (e.getCause() instanceof Error error) {
-        throw error;
-      }
-      throw (RuntimeException) e.getCause();
-    }
+    return admin.readWithin(rest.get().plus(connecting).plus(GRACE), read);
   }
 
   /** Returns the failure of a subcommand that could not read its sync point in time. */

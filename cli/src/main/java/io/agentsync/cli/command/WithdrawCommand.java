@@ -2,6 +2,7 @@ package io.agentsync.cli.command;
 
 import io.agentsync.AgentSynchronizer;
 import io.agentsync.cli.render.AgentReport;
+import io.agentsync.model.text.WaitKind;
 import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -51,10 +52,7 @@ final class WithdrawCommand extends Subcommand<ExitCode> {
               synchronizer,
               id.syncId(),
               () -> {
-                if (synchronizer
-                    .admin()
-                    .gatherOf(synchronizer.admin().status(id.syncId()))
-                    .isPresent()) {
+                if (synchronizer.admin().reports().status(id.syncId()).kind() == WaitKind.GATHER) {
                   throw CommandException.usage(
                       "\"%s\" is a gather, which has no arrivals, and a delivery cannot be withdrawn. To end the gather, use `abort`."
                           .formatted(id.syncId()));

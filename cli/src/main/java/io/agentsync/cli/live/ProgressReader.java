@@ -5,7 +5,7 @@ import io.agentsync.cli.render.ProgressMark;
 import io.agentsync.model.AgentActivity;
 import io.agentsync.model.AgentInfo;
 import io.agentsync.model.Cause;
-import io.agentsync.model.SyncDiagnosis;
+import io.agentsync.model.report.WaitDiagnosis;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.HashSet;
@@ -21,9 +21,9 @@ public record ProgressReader(StoreAdmin admin, Instant now) {
   }
 
   /** Reads the progress of the registered participants, and of the agents behind the causes. */
-  public ProgressMark ofDiagnoses(List<SyncDiagnosis> diagnoses) {
+  public ProgressMark ofDiagnoses(List<WaitDiagnosis> diagnoses) {
     Set<String> ids = new HashSet<>();
-    for (SyncDiagnosis diagnosis : diagnoses) {
+    for (WaitDiagnosis diagnosis : diagnoses) {
       diagnosis.participants().stream()
           .filter(participant -> participant.registered().isPresent())
           .forEach(participant -> ids.add(participant.agent()));

@@ -3,15 +3,14 @@ package io.agentsync.cli.live;
 import io.agentsync.AgentSynchronizer;
 import io.agentsync.cli.monitor.PollResult;
 import io.agentsync.cli.monitor.SyncPointId;
-import io.agentsync.cli.render.GatherIndex;
 import io.agentsync.cli.render.ProgressMark;
 import io.agentsync.model.AgentInfo;
 import io.agentsync.model.AgentSyncException;
 import io.agentsync.model.Problem;
 import io.agentsync.model.StoreException;
-import io.agentsync.model.StoreSurvey;
-import io.agentsync.model.SyncDiagnosis;
 import io.agentsync.model.TimeSource;
+import io.agentsync.model.report.Survey;
+import io.agentsync.model.report.WaitDiagnosis;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -51,20 +50,18 @@ public final class StorePoller {
 
   private PollResult read(Optional<SyncPointId> focus) {
     try {
-      StoreSurvey survey = synchronizer.admin().survey();
-      GatherIndex gathers = GatherIndex.of(synchronizer.admin()::gatherOf, survey.syncPoints());
+      Survey survey = synchronizer.admin().reports().survey();
       // Checked after reading: a store that vanishes meanwhile would seem empty.
       boolean exists = synchronizer.admin().locationExists();
       if (existed && !exists) {
         return failed("the store no longer exists. It may have been moved or unmounted.");
       }
       existed = exists;
-      Optional<SyncDiagnosis> diagnosis = focus.flatMap(this::diagnose);
+      Optional<WaitDiagnosis> diagnosis = focus.flatMap(this::diagnose);
       List<AgentInfo> agents = synchronizer.admin().agents().agents();
       ProgressMark progress =
           new ProgressReader(synchronizer.admin(), time.now().wall()).ofAgents(agents);
-      return new PollResult.Snapshot(
-          time.now().wall(), survey, agents, progress, diagnosis, gathers);
+      return new PollResult.Snapshot(time.now().wall(), survey, agents, progress, diagnosis);
     } catch (StoreException e) {
       return new PollResult.Failure(time.now().wall(), new Problem(e.place(), e.reason()));
     } catch (AgentSyncException e) {
@@ -76,7 +73,7 @@ public final class StorePoller {
     return new PollResult.Failure(time.now().wall(), new Problem(synchronizer.location(), reason));
   }
 
-  private Optional<SyncDiagnosis> diagnose(SyncPointId point) {
+  private Optional<WaitDiagnosis> diagnose(SyncPointId point) {
     if (point.run().isEmpty() || point.run().equals(synchronizer.run())) {
       return diagnose(synchronizer, point.syncId());
     }
@@ -85,9 +82,9 @@ public final class StorePoller {
     }
   }
 
-  private static Optional<SyncDiagnosis> diagnose(AgentSynchronizer where, String syncId) {
+  private static Optional<WaitDiagnosis> diagnose(AgentSynchronizer where, String syncId) {
     try {
-      return Optional.of(where.diagnoseSyncIssues(syncId));
+      return Optional.of(where.admin().reports().diagnose(syncId));
     } catch (AgentSyncException e) {
       // The sync point is gone or unreadable; the survey says which.
       return Optional.empty();

@@ -4,7 +4,6 @@ import io.agentsync.AgentSynchronizer;
 import io.agentsync.cli.live.ProgressReader;
 import io.agentsync.cli.render.DiagnosesReport;
 import io.agentsync.cli.render.DiagnosisReport;
-import io.agentsync.cli.render.GatherIndex;
 import io.agentsync.cli.render.JsonFields;
 import io.agentsync.cli.render.ListReport;
 import io.agentsync.cli.render.RegistryReport;
@@ -16,18 +15,19 @@ import io.agentsync.model.AgentConflictException;
 import io.agentsync.model.AgentInfo;
 import io.agentsync.model.AgentSyncException;
 import io.agentsync.model.Cause;
-import io.agentsync.model.GatherStatus;
 import io.agentsync.model.InvalidRequestException;
 import io.agentsync.model.Liveness;
 import io.agentsync.model.Problem;
 import io.agentsync.model.RegistrySurvey;
-import io.agentsync.model.RepairReport;
-import io.agentsync.model.StoreDiagnosis;
-import io.agentsync.model.StoreSurvey;
-import io.agentsync.model.SyncDiagnosis;
 import io.agentsync.model.SyncRepair;
-import io.agentsync.model.SyncStatus;
 import io.agentsync.model.TimeSource;
+import io.agentsync.model.report.CheckIns;
+import io.agentsync.model.report.Diagnoses;
+import io.agentsync.model.report.Explanation;
+import io.agentsync.model.report.Survey;
+import io.agentsync.model.report.WaitDiagnosis;
+import io.agentsync.model.report.WaitRepair;
+import io.agentsync.model.report.WaitStatus;
 import io.agentsync.model.text.ShellWord;
 import java.time.Duration;
 import java.time.Instant;
@@ -35,7 +35,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
-import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
@@ -148,8 +147,9 @@ final class AgentTools implements AutoCloseable {
   /** Codex's shared server keeps running a conversation's turn after its window is closed. */
   private String howToEnd(String conversation, String agent) {
     String state =
-        synchronizer.admin().survey().syncPoints().stream()
-            .filter(point -> point.open() && waitingAt(point).contains(agent))
+        synchronizer.admin().reports().survey().points().stream()
+            .filter(point -> point.status().open() && point.waiting().contains(agent))
+            .map(WaitStatus::status)
             .findFirst()
             .map(
                 point ->
@@ -161,15 +161,6 @@ final class AgentTools implements AutoCloseable {
         .formatted(state, ShellWord.of(conversation));
   }
 
-  /** At a gather, the agents that have arrived are workers, and only the leads wait. */
-  private Set<String> waitingAt(SyncStatus point) {
-    return synchronizer
-        .gathers()
-        .status(point.syncId())
-        .map(GatherStatus::leads)
-        .orElse(point.arrived());
-  }
-
   /** Puts the notes on a line of their own, so that a table keeps its columns. */
   private static String belowNotes(String report, ToolArguments arguments) {
     return (arguments.notes().strip() + "\n" + report).strip();
@@ -177,10 +168,10 @@ final class AgentTools implements AutoCloseable {
 
   private String status() {
     Instant now = now();
-    StoreSurvey points = synchronizer.admin().survey();
-    List<Cause> causes = CheckInTool.allowingForUnknownAgents(points.causes());
-    List<SyncStatus> shown =
-        SyncPointOrder.PROBLEMS.sort(points.syncPoints(), causes, now).stream()
+    Survey points = synchronizer.admin().reports().survey();
+    List<Cause> causes = Explanation.causes(CheckIns.optional(points.explanations()));
+    List<WaitStatus> shown =
+        SyncPointOrder.PROBLEMS.sort(points.points(), causes, now).stream()
             .limit(MOST_SYNC_POINTS)
             .toList();
     RegistrySurvey registry = synchronizer.admin().agents();
@@ -192,22 +183,15 @@ final class AgentTools implements AutoCloseable {
     return text(
         "There are no sync points or agents yet.",
         problems,
-        new ListReport(
-            store,
-            now,
-            causes,
-            shown,
-            List.of(),
-            true,
-            GatherIndex.of(synchronizer.admin()::gatherOf, shown)),
+        new ListReport(store, now, causes, shown, List.of()),
         new RegistryReport(
             store, now, running, progress().ofAgents(running), Optional.empty(), List.of()));
   }
 
   private String diagnose(ToolArguments arguments) {
-    SyncDiagnosis diagnosis =
-        CheckInTool.allowingForUnknownAgents(
-            synchronizer.diagnoseSyncIssues(arguments.syncPoint(), arguments.generation()));
+    WaitDiagnosis diagnosis =
+        CheckIns.optional(
+            synchronizer.admin().reports().diagnose(arguments.syncPoint(), arguments.generation()));
     return text(
         "",
         diagnosis.problems(),
@@ -216,29 +200,25 @@ final class AgentTools implements AutoCloseable {
             now(),
             diagnosis,
             progress().ofDiagnoses(List.of(diagnosis)),
-            false,
-            GatherIndex.ofDiagnoses(synchronizer.admin()::gatherOf, List.of(diagnosis))));
+            false));
   }
 
   private String diagnoseAll() {
-    StoreDiagnosis found = synchronizer.admin().diagnoseAll();
-    List<SyncDiagnosis> stuck =
-        found.syncPoints().stream()
-            .filter(each -> each.status().open() || !each.healthy())
-            .toList();
+    Diagnoses found = synchronizer.admin().reports().diagnoseAll();
+    List<WaitDiagnosis> stuck =
+        found.points().stream().filter(each -> each.status().open() || !each.healthy()).toList();
     return text(
         "No sync point is open, and none has failed.",
         found.problems(),
         new DiagnosesReport(
             synchronizer.location(),
             now(),
-            CheckInTool.allowingForUnknownAgents(found.causes()),
+            Explanation.causes(CheckIns.optional(found.explanations())),
             MOST_CAUSES,
             stuck,
             found.problems(),
             progress().ofDiagnoses(stuck),
-            false,
-            GatherIndex.ofDiagnoses(synchronizer.admin()::gatherOf, stuck)));
+            false));
   }
 
   private ToolAnswer extend(ToolArguments arguments) {
@@ -249,12 +229,12 @@ final class AgentTools implements AutoCloseable {
             .orElseThrow(
                 () -> new InvalidRequestException("The argument `by_seconds` is required."));
     SyncRepair repair = new SyncRepair.Extend(by, Optional.of(arguments.text("reason")));
-    RepairReport report = synchronizer.admin().repair(syncId, arguments.generation(), repair);
-    GatherIndex gathers = GatherIndex.of(synchronizer.admin()::gatherOf, List.of(report.before()));
+    WaitRepair result =
+        synchronizer.admin().reports().repair(syncId, arguments.generation(), repair);
     RepairSummary summary =
-        new RepairSummary(synchronizer.location(), repair, false, report, now(), gathers);
+        new RepairSummary(synchronizer.location(), repair, false, result, now());
     return new ToolAnswer(
-        arguments.notes() + summary.sentence(), Optional.empty(), !summary.report().effective());
+        arguments.notes() + summary.sentence(), Optional.empty(), !result.report().effective());
   }
 
   private static String text(String ifEmpty, List<Problem> problems, Report... reports) {

@@ -5,13 +5,14 @@ import io.agentsync.Gathering;
 import io.agentsync.cli.render.GatherAnswer;
 import io.agentsync.cli.render.OpenGather;
 import io.agentsync.cli.render.ResultPage;
-import io.agentsync.model.Cause;
 import io.agentsync.model.GatherStatus;
 import io.agentsync.model.Gathered;
 import io.agentsync.model.InvalidRequestException;
 import io.agentsync.model.SyncOutcome;
 import io.agentsync.model.TimeSource;
 import io.agentsync.model.WorkerFailure;
+import io.agentsync.model.report.CheckIns;
+import io.agentsync.model.report.WaitDiagnosis;
 import io.agentsync.model.text.Payloads;
 import java.lang.ref.SoftReference;
 import java.time.Duration;
@@ -145,7 +146,7 @@ final class GatherTool {
             () ->
                 joined(lead)
                     .map(this::explained)
-                    .map(it -> new NewsWait.Delay(it.causes(), it.progress())));
+                    .map(it -> new NewsWait.Delay(it.explanations(), it.progress())));
     boolean over = waits.await(end, news, maxWait, progress).isPresent();
     try {
       for (int check = 0; !over && check < JOIN_CHECKS; check++) {
@@ -168,7 +169,7 @@ final class GatherTool {
   private ToolAnswer stillWaiting(
       Optional<OpenGather> open, Lead lead, MeetNews news, String notes) {
     unanswered.put(lead, news);
-    open.ifPresent(it -> news.markReported(it.causes()));
+    open.ifPresent(it -> news.markReported(it.explanations()));
     return answer(GatherAnswer.waiting(open, lead.cursor().text(), now()), notes);
   }
 
@@ -209,10 +210,7 @@ final class GatherTool {
     Map<String, WorkerFailure> failures = new TreeMap<>(gathered.failures());
     failures.replaceAll(
         (worker, failure) ->
-            CheckInTool.allowingForUnknownAgents(failure.cause().stream().toList()).stream()
-                .findFirst()
-                .map(failure::withCause)
-                .orElse(failure));
+            failure.cause().map(CheckIns::optional).map(failure::withCause).orElse(failure));
     return new Pages(
         gathered, ResultPage.of(Payloads.exact(gathered.result().payloads()), failures));
   }
@@ -235,8 +233,8 @@ final class GatherTool {
   }
 
   private OpenGather explained(GatherStatus status) {
-    List<Cause> causes = synchronizer.diagnoseSyncIssues(status.point().syncId()).causes();
-    return new OpenGather(status, CheckInTool.allowingForUnknownAgents(causes));
+    WaitDiagnosis found = synchronizer.admin().reports().diagnose(status.point().syncId());
+    return new OpenGather(status, CheckIns.optional(found.explanations()));
   }
 
   /** Returns the state of a gather that has a plan and has not ended. */

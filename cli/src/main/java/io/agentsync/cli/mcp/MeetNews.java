@@ -4,6 +4,8 @@ import io.agentsync.SynchronizedAgentRegistry;
 import io.agentsync.model.AgentInfo;
 import io.agentsync.model.Cause;
 import io.agentsync.model.CauseKind;
+import io.agentsync.model.report.CheckIns;
+import io.agentsync.model.report.Explanation;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -30,19 +32,20 @@ final class MeetNews {
 
   /** Returns true once for a cause that cannot wait for the next poll. Does not read the store. */
   boolean claim(Cause cause) {
-    return cause.kind() != CauseKind.NEEDS_PERSON && matters(cause) && reported.add(key(cause));
+    return cause.kind() != CauseKind.NEEDS_PERSON && matters(cause) && reported.add(key(cause, ""));
   }
 
   /** Returns whether the agent should hear about one of the current causes. */
-  boolean isAmong(List<Cause> current, Instant now) {
+  boolean isAmong(List<Explanation> current, Instant now) {
     reported.retainAll(current.stream().map(MeetNews::key).toList());
     return current.stream()
-        .filter(cause -> matters(cause) && !reported.contains(key(cause)))
+        .filter(found -> matters(found.cause()) && !reported.contains(key(found)))
+        .map(Explanation::cause)
         .anyMatch(cause -> cause.kind() != CauseKind.NEEDS_PERSON || isUnanswered(cause, now));
   }
 
   /** Records that a response has reported these causes. */
-  void markReported(List<Cause> causes) {
+  void markReported(List<Explanation> causes) {
     causes.forEach(cause -> reported.add(key(cause)));
   }
 
@@ -54,12 +57,15 @@ final class MeetNews {
 
   /** An agent that has not checked in may simply be at work. */
   private static boolean matters(Cause cause) {
-    return cause.urgent() && cause.kind() != CauseKind.NEVER_STARTED;
+    return CheckIns.optional(cause).urgent();
   }
 
-  /** The message tells two prompts apart. In other causes it changes with each tool call. */
-  private static List<?> key(Cause cause) {
-    String prompt = cause.kind() == CauseKind.NEEDS_PERSON ? cause.message() : "";
+  /** Two prompts are two pieces of news. The details of other causes change with each tool call. */
+  private static List<?> key(Explanation found) {
+    return key(found.cause(), found.cause().kind() == CauseKind.NEEDS_PERSON ? found.key() : "");
+  }
+
+  private static List<?> key(Cause cause, String prompt) {
     return List.of(cause.kind(), cause.severity(), cause.agents(), prompt);
   }
 }

@@ -5,14 +5,18 @@ import io.agentsync.cli.mcp.MeetTask.State;
 import io.agentsync.cli.render.MeetAnswer;
 import io.agentsync.model.Cause;
 import io.agentsync.model.InvalidRequestException;
-import io.agentsync.model.SyncDiagnosis;
+import io.agentsync.model.StoreException;
 import io.agentsync.model.SyncOptions;
+import io.agentsync.model.SyncOutcome;
 import io.agentsync.model.SyncRepair;
 import io.agentsync.model.SyncResult;
 import io.agentsync.model.SyncStatus;
 import io.agentsync.model.TimeSource;
 import io.agentsync.model.UnknownSyncPointException;
 import io.agentsync.model.WhichGenerationException;
+import io.agentsync.model.report.CheckIns;
+import io.agentsync.model.report.Explanation;
+import io.agentsync.model.report.WaitDiagnosis;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.LinkedHashMap;
@@ -164,13 +168,13 @@ final class MeetTool {
         if (!newest.arrived().contains(task.agent())) {
           return withdrawn(task);
         }
-        List<Cause> causes = diagnose(newest).causes();
+        List<Explanation> causes = diagnose(newest).explanations();
         boolean early = task.hasWaited(now()) || news(task.agent(), newest).isAmong(causes, now());
         // A completed task is final, so it waits for an outcome that is about to be known.
         boolean ending = newest.deadline().filter(now().plus(PRECISION)::isAfter).isPresent();
         return early && !ending
             ? completed(task, answer(newest, task.agent(), result))
-            : working(newest, causes);
+            : working(newest, Explanation.causes(causes));
       }
       // The generation ended just after the wait did.
       result = await(task.syncId(), task.generation(), TIME_TO_READ);
@@ -221,7 +225,7 @@ final class MeetTool {
       unanswered.remove(arrival);
       news.remove(arrival);
     } else {
-      news(agent, answer.point()).markReported(answer.causes());
+      news(agent, answer.point()).markReported(answer.explanations());
     }
     return new ToolAnswer(notes + answer.text(), Optional.of(answer.json(notes)), false);
   }
@@ -249,7 +253,10 @@ final class MeetTool {
   private Optional<NewsWait.Delay> delay(SyncStatus point) {
     return Optional.of(diagnose(point))
         .filter(found -> isStillOpen(point, found))
-        .map(it -> new NewsWait.Delay(it.causes(), MeetAnswer.progress(it.status(), it.causes())));
+        .map(
+            it ->
+                new NewsWait.Delay(
+                    it.explanations(), MeetAnswer.progress(it.status(), it.causes())));
   }
 
   private MeetNews news(String agent, SyncStatus point) {
@@ -258,11 +265,11 @@ final class MeetTool {
         any -> new MeetNews(synchronizer.registry()));
   }
 
-  private SyncDiagnosis diagnose(SyncStatus point) {
-    return CheckInTool.allowingForUnknownAgents(synchronizer.diagnoseSyncIssues(point.syncId()));
+  private WaitDiagnosis diagnose(SyncStatus point) {
+    return CheckIns.optional(synchronizer.admin().reports().diagnose(point.syncId()));
   }
 
-  private static boolean isStillOpen(SyncStatus arrived, SyncDiagnosis diagnosis) {
+  private static boolean isStillOpen(SyncStatus arrived, WaitDiagnosis diagnosis) {
     return diagnosis.status().open() && diagnosis.status().generation() == arrived.generation();
   }
 
@@ -270,14 +277,14 @@ final class MeetTool {
     if (result.isPresent()) {
       return outcome(arrived, result);
     }
-    SyncDiagnosis diagnosis = diagnose(arrived);
+    WaitDiagnosis diagnosis = diagnose(arrived);
     if (isStillOpen(arrived, diagnosis)) {
       SyncStatus newest = diagnosis.status();
       return new MeetAnswer(
           newest,
           result,
-          diagnosis.causes(),
-          new Latecomers(synchronizer).missedBy(agent, newest, now()),
+          diagnosis.explanations(),
+          diagnosis.missed().filter(before -> before.late().contains(agent)),
           now(),
           commands);
     }
@@ -286,14 +293,28 @@ final class MeetTool {
   }
 
   private MeetAnswer outcome(SyncStatus point, Optional<SyncResult> result) {
-    List<Cause> cause = result.flatMap(SyncResult::cause).stream().toList();
+    boolean timedOut = result.filter(end -> end.outcome() == SyncOutcome.TIMED_OUT).isPresent();
     return new MeetAnswer(
         point,
         result,
-        CheckInTool.allowingForUnknownAgents(cause),
+        timedOut ? explainTimeout(point) : List.of(),
         Optional.empty(),
         now(),
         commands);
+  }
+
+  private List<Explanation> explainTimeout(SyncStatus point) {
+    try {
+      return CheckIns.optional(
+          synchronizer
+              .admin()
+              .reports()
+              .diagnose(point.syncId(), point.generation())
+              .explanations());
+    } catch (StoreException | UnknownSyncPointException e) {
+      // The agent still needs its outcome, which lacks only the hint about the timeout.
+      return List.of();
+    }
   }
 
   private Instant now() {

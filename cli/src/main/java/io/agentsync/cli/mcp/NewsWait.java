@@ -3,6 +3,7 @@ package io.agentsync.cli.mcp;
 import io.agentsync.AgentSynchronizer;
 import io.agentsync.model.Cause;
 import io.agentsync.model.TimeSource;
+import io.agentsync.model.report.Explanation;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.List;
@@ -27,7 +28,7 @@ record NewsWait(AgentSynchronizer synchronizer, TimeSource time, Duration progre
   }
 
   /** Why agents are missing, and the progress message that says so. */
-  record Delay(List<Cause> causes, String message) {}
+  record Delay(List<Explanation> causes, String message) {}
 
   /**
    * What a call waits for.

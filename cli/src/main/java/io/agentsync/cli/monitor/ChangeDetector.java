@@ -9,9 +9,10 @@ import io.agentsync.model.AgentInfo;
 import io.agentsync.model.GatherStatus;
 import io.agentsync.model.Liveness;
 import io.agentsync.model.Problem;
-import io.agentsync.model.StoreSurvey;
 import io.agentsync.model.SyncOutcome;
 import io.agentsync.model.SyncStatus;
+import io.agentsync.model.report.Survey;
+import io.agentsync.model.report.WaitStatus;
 import io.agentsync.model.text.Phrases;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -44,10 +45,11 @@ final class ChangeDetector {
   /** Returns what has happened before the first snapshot, as far as it is known, in order. */
   static List<StoreChange> past(PollResult.Snapshot first) {
     List<StoreChange> past = new ArrayList<>();
-    for (SyncStatus point : first.survey().syncPoints()) {
+    for (WaitStatus point : first.survey().points()) {
       point
+          .status()
           .endedAt()
-          .or(point::startedAt)
+          .or(point.status()::startedAt)
           .ifPresent(
               at -> {
                 ChangeDetector detector = new ChangeDetector(first, first, at);
@@ -62,7 +64,7 @@ final class ChangeDetector {
   /** Returns everything that the first snapshot has. */
   static List<StoreChange> first(PollResult.Snapshot first) {
     ChangeDetector detector = new ChangeDetector(first, first, first.at());
-    first.survey().syncPoints().forEach(detector::found);
+    first.survey().points().forEach(detector::found);
     first
         .survey()
         .problems()
@@ -95,15 +97,15 @@ final class ChangeDetector {
   }
 
   private void compareSyncPoints() {
-    Map<SyncPointId, SyncStatus> old = byId(before.survey());
-    Map<SyncPointId, SyncStatus> current = byId(after.survey());
+    Map<SyncPointId, WaitStatus> old = byId(before.survey());
+    Map<SyncPointId, WaitStatus> current = byId(after.survey());
     Set<Problem> healed = difference(before.survey().problems(), after.survey().problems());
     Set<Problem> broken = difference(after.survey().problems(), before.survey().problems());
     healed.forEach(problem -> changes.add(StoreChange.of(at, Kind.READABLE, problem)));
     broken.forEach(problem -> changes.add(StoreChange.of(at, Kind.UNREADABLE, problem)));
     current.forEach(
         (id, point) -> {
-          SyncStatus known = old.get(id);
+          WaitStatus known = old.get(id);
           if (known != null) {
             compare(known, point);
           } else if (healed.isEmpty()) {
@@ -124,113 +126,120 @@ final class ChangeDetector {
     }
   }
 
-  private void compare(SyncStatus old, SyncStatus current) {
+  private void compare(WaitStatus earlier, WaitStatus wait) {
+    SyncStatus old = earlier.status();
+    SyncStatus current = wait.status();
     if (old.generation() != current.generation()) {
-      begun(current, current.generation() - old.generation() - 1 + (old.open() ? 1 : 0));
+      begun(wait, current.generation() - old.generation() - 1 + (old.open() ? 1 : 0));
       return;
     }
     Optional<GatherChanges> gather =
-        gather(current).map(now -> new GatherChanges(before.gathers().find(old), now, at));
+        wait.gather().map(now -> new GatherChanges(earlier.gather(), now, at));
     if (gather.isEmpty()) {
-      compareArrivals(old, current);
+      compareArrivals(old, wait);
     } else if (old.open()) {
       changes.addAll(gather.get().beforeTheEnd());
     }
     Set<String> excused = difference(current.excused(), old.excused());
     if (!excused.isEmpty()) {
-      add(Kind.EXCUSED, current, excused, "excused " + names(excused));
+      add(Kind.EXCUSED, wait, excused, "excused " + names(excused));
     }
     if (old.open() && !current.open()) {
-      ended(current, 0);
+      ended(wait, 0);
     } else if (SyncPointMark.overdue(current, at) && !SyncPointMark.overdue(old, before.at())) {
-      overdue(current);
+      overdue(wait);
     }
     gather.ifPresent(it -> changes.addAll(it.afterTheEnd()));
   }
 
-  private void compareArrivals(SyncStatus old, SyncStatus current) {
+  private void compareArrivals(SyncStatus old, WaitStatus wait) {
+    SyncStatus current = wait.status();
     Set<String> arrived = difference(current.arrived(), old.arrived());
     if (!arrived.isEmpty()) {
-      add(Kind.ARRIVED, current, arrived, arrival(current, arrived));
+      add(Kind.ARRIVED, wait, arrived, arrival(current, arrived));
     }
     Set<String> withdrawn = difference(old.arrived(), current.arrived());
     if (!withdrawn.isEmpty()) {
       String words = "%s withdrew (%s)".formatted(names(withdrawn), ModelFields.arrivals(current));
-      add(Kind.WITHDREW, current, withdrawn, words);
+      add(Kind.WITHDREW, wait, withdrawn, words);
     }
   }
 
-  private void found(SyncStatus point) {
-    String missing = point.open() ? missing(", waiting for ", point) : "";
+  private void found(WaitStatus wait) {
+    SyncStatus point = wait.status();
+    String missing = point.open() ? missing(", waiting for ", wait) : "";
     String state = SyncPointMark.of(point, at).word(point);
     add(
         Kind.FOUND,
-        point,
+        wait,
         Set.of(),
         "%s (%s)%s"
             .formatted(
                 state,
-                gather(point)
+                wait.gather()
                     .map(it -> new GatherPhrases(it).summary())
                     .orElse(ModelFields.arrivals(point)),
                 missing));
   }
 
   /** Reports a new generation, and how many others ended between the snapshots. */
-  private void begun(SyncStatus point, long unseen) {
+  private void begun(WaitStatus wait, long unseen) {
+    SyncStatus point = wait.status();
     if (!point.open()) {
-      ended(point, unseen);
+      ended(wait, unseen);
       return;
     }
-    Optional<GatherStatus> gather = gather(point);
+    Optional<GatherStatus> gather = wait.gather();
     if (gather.isPresent()) {
-      add(Kind.OPENED, point, Set.of(), "opened as a gather");
+      add(Kind.OPENED, wait, Set.of(), "opened as a gather");
       changes.addAll(new GatherChanges(Optional.empty(), gather.get(), at).beforeTheEnd());
     } else {
       String words =
           point.arrived().isEmpty()
               ? "declared; waiting for " + names(point.missing())
               : "opened; " + arrival(point, point.arrived());
-      add(Kind.OPENED, point, point.arrived(), words + unseen(unseen));
+      add(Kind.OPENED, wait, point.arrived(), words + unseen(unseen));
     }
     if (SyncPointMark.overdue(point, at)) {
-      overdue(point);
+      overdue(wait);
     }
   }
 
-  private void overdue(SyncStatus point) {
-    add(Kind.OVERDUE, point, point.missing(), "overdue" + missing("; still waiting for ", point));
+  private void overdue(WaitStatus wait) {
+    add(
+        Kind.OVERDUE,
+        wait,
+        wait.status().missing(),
+        "overdue" + missing("; still waiting for ", wait));
   }
 
-  private void ended(SyncStatus point, long unseen) {
+  private void ended(WaitStatus wait, long unseen) {
+    SyncStatus point = wait.status();
     boolean timedOut = point.outcome().equals(Optional.of(SyncOutcome.TIMED_OUT));
     String words =
         point.outcome().map(SyncOutcome::name).orElse("ended")
             + " after "
             + TimeText.length(point.waited())
-            + missing(" without ", point)
+            + missing(" without ", wait)
             + point.actor().map(actor -> ", by " + actor).orElse("")
             // The reason of a sync point's timeout would only repeat the missing agents.
             + point
                 .reason()
-                .filter(reason -> !timedOut || gather(point).isPresent())
+                .filter(reason -> !timedOut || wait.gather().isPresent())
                 .map(reason -> ": " + reason)
                 .orElse("");
-    add(Kind.ENDED, point, Set.of(), words + unseen(unseen));
+    add(Kind.ENDED, wait, Set.of(), words + unseen(unseen));
   }
 
-  private void add(Kind kind, SyncStatus point, Set<String> agents, String words) {
-    changes.add(StoreChange.of(at, kind, point, gather(point), agents, words));
-  }
-
-  private Optional<GatherStatus> gather(SyncStatus point) {
-    return after.gathers().find(point).or(() -> before.gathers().find(point));
+  private void add(Kind kind, WaitStatus wait, Set<String> agents, String words) {
+    changes.add(StoreChange.of(at, kind, wait, agents, words));
   }
 
   /** Returns a prefix and the missing agents, or nothing if none is missing. */
-  private String missing(String prefix, SyncStatus point) {
-    Optional<GatherStatus> gather = gather(point);
-    return point.missing().isEmpty() && gather.map(GatherStatus::unnamed).orElse(0) == 0
+  private static String missing(String prefix, WaitStatus wait) {
+    SyncStatus point = wait.status();
+    Optional<GatherStatus> gather = wait.gather();
+    return point.missing().isEmpty() && wait.unnamed() == 0
         ? ""
         : prefix
             + gather
@@ -253,9 +262,9 @@ final class ChangeDetector {
             .formatted(Phrases.count(generations, "earlier generation"));
   }
 
-  private static Map<SyncPointId, SyncStatus> byId(StoreSurvey survey) {
-    Map<SyncPointId, SyncStatus> points = new LinkedHashMap<>();
-    survey.syncPoints().forEach(point -> points.put(SyncPointId.of(point), point));
+  private static Map<SyncPointId, WaitStatus> byId(Survey survey) {
+    Map<SyncPointId, WaitStatus> points = new LinkedHashMap<>();
+    survey.points().forEach(point -> points.put(SyncPointId.of(point.status()), point));
     return points;
   }
 

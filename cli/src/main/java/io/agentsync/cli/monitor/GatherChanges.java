@@ -4,6 +4,7 @@ import io.agentsync.cli.monitor.StoreChange.Kind;
 import io.agentsync.cli.render.GatherPhrases;
 import io.agentsync.model.GatherStatus;
 import io.agentsync.model.WorkerFailure;
+import io.agentsync.model.report.WaitStatus;
 import io.agentsync.model.text.Phrases;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -77,7 +78,9 @@ record GatherChanges(Optional<GatherStatus> old, GatherStatus current, Instant a
   private void add(List<StoreChange> changes, Kind kind, Set<String> agents, String words) {
     if (!agents.isEmpty()) {
       String text = Phrases.first(agents, MAX_NAMES) + words;
-      changes.add(StoreChange.of(at, kind, current.point(), Optional.of(current), agents, text));
+      changes.add(
+          StoreChange.of(
+              at, kind, new WaitStatus(current.point(), Optional.of(current)), agents, text));
     }
   }
 }

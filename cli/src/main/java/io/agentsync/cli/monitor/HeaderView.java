@@ -12,7 +12,7 @@ import io.agentsync.cli.render.TimeText;
 import io.agentsync.cli.render.Tone;
 import io.agentsync.model.Cause;
 import io.agentsync.model.Problem;
-import io.agentsync.model.SyncStatus;
+import io.agentsync.model.report.WaitStatus;
 import io.agentsync.model.text.Phrases;
 import java.time.Instant;
 import java.time.ZoneOffset;
@@ -168,7 +168,7 @@ record HeaderView(
     if (state.seen().isEmpty()) {
       return state.failed().isPresent() ? "no data yet" : "reading...";
     }
-    List<SyncStatus> points = state.points();
+    List<WaitStatus> points = state.points();
     if (points.isEmpty()) {
       // An unreadable journal may belong to a sync point.
       return state.troubled() ? "no readable sync points" : "no sync points yet";
@@ -177,7 +177,9 @@ record HeaderView(
   }
 
   private long overdue() {
-    return state.points().stream().filter(point -> SyncPointMark.overdue(point, now)).count();
+    return state.points().stream()
+        .filter(point -> SyncPointMark.overdue(point.status(), now))
+        .count();
   }
 
   private List<String> problemLines() {

@@ -1,12 +1,12 @@
 package io.agentsync.cli.monitor;
 
-import io.agentsync.cli.render.GatherIndex;
 import io.agentsync.cli.render.ProgressMark;
 import io.agentsync.model.AgentInfo;
 import io.agentsync.model.Cause;
 import io.agentsync.model.Problem;
-import io.agentsync.model.SyncDiagnosis;
 import io.agentsync.model.SyncStatus;
+import io.agentsync.model.report.WaitDiagnosis;
+import io.agentsync.model.report.WaitStatus;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -68,8 +68,7 @@ public record MonitorState(
                         snapshot.survey(),
                         snapshot.agents(),
                         snapshot.progress(),
-                        later.diagnosis(),
-                        snapshot.gathers())),
+                        later.diagnosis())),
             failed,
             changes,
             log)
@@ -77,8 +76,8 @@ public record MonitorState(
   }
 
   /** Returns all sync points of the newest snapshot. */
-  public List<SyncStatus> points() {
-    return seen.map(snapshot -> snapshot.survey().syncPoints()).orElse(List.of());
+  public List<WaitStatus> points() {
+    return seen.map(snapshot -> snapshot.survey().points()).orElse(List.of());
   }
 
   /** Returns why agents are waiting, or why their waits failed, the worst first. */
@@ -89,10 +88,6 @@ public record MonitorState(
   /** Returns the registered agents. */
   List<AgentInfo> agents() {
     return seen.map(PollResult.Snapshot::agents).orElse(List.of());
-  }
-
-  GatherIndex gathers() {
-    return seen.map(PollResult.Snapshot::gathers).orElse(GatherIndex.NONE);
   }
 
   ProgressMark progress() {
@@ -108,7 +103,7 @@ public record MonitorState(
     return seen.map(snapshot -> snapshot.survey().problems()).orElse(List.of());
   }
 
-  Optional<SyncDiagnosis> diagnosisOf(SyncPointId point) {
+  Optional<WaitDiagnosis> diagnosisOf(SyncPointId point) {
     return seen.flatMap(PollResult.Snapshot::diagnosis)
         .filter(diagnosis -> SyncPointId.of(diagnosis.status()).equals(point));
   }

@@ -12,8 +12,8 @@ import io.agentsync.cli.render.TextWrapper;
 import io.agentsync.cli.render.Tone;
 import io.agentsync.cli.render.WaitingFor;
 import io.agentsync.model.Remedy;
-import io.agentsync.model.SyncDiagnosis;
-import io.agentsync.model.SyncStatus;
+import io.agentsync.model.report.WaitDiagnosis;
+import io.agentsync.model.report.WaitStatus;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -38,7 +38,7 @@ public final class MonitorView {
   private final String pace;
   private final ScreenSize size;
   private final TextStyle style;
-  private @Nullable List<SyncStatus> sorted;
+  private @Nullable List<WaitStatus> sorted;
 
   /**
    * Prepares the screen.
@@ -90,12 +90,12 @@ public final class MonitorView {
 
   /** Returns the first command among the remedies for the selected sync point. */
   private Optional<String> remedy() {
-    List<SyncStatus> points = points();
+    List<WaitStatus> points = points();
     int selected = controls.position(ids(points));
     return selected >= points.size()
         ? Optional.empty()
         : state.causes().stream()
-            .filter(cause -> !cause.over() && cause.concerns(points.get(selected)))
+            .filter(cause -> !cause.over() && cause.concerns(points.get(selected).status()))
             .flatMap(cause -> cause.remedies().stream())
             .filter(remedy -> !remedy.command().isEmpty())
             .map(Remedy::line)
@@ -107,7 +107,7 @@ public final class MonitorView {
   }
 
   private List<String> list(int height) {
-    List<SyncStatus> points = points();
+    List<WaitStatus> points = points();
     int forAgents = Math.max(height / 4, height - height / 3 - points.size() - 2);
     List<String> agents =
         new AgentsView(state.agents(), state.progress(), now, size, style).lines(forAgents);
@@ -129,7 +129,7 @@ public final class MonitorView {
   }
 
   /** Returns the table of {@code list}, scrolled to the selected sync point. */
-  private List<String> table(List<SyncStatus> points, int height) {
+  private List<String> table(List<WaitStatus> points, int height) {
     // On a short screen, a sync point is worth more than a header.
     boolean header = height >= 6;
     int room = height - (header ? 1 : 0);
@@ -137,15 +137,15 @@ public final class MonitorView {
     room -= scrolls ? 1 : 0;
     int position = controls.position(ids(points));
     int top = Math.max(0, position - room + 1);
-    List<SyncStatus> visible = window(points, top, room);
-    WaitingFor waits = new WaitingFor(state.points(), state.causes(), state.gathers());
+    List<WaitStatus> visible = window(points, top, room);
+    WaitingFor waits = new WaitingFor(state.points(), state.causes());
     List<ListColumns.Row> rows = new ArrayList<>();
     List<String> margins = new ArrayList<>(List.of(" ".repeat(marginWidth())));
-    for (SyncStatus point : visible) {
+    for (WaitStatus point : visible) {
       boolean selected = top + rows.size() == position;
-      Tone tone = selected || state.fresh(point) ? Tone.STRONG : Tone.PLAIN;
+      Tone tone = selected || state.fresh(point.status()) ? Tone.STRONG : Tone.PLAIN;
       rows.add(new ListColumns.Row(List.of(point), tone));
-      margins.add(margin(selected, SyncPointMark.of(point, waits, now)));
+      margins.add(margin(selected, SyncPointMark.of(point.status(), waits, now)));
     }
     List<String> table = fitted(new ListColumns(points, waits, now, style).table(rows));
     List<String> lines = new ArrayList<>();
@@ -213,11 +213,10 @@ public final class MonitorView {
   }
 
   private List<String> details() {
-    Optional<SyncDiagnosis> diagnosis = controls.selected().flatMap(state::diagnosisOf);
+    Optional<WaitDiagnosis> diagnosis = controls.selected().flatMap(state::diagnosisOf);
     if (diagnosis.isPresent()) {
       DiagnosisReport report =
-          new DiagnosisReport(
-              state.store(), now, diagnosis.get(), state.progress(), false, state.gathers());
+          new DiagnosisReport(state.store(), now, diagnosis.get(), state.progress(), false);
       return DiagnosisText.lines(report, style.within(size.columns())).stream()
           .flatMap(line -> TextWrapper.of(line, size.columns()).stream())
           .toList();
@@ -229,8 +228,8 @@ public final class MonitorView {
   }
 
   /** Returns the sync points that match the filter, in order. Sorts them once. */
-  private List<SyncStatus> points() {
-    List<SyncStatus> known = sorted;
+  private List<WaitStatus> points() {
+    List<WaitStatus> known = sorted;
     if (known == null) {
       known = sort();
       sorted = known;
@@ -238,12 +237,12 @@ public final class MonitorView {
     return known;
   }
 
-  private List<SyncStatus> sort() {
-    List<SyncStatus> all = controls.order().sort(state.points(), state.causes(), now);
+  private List<WaitStatus> sort() {
+    List<WaitStatus> all = controls.order().sort(state.points(), state.causes(), now);
     if (controls.order() == SyncPointOrder.PROBLEMS) {
       all = new BusyStore(all).openFirst(all);
     }
-    return all.stream().filter(point -> matches(SyncPointId.of(point))).toList();
+    return all.stream().filter(point -> matches(SyncPointId.of(point.status()))).toList();
   }
 
   private List<StoreChange> log() {
@@ -252,8 +251,8 @@ public final class MonitorView {
         .toList();
   }
 
-  private static List<SyncPointId> ids(List<SyncStatus> points) {
-    return points.stream().map(SyncPointId::of).toList();
+  private static List<SyncPointId> ids(List<WaitStatus> points) {
+    return points.stream().map(point -> SyncPointId.of(point.status())).toList();
   }
 
   private boolean matches(SyncPointId id) {

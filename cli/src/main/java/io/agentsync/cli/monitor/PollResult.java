@@ -1,11 +1,10 @@
 package io.agentsync.cli.monitor;
 
-import io.agentsync.cli.render.GatherIndex;
 import io.agentsync.cli.render.ProgressMark;
 import io.agentsync.model.AgentInfo;
 import io.agentsync.model.Problem;
-import io.agentsync.model.StoreSurvey;
-import io.agentsync.model.SyncDiagnosis;
+import io.agentsync.model.report.Survey;
+import io.agentsync.model.report.WaitDiagnosis;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -21,21 +20,19 @@ public sealed interface PollResult {
    * @param agents the registered agents
    * @param progress what those agents are doing
    * @param diagnosis of the selected sync point, while its details are shown
-   * @param gathers the gathers among the sync points
    */
   record Snapshot(
       Instant at,
-      StoreSurvey survey,
+      Survey survey,
       List<AgentInfo> agents,
       ProgressMark progress,
-      Optional<SyncDiagnosis> diagnosis,
-      GatherIndex gathers)
+      Optional<WaitDiagnosis> diagnosis)
       implements PollResult {
 
-    /** Creates a snapshot without gathers or the progress of agents. */
+    /** Creates a snapshot without the progress of agents. */
     public Snapshot(
-        Instant at, StoreSurvey survey, List<AgentInfo> agents, Optional<SyncDiagnosis> diagnosis) {
-      this(at, survey, agents, ProgressMark.NONE, diagnosis, GatherIndex.NONE);
+        Instant at, Survey survey, List<AgentInfo> agents, Optional<WaitDiagnosis> diagnosis) {
+      this(at, survey, agents, ProgressMark.NONE, diagnosis);
     }
   }
 

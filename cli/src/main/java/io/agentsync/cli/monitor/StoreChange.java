@@ -11,6 +11,7 @@ import io.agentsync.model.AgentInfo;
 import io.agentsync.model.GatherStatus;
 import io.agentsync.model.Problem;
 import io.agentsync.model.SyncStatus;
+import io.agentsync.model.report.WaitStatus;
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
@@ -71,14 +72,9 @@ public record StoreChange(
     }
   }
 
-  static StoreChange of(
-      Instant at,
-      Kind kind,
-      SyncStatus point,
-      Optional<GatherStatus> gather,
-      Set<String> agents,
-      String words) {
-    return new StoreChange(at, kind, Optional.of(point), gather, agents, Optional.empty(), words);
+  static StoreChange of(Instant at, Kind kind, WaitStatus point, Set<String> agents, String words) {
+    return new StoreChange(
+        at, kind, Optional.of(point.status()), point.gather(), agents, Optional.empty(), words);
   }
 
   static StoreChange of(Instant at, Kind kind, Problem problem) {
@@ -152,7 +148,7 @@ public record StoreChange(
         .put("generation", point.map(SyncStatus::generation))
         .names("agents", agents)
         .put("message", words)
-        .put("syncPoint", point.map(it -> ModelFields.json(it, gather)))
+        .put("syncPoint", point.map(it -> ModelFields.json(new WaitStatus(it, gather))))
         .put("problem", problem.map(ModelFields::json));
   }
 }

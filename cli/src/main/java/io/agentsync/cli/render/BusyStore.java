@@ -2,7 +2,7 @@ package io.agentsync.cli.render;
 
 import io.agentsync.model.Cause;
 import io.agentsync.model.SyncState;
-import io.agentsync.model.SyncStatus;
+import io.agentsync.model.report.WaitStatus;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
@@ -23,8 +23,8 @@ public final class BusyStore {
   private final boolean busy;
 
   /** Judges a store by its sync points. */
-  public BusyStore(List<SyncStatus> points) {
-    busy = points.stream().filter(point -> !point.open()).count() > MOST_LISTED;
+  public BusyStore(List<WaitStatus> points) {
+    busy = points.stream().filter(point -> !point.status().open()).count() > MOST_LISTED;
   }
 
   boolean busy() {
@@ -32,16 +32,18 @@ public final class BusyStore {
   }
 
   /** Puts the open sync points first, followed by the failed and the completed, newest first. */
-  public List<SyncStatus> openFirst(List<SyncStatus> points) {
+  public List<WaitStatus> openFirst(List<WaitStatus> points) {
     if (!busy) {
       return points;
     }
-    Comparator<SyncStatus> order =
-        Comparator.<SyncStatus, Boolean>comparing(point -> point.state() == SyncState.COMPLETED)
-            .thenComparing(point -> point.endedAt().orElse(Instant.MIN), Comparator.reverseOrder());
+    Comparator<WaitStatus> order =
+        Comparator.<WaitStatus, Boolean>comparing(
+                point -> point.status().state() == SyncState.COMPLETED)
+            .thenComparing(
+                point -> point.status().endedAt().orElse(Instant.MIN), Comparator.reverseOrder());
     return Stream.concat(
-            points.stream().filter(SyncStatus::open),
-            points.stream().filter(point -> !point.open()).sorted(order))
+            points.stream().filter(point -> point.status().open()),
+            points.stream().filter(point -> !point.status().open()).sorted(order))
         .toList();
   }
 

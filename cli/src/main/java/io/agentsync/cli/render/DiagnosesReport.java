@@ -2,7 +2,8 @@ package io.agentsync.cli.render;
 
 import io.agentsync.model.Cause;
 import io.agentsync.model.Problem;
-import io.agentsync.model.SyncDiagnosis;
+import io.agentsync.model.report.WaitDiagnosis;
+import io.agentsync.model.report.WaitStatus;
 import io.agentsync.model.text.ShellWord;
 import java.time.Instant;
 import java.util.List;
@@ -15,34 +16,19 @@ import java.util.stream.Stream;
  * @param most how many causes the text shows in full
  * @param problems what kept further sync points from being diagnosed
  * @param verbose whether to show whole stacks
- * @param gathers the gathers among the sync points
  */
 public record DiagnosesReport(
     String store,
     Instant now,
     List<Cause> causes,
     int most,
-    List<SyncDiagnosis> diagnoses,
+    List<WaitDiagnosis> diagnoses,
     List<Problem> problems,
     ProgressMark progress,
-    boolean verbose,
-    GatherIndex gathers)
+    boolean verbose)
     implements Report {
 
   private static final int MOST_HEADLINES = 10;
-
-  /** Creates a report on sync points among which there is no gather. */
-  public DiagnosesReport(
-      String store,
-      Instant now,
-      List<Cause> causes,
-      int most,
-      List<SyncDiagnosis> diagnoses,
-      List<Problem> problems,
-      ProgressMark progress,
-      boolean verbose) {
-    this(store, now, causes, most, diagnoses, problems, progress, verbose, GatherIndex.NONE);
-  }
 
   @Override
   public List<String> table(TextStyle style) {
@@ -50,7 +36,8 @@ public record DiagnosesReport(
       return List.of();
     }
     List<String> lines = style.pageOf(store);
-    BusyStore order = new BusyStore(diagnoses.stream().map(SyncDiagnosis::status).toList());
+    List<WaitStatus> points = diagnoses.stream().map(WaitDiagnosis::point).toList();
+    BusyStore order = new BusyStore(points);
     List<Cause> sorted = order.currentFirst(causes);
     int full = Math.min(most, sorted.size());
     for (Cause cause : sorted.subList(0, full)) {
@@ -67,14 +54,14 @@ public record DiagnosesReport(
       lines.addAll(AdviceLines.of("", all.formatted(ShellWord.of(store)), style));
       lines.add("");
     }
-    for (SyncDiagnosis diagnosis : diagnoses) {
+    for (WaitDiagnosis diagnosis : diagnoses) {
       if (!Verdict.of(List.of(), List.of(diagnosis)).healthy()) {
         lines.add(style.paint(Tone.STRONG, diagnosis.status().syncId()));
         lines.addAll(DiagnosisText.notes(diagnosis, style));
         lines.add("");
       }
     }
-    GatherNotes notes = new GatherNotes(store, gathers.all(), now, style);
+    GatherNotes notes = new GatherNotes(store, WaitStatus.gathers(points), now, style);
     List<String> paragraphs =
         Stream.concat(notes.inProgress().stream(), notes.lines().stream()).skip(1).toList();
     if (!paragraphs.isEmpty()) {
@@ -113,7 +100,7 @@ public record DiagnosesReport(
 
   private List<DiagnosisReport> each() {
     return diagnoses.stream()
-        .map(diagnosis -> new DiagnosisReport(store, now, diagnosis, progress, verbose, gathers))
+        .map(diagnosis -> new DiagnosisReport(store, now, diagnosis, progress, verbose))
         .toList();
   }
 }

@@ -3,6 +3,7 @@ package io.agentsync.cli.render;
 import io.agentsync.model.Finding;
 import io.agentsync.model.Participant;
 import io.agentsync.model.SyncDiagnosis;
+import io.agentsync.model.report.WaitDiagnosis;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -11,22 +12,10 @@ import java.util.List;
  * The diagnosis of one sync point. The last line is the verdict.
  *
  * @param verbose whether to show whole stacks, and every worker of a gather
- * @param gathers says whether the sync point is a gather
  */
 public record DiagnosisReport(
-    String store,
-    Instant now,
-    SyncDiagnosis diagnosis,
-    ProgressMark progress,
-    boolean verbose,
-    GatherIndex gathers)
+    String store, Instant now, WaitDiagnosis diagnosis, ProgressMark progress, boolean verbose)
     implements Report {
-
-  /** Creates a report on a sync point that is not a gather. */
-  public DiagnosisReport(
-      String store, Instant now, SyncDiagnosis diagnosis, ProgressMark progress, boolean verbose) {
-    this(store, now, diagnosis, progress, verbose, GatherIndex.NONE);
-  }
 
   @Override
   public List<String> table(TextStyle style) {
@@ -65,12 +54,13 @@ public record DiagnosisReport(
   }
 
   JsonFields content() {
+    SyncDiagnosis summary = diagnosis.toSyncDiagnosis();
     return new JsonFields()
-        .put("syncPoint", gathers.json(diagnosis.status()))
-        .put("healthy", diagnosis.healthy())
+        .put("syncPoint", ModelFields.json(diagnosis.point()))
+        .put("healthy", summary.healthy())
         .put("findings", diagnosis.findings().stream().map(DiagnosisReport::finding).toList())
-        .put("issues", diagnosis.issues())
-        .put("recommendations", diagnosis.recommendations())
+        .put("issues", summary.issues())
+        .put("recommendations", summary.recommendations())
         .put("participants", diagnosis.participants().stream().map(this::participant).toList())
         .put("problems", ModelFields.json(diagnosis.problems()))
         .put("causes", CauseLines.json(diagnosis.causes(), progress));

@@ -7,8 +7,8 @@ import io.agentsync.model.GatherStatus;
 import io.agentsync.model.Liveness;
 import io.agentsync.model.Participant;
 import io.agentsync.model.Severity;
-import io.agentsync.model.SyncDiagnosis;
 import io.agentsync.model.SyncStatus;
+import io.agentsync.model.report.WaitDiagnosis;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -22,24 +22,6 @@ import java.util.function.Function;
 public final class DiagnosisText {
 
   private static final String INDENT = "  ";
-
-  /** The findings that are not shown because a cause explains them better. */
-  private static final Set<String> EXPLAINED =
-      Set.of(
-          "waits-for-you",
-          "deadlock",
-          "can-never-complete",
-          "overdue",
-          "ended-badly",
-          "dead-agents",
-          "died-waiting",
-          "deadline-near",
-          "never-registered",
-          "departed-agents",
-          "silent-agents",
-          "root-blocker",
-          "missing-agents",
-          "damaged-records");
 
   /** The findings that only repeat the rows of a gather's workers, unless they are warnings. */
   private static final Set<String> IN_WORKER_ROWS =
@@ -56,7 +38,7 @@ public final class DiagnosisText {
   private final String store;
   private final Optional<GatherStatus> gather;
   private final boolean verbose;
-  private final SyncDiagnosis diagnosis;
+  private final WaitDiagnosis diagnosis;
   private final SyncStatus point;
   private final ProgressMark progress;
   private final StackLines stacks;
@@ -67,7 +49,7 @@ public final class DiagnosisText {
     this.store = report.store();
     this.diagnosis = report.diagnosis();
     this.point = diagnosis.status();
-    this.gather = report.gathers().find(point);
+    this.gather = diagnosis.point().gather();
     this.verbose = report.verbose();
     this.progress = report.progress();
     this.stacks = new StackLines(progress, verbose);
@@ -87,7 +69,8 @@ public final class DiagnosisText {
             + style.plain(point.run().map(run -> "  run " + run).orElse(""))
             + (gather.isPresent() ? "  gather" : "  generation " + point.generation())
             + "  "
-            + SyncPointMark.of(point, new WaitingFor(List.of(point), diagnosis.causes()), now)
+            + SyncPointMark.of(
+                    point, new WaitingFor(List.of(diagnosis.point()), diagnosis.causes()), now)
                 .painted(point, style));
     lines.add(style.plain(facts()));
     point
@@ -117,7 +100,7 @@ public final class DiagnosisText {
     lines.add("");
     lines.addAll(gather.map(this::workers).orElseGet(this::participants));
     List<String> notes =
-        unexplained(diagnosis).stream()
+        diagnosis.unexplained().stream()
             .filter(
                 finding ->
                     gather.isEmpty()
@@ -235,19 +218,8 @@ public final class DiagnosisText {
         String.join(", ", parts));
   }
 
-  /** Returns the findings that no cause explains. */
-  static List<Finding> unexplained(SyncDiagnosis diagnosis) {
-    return diagnosis.findings().stream()
-        .filter(finding -> diagnosis.causes().isEmpty() || !EXPLAINED.contains(finding.code()))
-        .filter(
-            finding ->
-                diagnosis.causes().stream()
-                    .noneMatch(cause -> finding.message().startsWith(cause.message())))
-        .toList();
-  }
-
-  static List<String> notes(SyncDiagnosis diagnosis, TextStyle style) {
-    return unexplained(diagnosis).stream()
+  static List<String> notes(WaitDiagnosis diagnosis, TextStyle style) {
+    return diagnosis.unexplained().stream()
         .flatMap(finding -> note(finding, style).stream())
         .toList();
   }

@@ -8,6 +8,7 @@ import io.agentsync.model.GatherStatus;
 import io.agentsync.model.Gathered;
 import io.agentsync.model.SyncResult;
 import io.agentsync.model.SyncStatus;
+import io.agentsync.model.report.Explanation;
 import io.agentsync.model.text.FreeText;
 import io.agentsync.model.text.Phrases;
 import java.time.Instant;
@@ -49,7 +50,8 @@ public record GatherAnswer(
   /** Puts urgent causes first, because they determine what the agent should do. */
   private static String waiting(OpenGather open, String again, Instant now) {
     GatherStatus status = open.status();
-    List<Cause> shown = open.causes().stream().limit(MeetAnswer.MOST_CAUSES).toList();
+    List<Explanation> worst = open.explanations().stream().limit(MeetAnswer.MOST_CAUSES).toList();
+    List<Cause> shown = Explanation.causes(worst);
     return shown.stream().filter(Cause::urgent).map(ModelAdvice::withAdvice).collect(joining())
         + "Still waiting for %s%s. %s%s "
             .formatted(
@@ -62,8 +64,8 @@ public record GatherAnswer(
             .map(cause -> cause.summary().get(0) + " ")
             .collect(joining())
         + again
-        + ModelAdvice.extension(shown)
-        + ModelAdvice.proposal(shown, status.point().missing());
+        + ModelAdvice.extension(worst)
+        + ModelAdvice.proposal(worst, status.point().missing());
   }
 
   /**

@@ -5,6 +5,7 @@ import io.agentsync.model.SyncStatus;
 import io.agentsync.model.WorkerFailure;
 import io.agentsync.model.WorkerFailure.Kind;
 import io.agentsync.model.text.Phrases;
+import java.util.List;
 import java.util.Optional;
 
 /** The phrases that describe a gather, worded the same way on every screen. None is escaped. */
@@ -103,5 +104,10 @@ public record GatherPhrases(GatherStatus gather) {
   private String some(Kind kind, String word) {
     long number = count(kind);
     return number == 0 ? "" : ", " + number + " " + word;
+  }
+
+  /** Counts the gathers that are {@link #uncollected}. */
+  static long countUncollected(List<GatherStatus> gathers) {
+    return gathers.stream().filter(it -> new GatherPhrases(it).uncollected()).count();
   }
 }

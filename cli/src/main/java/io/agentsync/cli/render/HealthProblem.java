@@ -7,8 +7,8 @@ import io.agentsync.model.CauseKind;
 import io.agentsync.model.Finding;
 import io.agentsync.model.Liveness;
 import io.agentsync.model.Severity;
-import io.agentsync.model.StoreDiagnosis;
-import io.agentsync.model.SyncDiagnosis;
+import io.agentsync.model.report.Diagnoses;
+import io.agentsync.model.report.WaitDiagnosis;
 import io.agentsync.model.text.CauseTraits;
 import io.agentsync.model.text.CauseTraits.Trait;
 import java.time.Duration;
@@ -108,7 +108,7 @@ public record HealthProblem(Kind kind, Severity severity, String id, String reas
 
   /** Finds urgent causes, other findings, and agents that failed or stopped responding. */
   public static List<HealthProblem> find(
-      StoreDiagnosis found, List<AgentInfo> agents, WaitLimits limits) {
+      Diagnoses found, List<AgentInfo> agents, WaitLimits limits) {
     List<HealthProblem> problems = new ArrayList<>();
     Set<String> named = new HashSet<>();
     for (Cause cause : found.causes()) {
@@ -127,8 +127,8 @@ public record HealthProblem(Kind kind, Severity severity, String id, String reas
         }
       }
     }
-    for (SyncDiagnosis point : found.syncPoints()) {
-      for (Finding finding : DiagnosisText.unexplained(point)) {
+    for (WaitDiagnosis point : found.points()) {
+      for (Finding finding : point.unexplained()) {
         if (finding.severity() != Severity.INFO) {
           String id = id(point.status().syncId(), point.status().run());
           problems.add(

@@ -2,11 +2,12 @@ package io.agentsync.cli.render;
 
 import io.agentsync.cli.render.Table.Column;
 import io.agentsync.model.SyncStatus;
+import io.agentsync.model.report.WaitStatus;
+import io.agentsync.model.text.WaitKind;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.Function;
 
 /**
@@ -16,7 +17,7 @@ import java.util.function.Function;
  *
  * @param points all sync points, including those that have no row on the screen
  */
-public record ListColumns(List<SyncStatus> points, WaitingFor waits, Instant now, TextStyle style) {
+public record ListColumns(List<WaitStatus> points, WaitingFor waits, Instant now, TextStyle style) {
 
   /**
    * A row of the table.
@@ -24,49 +25,52 @@ public record ListColumns(List<SyncStatus> points, WaitingFor waits, Instant now
    * @param alike the sync points that share it; the first one stands for all
    * @param tone the tone of a single ID
    */
-  public record Row(List<SyncStatus> alike, Tone tone) {}
+  public record Row(List<WaitStatus> alike, Tone tone) {
+    WaitStatus first() {
+      return alike.get(0);
+    }
+  }
 
   /** Returns the table with these rows. */
   public Table table(List<Row> rows) {
     List<Column<Row>> columns = new ArrayList<>();
     columns.add(column("STATE", point -> SyncPointMark.of(point, waits, now).cell(point, style)));
     columns.add(new Column<>("SYNC POINT", ListColumns::ids));
-    if (points.stream().anyMatch(point -> point.run().isPresent())) {
+    if (points.stream().anyMatch(point -> point.status().run().isPresent())) {
       columns.add(column("RUN", point -> Table.cell(point.run().orElse("-"))));
     }
-    if (points.stream().anyMatch(point -> point.generation() > 1)) {
+    if (points.stream().anyMatch(point -> point.status().generation() > 1)) {
       columns.add(column("GEN", point -> Table.cell(Long.toString(point.generation()))));
     }
-    if (points.stream().anyMatch(point -> gather(point).isPresent())) {
-      columns.add(
-          column(
-              "LEAD", point -> gather(point).map(GatherPhrases::leadCell).orElse(Table.cell("-"))));
+    if (points.stream().anyMatch(point -> point.kind() == WaitKind.GATHER)) {
+      columns.add(new Column<>("LEAD", row -> lead(row.first())));
     }
-    columns.add(column("ARRIVED", this::arrived));
-    columns.add(column("WAITING FOR", waits::cell));
+    columns.add(new Column<>("ARRIVED", row -> arrived(row.first())));
+    columns.add(new Column<>("WAITING FOR", row -> waits.cell(row.first())));
     columns.add(column("SINCE", point -> Table.cell(since(point))));
     columns.add(column("LEFT", point -> Table.cell(left(point))));
     return Table.of(columns, rows);
   }
 
   private static Column<Row> column(String header, Function<SyncStatus, Table.Cell> cell) {
-    return new Column<>(header, row -> cell.apply(row.alike().get(0)));
+    return new Column<>(header, row -> cell.apply(row.first().status()));
   }
 
-  private Optional<GatherPhrases> gather(SyncStatus point) {
-    return waits.gathers().find(point).map(GatherPhrases::new);
+  private static Table.Cell lead(WaitStatus point) {
+    return point.gather().map(it -> new GatherPhrases(it).leadCell()).orElse(Table.cell("-"));
   }
 
-  private Table.Cell arrived(SyncStatus point) {
-    return gather(point)
-        .map(GatherPhrases::tallyCell)
-        .orElseGet(() -> Table.cell(ModelFields.arrivals(point)));
+  private static Table.Cell arrived(WaitStatus point) {
+    return point
+        .gather()
+        .map(it -> new GatherPhrases(it).tallyCell())
+        .orElseGet(() -> Table.cell(ModelFields.arrivals(point.status())));
   }
 
   private static Table.Cell ids(Row row) {
     return row.alike().size() == 1
-        ? Table.shortened(row.tone(), row.alike().get(0).syncId())
-        : Table.names(row.alike().stream().map(SyncStatus::syncId).toList());
+        ? Table.shortened(row.tone(), row.first().status().syncId())
+        : Table.names(row.alike().stream().map(point -> point.status().syncId()).toList());
   }
 
   private String since(SyncStatus point) {

@@ -4,6 +4,8 @@ import io.agentsync.model.Cause;
 import io.agentsync.model.Problem;
 import io.agentsync.model.SyncState;
 import io.agentsync.model.SyncStatus;
+import io.agentsync.model.report.WaitStatus;
+import io.agentsync.model.text.WaitKind;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -20,16 +22,14 @@ import java.util.Optional;
  * @param points the sync points to show, in order
  * @param problems what could not be read
  * @param summarize whether the table may summarize the ended sync points if there are many
- * @param gathers the gathers among the sync points
  */
 public record ListReport(
     String store,
     Instant now,
     List<Cause> causes,
-    List<SyncStatus> points,
+    List<WaitStatus> points,
     List<Problem> problems,
-    boolean summarize,
-    GatherIndex gathers)
+    boolean summarize)
     implements Report {
 
   private static final int MOST_CAUSES = 3;
@@ -50,9 +50,9 @@ public record ListReport(
       String store,
       Instant now,
       List<Cause> causes,
-      List<SyncStatus> points,
+      List<WaitStatus> points,
       List<Problem> problems) {
-    this(store, now, causes, points, problems, true, GatherIndex.NONE);
+    this(store, now, causes, points, problems, true);
   }
 
   @Override
@@ -75,22 +75,22 @@ public record ListReport(
     }
     lines.add("");
     lines.addAll(style.wrap(style.plain(new StateCounts(points).sentence())));
-    lines.addAll(new GatherNotes(store, gathers.all(), now, style).lines());
+    lines.addAll(new GatherNotes(store, WaitStatus.gathers(points), now, style).lines());
     return lines;
   }
 
   /** Returns one row per sync point. On a terminal, one line names those that have completed. */
   private List<String> rows(TextStyle style) {
-    List<SyncStatus> others =
-        points.stream().filter(point -> point.state() != SyncState.COMPLETED).toList();
+    List<WaitStatus> others =
+        points.stream().filter(point -> point.status().state() != SyncState.COMPLETED).toList();
     if (style.width().isEmpty() || others.isEmpty() || others.size() == points.size()) {
       return table(points, DISPENSABLE, style);
     }
     List<String> lines = new ArrayList<>(table(others, DISPENSABLE, style));
     List<String> completed =
         points.stream()
-            .filter(point -> point.state() == SyncState.COMPLETED)
-            .map(SyncStatus::syncId)
+            .filter(point -> point.status().state() == SyncState.COMPLETED)
+            .map(point -> point.status().syncId())
             .toList();
     String number = completed.size() + " COMPLETED  ";
     lines.add(
@@ -101,9 +101,9 @@ public record ListReport(
   }
 
   /** Returns rows for all open sync points and the latest failures, and sums up the others. */
-  private List<String> summary(List<SyncStatus> sorted, TextStyle style) {
+  private List<String> summary(List<WaitStatus> sorted, TextStyle style) {
     StateCounts counts = new StateCounts(sorted);
-    long open = sorted.stream().filter(SyncStatus::open).count();
+    long open = sorted.stream().filter(point -> point.status().open()).count();
     int shown = (int) (open + Math.min(counts.of(SyncState.ERROR), BusyStore.EXAMPLES));
     List<String> lines = new ArrayList<>();
     if (shown > 0) {
@@ -111,10 +111,10 @@ public record ListReport(
     }
     List<String> options = new ArrayList<>();
     for (SyncState state : List.of(SyncState.ERROR, SyncState.COMPLETED)) {
-      List<SyncStatus> rest =
-          sorted.stream().skip(shown).filter(point -> point.state() == state).toList();
+      List<WaitStatus> rest =
+          sorted.stream().skip(shown).filter(point -> point.status().state() == state).toList();
       if (!rest.isEmpty()) {
-        SyncPointMark mark = SyncPointMark.of(rest.get(0), now);
+        SyncPointMark mark = SyncPointMark.of(rest.get(0).status(), now);
         String number = rest.size() + (state == SyncState.ERROR ? " older " : " ") + state + "  ";
         int room = style.width().orElse(SUMMARY_WIDTH) - number.length() - 2;
         lines.add(
@@ -129,9 +129,9 @@ public record ListReport(
   }
 
   /** Returns each ID once, as in {@code findings (40 runs)}, the most frequent first. */
-  private static List<String> idsAcrossRuns(List<SyncStatus> points) {
+  private static List<String> idsAcrossRuns(List<WaitStatus> points) {
     Map<String, Integer> runs = new LinkedHashMap<>();
-    points.forEach(point -> runs.merge(point.syncId(), 1, Integer::sum));
+    points.forEach(point -> runs.merge(point.status().syncId(), 1, Integer::sum));
     return runs.entrySet().stream()
         .sorted(Map.Entry.<String, Integer>comparingByValue().reversed())
         .map(id -> id.getKey() + (id.getValue() == 1 ? "" : " (" + id.getValue() + " runs)"))
@@ -140,7 +140,7 @@ public record ListReport(
 
   @Override
   public List<String> plain() {
-    return points.stream().map(point -> PlainLine.of(ModelFields.plain(point))).toList();
+    return points.stream().map(point -> PlainLine.of(ModelFields.plain(point.status()))).toList();
   }
 
   @Override
@@ -151,26 +151,26 @@ public record ListReport(
   @Override
   public List<JsonFields> jsonLines() {
     List<JsonFields> lines = new ArrayList<>();
-    points.forEach(point -> lines.add(JsonFields.ofLine("syncPoint").all(gathers.json(point))));
+    points.forEach(point -> lines.add(JsonFields.ofLine("syncPoint").all(ModelFields.json(point))));
     problems.forEach(problem -> lines.add(ModelFields.line(problem)));
     return lines;
   }
 
   @Override
   public Metrics metrics(Optional<String> run) {
-    return new Metrics(store, run).ofSyncPoints(points, gathers, problems, now);
+    return new Metrics(store, run).ofSyncPoints(points, problems, now);
   }
 
   JsonFields addTo(JsonFields answer) {
     answer.buffer.text.ensureCapacity(300 * points.size());
     return answer
         // One after the other, as there may be very many.
-        .put("syncPoints", points.stream().map(gathers::json).iterator())
+        .put("syncPoints", points.stream().map(ModelFields::json).iterator())
         .put("problems", ModelFields.json(problems));
   }
 
-  private List<String> table(List<SyncStatus> shown, String[] dispensable, TextStyle style) {
-    WaitingFor waits = new WaitingFor(points, causes, gathers);
+  private List<String> table(List<WaitStatus> shown, String[] dispensable, TextStyle style) {
+    WaitingFor waits = new WaitingFor(points, causes);
     List<ListColumns.Row> rows =
         alike(shown, waits, style).stream()
             .map(alike -> new ListColumns.Row(alike, Tone.STRONG))
@@ -186,30 +186,31 @@ public record ListReport(
         new ArrayList<>(table.lines(style.within(style.width().orElseThrow() - 2), dispensable));
     lines.set(0, "  " + lines.get(0));
     for (int i = 1; i < lines.size(); i++) {
-      SyncPointMark mark = SyncPointMark.of(rows.get(i - 1).alike().get(0), waits, now);
+      SyncPointMark mark = SyncPointMark.of(rows.get(i - 1).first().status(), waits, now);
       lines.set(i, style.paint(mark.tone(), mark.symbol(style)) + " " + lines.get(i));
     }
     return lines;
   }
 
   /** Returns the sync points of each row: on a terminal, identical waits share one. */
-  private Collection<List<SyncStatus>> alike(
-      List<SyncStatus> shown, WaitingFor waits, TextStyle style) {
+  private Collection<List<WaitStatus>> alike(
+      List<WaitStatus> shown, WaitingFor waits, TextStyle style) {
     if (style.width().isEmpty()) {
       return shown.stream().map(List::of).toList();
     }
-    Map<Object, List<SyncStatus>> rows = new LinkedHashMap<>();
-    for (SyncStatus point : shown) {
+    Map<Object, List<WaitStatus>> rows = new LinkedHashMap<>();
+    for (WaitStatus wait : shown) {
+      SyncStatus point = wait.status();
       Object row =
-          point.missing().isEmpty() || gathers.find(point).isPresent()
+          point.missing().isEmpty() || wait.kind() == WaitKind.GATHER
               ? point.syncId() + " " + point.run()
               : List.of(
                   SyncPointMark.of(point, waits, now),
                   point.run(),
                   point.generation(),
                   ModelFields.arrivals(point),
-                  waits.sentence(point));
-      rows.computeIfAbsent(row, its -> new ArrayList<>()).add(point);
+                  waits.sentence(wait));
+      rows.computeIfAbsent(row, its -> new ArrayList<>()).add(wait);
     }
     return rows.values();
   }

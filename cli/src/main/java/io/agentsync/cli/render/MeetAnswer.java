@@ -8,6 +8,9 @@ import io.agentsync.model.SyncOutcome;
 import io.agentsync.model.SyncResult;
 import io.agentsync.model.SyncStatus;
 import io.agentsync.model.WhichGenerationException;
+import io.agentsync.model.report.CheckIns;
+import io.agentsync.model.report.Explanation;
+import io.agentsync.model.report.MissedGeneration;
 import io.agentsync.model.text.Payloads;
 import io.agentsync.model.text.Phrases;
 import io.agentsync.model.text.ShellWord;
@@ -21,7 +24,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.UnaryOperator;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -34,14 +36,14 @@ import java.util.stream.Stream;
  *
  * @param point the state of the generation at or after the agent's arrival
  * @param result its outcome; empty while it is open
- * @param causes why agents are missing, or why the wait failed, the worst first
+ * @param explanations why agents are missing, or why the wait failed, the worst first
  * @param missed the previous generation, if the agent came too late for it
  * @param commands adds the store to the commands in a text
  */
 public record MeetAnswer(
     SyncStatus point,
     Optional<SyncResult> result,
-    List<Cause> causes,
+    List<Explanation> explanations,
     Optional<MissedGeneration> missed,
     Instant now,
     UnaryOperator<String> commands) {
@@ -51,9 +53,6 @@ public record MeetAnswer(
 
   /** A response holds each payload twice, and has to fit into the server's heap. */
   private static final int MOST_PAYLOAD_BYTES = 1024 * 1024;
-
-  /** Matches the advice for a failed wait that more time would have helped. */
-  private static final Pattern LONGER_TIMEOUT = Pattern.compile("\\b[Uu]se a longer timeout");
 
   /** Returns the response as text, followed by the agents' payloads. */
   public String text() {
@@ -151,20 +150,54 @@ public record MeetAnswer(
 
   /** Puts urgent causes first, because they determine what the agent should do. */
   private String message() {
-    return missed.map(generation -> generation.text(now) + " ").orElse("")
+    return missed.map(generation -> lateFor(generation) + " ").orElse("")
         + shown().filter(this::needsAction).map(ModelAdvice::withAdvice).collect(joining())
         + state()
         + omittedPayloads()
-        + ModelAdvice.extension(shown().toList())
-        + ModelAdvice.proposal(shown().toList(), missing());
+        + ModelAdvice.extension(worst())
+        + ModelAdvice.proposal(worst(), missing());
+  }
+
+  /** Says how a missed generation ended, and what the other agents were told. */
+  private String lateFor(MissedGeneration before) {
+    String end =
+        switch (before.outcome()) {
+          case COMPLETED -> "completed";
+          case FORCED -> "was forced to complete";
+          case TIMED_OUT -> "timed out";
+          case ABORTED -> "was aborted";
+          case AGENT_LOST, WITHDRAWN, MISMATCH -> "failed";
+        };
+    boolean one = before.gone().size() == 1;
+    return "You are late: %s %s without you %s. %s had arrived, and %s told to %s. Tell your user, who can ask %s to %s."
+        .formatted(
+            point.syncId() + "#" + before.number(),
+            end,
+            TimeText.ago(before.endedAt(), now),
+            Phrases.and(before.gone()),
+            one ? "was" : "were",
+            before.outcome().success() ? "continue" : "stop",
+            one ? "it" : "them",
+            before.outcome().success() ? "meet you here again" : "retry");
   }
 
   /** Returns the causes, without those that only repeat what happened to a missed generation. */
+  private List<Explanation> worst() {
+    Set<String> explained = missed.map(MissedGeneration::gone).orElse(Set.of());
+    return explanations.stream()
+        .filter(
+            why ->
+                why.cause().kind() != CauseKind.GONE_ON
+                    || !explained.containsAll(why.cause().agents()))
+        .limit(MOST_CAUSES)
+        .toList();
+  }
+
+  /** A result has its own cause, which is worded for the agent that waited. */
   private Stream<Cause> shown() {
-    Set<String> explained = missed.map(MissedGeneration::agents).orElse(Set.of());
-    return causes.stream()
-        .filter(why -> why.kind() != CauseKind.GONE_ON || !explained.containsAll(why.agents()))
-        .limit(MOST_CAUSES);
+    return result.isPresent()
+        ? result.get().cause().map(CheckIns::optional).stream()
+        : worst().stream().map(Explanation::cause);
   }
 
   private boolean needsAction(Cause cause) {
@@ -189,19 +222,7 @@ public record MeetAnswer(
           .formatted(outcome(end), Phrases.listOr("none", end.arrived()), missingAgents(), after());
     }
     return "%s%s The wait failed for every agent, so do not go on. To retry, call meet with after=%d.%s"
-        .formatted(
-            outcome(end),
-            missingAgents(),
-            after(),
-            moreTimeWouldHelp()
-                ? " To allow more time, also pass a longer `timeout` (the default is 30m)."
-                : "");
-  }
-
-  private boolean moreTimeWouldHelp() {
-    return shown()
-        .flatMap(cause -> cause.remedies().stream())
-        .anyMatch(remedy -> LONGER_TIMEOUT.matcher(remedy.advice()).find());
+        .formatted(outcome(end), missingAgents(), after(), ModelAdvice.longerTimeout(worst()));
   }
 
   /** Returns a sentence with the outcome, and its age unless the generation has only just ended. */

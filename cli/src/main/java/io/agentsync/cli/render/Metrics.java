@@ -13,6 +13,7 @@ import io.agentsync.model.SyncOutcome;
 import io.agentsync.model.SyncState;
 import io.agentsync.model.SyncStatistics;
 import io.agentsync.model.SyncStatus;
+import io.agentsync.model.report.WaitStatus;
 import java.math.BigDecimal;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -46,56 +47,53 @@ public final class Metrics {
   }
 
   /** Returns the metrics of single sync points. */
-  Metrics ofSyncPoints(
-      List<SyncStatus> points, GatherIndex gathers, List<Problem> problems, Instant now) {
+  Metrics ofSyncPoints(List<WaitStatus> points, List<Problem> problems, Instant now) {
     Family counts = gauge("sync_points", "Number of sync points, by state.");
     for (SyncState state : SyncState.values()) {
-      long number = points.stream().filter(point -> point.state() == state).count();
+      long number = points.stream().filter(point -> point.status().state() == state).count();
       counts.sample(number, "state", label(state));
     }
     gauge("generation", "The latest generation number of the sync point.")
-        .samples(points, SyncStatus::generation);
+        .samples(points, point -> point.status().generation());
     gauge("required_agents", "Number of agents that the sync point requires.")
         .samples(
             points,
             point ->
-                gathers
-                    .find(point)
+                point
+                    .gather()
                     .flatMap(GatherStatus::expected)
-                    .orElse(point.required().size()));
+                    .orElse(point.status().required().size()));
     gauge("missing_agents", "Number of required agents that have not arrived.")
-        .samples(
-            points,
-            point ->
-                point.missing().size() + gathers.find(point).map(GatherStatus::unnamed).orElse(0));
+        .samples(points, point -> point.status().missing().size() + point.unnamed());
     gauge("failed", "1 if the latest generation failed, 0 otherwise.")
-        .samples(points, point -> point.state() == SyncState.ERROR ? 1 : 0);
+        .samples(points, point -> point.status().state() == SyncState.ERROR ? 1 : 0);
     gauge("overdue", "1 if the deadline has passed, 0 otherwise.")
-        .samples(points, point -> SyncPointMark.overdue(point, now) ? 1 : 0);
+        .samples(points, point -> SyncPointMark.overdue(point.status(), now) ? 1 : 0);
     Family waiting =
         gauge("waiting_seconds", "Seconds since the first arrival in the open generation.");
     points.stream()
+        .map(WaitStatus::status)
         .filter(point -> point.open() && point.startedAt().isPresent())
         .forEach(point -> waiting.sample(JsonFields.seconds(point.waited()), labels(point)));
     gauge("unreadable_sync_points", "Number of sync point files and records that cannot be read.")
         .sample(problems.size());
-    if (!gathers.all().isEmpty()) {
+    List<GatherStatus> gathers = WaitStatus.gathers(points);
+    if (!gathers.isEmpty()) {
       Family results = gauge("gather_results", "Number of workers whose results count.");
-      gathers.all().forEach(it -> results.sample(it.succeeded().size(), labels(it.point())));
+      gathers.forEach(it -> results.sample(it.succeeded().size(), labels(it.point())));
       Family failures =
           gauge("gather_failures", "Number of workers that have failed or been lost.");
-      gathers
-          .all()
-          .forEach(it -> failures.sample(new GatherPhrases(it).failedOrLost(), labels(it.point())));
+      gathers.forEach(
+          it -> failures.sample(new GatherPhrases(it).failedOrLost(), labels(it.point())));
     }
     return this;
   }
 
   /** Adds the number of uncollected gathers, if the store has any gathers. */
-  Metrics withGathers(GatherIndex gathers) {
-    if (!gathers.all().isEmpty()) {
+  Metrics withGathers(List<GatherStatus> gathers) {
+    if (!gathers.isEmpty()) {
       gauge("uncollected_gathers", "Number of gathers with deliveries that no lead has collected.")
-          .sample(gathers.uncollected().size());
+          .sample(GatherPhrases.countUncollected(gathers));
     }
     return this;
   }
@@ -251,8 +249,8 @@ public final class Metrics {
       return sample(BigDecimal.valueOf(value), labels);
     }
 
-    void samples(List<SyncStatus> points, ToLongFunction<SyncStatus> value) {
-      points.forEach(point -> sample(value.applyAsLong(point), labels(point)));
+    void samples(List<WaitStatus> points, ToLongFunction<WaitStatus> value) {
+      points.forEach(point -> sample(value.applyAsLong(point), labels(point.status())));
     }
   }
 }

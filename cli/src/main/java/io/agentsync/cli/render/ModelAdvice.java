@@ -1,7 +1,8 @@
 package io.agentsync.cli.render;
 
 import io.agentsync.model.Cause;
-import io.agentsync.model.Durations;
+import io.agentsync.model.report.Action;
+import io.agentsync.model.report.Explanation;
 import io.agentsync.model.text.CauseTraits;
 import io.agentsync.model.text.Phrases;
 import java.util.List;
@@ -22,39 +23,42 @@ final class ModelAdvice {
   }
 
   /** Suggests {@code extend} if a remedy does, which takes a sign of progress. */
-  static String extension(List<Cause> causes) {
-    return causes.stream()
-        .flatMap(cause -> cause.remedies().stream())
-        .flatMap(remedy -> asCallOfExtend(remedy.command()).stream())
-        .findFirst()
+  static String extension(List<Explanation> causes) {
+    return first(Action.Extend.class, causes)
+        .map(
+            extend ->
+                " To allow more time, call extend with sync_point=%s and by_seconds=%d."
+                    .formatted(extend.target().id(), extend.by().toSeconds()))
         .orElse("");
   }
 
-  /** Translates {@code sync-diag [--store STORE] extend POINT DURATION}. */
-  private static Optional<String> asCallOfExtend(List<String> command) {
-    int at = command.indexOf("--store") == 1 ? 3 : 1;
-    if (command.size() < at + 3 || !command.get(at).equals("extend")) {
-      return Optional.empty();
-    }
-    return Durations.parse(command.get(at + 2))
-        .map(
-            by ->
-                " To allow more time, call extend with sync_point=%s and by_seconds=%d."
-                    .formatted(command.get(at + 1), by.toSeconds()));
+  /** Suggests a longer timeout if more time would have helped a wait that has failed. */
+  static String longerTimeout(List<Explanation> causes) {
+    return first(Action.LongerTimeout.class, causes).isPresent()
+        ? " To allow more time, also pass a longer `timeout` (the default is 30m)."
+        : "";
   }
 
   /** Suggests {@code propose} for the missing agents that are not going to arrive. */
-  static String proposal(List<Cause> causes, Set<String> missing) {
+  static String proposal(List<Explanation> causes, Set<String> missing) {
     List<String> absent =
         causes.stream()
-            .filter(why -> CauseTraits.of(why.kind()).is(CauseTraits.Trait.NOT_COMING))
+            .filter(why -> CauseTraits.of(why.cause().kind()).is(CauseTraits.Trait.NOT_COMING))
             .filter(why -> why.fix().isPresent())
-            .flatMap(why -> why.agents().stream())
+            .flatMap(why -> why.cause().agents().stream())
             .filter(missing::contains)
             .toList();
     return absent.isEmpty()
         ? ""
         : " If the team can continue without %s, call propose first."
             .formatted(Phrases.and(absent));
+  }
+
+  private static <T extends Action> Optional<T> first(Class<T> type, List<Explanation> causes) {
+    return causes.stream()
+        .flatMap(why -> why.actions().stream())
+        .filter(type::isInstance)
+        .map(type::cast)
+        .findFirst();
   }
 }

@@ -1,10 +1,10 @@
 package io.agentsync.cli.render;
 
 import io.agentsync.model.AgentInfo;
-import io.agentsync.model.GatherStatus;
 import io.agentsync.model.Problem;
 import io.agentsync.model.Proposal;
 import io.agentsync.model.SyncStatus;
+import io.agentsync.model.report.WaitStatus;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -35,9 +35,9 @@ public final class ModelFields {
   }
 
   /** Returns all fields of a sync point, and a {@code gather} object if it is a gather. */
-  public static JsonFields json(SyncStatus point, Optional<GatherStatus> gather) {
-    JsonFields fields = json(point);
-    gather.ifPresent(it -> fields.put("gather", GatherFields.json(it)));
+  public static JsonFields json(WaitStatus point) {
+    JsonFields fields = json(point.status());
+    point.gather().ifPresent(it -> fields.put("gather", GatherFields.json(it)));
     return fields;
   }
 

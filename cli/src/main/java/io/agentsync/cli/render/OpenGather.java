@@ -1,7 +1,7 @@
 package io.agentsync.cli.render;
 
-import io.agentsync.model.Cause;
 import io.agentsync.model.GatherStatus;
+import io.agentsync.model.report.Explanation;
 import io.agentsync.model.text.Phrases;
 import java.util.List;
 import java.util.Set;
@@ -9,9 +9,9 @@ import java.util.Set;
 /**
  * A gather that a coding agent is waiting for.
  *
- * @param causes why workers are missing, the worst first
+ * @param explanations why workers are missing, the worst first
  */
-public record OpenGather(GatherStatus status, List<Cause> causes) {
+public record OpenGather(GatherStatus status, List<Explanation> explanations) {
 
   /** Returns the message of a progress notification: who is missing, and the worst cause. */
   public String progress() {
@@ -19,7 +19,11 @@ public record OpenGather(GatherStatus status, List<Cause> causes) {
         .formatted(
             awaited(),
             GatherAnswer.tally(status),
-            causes.stream().findFirst().map(cause -> " " + cause.summary().get(0)).orElse(""));
+            explanations.stream()
+                .map(Explanation::cause)
+                .findFirst()
+                .map(cause -> " " + cause.summary().get(0))
+                .orElse(""));
   }
 
   /** Returns who is awaited and where. With a number of workers, names are only candidates. */

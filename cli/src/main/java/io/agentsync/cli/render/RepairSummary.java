@@ -3,6 +3,7 @@ package io.agentsync.cli.render;
 import io.agentsync.model.RepairReport;
 import io.agentsync.model.SyncRepair;
 import io.agentsync.model.SyncStatus;
+import io.agentsync.model.report.WaitRepair;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -13,22 +14,14 @@ import java.util.TreeSet;
  * What a manual repair did or, in a dry run, would do.
  *
  * @param how the requested repair
- * @param report the generation before and after it
- * @param gathers says whether it is a gather, and describes the gather before the repair
+ * @param repair the generation before and after it
  */
 public record RepairSummary(
-    String store,
-    SyncRepair how,
-    boolean dryRun,
-    RepairReport report,
-    Instant now,
-    GatherIndex gathers)
+    String store, SyncRepair how, boolean dryRun, WaitRepair repair, Instant now)
     implements Report {
 
-  /** Creates the summary for a sync point that is not a gather. */
-  public RepairSummary(
-      String store, SyncRepair how, boolean dryRun, RepairReport report, Instant now) {
-    this(store, how, dryRun, report, now, GatherIndex.NONE);
+  private RepairReport report() {
+    return repair.report();
   }
 
   @Override
@@ -49,10 +42,10 @@ public record RepairSummary(
             reason(),
             dryRun,
             goOnWithout(),
-            report.effective(),
-            report.after().outcome(),
-            report.after().deadline().map(JsonFields::iso),
-            report.actor(),
+            report().effective(),
+            report().after().outcome(),
+            report().after().deadline().map(JsonFields::iso),
+            report().actor(),
             point.run()));
   }
 
@@ -69,36 +62,34 @@ public record RepairSummary(
         .put("dryRun", dryRun)
         .names("goOnWithout", goOnWithout())
         .put("run", point.run())
-        .put("effective", report.effective())
-        .put("ended", report.ended())
-        .put("actor", report.actor())
+        .put("effective", report().effective())
+        .put("ended", report().ended())
+        .put("actor", report().actor())
         .put("agent", excused())
-        .put("before", gathers.json(report.before()))
-        .put("after", ModelFields.json(report.after()));
+        .put("before", ModelFields.json(repair.before()))
+        .put("after", ModelFields.json(report().after()));
   }
 
   /** Returns the effect, or the reason why there is none, in one sentence. */
   public String sentence() {
-    Optional<GatherRepairText> gather =
-        gathers.find(report.before()).map(before -> new GatherRepairText(before, report.after()));
-    return new RepairText(how, dryRun, report, gather, now).sentence();
+    return new RepairText(how, dryRun, repair, now).sentence();
   }
 
   private boolean done() {
-    return report.effective() && !dryRun;
+    return report().effective() && !dryRun;
   }
 
   /** Returns the generation as it is now. */
   private SyncStatus present() {
-    return dryRun ? report.before() : report.after();
+    return dryRun ? report().before() : report().after();
   }
 
   private Optional<String> reason() {
-    return report.effective() ? how.reason() : present().reason();
+    return report().effective() ? how.reason() : present().reason();
   }
 
   private Set<String> goOnWithout() {
-    SyncStatus after = report.after();
+    SyncStatus after = report().after();
     Set<String> without = new TreeSet<>(after.excused());
     if (how instanceof SyncRepair.Extend) {
       without.clear();

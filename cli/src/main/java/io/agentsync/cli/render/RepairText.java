@@ -1,10 +1,10 @@
 package io.agentsync.cli.render;
 
-import io.agentsync.model.RepairReport;
 import io.agentsync.model.SyncOutcome;
 import io.agentsync.model.SyncRepair;
 import io.agentsync.model.SyncState;
 import io.agentsync.model.SyncStatus;
+import io.agentsync.model.report.WaitRepair;
 import io.agentsync.model.text.Phrases;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -14,15 +14,10 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /** Says in one sentence what a repair did, or why it had no effect. A dry run says "would". */
-record RepairText(
-    SyncRepair repair,
-    boolean dryRun,
-    RepairReport report,
-    Optional<GatherRepairText> gather,
-    Instant now) {
+record RepairText(SyncRepair repair, boolean dryRun, WaitRepair result, Instant now) {
 
   String sentence() {
-    return report.effective() ? effect() : refusal();
+    return result.report().effective() ? effect() : refusal();
   }
 
   /** Returns the subcommand that requests a repair. */
@@ -38,7 +33,7 @@ record RepairText(
                   done("Extended", "Would extend"), generation(), TimeText.length(extension.by()));
       return after().open()
           ? "%s; new deadline: %s; previous deadline: %s"
-              .formatted(extended, deadline(after()), deadline(report.before()))
+              .formatted(extended, deadline(after()), deadline(result.report().before()))
           : extended + endedSince();
     }
     if (repair instanceof SyncRepair.Excuse excuse) {
@@ -49,11 +44,11 @@ record RepairText(
   }
 
   private String excused(String excused) {
-    if (!report.ended()) {
+    if (!result.report().ended()) {
       return "%s from %s%s"
           .formatted(excused, generation(), after().open() ? rest() : endedSince());
     }
-    if (gather.isPresent()) {
+    if (gather().isPresent()) {
       return "%s, which ends %s as %s%s".formatted(excused, generation(), outcome(), consequence());
     }
     if (success()) {
@@ -61,26 +56,29 @@ record RepairText(
     }
     return "%s, which ends %s as %s: a quorum of %s can no longer be reached"
         .formatted(
-            excused, generation(), outcome(), report.quorum().map(String::valueOf).orElse("all"));
+            excused,
+            generation(),
+            outcome(),
+            result.report().quorum().map(String::valueOf).orElse("all"));
   }
 
   /** Returns what an open generation is still waiting for. */
   private String rest() {
-    if (gather.isPresent()) {
-      return gather.get().rest();
+    if (gather().isPresent()) {
+      return gather().get().rest();
     }
     if (after().missing().isEmpty()) {
       return "; every agent is now excused, so use force to end the generation";
     }
     return "; still missing: "
         + Phrases.listOr("none", after().missing())
-        + report.quorum().map(quorum -> "; quorum: " + quorum).orElse("");
+        + result.report().quorum().map(quorum -> "; quorum: " + quorum).orElse("");
   }
 
   /** Returns what the end of the generation means to the waiting agents. */
   private String consequence() {
-    if (gather.isPresent()) {
-      return gather.get().consequence();
+    if (gather().isPresent()) {
+      return gather().get().consequence();
     }
     Set<String> absent = new TreeSet<>(after().missing());
     absent.addAll(after().excused());
@@ -103,26 +101,28 @@ record RepairText(
   /** Another operator or agent may end the generation before the report is made. */
   private String endedSince() {
     return "; the %s has since ended as %s"
-        .formatted(gather.isPresent() ? "gather" : "generation", ending());
+        .formatted(result.before().kind().generation(), ending());
   }
 
   private String refusal() {
     if (after().open()) {
-      return gather
+      return gather()
           .flatMap(it -> it.refusal(repair, generation()))
           .orElseGet(this::refusalWhileOpen);
     }
-    if (!report.before().open()) {
+    if (!result.report().before().open()) {
       return "%s has already ended as %s".formatted(generation(), ending());
     }
     boolean timedOut = after().outcome().equals(Optional.of(SyncOutcome.TIMED_OUT));
-    if (!timedOut || !SyncPointMark.overdue(report.before(), now)) {
+    if (!timedOut || !SyncPointMark.overdue(result.report().before(), now)) {
       return "%s %s as %s before the repair could take effect"
           .formatted(generation(), done("ended", "would end"), ending());
     }
     return dryRun
         ? "%s is %s and would time out instead. Extend its deadline first."
-            .formatted(generation(), TimeText.until(report.before().deadline().orElseThrow(), now))
+            .formatted(
+                generation(),
+                TimeText.until(result.report().before().deadline().orElseThrow(), now))
         : "%s was past its deadline and has timed out. There is nothing to %s."
             .formatted(generation(), subcommand(repair));
   }
@@ -172,12 +172,16 @@ record RepairText(
   private String generation() {
     return "%s %s%s"
         .formatted(
-            gather.isPresent() ? "the gather" : "generation " + after().generation() + " of",
+            gather().isPresent() ? "the gather" : "generation " + after().generation() + " of",
             after().syncId(),
             after().run().map(run -> " in run " + run).orElse(""));
   }
 
   private SyncStatus after() {
-    return report.after();
+    return result.report().after();
+  }
+
+  private Optional<GatherRepairText> gather() {
+    return result.gather().map(before -> new GatherRepairText(before, after()));
   }
 }

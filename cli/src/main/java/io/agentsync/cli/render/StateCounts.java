@@ -1,20 +1,20 @@
 package io.agentsync.cli.render;
 
 import io.agentsync.model.SyncState;
-import io.agentsync.model.SyncStatus;
+import io.agentsync.model.report.WaitStatus;
 import io.agentsync.model.text.Phrases;
 import java.util.ArrayList;
 import java.util.List;
 
 /** The number of sync points in each state. */
-public record StateCounts(List<SyncStatus> points) {
+public record StateCounts(List<WaitStatus> points) {
 
   private static final List<SyncState> WORST_FIRST =
       List.of(SyncState.ERROR, SyncState.SYNCING, SyncState.READY, SyncState.COMPLETED);
 
   /** Returns the number in one state. */
   public long of(SyncState state) {
-    return points.stream().filter(point -> point.state() == state).count();
+    return points.stream().map(WaitStatus::status).filter(point -> point.state() == state).count();
   }
 
   /** Returns text such as {@code 3 sync points: 1 ERROR, 2 SYNCING}. */

@@ -1,6 +1,7 @@
 package io.agentsync.cli.render;
 
 import io.agentsync.model.Cause;
+import io.agentsync.model.GatherStatus;
 import io.agentsync.model.Problem;
 import io.agentsync.model.RegistrySurvey;
 import io.agentsync.model.SyncStatistics;
@@ -30,7 +31,7 @@ public record StatsReport(
     List<Cause> causes,
     List<Problem> problems,
     Optional<List<HealthProblem>> unhealthy,
-    GatherIndex gathers)
+    List<GatherStatus> gathers)
     implements Report {
 
   @Override
@@ -47,7 +48,7 @@ public record StatsReport(
     lines.add("");
     lines.addAll(new AgentNumbers(agents.stats()).lines(style));
     lines.add("");
-    if (!gathers.all().isEmpty()) {
+    if (!gathers.isEmpty()) {
       lines.addAll(style.wrap(style.plain(gatherCounts())));
       lines.add("");
     }
@@ -94,10 +95,10 @@ public record StatsReport(
   }
 
   private String gatherCounts() {
-    long open = gathers.all().stream().filter(gather -> gather.point().open()).count();
+    long open = gathers.stream().filter(gather -> gather.point().open()).count();
     return "%s: %d open, %d with deliveries that no lead has collected"
         .formatted(
-            Phrases.count(gathers.all().size(), "gather"), open, gathers.uncollected().size());
+            Phrases.count(gathers.size(), "gather"), open, GatherPhrases.countUncollected(gathers));
   }
 
   private StoreNumbers storeNumbers() {

@@ -3,6 +3,7 @@ package io.agentsync.cli.render;
 import io.agentsync.model.Cause;
 import io.agentsync.model.SyncState;
 import io.agentsync.model.SyncStatus;
+import io.agentsync.model.report.WaitStatus;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
@@ -37,8 +38,8 @@ public enum SyncPointOrder {
           .thenComparing(Key::run);
 
   /** Sorts sync points. Among the problems, those with blocked agents come first. */
-  public List<SyncStatus> sort(List<SyncStatus> points, List<Cause> causes, Instant now) {
-    List<SyncStatus> sorted = sort(points, point -> point, now);
+  public List<WaitStatus> sort(List<WaitStatus> points, List<Cause> causes, Instant now) {
+    List<WaitStatus> sorted = sort(points, WaitStatus::status, now);
     return this == PROBLEMS ? new WaitingFor(sorted, causes).urgentFirst(sorted) : sorted;
   }
 

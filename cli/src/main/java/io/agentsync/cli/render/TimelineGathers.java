@@ -10,7 +10,7 @@ import java.util.Locale;
 import java.util.Set;
 
 /** The gathers on the page that are open or have something to report, the latest first. */
-record TimelineGathers(GatherIndex gathers, Instant now) {
+record TimelineGathers(List<GatherStatus> gathers, Instant now) {
 
   private static final int SHOWN = 4;
 
@@ -19,7 +19,7 @@ record TimelineGathers(GatherIndex gathers, Instant now) {
 
   Html html() {
     List<GatherStatus> notable =
-        gathers.all().stream()
+        gathers.stream()
             .filter(TimelineGathers::notable)
             .sorted(Comparator.comparing(GatherStatus::changedAt).reversed())
             .toList();

@@ -3,6 +3,7 @@ package io.agentsync.cli.render;
 import io.agentsync.model.AgentInfo;
 import io.agentsync.model.Cause;
 import io.agentsync.model.FailedGeneration;
+import io.agentsync.model.GatherStatus;
 import io.agentsync.model.GenerationTimes;
 import io.agentsync.model.StoreTimeline;
 import io.agentsync.model.SyncState;
@@ -36,7 +37,7 @@ public record TimelinePage(
     List<AgentInfo> agents,
     AgentRoles roles,
     ProgressMark progress,
-    GatherIndex gathers) {
+    List<GatherStatus> gathers) {
 
   private static final int PROBLEMS_SHOWN = 3;
 

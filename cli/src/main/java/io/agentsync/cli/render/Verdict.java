@@ -3,7 +3,7 @@ package io.agentsync.cli.render;
 import io.agentsync.model.Cause;
 import io.agentsync.model.Finding;
 import io.agentsync.model.Severity;
-import io.agentsync.model.SyncDiagnosis;
+import io.agentsync.model.report.WaitDiagnosis;
 import io.agentsync.model.text.Phrases;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -22,10 +22,10 @@ record Verdict(long errors, long warnings, boolean waiting) {
   }
 
   /** Counts causes, and the findings that none of them explains. */
-  static Verdict of(Collection<Cause> causes, Collection<SyncDiagnosis> diagnoses) {
+  static Verdict of(Collection<Cause> causes, Collection<WaitDiagnosis> diagnoses) {
     List<Severity> severities = new ArrayList<>(causes.stream().map(Cause::severity).toList());
-    for (SyncDiagnosis diagnosis : diagnoses) {
-      DiagnosisText.unexplained(diagnosis).forEach(finding -> severities.add(finding.severity()));
+    for (WaitDiagnosis diagnosis : diagnoses) {
+      diagnosis.unexplained().forEach(finding -> severities.add(finding.severity()));
     }
     return new Verdict(
         Collections.frequency(severities, Severity.ERROR),

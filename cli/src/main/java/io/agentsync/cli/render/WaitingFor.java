@@ -2,10 +2,10 @@ package io.agentsync.cli.render;
 
 import io.agentsync.model.Cause;
 import io.agentsync.model.CauseKind;
-import io.agentsync.model.GatherStatus;
 import io.agentsync.model.Severity;
 import io.agentsync.model.SyncState;
 import io.agentsync.model.SyncStatus;
+import io.agentsync.model.report.WaitStatus;
 import io.agentsync.model.text.CauseTraits;
 import io.agentsync.model.text.Phrases;
 import java.util.ArrayList;
@@ -33,20 +33,13 @@ public final class WaitingFor {
   private final Map<List<Object>, String> reasons = new HashMap<>();
   private final Set<List<Object>> blocked = new HashSet<>();
   private final Set<List<Object>> culprits = new HashSet<>();
-  private final GatherIndex gathers;
-
-  /** Indexes the causes of sync points among which there is no gather. */
-  public WaitingFor(Collection<SyncStatus> points, List<Cause> causes) {
-    this(points, causes, GatherIndex.NONE);
-  }
 
   /**
    * Indexes the causes by sync point and by agent.
    *
    * @param causes the causes, the worst first
    */
-  public WaitingFor(Collection<SyncStatus> points, List<Cause> causes, GatherIndex gathers) {
-    this.gathers = gathers;
+  public WaitingFor(Collection<WaitStatus> points, List<Cause> causes) {
     for (Cause cause : causes) {
       order.put(cause, order.size());
       cause.syncIds().forEach(id -> worst.putIfAbsent(place(cause.run(), id), cause));
@@ -59,18 +52,14 @@ public final class WaitingFor {
         cause.agents().forEach(id -> reasons.putIfAbsent(place(cause.run(), id), label));
       }
     }
-    for (SyncStatus point : points) {
+    for (WaitStatus wait : points) {
+      SyncStatus point = wait.status();
       if (point.open()) {
-        // A worker that has delivered waits for no one.
-        for (String agent : gathers.find(point).map(GatherStatus::leads).orElse(point.arrived())) {
+        for (String agent : wait.waiting()) {
           reasons.putIfAbsent(place(point.run(), agent), "at " + point.syncId());
         }
       }
     }
-  }
-
-  GatherIndex gathers() {
-    return gathers;
   }
 
   /** Returns whether a sync point is held up by a deadlock. */
@@ -85,13 +74,13 @@ public final class WaitingFor {
   }
 
   /** Moves the sync points that need attention to the front, the worst first. */
-  public List<SyncStatus> urgentFirst(List<SyncStatus> points) {
+  public List<WaitStatus> urgentFirst(List<WaitStatus> points) {
     if (worst.isEmpty()) {
       return points;
     }
-    IdentityHashMap<SyncStatus, Integer> ranks = new IdentityHashMap<>();
-    for (SyncStatus point : points) {
-      urgent(point).ifPresent(cause -> ranks.put(point, order.getOrDefault(cause, MANY)));
+    IdentityHashMap<WaitStatus, Integer> ranks = new IdentityHashMap<>();
+    for (WaitStatus point : points) {
+      urgent(point.status()).ifPresent(cause -> ranks.put(point, order.getOrDefault(cause, MANY)));
     }
     return points.stream()
         .sorted(Comparator.comparingInt(point -> ranks.getOrDefault(point, MANY)))
@@ -103,17 +92,18 @@ public final class WaitingFor {
         .filter(cause -> cause.urgent() && !cause.over());
   }
 
-  Table.Cell cell(SyncStatus point) {
+  Table.Cell cell(WaitStatus point) {
     return new Table.Cell(Tone.PLAIN, sentence(point), columns -> fitting(point, columns));
   }
 
   /** Returns the missing agents with the reasons, as far as the columns allow. */
-  private String fitting(SyncStatus point, int columns) {
-    String full = sentence(point);
+  private String fitting(WaitStatus wait, int columns) {
+    SyncStatus point = wait.status();
+    String full = sentence(wait);
     if (TextWidth.of(full) <= columns) {
       return full;
     }
-    int unnamed = gathers.find(point).map(GatherStatus::unnamed).orElse(0);
+    int unnamed = wait.unnamed();
     if (unnamed > 0 || point.missing().isEmpty()) {
       String number = Phrases.count(unnamed + point.missing().size(), "worker");
       return TextWidth.withoutEnd(unnamed > 0 ? number : full, columns);
@@ -136,7 +126,8 @@ public final class WaitingFor {
   }
 
   /** Returns text such as {@code b (not seen yet), c (at q)}. */
-  String sentence(SyncStatus point) {
+  String sentence(WaitStatus wait) {
+    SyncStatus point = wait.status();
     Map<String, TreeSet<String>> byReason = new LinkedHashMap<>();
     for (String agent : point.missing()) {
       byReason.computeIfAbsent(reason(point, agent), its -> new TreeSet<>()).add(agent);
@@ -146,8 +137,7 @@ public final class WaitingFor {
         (reason, agents) ->
             parts.add(
                 Phrases.first(agents, MOST_NAMES) + (reason.isEmpty() ? "" : " (" + reason + ")")));
-    gathers
-        .find(point)
+    wait.gather()
         .map(GatherPhrases::new)
         .ifPresent(
             gather -> {

@@ -235,4 +235,11 @@ class MissingAgentsTest {
 
     assertThat(meet("b")).contains("p#2").doesNotContain("You are late");
   }
+
+  @Test
+  void aNewAgentIsNotLateForAGenerationThatFailedHalfAnHourAgo() {
+    arrived("b", "a", Duration.ofHours(1), Duration.ofMinutes(30));
+
+    assertThat(meet("b")).contains("p#2").doesNotContain("You are late");
+  }
 }

@@ -12,6 +12,7 @@ import io.agentsync.model.AgentStatus;
 import io.agentsync.model.Liveness;
 import io.agentsync.model.SyncOutcome;
 import io.agentsync.model.SyncStatus;
+import io.agentsync.model.report.WaitStatus;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -26,13 +27,13 @@ class BusyScreensTest {
   private static final TextStyle STYLE = new TextStyle(false, true, OptionalInt.of(80));
 
   /** Returns the failures, of which old-1 is the latest, followed by one open sync point. */
-  private static List<SyncStatus> points(int failures) {
+  private static List<WaitStatus> points(int failures) {
     List<SyncStatus> points = new ArrayList<>();
     for (int i = failures; i > 0; i--) {
       points.add(Snapshots.ended("old-" + i, 1, "a,b" + i, "a", SyncOutcome.TIMED_OUT, i));
     }
     points.add(Snapshots.open("current", 1, "a,b", "a", 5, 60));
-    return points;
+    return points.stream().map(WaitStatus::barrier).toList();
   }
 
   private static RegistryReport registry(int dead) {
@@ -77,7 +78,10 @@ class BusyScreensTest {
   @Test
   void theMonitorShowsAnOpenSyncPointAboveTheLatestOfManyFailures() {
     MonitorState state =
-        MonitorState.of("/s").take(Snapshots.seen(points(51).toArray(SyncStatus[]::new)));
+        MonitorState.of("/s")
+            .take(
+                Snapshots.seen(
+                    points(51).stream().map(WaitStatus::status).toArray(SyncStatus[]::new)));
     List<String> screen =
         new MonitorView(state, ViewControls.initial(), NOW, "", new ScreenSize(80, 24), STYLE)
             .lines();

@@ -23,10 +23,12 @@ import io.agentsync.model.Finding;
 import io.agentsync.model.Participant;
 import io.agentsync.model.Problem;
 import io.agentsync.model.Severity;
-import io.agentsync.model.StoreSurvey;
-import io.agentsync.model.SyncDiagnosis;
 import io.agentsync.model.SyncOutcome;
 import io.agentsync.model.SyncStatus;
+import io.agentsync.model.report.Explanation;
+import io.agentsync.model.report.Survey;
+import io.agentsync.model.report.WaitDiagnosis;
+import io.agentsync.model.report.WaitStatus;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -146,15 +148,17 @@ class MonitorViewTest {
         MonitorState.of("/srv/agents/shared-state")
             .take(
                 Snapshots.diagnosed(
-                    new SyncDiagnosis(
-                        REVIEW,
+                    new WaitDiagnosis(
+                        WaitStatus.barrier(REVIEW),
                         List.of(
                             participant("coder", true),
                             participant("planner", true),
                             participant("reviewer", false)),
                         List.of(),
                         List.of(finding),
-                        List.of()),
+                        List.of(finding),
+                        List.of(),
+                        Optional.empty()),
                     REVIEW));
     ViewControls details =
         ViewControls.initial().selecting(Optional.of(id("review"))).onto(Page.DETAILS);
@@ -330,13 +334,12 @@ class MonitorViewTest {
             "its process is gone",
             List.of(),
             List.of());
-    StoreSurvey survey =
-        new StoreSurvey(
+    Survey survey =
+        new Survey(
             Optional.empty(),
-            List.of(BUSY[0], REVIEW),
-            List.of(),
-            List.of(),
-            Collections.nCopies(causes, died));
+            Snapshots.barriers(BUSY[0], REVIEW),
+            Collections.nCopies(causes, Explanation.of(died, List.of(), "died")),
+            List.of());
     return MonitorState.of("/srv/agents")
         .take(new PollResult.Snapshot(NOW, survey, List.of(), Optional.empty()));
   }
@@ -376,7 +379,8 @@ class MonitorViewTest {
 
   @Test
   void theTableIsThatOfList() {
-    List<SyncStatus> points = SyncPointOrder.PROBLEMS.sort(List.of(BUSY), List.of(), NOW);
+    List<WaitStatus> points =
+        SyncPointOrder.PROBLEMS.sort(Snapshots.barriers(BUSY), List.of(), NOW);
     List<String> list = new ListReport("", NOW, List.of(), points, List.of()).table(UNICODE);
     int rows = 1 + points.size();
     assertThat(screen(busy(), 200, 50).subList(3, 3 + rows))

@@ -1,17 +1,19 @@
 package io.agentsync.cli.monitor;
 
 import io.agentsync.model.Problem;
-import io.agentsync.model.StoreSurvey;
-import io.agentsync.model.SyncDiagnosis;
 import io.agentsync.model.SyncOutcome;
 import io.agentsync.model.SyncState;
 import io.agentsync.model.SyncStatus;
+import io.agentsync.model.report.Survey;
+import io.agentsync.model.report.WaitDiagnosis;
+import io.agentsync.model.report.WaitStatus;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /** Snapshots of sync points around one fixed time. */
 public final class Snapshots {
@@ -46,7 +48,7 @@ public final class Snapshots {
   public static PollResult.Snapshot seenAt(Instant at, SyncStatus... points) {
     return new PollResult.Snapshot(
         at,
-        new StoreSurvey(Optional.empty(), List.of(points), List.of(), List.of()),
+        new Survey(Optional.empty(), barriers(points), List.of(), List.of()),
         List.of(),
         Optional.empty());
   }
@@ -54,15 +56,15 @@ public final class Snapshots {
   public static PollResult.Snapshot troubled(Problem problem, SyncStatus... points) {
     return new PollResult.Snapshot(
         NOW,
-        new StoreSurvey(Optional.empty(), List.of(points), List.of(), List.of(problem)),
+        new Survey(Optional.empty(), barriers(points), List.of(), List.of(problem)),
         List.of(),
         Optional.empty());
   }
 
-  static PollResult.Snapshot diagnosed(SyncDiagnosis diagnosis, SyncStatus... points) {
+  static PollResult.Snapshot diagnosed(WaitDiagnosis diagnosis, SyncStatus... points) {
     return new PollResult.Snapshot(
         NOW,
-        new StoreSurvey(Optional.empty(), List.of(points), List.of(), List.of()),
+        new Survey(Optional.empty(), barriers(points), List.of(), List.of()),
         List.of(),
         Optional.of(diagnosis));
   }
@@ -113,5 +115,9 @@ public final class Snapshots {
         Duration.ofSeconds(outcome.isPresent() ? 2 : age),
         Optional.empty(),
         Optional.empty());
+  }
+
+  public static List<WaitStatus> barriers(SyncStatus... points) {
+    return Stream.of(points).map(WaitStatus::barrier).toList();
   }
 }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.agentsync.model.SyncState;
 import io.agentsync.model.SyncStatus;
+import io.agentsync.model.report.WaitStatus;
 import io.agentsync.model.text.ShellWord;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -92,8 +93,10 @@ class RenderTest {
 
   @Test
   void overdueSyncPointsComeBeforeWaitingOnes() {
-    SyncStatus overdue = waiting("overdue", NOW.minusSeconds(10), NOW.minusSeconds(3));
-    SyncStatus older = waiting("older", NOW.minusSeconds(60), NOW.plusSeconds(3));
+    WaitStatus overdue =
+        WaitStatus.barrier(waiting("overdue", NOW.minusSeconds(10), NOW.minusSeconds(3)));
+    WaitStatus older =
+        WaitStatus.barrier(waiting("older", NOW.minusSeconds(60), NOW.plusSeconds(3)));
     assertThat(SyncPointOrder.PROBLEMS.sort(List.of(older, overdue), List.of(), NOW))
         .containsExactly(overdue, older);
     assertThat(SyncPointOrder.DEADLINE.sort(List.of(older, overdue), List.of(), NOW))
@@ -119,7 +122,7 @@ class RenderTest {
                     "/s\u202e\u0085",
                     NOW,
                     List.of(),
-                    List.of(waiting("p", start, start)),
+                    List.of(WaitStatus.barrier(waiting("p", start, start))),
                     List.of())
                 .json());
     assertThat(json)

@@ -7,6 +7,7 @@ import io.agentsync.model.SyncOutcome;
 import io.agentsync.model.SyncRepair;
 import io.agentsync.model.SyncState;
 import io.agentsync.model.SyncStatus;
+import io.agentsync.model.report.WaitRepair;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
@@ -48,7 +49,7 @@ class RepairSummaryTest {
 
   @Test
   void sp14_aGenerationOfAnEarlierBootEndsBeforeTheRepair() {
-    RepairReport report = report(OPEN, ABORTED, false);
+    WaitRepair report = report(OPEN, ABORTED, false);
     assertThat(new RepairSummary("store", FORCE, true, report, NOW).sentence())
         .isEqualTo(
             "generation 3 of p in run r would end as ABORTED by ops (why) before the repair could take effect");
@@ -57,7 +58,7 @@ class RepairSummaryTest {
   @Test
   void aGenerationThatHasNotBegunCannotBeForced() {
     SyncStatus ready = point(SyncState.READY, Optional.empty(), 0);
-    RepairReport report = report(ready, ready, false);
+    WaitRepair report = report(ready, ready, false);
     assertThat(new RepairSummary("store", FORCE, false, report, NOW).sentence())
         .startsWith("generation 3 of p in run r has not started");
   }
@@ -66,8 +67,10 @@ class RepairSummaryTest {
     return new RepairSummary("store", how, false, report(OPEN, after, effective), NOW).sentence();
   }
 
-  private static RepairReport report(SyncStatus before, SyncStatus after, boolean effective) {
-    return new RepairReport(before, after, effective, false, "me", Optional.empty());
+  private static WaitRepair report(SyncStatus before, SyncStatus after, boolean effective) {
+    return new WaitRepair(
+        new RepairReport(before, after, effective, false, "me", Optional.empty()),
+        Optional.empty());
   }
 
   private static SyncStatus point(SyncState state, Optional<SyncOutcome> outcome, int seconds) {

@@ -79,7 +79,8 @@ public final class Diagnosis {
         causes,
         findings,
         findings.stream().filter(it -> !explained.contains(it.code())).toList(),
-        problems);
+        problems,
+        MissedGenerations.before(facts));
   }
 
   /** Returns one finding for each code, the worst first. */

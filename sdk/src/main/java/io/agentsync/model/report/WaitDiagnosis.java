@@ -2,17 +2,20 @@ package io.agentsync.model.report;
 
 import io.agentsync.model.Cause;
 import io.agentsync.model.Finding;
+import io.agentsync.model.GatherStatus;
 import io.agentsync.model.Participant;
 import io.agentsync.model.Problem;
 import io.agentsync.model.SyncDiagnosis;
 import io.agentsync.model.SyncStatus;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * The diagnosis of a barrier or a gather.
  *
  * @param explanations the causes, the worst first
  * @param unexplained the findings that say something that the causes do not
+ * @param missed the previous generation, if waiting agents came too late for it
  */
 public record WaitDiagnosis(
     WaitStatus point,
@@ -20,7 +23,8 @@ public record WaitDiagnosis(
     List<Explanation> explanations,
     List<Finding> findings,
     List<Finding> unexplained,
-    List<Problem> problems) {
+    List<Problem> problems,
+    Optional<MissedGeneration> missed) {
 
   public SyncStatus status() {
     return point.status();
@@ -32,5 +36,25 @@ public record WaitDiagnosis(
 
   public SyncDiagnosis toSyncDiagnosis() {
     return new SyncDiagnosis(status(), participants, causes(), findings, problems);
+  }
+
+  public boolean healthy() {
+    return toSyncDiagnosis().healthy();
+  }
+
+  /** Returns this diagnosis with a fuller description of its gather. */
+  public WaitDiagnosis withGather(GatherStatus gather) {
+    return new WaitDiagnosis(
+        new WaitStatus(status(), Optional.of(gather)),
+        participants,
+        explanations,
+        findings,
+        unexplained,
+        problems,
+        missed);
+  }
+
+  WaitDiagnosis withExplanations(List<Explanation> others) {
+    return new WaitDiagnosis(point, participants, others, findings, unexplained, problems, missed);
   }
 }

@@ -9,4 +9,9 @@ import java.util.Optional;
  *
  * @param gather the gather as it was before the repair; empty for a barrier
  */
-public record WaitRepair(RepairReport report, Optional<GatherStatus> gather) {}
+public record WaitRepair(RepairReport report, Optional<GatherStatus> gather) {
+  /** Returns the wait as it was before the repair. */
+  public WaitStatus before() {
+    return new WaitStatus(report.before(), gather);
+  }
+}
