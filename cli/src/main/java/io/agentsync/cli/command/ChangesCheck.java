@@ -1,13 +1,12 @@
 package io.agentsync.cli.command;
 
 import io.agentsync.AgentSynchronizer;
+import io.agentsync.admin.HealthCheck;
 import io.agentsync.admin.KnownProblems;
 import io.agentsync.admin.KnownProblems.Current;
 import io.agentsync.admin.KnownProblems.Known;
 import io.agentsync.admin.KnownProblems.Patience;
-import io.agentsync.cli.render.HealthProblem;
-import io.agentsync.cli.render.HealthProblem.Kind;
-import io.agentsync.cli.render.HealthProblem.WaitLimits;
+import io.agentsync.cli.render.HealthRow;
 import io.agentsync.cli.render.TimeText;
 import io.agentsync.model.AgentInfo;
 import io.agentsync.model.Problem;
@@ -17,7 +16,10 @@ import io.agentsync.model.StoreException;
 import io.agentsync.model.SyncState;
 import io.agentsync.model.SyncStatus;
 import io.agentsync.model.report.Diagnoses;
+import io.agentsync.model.report.HealthProblem;
+import io.agentsync.model.report.HealthProblem.Kind;
 import io.agentsync.model.report.WaitDiagnosis;
+import io.agentsync.model.text.Phrases;
 import io.agentsync.model.text.ShellWord;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -28,7 +30,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Predicate;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -56,29 +58,30 @@ final class ChangesCheck {
   private static final String TOPIC = ": ";
 
   private final Invocation call;
-  private final WaitLimits limits;
+  private final HealthCheck health;
   private final KnownProblems known;
   private final List<String> lines = new ArrayList<>();
-  private final Set<String> commands = new LinkedHashSet<>();
+  private final Set<String> diagnoses = new LinkedHashSet<>();
+  private final Set<String> otherCommands = new LinkedHashSet<>();
 
   /** All sync points and agents that can be read, with what became of them. */
   private final Map<String, String> fates = new HashMap<>();
 
-  private ChangesCheck(Invocation call, WaitLimits limits, KnownProblems known) {
+  private ChangesCheck(Invocation call, HealthCheck health, KnownProblems known) {
     this.call = call;
-    this.limits = limits;
+    this.health = health;
     this.known = known;
   }
 
   /** Runs the check. Each combination of store, run and limits has its own state file. */
-  static ExitCode run(Invocation call, WaitLimits limits) {
+  static ExitCode run(Invocation call, HealthCheck health) {
     if (!call.forPeople()) {
       throw CommandException.usage(
           "--changes supports only the default output format; remove -o or --json");
     }
-    List<Object> key = List.of(call.location(), call.run(), limits.warning(), limits.error());
+    List<Object> key = List.of(call.location(), call.run(), health.warnAfter(), health.failAfter());
     try (ProblemMemory memory = ProblemMemory.open(call, key)) {
-      ChangesCheck check = new ChangesCheck(call, limits, new KnownProblems(DELAYS, memory.read()));
+      ChangesCheck check = new ChangesCheck(call, health, new KnownProblems(DELAYS, memory.read()));
       ExitCode code;
       try (AgentSynchronizer synchronizer = call.open()) {
         code =
@@ -99,29 +102,34 @@ final class ChangesCheck {
   }
 
   private ExitCode nothingIsReadable(String reason) {
-    known.keep(place -> true, limits.now());
-    begin(unreadable(STORE, "could not be read"), reason, "doctor");
+    known.keep(place -> true, health.now());
+    unreadable(STORE, "could not be read", reason);
     return ExitCode.STORE;
   }
 
   private ExitCode compare(Diagnoses diagnosis, RegistrySurvey agents) {
-    List<HealthProblem> unhealthy = HealthProblem.find(diagnosis, agents.agents(), limits);
-    unhealthy.forEach(
-        each ->
-            begin(
-                current(each, each.origin().message()), each.sentence(), each.origin().command()));
+    List<HealthProblem> unhealthy = health.problems(diagnosis, agents.agents());
+    for (HealthProblem each : unhealthy) {
+      if (begin(current(each), HealthRow.of(each, health.now()).sentence())) {
+        if (each.kind() == Kind.AGENT) {
+          otherCommands.add("registry");
+        } else {
+          diagnoses.add(diagnose(each.id(), each.run()));
+        }
+      }
+    }
     for (AgentInfo agent : agents.agents()) {
-      fates.put(Kind.AGENT.named(agent.agentId()), "");
+      fates.put(place(Kind.AGENT, agent.agentId()), "");
     }
     Set<Problem> problems = new LinkedHashSet<>(diagnosis.problems());
     problems.addAll(agents.problems());
     for (Problem each : problems) {
-      begin(unreadable(each.path(), each.reason()), each.path() + ": " + each.reason(), "doctor");
+      unreadable(each.path(), each.reason(), each.path() + ": " + each.reason());
     }
     Set<String> undecided = new HashSet<>();
     for (WaitDiagnosis each : diagnosis.points()) {
       SyncStatus point = each.status();
-      String place = Kind.SYNC_POINT.named(HealthProblem.id(point.syncId(), point.run()));
+      String place = place(Kind.SYNC_POINT, Phrases.inRun(point.syncId(), point.run()));
       fates.put(place, fate(point));
       if (point.state() != SyncState.COMPLETED) {
         // Agents may meet there again, but have not yet.
@@ -129,18 +137,28 @@ final class ChangesCheck {
       }
     }
     known.keep(
-        place -> undecided.contains(place) || (!problems.isEmpty() && isGone(place)), limits.now());
-    known.finish(limits.now()).forEach(this::end);
+        place -> undecided.contains(place) || (!problems.isEmpty() && isGone(place)), health.now());
+    known.finish(health.now()).forEach(this::end);
     return !problems.isEmpty()
         ? ExitCode.STORE
         : unhealthy.isEmpty() ? ExitCode.DONE : ExitCode.FINDINGS;
   }
 
-  private void begin(Current problem, String sentence, String command) {
-    if (known.add(problem, limits.now())) {
-      lines.add("New: " + sentence);
-      commands.add(command);
+  private void unreadable(String place, String reason, String sentence) {
+    Current problem =
+        new Current(place, Set.of(place), Severity.ERROR, Set.of(), Optional.empty(), reason);
+    if (begin(problem, sentence)) {
+      otherCommands.add("doctor");
     }
+  }
+
+  /** Reports a problem if it is new, and returns whether it is. */
+  private boolean begin(Current problem, String sentence) {
+    boolean isNew = known.add(problem, health.now());
+    if (isNew) {
+      lines.add("New: " + sentence);
+    }
+    return isNew;
   }
 
   private void end(String place, Known problem) {
@@ -185,41 +203,42 @@ final class ChangesCheck {
 
   /** Returns the commands that together print the remedies of all new problems. */
   private List<String> nextSteps() {
-    Predicate<String> diagnoses = command -> command.startsWith("diagnose ");
-    if (commands.stream().filter(diagnoses).count() < 2) {
-      return List.copyOf(commands);
-    }
-    String all = "diagnose --all" + call.run().map(run -> " --run " + run).orElse("");
-    return Stream.concat(Stream.of(all), commands.stream().filter(diagnoses.negate())).toList();
+    Stream<String> first =
+        diagnoses.size() < 2 ? diagnoses.stream() : Stream.of(diagnose("--all", call.run()));
+    return Stream.concat(first, otherCommands.stream()).toList();
+  }
+
+  private static String diagnose(String what, Optional<String> run) {
+    return "diagnose " + what + run.map(name -> " --run " + name).orElse("");
   }
 
   /** Returns whether a sync point or an agent is no longer in the store. */
   private boolean isGone(String place) {
-    return Stream.of(Kind.values()).anyMatch(kind -> place.startsWith(kind.named("")))
+    return Stream.of(Kind.values()).anyMatch(kind -> place.startsWith(place(kind, "")))
         && !fates.containsKey(subject(place));
   }
 
   private String fate(SyncStatus point) {
-    String when = point.endedAt().map(end -> " " + TimeText.ago(end, limits.now())).orElse("");
+    String when = point.endedAt().map(end -> " " + TimeText.ago(end, health.now())).orElse("");
     return point.outcome().map(outcome -> " (%s%s)".formatted(outcome, when)).orElse("");
   }
 
-  private static Current current(HealthProblem problem, String message) {
-    HealthProblem.Origin origin = problem.origin();
-    String topic = origin.topic().isEmpty() ? "" : TOPIC + origin.topic();
+  private static Current current(HealthProblem problem) {
+    String topic = problem.topic().isEmpty() ? "" : TOPIC + problem.topic();
+    Function<String, String> key =
+        id -> place(problem.kind(), Phrases.inRun(id, problem.run())) + topic;
     return new Current(
-        problem.kind().named(problem.id()) + topic,
-        origin.ids().stream()
-            .map(id -> problem.kind().named(id) + topic)
-            .collect(Collectors.toSet()),
+        key.apply(problem.id()),
+        problem.ids().stream().map(key).collect(Collectors.toSet()),
         problem.severity(),
-        origin.agents(),
-        origin.failedAt(),
-        message);
+        problem.agents(),
+        problem.failedAt(),
+        problem.message());
   }
 
-  private static Current unreadable(String place, String reason) {
-    return new Current(place, Set.of(place), Severity.ERROR, Set.of(), Optional.empty(), reason);
+  /** Returns the key of a sync point or agent. These keys are part of the state file's format. */
+  private static String place(Kind kind, String name) {
+    return (kind == Kind.AGENT ? "agent " : "sync point ") + name;
   }
 
   private static String subject(String place) {

@@ -1,8 +1,8 @@
 package io.agentsync.cli.command;
 
 import io.agentsync.AgentSynchronizer;
+import io.agentsync.admin.HealthCheck;
 import io.agentsync.cli.live.ProgressReader;
-import io.agentsync.cli.render.HealthProblem;
 import io.agentsync.cli.render.ProgressMark;
 import io.agentsync.cli.render.RegistryReport;
 import io.agentsync.model.AgentInfo;
@@ -67,7 +67,7 @@ final class RegistryCommand extends Subcommand<ExitCode> {
 
   /** Says what to do about the agents that {@code stats --check} reports. */
   private void adviseOn(List<AgentInfo> agents) {
-    List<AgentInfo> unhealthy = agents.stream().filter(HealthProblem::concerns).toList();
+    List<AgentInfo> unhealthy = agents.stream().filter(HealthCheck::isUnhealthy).toList();
     if (!unhealthy.isEmpty()) {
       String agent = unhealthy.get(0).agentId();
       call.printNote(

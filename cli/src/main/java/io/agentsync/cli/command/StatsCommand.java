@@ -1,10 +1,9 @@
 package io.agentsync.cli.command;
 
 import io.agentsync.AgentSynchronizer;
+import io.agentsync.admin.HealthCheck;
 import io.agentsync.cli.live.ProgressReader;
 import io.agentsync.cli.render.AgentRoles;
-import io.agentsync.cli.render.HealthProblem;
-import io.agentsync.cli.render.HealthProblem.WaitLimits;
 import io.agentsync.cli.render.HealthSummary;
 import io.agentsync.cli.render.NagiosLine;
 import io.agentsync.cli.render.ProgressMark;
@@ -17,6 +16,7 @@ import io.agentsync.model.Problem;
 import io.agentsync.model.RegistrySurvey;
 import io.agentsync.model.SyncStatistics;
 import io.agentsync.model.report.Diagnoses;
+import io.agentsync.model.report.HealthProblem;
 import io.agentsync.model.report.Survey;
 import io.agentsync.model.report.WaitDiagnosis;
 import io.agentsync.model.report.WaitStatus;
@@ -82,7 +82,7 @@ final class StatsCommand extends Subcommand<Object> {
   @Override
   public Object call() {
     if (changes) {
-      return ChangesCheck.run(call, limits());
+      return ChangesCheck.run(call, health());
     }
     if (call.format() == Format.NAGIOS) {
       return nagios();
@@ -118,15 +118,15 @@ final class StatsCommand extends Subcommand<Object> {
   }
 
   private List<HealthProblem> unhealthy(Diagnoses diagnosis, RegistrySurvey agents) {
-    return HealthProblem.find(diagnosis, agents.agents(), limits());
+    return health().problems(diagnosis, agents.agents());
   }
 
-  private WaitLimits limits() {
-    return new WaitLimits(warnAfter, failAfter, call.now());
+  private HealthCheck health() {
+    return new HealthCheck(warnAfter, failAfter, call.now());
   }
 
   private void printUnhealthy(String store, List<HealthProblem> unhealthy) {
-    HealthSummary summary = HealthSummary.of(unhealthy, MOST_LINES);
+    HealthSummary summary = HealthSummary.of(unhealthy, MOST_LINES, call.now());
     summary.rows().forEach(each -> call.printError(each.sentence()));
     if (summary.hidden() > 0) {
       call.printError("and %d more".formatted(summary.hidden()));
@@ -144,7 +144,7 @@ final class StatsCommand extends Subcommand<Object> {
       RegistrySurvey agents = synchronizer.admin().agents();
       line =
           diagnosis.problems().isEmpty()
-              ? NagiosLine.of(unhealthy(diagnosis, agents), diagnosis.causes())
+              ? NagiosLine.of(unhealthy(diagnosis, agents), diagnosis.causes(), call.now())
               : NagiosLine.unknown(diagnosis.problems().get(0).path() + " cannot be read");
     } catch (AgentSyncException | CommandException e) {
       line = NagiosLine.unknown(String.valueOf(e.getMessage()));

@@ -103,7 +103,7 @@ record GatherNotes(String store, List<GatherStatus> gathers, Instant now, TextSt
     lines.add("");
     lines.add(style.plain(heading));
     for (GatherStatus gather : found.subList(0, Math.min(found.size(), BusyStore.EXAMPLES))) {
-      String name = HealthProblem.id(gather.point().syncId(), gather.point().run());
+      String name = Phrases.inRun(gather.point().syncId(), gather.point().run());
       lines.add(INDENT + style.paint(Tone.STRONG, name) + style.plain(": " + text.apply(gather)));
     }
     if (found.size() > BusyStore.EXAMPLES) {

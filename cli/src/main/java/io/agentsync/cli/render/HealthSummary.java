@@ -1,6 +1,7 @@
 package io.agentsync.cli.render;
 
-import io.agentsync.cli.render.HealthProblem.Kind;
+import io.agentsync.model.report.HealthProblem;
+import io.agentsync.model.report.HealthProblem.Kind;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -16,24 +17,19 @@ import java.util.stream.Stream;
  * @param rows the problems to show, each of which may stand for several
  * @param hidden the number of problems that no row stands for
  */
-public record HealthSummary(List<HealthProblem> rows, int hidden) {
+public record HealthSummary(List<HealthRow> rows, int hidden) {
 
   /** A table of this many problems, with their wrapped reasons, is about two screens long. */
   private static final int MOST_LISTED = 20;
 
-  /** Summarizes the problems. */
-  static HealthSummary of(List<HealthProblem> problems) {
-    return of(problems, Integer.MAX_VALUE);
-  }
-
   /** Summarizes the problems in a limited number of rows, as an email needs. */
-  public static HealthSummary of(List<HealthProblem> problems, int mostRows) {
+  public static HealthSummary of(List<HealthProblem> problems, int mostRows, Instant now) {
     List<List<HealthProblem>> groups =
         (problems.size() <= MOST_LISTED ? each(problems) : groups(problems))
             .limit(mostRows)
             .toList();
     return new HealthSummary(
-        groups.stream().map(HealthSummary::row).toList(),
+        groups.stream().map(group -> row(group, now)).toList(),
         problems.size() - groups.stream().mapToInt(List::size).sum());
   }
 
@@ -46,7 +42,7 @@ public record HealthSummary(List<HealthProblem> rows, int hidden) {
     List<HealthProblem> agents = new ArrayList<>();
     List<HealthProblem> failures = new ArrayList<>();
     for (HealthProblem each : problems) {
-      boolean failed = each.origin().failedAt().isPresent();
+      boolean failed = each.failedAt().isPresent();
       (each.kind() == Kind.AGENT ? agents : failed ? failures : current).add(each);
     }
     return Stream.of(
@@ -59,26 +55,24 @@ public record HealthSummary(List<HealthProblem> rows, int hidden) {
   /** Groups failures by sync point ID. The groups and their members are sorted newest first. */
   private static List<List<HealthProblem>> byId(List<HealthProblem> failures) {
     Comparator<HealthProblem> byEnd =
-        Comparator.comparing(each -> each.origin().failedAt().orElse(Instant.MIN));
+        Comparator.comparing(each -> each.failedAt().orElse(Instant.MIN));
     Map<String, List<HealthProblem>> groups = new LinkedHashMap<>();
     for (HealthProblem each : failures.stream().sorted(byEnd.reversed()).toList()) {
-      groups.computeIfAbsent(each.idWithoutRun(), id -> new ArrayList<>()).add(each);
+      groups.computeIfAbsent(each.id(), id -> new ArrayList<>()).add(each);
     }
     return List.copyOf(groups.values());
   }
 
-  private static HealthProblem row(List<HealthProblem> group) {
-    HealthProblem latest = group.get(0);
-    long runs = group.stream().map(HealthProblem::id).distinct().count();
+  private static HealthRow row(List<HealthProblem> group, Instant now) {
+    HealthRow latest = HealthRow.of(group.get(0), now);
     if (group.size() == 1) {
       return latest;
     }
-    return new HealthProblem(
+    long runs = group.stream().map(HealthProblem::run).distinct().count();
+    return new HealthRow(
         latest.kind(),
-        latest.severity(),
-        runs == 1 ? latest.id() : "%s (%d runs)".formatted(latest.idWithoutRun(), runs),
+        runs == 1 ? latest.id() : "%s (%d runs)".formatted(group.get(0).id(), runs),
         "%d problems, most recently at %s: %s"
-            .formatted(group.size(), latest.id(), latest.reason()),
-        latest.origin());
+            .formatted(group.size(), latest.id(), latest.reason()));
   }
 }

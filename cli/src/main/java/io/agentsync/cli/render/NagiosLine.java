@@ -2,6 +2,8 @@ package io.agentsync.cli.render;
 
 import io.agentsync.model.Cause;
 import io.agentsync.model.Severity;
+import io.agentsync.model.report.HealthProblem;
+import java.time.Instant;
 import java.util.List;
 
 /**
@@ -15,7 +17,7 @@ public record NagiosLine(int code, String text) {
   private static final List<String> STATES = List.of("OK", "WARNING", "CRITICAL", "UNKNOWN");
 
   /** Returns the result for a store that could be read. */
-  public static NagiosLine of(List<HealthProblem> unhealthy, List<Cause> causes) {
+  public static NagiosLine of(List<HealthProblem> unhealthy, List<Cause> causes, Instant now) {
     boolean critical = unhealthy.stream().anyMatch(each -> each.severity() == Severity.ERROR);
     int code = unhealthy.isEmpty() ? 0 : critical ? 2 : 1;
     int waiting = causes.stream().filter(cause -> !cause.over()).mapToInt(Cause::waiting).sum();
@@ -23,7 +25,7 @@ public record NagiosLine(int code, String text) {
         unhealthy.stream()
             .filter(each -> !critical || each.severity() == Severity.ERROR)
             .findFirst()
-            .map(HealthProblem::sentence)
+            .map(each -> HealthRow.of(each, now).sentence())
             .orElse("no problems found");
     String more = unhealthy.size() > 1 ? " (and %d more)".formatted(unhealthy.size() - 1) : "";
     return line(

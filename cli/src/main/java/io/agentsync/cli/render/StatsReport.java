@@ -5,6 +5,7 @@ import io.agentsync.model.GatherStatus;
 import io.agentsync.model.Problem;
 import io.agentsync.model.RegistrySurvey;
 import io.agentsync.model.SyncStatistics;
+import io.agentsync.model.report.HealthProblem;
 import io.agentsync.model.text.Phrases;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -62,12 +63,7 @@ public record StatsReport(
     List<String> lines = new ArrayList<>(new GenerationNumbers(generations).plain());
     lines.addAll(new AgentNumbers(agents.stats()).plain());
     lines.addAll(storeNumbers().plain());
-    unhealthy.ifPresent(
-        found ->
-            found.forEach(
-                each ->
-                    lines.add(
-                        PlainLine.of("unhealthy", each.kind().label(), each.id(), each.reason()))));
+    unhealthy.ifPresent(found -> found.forEach(each -> lines.add(HealthRow.of(each, now).plain())));
     return lines;
   }
 
@@ -90,7 +86,10 @@ public record StatsReport(
         .put("agents", new AgentNumbers(agents.stats()).json())
         .put("storeHealth", storeNumbers().json())
         .put("healthy", unhealthy.map(List::isEmpty))
-        .put("unhealthy", unhealthy.map(found -> found.stream().map(StatsReport::json).toList()))
+        .put(
+            "unhealthy",
+            unhealthy.map(
+                found -> found.stream().map(each -> HealthRow.of(each, now).json()).toList()))
         .put("problems", ModelFields.json(problems));
   }
 
@@ -105,7 +104,7 @@ public record StatsReport(
     return new StoreNumbers(generations.store(), problems);
   }
 
-  private static List<String> verdict(List<HealthProblem> found, TextStyle style) {
+  private List<String> verdict(List<HealthProblem> found, TextStyle style) {
     List<String> lines = new ArrayList<>();
     lines.add("");
     if (found.isEmpty()) {
@@ -113,10 +112,10 @@ public record StatsReport(
       return lines;
     }
     Table table = new Table("UNHEALTHY", "ID", "REASON");
-    HealthSummary summary = HealthSummary.of(found);
-    for (HealthProblem each : summary.rows()) {
+    HealthSummary summary = HealthSummary.of(found, Integer.MAX_VALUE, now);
+    for (HealthRow each : summary.rows()) {
       table.row(
-          Table.cell(Tone.BAD, each.kind().noun()),
+          Table.cell(Tone.BAD, each.noun()),
           Table.cell(Tone.STRONG, each.id()),
           Table.cell(each.reason()));
     }
@@ -131,12 +130,5 @@ public record StatsReport(
     lines.add("");
     lines.add(style.paint(Tone.BAD, "UNHEALTHY: " + Phrases.count(found.size(), "problem")));
     return lines;
-  }
-
-  private static JsonFields json(HealthProblem each) {
-    return new JsonFields()
-        .put("kind", each.kind().label())
-        .put("id", each.id())
-        .put("reason", each.reason());
   }
 }

@@ -50,7 +50,7 @@ record TimelineGathers(List<GatherStatus> gathers, Instant now) {
             .outcome()
             .map(it -> it.success() ? TimelineEntry.Style.GOOD : TimelineEntry.Style.FAILED)
             .orElse(TimelineEntry.Style.OPEN),
-        HealthProblem.id(point.syncId(), point.run()) + ": " + text.summary(),
+        Phrases.inRun(point.syncId(), point.run()) + ": " + text.summary(),
         item(
             "State",
             SyncPointMark.of(point, now).word(point)

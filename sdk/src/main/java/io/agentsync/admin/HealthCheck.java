@@ -1,0 +1,127 @@
+package io.agentsync.admin;
+
+import io.agentsync.model.AgentInfo;
+import io.agentsync.model.AgentStatus;
+import io.agentsync.model.Cause;
+import io.agentsync.model.CauseKind;
+import io.agentsync.model.Finding;
+import io.agentsync.model.Liveness;
+import io.agentsync.model.Severity;
+import io.agentsync.model.SyncStatus;
+import io.agentsync.model.report.Diagnoses;
+import io.agentsync.model.report.HealthProblem;
+import io.agentsync.model.report.HealthProblem.Kind;
+import io.agentsync.model.report.WaitDiagnosis;
+import io.agentsync.model.text.CauseTraits;
+import io.agentsync.model.text.CauseTraits.Trait;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Decides what a monitoring system should be told about a store.
+ *
+ * @param warnAfter how long a wait may last before it is a warning, even if all seems well
+ * @param failAfter how long a wait may last before it is an error
+ */
+public record HealthCheck(Optional<Duration> warnAfter, Optional<Duration> failAfter, Instant now) {
+
+  /** Finds urgent causes, other findings, and agents that failed or stopped responding. */
+  public List<HealthProblem> problems(Diagnoses found, List<AgentInfo> agents) {
+    List<HealthProblem> problems = new ArrayList<>();
+    Set<String> named = new HashSet<>();
+    for (Cause cause : found.causes()) {
+      if (severity(cause) != Severity.INFO) {
+        problems.add(ofCause(cause));
+        // An agent may have ended since a wait for it failed.
+        if (!cause.over() || CauseTraits.of(cause.kind()).is(Trait.ABOUT_THE_AGENT)) {
+          named.addAll(cause.agents());
+        }
+      }
+    }
+    for (WaitDiagnosis point : found.points()) {
+      for (Finding finding : point.unexplained()) {
+        if (finding.severity() != Severity.INFO) {
+          problems.add(ofFinding(point.status(), finding));
+        }
+      }
+    }
+    for (AgentInfo agent : agents) {
+      if (isUnhealthy(agent) && !named.contains(agent.agentId())) {
+        problems.add(ofAgent(agent));
+      }
+    }
+    return problems;
+  }
+
+  /** Returns whether an agent has failed or stopped responding. */
+  public static boolean isUnhealthy(AgentInfo agent) {
+    return agent.status() == AgentStatus.ERROR
+        || agent.liveness() == Liveness.DEAD
+        || agent.liveness() == Liveness.SUSPECT;
+  }
+
+  private Severity severity(Cause cause) {
+    if (cause.over()) {
+      return cause.severity();
+    }
+    if (cause.severity() == Severity.ERROR || exceeds(cause, failAfter)) {
+      return Severity.ERROR;
+    }
+    return exceeds(cause, warnAfter) ? Severity.WARNING : cause.severity();
+  }
+
+  private boolean exceeds(Cause cause, Optional<Duration> limit) {
+    return limit.isPresent()
+        && cause.since().isPresent()
+        && Duration.between(cause.since().get(), now).compareTo(limit.get()) >= 0;
+  }
+
+  private HealthProblem ofCause(Cause cause) {
+    String topic = cause.kind() == CauseKind.DAMAGED ? "damaged" : "";
+    return new HealthProblem(
+        Kind.SYNC_POINT,
+        cause.syncId(),
+        cause.run(),
+        severity(cause),
+        cause.message(),
+        topic,
+        cause.agents(),
+        Optional.of(cause));
+  }
+
+  private static HealthProblem ofFinding(SyncStatus point, Finding finding) {
+    return new HealthProblem(
+        Kind.SYNC_POINT,
+        point.syncId(),
+        point.run(),
+        finding.severity(),
+        finding.message(),
+        finding.code(),
+        finding.agents(),
+        Optional.empty());
+  }
+
+  private static HealthProblem ofAgent(AgentInfo agent) {
+    boolean failed = agent.status() == AgentStatus.ERROR;
+    String message =
+        failed
+            ? "reported status ERROR" + agent.lastAction().map(action -> ": " + action).orElse("")
+            : agent.liveness() + ": " + agent.evidence();
+    Severity severity =
+        failed || agent.liveness() == Liveness.DEAD ? Severity.ERROR : Severity.WARNING;
+    return new HealthProblem(
+        Kind.AGENT,
+        agent.agentId(),
+        Optional.empty(),
+        severity,
+        message,
+        "",
+        Set.of(),
+        Optional.empty());
+  }
+}

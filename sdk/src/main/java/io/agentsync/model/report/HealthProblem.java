@@ -1,0 +1,49 @@
+package io.agentsync.model.report;
+
+import io.agentsync.model.Cause;
+import io.agentsync.model.Severity;
+import io.agentsync.model.text.Phrases;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * One sync point or agent that is not healthy.
+ *
+ * @param severity {@code WARNING} or {@code ERROR}
+ * @param topic distinguishes the problems that one sync point can have at the same time; empty for
+ *     its wait
+ * @param agents the agents that cause the problem of a sync point
+ * @param cause present if the problem is the cause of a wait
+ */
+public record HealthProblem(
+    Kind kind,
+    String id,
+    Optional<String> run,
+    Severity severity,
+    String message,
+    String topic,
+    Set<String> agents,
+    Optional<Cause> cause) {
+
+  /** What is unhealthy. */
+  public enum Kind {
+    SYNC_POINT,
+    AGENT
+  }
+
+  /** Returns the ID with its run. */
+  public String name() {
+    return Phrases.inRun(id, run);
+  }
+
+  /** Returns the IDs of everything that the problem affects. */
+  public Set<String> ids() {
+    return cause.map(Cause::syncIds).orElse(Set.of(id));
+  }
+
+  /** Returns when the wait failed, if it has. */
+  public Optional<Instant> failedAt() {
+    return cause.filter(Cause::over).flatMap(Cause::since);
+  }
+}
