@@ -10,6 +10,7 @@ import io.agentsync.model.Cause;
 import io.agentsync.model.GatherStatus;
 import io.agentsync.model.StoreTimeline;
 import io.agentsync.model.SyncStory;
+import io.agentsync.model.report.Story;
 import io.agentsync.model.report.Survey;
 import io.agentsync.model.report.WaitStatus;
 import java.io.IOException;
@@ -61,13 +62,16 @@ final class ExplainCommand extends Subcommand<ExitCode> {
                 CommandException.usage(
                     "explain needs the ID of a sync point; use -o html for a report on all sync points"));
     try (AgentSynchronizer synchronizer = call.open()) {
-      SyncStory story = story(synchronizer, wanted);
+      String syncId = call.fullId(synchronizer, wanted.syncId());
+      Story all =
+          call.ask(synchronizer, syncId, () -> synchronizer.admin().reports().story(syncId));
       StoryReport report =
           new StoryReport(
               synchronizer.location(),
               synchronizer.run(),
-              story,
-              synchronizer.gathers().status(story.syncId()));
+              select(synchronizer, all.story(), wanted),
+              all.succeeded(),
+              synchronizer.gathers().status(syncId));
       call.print(report);
       call.printProblems(report.problems());
       return code(report);
@@ -135,9 +139,8 @@ final class ExplainCommand extends Subcommand<ExitCode> {
     }
   }
 
-  private SyncStory story(AgentSynchronizer synchronizer, GenerationId wanted) {
-    String syncId = call.fullId(synchronizer, wanted.syncId());
-    SyncStory all = call.ask(synchronizer, syncId, () -> synchronizer.admin().story(syncId));
+  private static SyncStory select(
+      AgentSynchronizer synchronizer, SyncStory all, GenerationId wanted) {
     if (!wanted.named()) {
       return all;
     }

@@ -11,15 +11,21 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * The history of a sync point, one line per record.
  *
  * @param run empty if the sync point is in no run
+ * @param succeeded the numbers of the generations that ended with success
  * @param gather present if the sync point is a gather
  */
 public record StoryReport(
-    String store, Optional<String> run, SyncStory story, Optional<GatherStatus> gather)
+    String store,
+    Optional<String> run,
+    SyncStory story,
+    Set<Long> succeeded,
+    Optional<GatherStatus> gather)
     implements Report {
 
   /** On a narrower terminal, full timestamps would leave too little room for MEANING. */
@@ -127,13 +133,10 @@ public record StoryReport(
                 : "; %s damaged".formatted(Phrases.count(story.damaged().size(), "record")));
   }
 
-  private static Tone tone(StoryLine line) {
+  private Tone tone(StoryLine line) {
     return switch (line.what()) {
       case "damaged", "unreadable" -> Tone.BAD;
-      case "outcome" ->
-          line.meaning().startsWith("COMPLETED") || line.meaning().startsWith("FORCED")
-              ? Tone.GOOD
-              : Tone.BAD;
+      case "outcome" -> succeeded.contains(line.generation()) ? Tone.GOOD : Tone.BAD;
       case "open" -> Tone.WAITING;
       default -> line.counts() ? Tone.PLAIN : Tone.MUTED;
     };
