@@ -16,6 +16,7 @@ import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
+import io.agentsync.internal.syncpoint.CauseFacts;
 import io.agentsync.model.text.ShellWord;
 import java.io.File;
 import java.nio.file.Files;
@@ -96,6 +97,16 @@ class ArchitectureTest {
                   .or(type(Random.class))
                   .or(type(SplittableRandom.class))
                   .or(type(Timer.class)));
+
+  @ArchTest
+  static final ArchRule onlyStoredReasonsInterpretsTheFactsOfACause =
+      noClasses()
+          .that()
+          .resideOutsideOfPackage(CODEC)
+          .and()
+          .haveNameNotMatching(".*\\.(StoredReasons|CauseFacts)(\\$.*)?")
+          .should()
+          .dependOnClassesThat(type(CauseFacts.Fact.class));
 
   @ArchTest
   static final ArchRule onlyTheCodecUsesTheJsonLibrary =

@@ -2,6 +2,7 @@ package io.agentsync.admin;
 
 import io.agentsync.internal.codec.GatherRecordCodec;
 import io.agentsync.internal.diagnosis.GatherWarnings;
+import io.agentsync.internal.evidence.FailedCommands;
 import io.agentsync.internal.inspect.GatherReader;
 import io.agentsync.internal.session.ArrivalLog;
 import io.agentsync.internal.session.StoreHandle;
@@ -124,9 +125,11 @@ public final class Courier {
         .attempt(id, worker, () -> send(GatherRecordCodec.content(worker, value)));
   }
 
-  /** Delivers a failure. */
+  /** Delivers a failure. That of a command also names the failed wait that has led to it. */
   public Delivery fail(WorkerFailure failure) {
-    return route.arrivals().attempt(id, worker, () -> send(Content.of(failure)));
+    WorkerFailure explained =
+        new FailedCommands(route.store(), route.time()).withRoot(route.gather(), worker, failure);
+    return route.arrivals().attempt(id, worker, () -> send(Content.of(explained)));
   }
 
   /** Runs a step that has to come before the delivery, and retries it within the same time. */

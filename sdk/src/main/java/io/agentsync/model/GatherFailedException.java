@@ -49,7 +49,7 @@ public class GatherFailedException extends SyncFailedException {
                     : "ended with " + result.outcome())
             .append(result.reason().map(reason -> ": " + reason).orElse(""))
             .append('.');
-    Map<String, WorkerFailure> failures = gathered.failures();
+    Map<String, WorkerFailure> failures = WorkerFailure.worstFirst(gathered.failures());
     failures.entrySet().stream()
         .limit(MOST_WORKERS)
         .forEach(

@@ -1,6 +1,9 @@
 package io.agentsync.model;
 
 import io.agentsync.model.text.FreeText;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -86,5 +89,25 @@ public record WorkerFailure(
   @Override
   public String toString() {
     return kind + ": " + message;
+  }
+
+  /**
+   * Returns failures in the order in which to read them: workers that have failed or were lost,
+   * then the ones that were still running, and last the ones that had not started or were excused.
+   */
+  public static Map<String, WorkerFailure> worstFirst(Map<String, WorkerFailure> failures) {
+    Map<String, WorkerFailure> sorted = new LinkedHashMap<>();
+    failures.entrySet().stream()
+        .sorted(Comparator.comparingInt(it -> it.getValue().rank()))
+        .forEach(it -> sorted.put(it.getKey(), it.getValue()));
+    return sorted;
+  }
+
+  private int rank() {
+    return switch (kind) {
+      case FAILED, LOST, UNREADABLE -> 0;
+      case MISSING -> cause.filter(it -> it.kind() != CauseKind.NEVER_STARTED).isPresent() ? 1 : 2;
+      case EXCUSED -> 3;
+    };
   }
 }

@@ -259,7 +259,7 @@ class GatherCausesTest {
   void aLeadThatNamesItselfWaitsForItsOwnResult() throws Exception {
     Gathered<String> found = lead().from("lead").within(SHORT).awaitOutcome();
 
-    assertThat(message(found, "lead")).startsWith("lead was waiting for its own result");
+    assertThat(message(found, "lead")).startsWith("was waiting for its own result");
   }
 
   @Test
@@ -296,7 +296,7 @@ class GatherCausesTest {
     Gathered<String> found = lead().from("w1", "w2").atLeast(1).within(SHORT).await();
 
     assertThat(found.result().outcome()).isEqualTo(SyncOutcome.FORCED);
-    assertThat(message(found, "w2")).startsWith("w2 waited at p for db; db died: ");
+    assertThat(message(found, "w2")).startsWith("waited at p for db; db died: ");
   }
 
   @Test
@@ -311,8 +311,8 @@ class GatherCausesTest {
       sync.gathers().deliver("g", "w3", "just in time");
 
       assertThat(message(lead.get(), "w1"))
-          .startsWith("w1 did not deliver in time (asking the model)");
-      assertThat(message(lead.get(), "w2")).startsWith("w2 was never seen in this store");
+          .startsWith("did not deliver in time (asking the model)");
+      assertThat(message(lead.get(), "w2")).startsWith("was never seen in this store");
     }
   }
 
@@ -326,7 +326,7 @@ class GatherCausesTest {
 
     assertThat(found.failures().get("w1").kind()).isEqualTo(WorkerFailure.Kind.LOST);
     assertThat(message(found, "w1"))
-        .startsWith("w1 left without delivering")
+        .startsWith("left without delivering")
         .contains("asking the model");
   }
 
@@ -342,8 +342,8 @@ class GatherCausesTest {
     sync.registry().deregisterAgent("w1");
 
     assertThat(message(sync.gathers().result("g", String.class).orElseThrow(), "w1"))
-        .startsWith("w1 did not deliver in time (asking the model)")
-        .endsWith("w1 delivered after the end");
+        .startsWith("did not deliver in time (asking the model)")
+        .endsWith("it delivered after the end");
     assertThat(sync.diagnoseSyncIssues("g").findings())
         .extracting(Finding::code)
         .contains("late-deliveries", "uncollected-results");

@@ -111,8 +111,7 @@ public record GatherReport(
   /** Returns one line for each distinct reason, with the workers that share it. */
   private List<String> failureLines() {
     Map<WorkerFailure, List<String>> byReason = new LinkedHashMap<>();
-    status
-        .failures()
+    WorkerFailure.worstFirst(status.failures())
         .forEach(
             (worker, failure) ->
                 byReason

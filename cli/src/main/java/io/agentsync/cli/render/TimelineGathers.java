@@ -2,6 +2,7 @@ package io.agentsync.cli.render;
 
 import io.agentsync.model.GatherStatus;
 import io.agentsync.model.SyncStatus;
+import io.agentsync.model.WorkerFailure;
 import io.agentsync.model.text.Phrases;
 import java.time.Instant;
 import java.util.Comparator;
@@ -64,7 +65,7 @@ record TimelineGathers(List<GatherStatus> gathers, Instant now) {
   private static Html failures(GatherStatus gather) {
     int others = gather.failures().size() - MOST;
     List<Html> each =
-        gather.failures().entrySet().stream()
+        WorkerFailure.worstFirst(gather.failures()).entrySet().stream()
             .limit(MOST)
             .map(
                 it ->

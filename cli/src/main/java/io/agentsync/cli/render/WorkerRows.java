@@ -73,7 +73,9 @@ final class WorkerRows {
 
   private void failures(Kind kind, Tone tone) {
     List<String> workers =
-        gather.failures().keySet().stream().filter(it -> failure(it).kind() == kind).toList();
+        WorkerFailure.worstFirst(gather.failures()).keySet().stream()
+            .filter(it -> failure(it).kind() == kind)
+            .toList();
     add(workers, tone, kind.name().toLowerCase(Locale.ROOT), this::reason);
   }
 

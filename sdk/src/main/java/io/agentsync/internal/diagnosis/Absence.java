@@ -1,23 +1,21 @@
 package io.agentsync.internal.diagnosis;
 
-import io.agentsync.internal.syncpoint.CauseFacts;
+import io.agentsync.internal.diagnosis.reason.Reason;
+import io.agentsync.internal.diagnosis.reason.RootCause;
+import io.agentsync.internal.diagnosis.reason.Traits.Trait;
 import io.agentsync.model.Severity;
-import io.agentsync.model.text.CauseTraits;
-import io.agentsync.model.text.CauseTraits.Trait;
+import java.time.Instant;
+import java.util.Optional;
 
-/** Why an agent is missing, and how much that matters. */
-record Absence(CauseFacts cause, Severity severity) {
+/** Why an agent is missing, and how much that matters. The cause may lie with other agents. */
+record Absence(RootCause cause, Severity severity) {
 
-  static Absence error(CauseFacts cause) {
+  static Absence error(RootCause cause) {
     return new Absence(cause, Severity.ERROR);
   }
 
-  static Absence warning(CauseFacts cause) {
-    return new Absence(cause, Severity.WARNING);
-  }
-
-  static Absence info(CauseFacts cause) {
-    return new Absence(cause, Severity.INFO);
+  Reason reason() {
+    return cause.reason();
   }
 
   boolean urgent() {
@@ -25,6 +23,11 @@ record Absence(CauseFacts cause, Severity severity) {
   }
 
   boolean is(Trait trait) {
-    return CauseTraits.of(cause.kind()).is(trait);
+    return cause.is(trait);
+  }
+
+  /** Returns when the agent ended, if it is not running. */
+  Optional<Instant> endedAt() {
+    return reason().sign().at().filter(any -> is(Trait.NOT_RUNNING));
   }
 }

@@ -1,8 +1,10 @@
 package io.agentsync.internal.diagnosis;
 
 import io.agentsync.internal.diagnosis.Sightings.Sighting;
-import io.agentsync.model.text.CauseTraits.Trait;
+import io.agentsync.internal.diagnosis.reason.Traits.Trait;
+import io.agentsync.model.Severity;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -16,9 +18,6 @@ import java.util.Set;
  * <p>The first of the {@link #RULES} that applies gives the agent's own cause. {@link #reason} then
  * checks whether the past offers a better explanation, and lets the first of the {@link
  * #REFINEMENTS} that applies have the last word.
- *
- * <p>To add a reason for an absence, write a rule in the class for its topic, give the rule a place
- * in the list, and word the cause in the matching text class (see {@link CauseText}).
  */
 final class AbsentAgents {
 
@@ -40,8 +39,10 @@ final class AbsentAgents {
           GatherRules::underAnotherId,
           GatherRules::inAnotherRun,
           GatherRules::endedInAnotherRun,
+          UnknownAgentRules::nameInUse,
           // Something is known to be wrong with the agent.
           FailedBlockRules::passedOn,
+          FailedBlockRules::exitedAfterItsWait,
           EndedAgentRules::failed,
           EndedAgentRules::died,
           RunningAgentRules::suspended,
@@ -74,12 +75,14 @@ final class AbsentAgents {
           (agent, found, ending) -> CrashLoopRules.keepsCrashing(agent, found),
           (agent, found, ending) -> CrashLoopRules.keepsExiting(agent, found),
           LatecomerRules::missedItsQuorum,
+          (agent, found, ending) -> GatherRules.queued(agent, found),
           (agent, found, ending) -> ThreadPoolRules.mayBeQueued(agent, found));
 
   private final Map<String, Facts> points;
   private final Sightings sightings;
   private final Instant horizon;
   private final HarmlessAbsences harmless = new HarmlessAbsences();
+  private final Map<String, Long> runningWorkers = new HashMap<>();
 
   /**
    * Creates an instance for one set of facts.
@@ -99,7 +102,7 @@ final class AbsentAgents {
    * @param ending whether the wait fails at this moment
    */
   Absence reason(String id, Facts at, boolean ending) {
-    MissingAgent agent = new MissingAgent(id, at, points, sightings, horizon);
+    MissingAgent agent = missing(id, at);
     return GatherRules.labeled(agent, refinedReason(agent, ending));
   }
 
@@ -121,7 +124,7 @@ final class AbsentAgents {
   private Absence reasonInThisRun(MissingAgent agent, boolean ending) {
     Absence own = ownCause(agent);
     if (!ending && harmless.includes(agent, own)) {
-      return Absence.info(own.cause());
+      return new Absence(own.cause(), Severity.INFO);
     }
     if (own.is(Trait.SELF_EXPLANATORY)) {
       return own;
@@ -156,7 +159,7 @@ final class AbsentAgents {
 
   /** Returns whether an agent is no longer at the sync points where its arrival still stands. */
   boolean waitsNowhere(String id, Facts at) {
-    MissingAgent agent = new MissingAgent(id, at, points, sightings, horizon);
+    MissingAgent agent = missing(id, at);
     Optional<Sighting> last = sightings.lastArrival(id, horizon);
     return at.dead(id)
         || EndedAgentRules.placeOfDeath(agent).isPresent()
@@ -165,7 +168,7 @@ final class AbsentAgents {
   }
 
   Optional<Progress> progress(String id, Facts at) {
-    return Progress.of(new MissingAgent(id, at, points, sightings, horizon));
+    return Progress.of(missing(id, at));
   }
 
   private boolean isHeldByAProcess(String agent) {
@@ -176,5 +179,9 @@ final class AbsentAgents {
       }
     }
     return false;
+  }
+
+  private MissingAgent missing(String id, Facts at) {
+    return new MissingAgent(id, at, points, sightings, horizon, runningWorkers);
   }
 }

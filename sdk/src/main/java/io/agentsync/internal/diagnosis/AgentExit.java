@@ -11,4 +11,4 @@ import java.util.Optional;
  * @param crashed whether it failed or was killed, as opposed to being deregistered
  * @param code the exit code of its command, if that was recorded
  */
-public record AgentExit(Instant began, Instant ended, boolean crashed, Optional<String> code) {}
+public record AgentExit(Instant began, Instant ended, boolean crashed, Optional<Long> code) {}

@@ -1,210 +1,190 @@
 package io.agentsync.internal.diagnosis;
 
-import static io.agentsync.internal.diagnosis.Phrases.some;
-import static io.agentsync.internal.diagnosis.Phrases.time;
-
+import io.agentsync.internal.diagnosis.reason.EndedAgent.ArrivedFailed;
+import io.agentsync.internal.diagnosis.reason.NameList;
+import io.agentsync.internal.diagnosis.reason.Reason;
+import io.agentsync.internal.diagnosis.reason.RootCause;
+import io.agentsync.internal.diagnosis.reason.RootCause.ForeignWaits;
+import io.agentsync.internal.diagnosis.reason.WaitProblem.Paused;
 import io.agentsync.internal.syncpoint.CauseFacts;
-import io.agentsync.internal.syncpoint.CauseFacts.Fact;
 import io.agentsync.internal.syncpoint.CauseFacts.Wait;
-import io.agentsync.model.CauseKind;
-import io.agentsync.model.NearNames;
 import io.agentsync.model.Severity;
+import io.agentsync.model.report.Advice;
+import io.agentsync.model.text.Phrases;
+import io.agentsync.model.text.WaitKind;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.format.DateTimeParseException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
 /**
- * Puts a cause into words. Each {@link CauseKind} has a method in the text class for its topic, and
- * this class supplies the grammar. The text consists of the {@link #message} (what is wrong), the
- * {@link #evidence} (how that is known) and the {@link #advice} (what to do next).
- *
- * <p>The message and the evidence are lowercase clauses without a period, because callers combine
- * them with other text. The advice is a full sentence. A cause may name several agents, so verbs
- * and pronouns have to agree with their number, but its facts describe only the first agent. Any
- * fact may be missing, because other programs can write causes too.
+ * Puts a cause into words. Each {@link Reason} has a method in the text class for its topic, and
+ * this class supplies the grammar. A cause may name several agents, so verbs and pronouns have to
+ * agree with their number, but the evidence describes only the first agent.
  *
  * @param run the run of the waiting agents
  * @param now the current time, or the end of the wait if it is over, so that the text for a failed
  *     wait never changes
- * @param over whether the wait has ended
- * @param spent whether that wait was a gather, which cannot be retried (G-7)
+ * @param ownPause how long the reader's own process did not run while the deadline passed
  */
 record CauseText(
-    CauseFacts cause,
+    RootCause cause,
     Severity severity,
     Optional<String> run,
     Instant now,
-    boolean over,
-    boolean spent) {
+    Occasion occasion,
+    Optional<Duration> ownPause) {
 
-  CauseText(CauseFacts cause, Severity severity, Optional<String> run, Instant now, boolean over) {
-    this(cause, severity, run, now, over, false);
+  /** Takes the place of "then retry" (G-7). */
+  private static final String SPENT =
+      "A gather ID is used only once, so repeat the job in a new run or with a new ID.";
+
+  private static final int FIRST_OF_MANY = 5;
+
+  /** What the text is for. */
+  enum Occasion {
+    OPEN_WAIT,
+    ENDED_BARRIER,
+    ENDED_GATHER,
+    /** The entry for one worker of a gather that has ended. It follows the worker's name. */
+    WORKER_ENTRY
   }
 
-  /** The three parts of the text for one kind. The advice has no final period yet. */
-  record Wording(String message, String evidence, String advice) {}
+  CauseText(
+      RootCause cause, Severity severity, Optional<String> run, Instant now, Occasion occasion) {
+    this(cause, severity, run, now, occasion, Optional.empty());
+  }
 
   private Wording wording() {
-    Wording usual = has(Fact.GATHER) ? GatherText.adapted(this, wordingOfKind()) : wordingOfKind();
-    return has(Fact.POOL) && !has(Fact.LATE) ? ThreadPoolText.queued(this, usual) : usual;
+    Wording usual =
+        cause
+            .reason()
+            .accept(
+                new Reason.Visitors<>(
+                    new EndedAgentText(this),
+                    new RunningAgentText(this),
+                    new UnknownAgentText(this),
+                    new EarlierWaitText(this),
+                    new WaitProblemText(this)));
+    return ThreadPoolText.addTo(usual, this);
   }
 
-  private Wording wordingOfKind() {
-    return switch (cause.kind()) {
-      case DIED -> EndedAgentText.died(this);
-      case FAILED -> EndedAgentText.failed(this);
-      case DIED_WAITING -> EndedAgentText.diedWaiting(this);
-      case LEFT -> EndedAgentText.left(this);
-      case DIFFERENT_SETS -> EarlierWaitText.differentSets(this);
-      case GONE_ON -> has(Fact.LATE) ? LatecomerText.of(this) : EarlierWaitText.goneOn(this);
-      case RUN_USED_AGAIN -> EarlierWaitText.runUsedAgain(this);
-      case NEVER_STARTED -> UnknownAgentText.neverStarted(this);
-      case MISSPELT_AGENT -> UnknownAgentText.misspeltAgent(this);
-      case MISSPELT_SYNC_POINT -> UnknownAgentText.misspeltSyncPoint(this);
-      case OTHER_RUN -> UnknownAgentText.otherRun(this);
-      case DUPLICATE_AGENT -> UnknownAgentText.duplicateAgent(this);
-      case WAITS_FOR_ITSELF -> UnknownAgentText.waitsForItself(this);
-      case NEEDS_PERSON -> RunningAgentText.needsPerson(this);
-      case STOPPED ->
-          has(Fact.PAUSED) ? PausedProcess.wording(this) : RunningAgentText.stopped(this);
-      case SILENT -> RunningAgentText.silent(this);
-      case BUSY -> RunningAgentText.busy(this);
-      case DEADLINE_NEAR -> RunningAgentText.deadlineNear(this);
-      case DEADLINE_PASSED ->
-          has(Fact.OUTAGE) ? InterruptedStore.wording(this) : RunningAgentText.deadlinePassed(this);
-      case FAILS_REPEATEDLY -> RunningAgentText.failsRepeatedly(this);
-      case TIMEOUT_TOO_SHORT -> RunningAgentText.timeoutTooShort(this);
-      case DEADLOCK -> SyncPointText.deadlock(this);
-      case ABORTED -> SyncPointText.aborted(this);
-      case DAMAGED -> SyncPointText.damaged(this);
-    };
-  }
-
-  /** Returns what is wrong. It must not vary with time, as callers use it to detect repeats. */
+  /** Returns what is wrong. */
   String message() {
     return wording().message();
   }
 
   /** Returns the facts that support the message. */
   String evidence() {
-    return wording().evidence() + say("; also missing: %s", Fact.OTHERS);
+    // An agent that has arrived with a failure is not missing.
+    String also = cause.reason() instanceof ArrivedFailed ? "; also: " : "; also missing: ";
+    return wording().evidence()
+        + cause.others().map(also::concat).orElse("")
+        + say(
+            "; also, this process did not run for %s, during which the deadline passed",
+            ownPause.filter(any -> !isOwnPause()).map(Phrases::time));
   }
 
-  /** Returns the next step, or an empty string if only a command can help. */
-  String advice() {
-    String step = wording().advice();
-    if (spent && severity == Severity.ERROR) {
-      return (step.isEmpty() ? "" : step + ". ") + GatherText.SPENT;
+  /** Returns the next step as a sentence, or without a text if only a command can help. */
+  Advice advice() {
+    Advice advice = wording().advice();
+    String step = advice.text();
+    if (spent() && severity == Severity.ERROR) {
+      return new Advice((step.isEmpty() ? "" : step + ". ") + SPENT, advice.action());
     }
-    return step.isEmpty()
-        ? ""
-        : step + (over && severity == Severity.ERROR ? ", then retry." : ".");
-  }
-
-  /** Returns the first sentence of the advice for a refused agent. */
-  String sameSetting() {
-    return "Give every agent the same %s.".formatted(disputedSetting());
-  }
-
-  /** Returns what a refused agent and the others disagree on. */
-  String disputedSetting() {
-    if (sameTeam()) {
-      return "quorum";
-    }
-    // Naming only part of the team is allowed, so the quorum must have differed as well.
-    return names(Fact.TEAM).containsAll(names(Fact.NAMES)) ? "team and quorum" : "team";
-  }
-
-  /** Returns whether the refused agent belongs to the team, or true if that is unknown. */
-  boolean refusedAgentIsRequired() {
-    return names(Fact.TEAM).contains(first()) || fact(Fact.TEAM).endsWith("...");
-  }
-
-  /** Returns the member of the team whose name is close to the name of the refused agent. */
-  Optional<String> similarTeamMember() {
-    return NearNames.of(first(), names(Fact.TEAM)).stream()
-        .filter(member -> !names(Fact.NAMES).contains(member))
-        .findFirst();
-  }
-
-  List<String> names(Fact fact) {
-    return List.of(fact(fact).split(", ", -1));
+    String end = over() && severity == Severity.ERROR ? ", then retry." : ".";
+    return step.isEmpty() ? advice : new Advice(step + end, advice.action());
   }
 
   /** Returns one sentence for each wait that the cause leads to. */
   List<String> waits() {
     List<String> sentences = new ArrayList<>();
     for (Wait wait : cause.waits()) {
+      Optional<ForeignWaits> foreign = cause.foreign().filter(it -> sentences.size() < it.count());
       sentences.add(
           "%s %s at %s%s for %s"
               .formatted(
-                  some(wait.arrived()),
-                  over ? "waited" : wait.arrived().size() == 1 ? "is waiting" : "are waiting",
+                  Phrases.some(wait.arrived()),
+                  over() ? "waited" : wait.arrived().size() == 1 ? "is waiting" : "are waiting",
                   wait.syncId(),
-                  WaitInOtherRun.place(this, sentences.size()),
-                  wait.missing().isEmpty() ? "more workers" : some(wait.missing())));
+                  foreign.map(it -> " " + place(it.run())).orElse(""),
+                  wait.missing().isEmpty() ? "more workers" : Phrases.some(wait.missing())));
     }
     return sentences;
   }
 
-  /** Returns what the missing agents have to do: arrive or, in a gather, deliver. */
-  String arrive() {
-    return has(Fact.GATHER) ? "deliver" : "arrive";
+  boolean over() {
+    return occasion != Occasion.OPEN_WAIT;
   }
 
-  String arrived() {
-    return has(Fact.GATHER) ? "delivered" : "arrived";
+  /** Returns whether the wait that has ended was a gather, which cannot be retried (G-7). */
+  boolean spent() {
+    return over() && occasion != Occasion.ENDED_BARRIER;
   }
 
-  String arriving() {
-    return has(Fact.GATHER) ? "delivering" : "arriving";
+  /** Returns whether the cause is the pause of the reader's own process. */
+  boolean isOwnPause() {
+    return cause.reason() instanceof Paused paused
+        && ownPause.filter(own -> own.toSeconds() == paused.length().toSeconds()).isPresent();
   }
 
-  boolean sameTeam() {
-    return cause.get(Fact.NAMES).equals(cause.get(Fact.TEAM)) && !fact(Fact.TEAM).endsWith("...");
+  /** Returns whether the agents of the cause are workers or leads. */
+  boolean inGather() {
+    return cause.gather().isPresent();
+  }
+
+  WaitKind kind() {
+    return inGather() ? WaitKind.GATHER : WaitKind.BARRIER;
+  }
+
+  private boolean followsName() {
+    return occasion == Occasion.WORKER_ENTRY;
+  }
+
+  /** Returns a message with the agents as its subject, unless it follows their name. */
+  String headline(String predicate) {
+    return followsName() ? predicate : agents() + " " + predicate;
   }
 
   String agents() {
-    return some(cause.agents(), number(Fact.MORE));
+    return followsName() ? "it" : Phrases.some(cause.agents(), cause.more());
   }
 
-  String agentsHave() {
-    return agents() + agree(" has", " have");
+  String first() {
+    return followsName() ? "it" : firstName();
   }
 
-  String agentsWere() {
-    return agents() + agree(" was", " were");
+  String firstName() {
+    return cause.agents().stream().findFirst().orElse("an agent");
   }
 
-  String agentsAre() {
-    return agents() + " " + be();
-  }
-
-  String them() {
-    return agree("it", "them");
+  /** Returns a phrase such as {@code b (pid 42 on host)}. */
+  String firstLocated() {
+    return followsName() && !pid().isEmpty() ? process() : first() + pid();
   }
 
   /** Returns the agents, with the process if there is only one agent. */
   String located() {
-    return agents() + agree(say(" (%s)", Fact.PROCESS), "");
+    return agents() + agree(pid(), "");
   }
 
   /** Returns a phrase such as {@code the b process (pid 42 on host)}. */
   String process() {
-    return (cause.agents().isEmpty() ? "the" : "the " + first())
-        + " process"
-        + say(" (%s)", Fact.PROCESS);
+    String whose = cause.agents().isEmpty() ? "the" : "the " + first();
+    return (followsName() ? "its" : whose) + " process" + pid();
+  }
+
+  String pid() {
+    return say(" (%s)", cause.reason().sign().process());
   }
 
   String lastAction() {
-    return say("; last action: %s", Fact.ACTION);
+    return say("; last action: %s", cause.reason().sign().action());
   }
 
   boolean one() {
-    return cause.agents().size() + number(Fact.MORE) == 1;
+    return cause.agents().size() + cause.more() == 1;
   }
 
   /** Picks the form that agrees with the number of agents. */
@@ -212,71 +192,69 @@ record CauseText(
     return one() ? singular : plural;
   }
 
+  String them() {
+    return agree("it", "them");
+  }
+
+  String are() {
+    return agree("is", "are");
+  }
+
+  String have() {
+    return agree("has", "have");
+  }
+
+  String were() {
+    return agree("was", "were");
+  }
+
   /** Returns the form of "to be" that agrees with the agents and the tense. */
   String be() {
-    return over ? agree("was", "were") : agree("is", "are");
+    return over() ? were() : are();
   }
 
   String isOrWas() {
-    return over ? "was" : "is";
+    return over() ? "was" : "is";
   }
 
-  String first() {
-    return cause.agents().stream().findFirst().orElse("an agent");
-  }
-
-  boolean has(Fact fact) {
-    return cause.get(fact).isPresent();
-  }
-
-  String fact(Fact fact) {
-    return cause.get(fact).orElse("?");
-  }
-
-  /** Inserts a fact into a phrase, or returns an empty string if the fact is missing. */
-  String say(String words, Fact fact) {
-    return cause
-        .get(fact)
+  /** Inserts the beginning of a value into a phrase, or returns an empty string without a value. */
+  String say(String words, Optional<String> value) {
+    return value
         .filter(text -> !text.isEmpty())
-        .map(text -> words.replace("%s", text))
+        .map(text -> words.replace("%s", CauseFacts.line(text)))
         .orElse("");
   }
 
   /** Returns a phrase such as {@code " 5s ago"}, or an empty string if the time is unknown. */
-  String when(Fact fact) {
-    return when(fact, "this wait ended");
+  String when(Optional<Instant> time) {
+    return when(time, "this wait ended");
   }
 
-  String when(Fact fact, String end) {
-    return instant(fact)
-        .filter(then -> !over || then.isBefore(now))
-        .map(then -> " " + Phrases.since(then, now) + (over ? " before " + end : " ago"))
+  String when(Optional<Instant> time, String end) {
+    return time.filter(then -> !over() || then.isBefore(now))
+        .map(then -> " " + Phrases.since(then, now) + (over() ? " before " + end : " ago"))
         .orElse("");
   }
 
   /** An agent that is running may have been seen just as the wait ended. */
   String lastSeen() {
-    String seen = when(Fact.SINCE);
-    return seen.isEmpty() && over ? " when this wait ended" : seen;
+    String seen = when(cause.reason().sign().at());
+    return seen.isEmpty() && over() ? " when this wait ended" : seen;
   }
 
-  Optional<Instant> instant(Fact fact) {
-    try {
-      return cause.get(fact).map(Instant::parse);
-    } catch (DateTimeParseException e) {
-      return Optional.empty();
-    }
+  String place(Optional<String> someRun) {
+    return someRun.map("in run "::concat).orElse("outside any run");
   }
 
-  String length(Fact fact) {
-    return time(Duration.ofMillis(number(fact)));
+  /** Returns {@code a, b and c}, shortened if the list is long. */
+  String some(NameList names) {
+    return names.cut()
+        ? Phrases.list(names.known().stream().limit(FIRST_OF_MANY).toList()) + " and others"
+        : Phrases.some(names.known());
   }
 
-  long number(Fact fact) {
-    return cause
-        .get(fact)
-        .filter(text -> text.matches("\\d{1,15}"))
-        .map(Long::parseLong)
-        .orElse(0L);
+  /** Returns {@code a, b, c}, as far as a journal would keep it. */
+  String all(NameList names) {
+    return CauseFacts.line(names.joined());
   }
 }

@@ -1,9 +1,15 @@
 package io.agentsync.internal.diagnosis;
 
-import io.agentsync.internal.syncpoint.CauseFacts;
-import io.agentsync.internal.syncpoint.CauseFacts.Fact;
+import io.agentsync.internal.diagnosis.reason.EndedAgent.CrashLoop;
+import io.agentsync.internal.diagnosis.reason.EndedAgent.Death;
+import io.agentsync.internal.diagnosis.reason.EndedAgent.Died;
+import io.agentsync.internal.diagnosis.reason.EndedAgent.ExitLoop;
+import io.agentsync.internal.diagnosis.reason.EndedAgent.Exited;
+import io.agentsync.internal.diagnosis.reason.EndedAgent.Left;
+import io.agentsync.internal.diagnosis.reason.LastSign;
+import io.agentsync.internal.diagnosis.reason.RunningAgent.FailsRepeatedly;
+import io.agentsync.internal.diagnosis.reason.RunningAgent.TimeoutTooShort;
 import io.agentsync.model.AgentInfo;
-import io.agentsync.model.CauseKind;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -26,17 +32,23 @@ final class CrashLoopRules {
   /** Applies if the agent has crashed several times during this wait, and has not recovered. */
   static Optional<Absence> keepsCrashing(MissingAgent agent, Absence own) {
     List<AgentExit> crashes = exits(agent).stream().filter(AgentExit::crashed).toList();
-    CauseFacts cause = own.cause();
-    if (cause.kind() == CauseKind.DIED) {
+    if (own.reason() instanceof Death death) {
       // A death without an exit code is not recorded until the next restart.
-      int count = crashes.size() + (cause.get(Fact.EXIT).isPresent() ? 0 : 1);
-      return Optional.of(Absence.error(cause.with(Fact.CRASHES, count)))
-          .filter(any -> count >= FEWEST_CRASHES);
+      int count = crashes.size() + (death instanceof Exited ? 0 : 1);
+      return count < FEWEST_CRASHES
+          ? Optional.empty()
+          : Optional.of(agent.error(new CrashLoop(count, death, Optional.empty())));
     }
-    return crashes.size() < FEWEST_CRASHES
-        ? Optional.empty()
-        : restarted(agent, own, CauseKind.DIED, crashes)
-            .map(last -> Absence.warning(last.with(Fact.CRASHES, crashes.size())));
+    if (crashes.size() < FEWEST_CRASHES) {
+      return Optional.empty();
+    }
+    AgentExit last = crashes.get(crashes.size() - 1);
+    Death death =
+        last.code().isPresent()
+            ? new Exited(last.code().get(), sign(last), Optional.empty())
+            : Died.silently(sign(last));
+    return restart(agent, own, crashes)
+        .map(start -> agent.warning(new CrashLoop(crashes.size(), death, Optional.of(start))));
   }
 
   /**
@@ -52,10 +64,16 @@ final class CrashLoopRules {
     if (exits.size() < FEWEST_EXITS) {
       return Optional.empty();
     }
-    return (own.cause().kind() == CauseKind.LEFT
-            ? Optional.of(own.cause())
-            : restarted(agent, own, CauseKind.LEFT, exits))
-        .map(cause -> Absence.warning(cause.with(Fact.EXITS, exits.size())));
+    if (own.reason() instanceof Left left) {
+      return Optional.of(agent.warning(new ExitLoop(exits.size(), left.sign(), Optional.empty())));
+    }
+    LastSign last = sign(exits.get(exits.size() - 1));
+    return restart(agent, own, exits)
+        .map(start -> agent.warning(new ExitLoop(exits.size(), last, Optional.of(start))));
+  }
+
+  private static LastSign sign(AgentExit exit) {
+    return LastSign.NONE.withStart(exit.began()).withTime(exit.ended());
   }
 
   private static List<AgentExit> exits(MissingAgent agent) {
@@ -72,29 +90,20 @@ final class CrashLoopRules {
         .toList();
   }
 
-  /** Describes the last exit, if nothing else is wrong and the agent may well exit again. */
-  private static Optional<CauseFacts> restarted(
-      MissingAgent agent, Absence own, CauseKind kind, List<AgentExit> exits) {
-    CauseKind now = own.cause().kind();
-    if (own.urgent() && now != CauseKind.FAILS_REPEATEDLY && now != CauseKind.TIMEOUT_TOO_SHORT) {
+  /** Returns when the agent was restarted, if nothing else is wrong and it may well exit again. */
+  private static Optional<Instant> restart(MissingAgent agent, Absence own, List<AgentExit> exits) {
+    if (own.urgent()
+        && !(own.reason() instanceof FailsRepeatedly || own.reason() instanceof TimeoutTooShort)) {
       return Optional.empty();
     }
     Duration recovery =
         exits.stream()
             .map(exit -> Duration.between(exit.began(), exit.ended()).multipliedBy(RECOVERY_FACTOR))
             .reduce(MissingAgent.REACTION, (one, other) -> one.compareTo(other) > 0 ? one : other);
-    AgentExit last = exits.get(exits.size() - 1);
+
     return agent
         .registered()
         .map(AgentInfo::registeredAt)
-        .filter(start -> Duration.between(start, agent.at().now()).compareTo(recovery) < 0)
-        .map(
-            start ->
-                agent
-                    .cause(kind)
-                    .with(Fact.BEGAN, last.began())
-                    .with(Fact.SINCE, last.ended())
-                    .with(Fact.EXIT, last.code())
-                    .with(Fact.RESTARTED, start));
+        .filter(start -> Duration.between(start, agent.at().now()).compareTo(recovery) < 0);
   }
 }

@@ -1,10 +1,11 @@
 package io.agentsync.internal.diagnosis;
 
-import static io.agentsync.internal.diagnosis.Phrases.some;
+import static io.agentsync.model.text.Phrases.some;
 
 import io.agentsync.model.SyncStatus;
 import io.agentsync.model.report.Action;
 import io.agentsync.model.report.Advice;
+import io.agentsync.model.text.Phrases;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;

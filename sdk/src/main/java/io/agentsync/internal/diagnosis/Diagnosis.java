@@ -1,9 +1,9 @@
 package io.agentsync.internal.diagnosis;
 
-import static io.agentsync.internal.diagnosis.Phrases.list;
-import static io.agentsync.internal.diagnosis.Phrases.others;
-import static io.agentsync.internal.diagnosis.Phrases.some;
-import static io.agentsync.internal.diagnosis.Phrases.time;
+import static io.agentsync.model.text.Phrases.list;
+import static io.agentsync.model.text.Phrases.others;
+import static io.agentsync.model.text.Phrases.some;
+import static io.agentsync.model.text.Phrases.time;
 
 import io.agentsync.model.Cause;
 import io.agentsync.model.CauseKind;
@@ -21,6 +21,7 @@ import io.agentsync.model.report.WaitDiagnosis;
 import io.agentsync.model.report.WaitStatus;
 import io.agentsync.model.text.CauseTraits;
 import io.agentsync.model.text.CauseTraits.Trait;
+import io.agentsync.model.text.Phrases;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -57,7 +58,7 @@ public final class Diagnosis {
     List<Explanation> shown =
         unused
             ? RootCauses.beforeFirstArrival(facts)
-            : causes.stream().filter(it -> it.cause().kind() != CauseKind.DAMAGED).toList();
+            : causes.stream().filter(it -> !hasARemark(it.cause(), gather)).toList();
     // Before the first arrival, nothing suggests that an agent is using another store.
     Audience reader = unused ? audience.withoutDescription() : audience;
     List<Finding> ofCauses = shown.stream().map(it -> finding(it, facts, reader)).toList();
@@ -139,8 +140,7 @@ public final class Diagnosis {
     }
     boolean unnamed = cause.agents().isEmpty() && facts.unnamed() > 0;
     if (!missingHere && !unnamed && !traits.is(Trait.SAME_CODE_DOWNSTREAM)) {
-      boolean ended = traits.is(Trait.NOT_RUNNING) && !traits.is(Trait.NEVER_SEEN);
-      return ended ? "can-never-complete" : "root-blocker";
+      return traits.is(Trait.ENDED) ? "can-never-complete" : "root-blocker";
     }
     return traits
         .code()
@@ -222,5 +222,12 @@ public final class Diagnosis {
                     status.arrived().size() == 1 || status.required().size() == 1 ? "has" : "have");
     state.add(new Finding("missing-agents", severity, missing, waited, remedy, status.missing()));
     return state;
+  }
+
+  /** Damage, and the failed workers of an open gather, have findings of their own. */
+  private static boolean hasARemark(Cause cause, Optional<GatherStatus> gather) {
+    Set<String> failed = gather.map(it -> it.failures().keySet()).orElse(Set.of());
+    return cause.kind() == CauseKind.DAMAGED
+        || (!cause.over() && !Collections.disjoint(failed, cause.agents()));
   }
 }

@@ -1,20 +1,20 @@
 package io.agentsync.internal.diagnosis;
 
 import io.agentsync.internal.diagnosis.Sightings.Sighting;
+import io.agentsync.internal.diagnosis.reason.EarlierWait.GoneOn;
+import io.agentsync.internal.diagnosis.reason.EarlierWait.Refusal;
+import io.agentsync.internal.diagnosis.reason.EarlierWait.Withdrew;
+import io.agentsync.internal.diagnosis.reason.NameList;
+import io.agentsync.internal.diagnosis.reason.WaitProblem.Deadlock;
 import io.agentsync.internal.registry.AgentLiveness;
-import io.agentsync.internal.syncpoint.CauseFacts;
-import io.agentsync.internal.syncpoint.CauseFacts.Fact;
 import io.agentsync.internal.syncpoint.End;
 import io.agentsync.internal.syncpoint.Generation;
-import io.agentsync.model.CauseKind;
+import io.agentsync.internal.syncpoint.SyncRecord.Arrive;
 import io.agentsync.model.Moment;
-import io.agentsync.model.SyncOutcome;
 import io.agentsync.model.SyncStatus;
-import io.agentsync.model.text.CauseTraits.Trait;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
-import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -32,8 +32,9 @@ final class EarlierWaitRules {
         .findFirst()
         .map(
             each ->
-                Absence.warning(
-                    FailedWaits.refusal(agent.id(), each.expected(), agent.here().required())));
+                agent.warning(
+                    Refusal.of(
+                        NameList.of(each.expected()), NameList.of(agent.here().required()))));
   }
 
   /** Applies if the agent was in the previous generation, which the waiting agents missed. */
@@ -52,7 +53,7 @@ final class EarlierWaitRules {
                         late -> before.spec().required().contains(late) && !before.hasSeen(late)))
         // In a run, a latecomer gets the completed outcome, and then comes for the next generation.
         .filter(before -> !before.completed() || agent.here().run().isEmpty())
-        .map(before -> endOfItsWait(agent.id(), agent.here().syncId(), before));
+        .map(before -> endOfItsWait(agent, agent.here().syncId(), before));
   }
 
   /** Applies if the agent has withdrawn its arrival from this generation. */
@@ -61,7 +62,7 @@ final class EarlierWaitRules {
         .lastSighting()
         .filter(seen -> seen.syncId().equals(agent.here().syncId()) && seen.openAt(agent.horizon()))
         .filter(seen -> seen.isWithdrawalOf(agent.id()) && !agent.startedAfter(seen.at()))
-        .map(seen -> endOfItsWait(agent.id(), seen.syncId(), seen.generation().orElseThrow()));
+        .map(seen -> endOfItsWait(agent, seen.syncId(), seen.generation().orElseThrow()));
   }
 
   /** Applies if the agent's last wait failed, and none of the waiting agents was part of it. */
@@ -71,7 +72,7 @@ final class EarlierWaitRules {
         .filter(
             seen ->
                 agent.here().arrived().stream().noneMatch(seen.generation().orElseThrow()::hasSeen))
-        .map(seen -> endOfItsWait(agent.id(), seen.syncId(), seen.generation().orElseThrow()));
+        .map(seen -> endOfItsWait(agent, seen.syncId(), seen.generation().orElseThrow()));
   }
 
   /**
@@ -80,8 +81,7 @@ final class EarlierWaitRules {
    */
   static Optional<Absence> heldUpElsewhere(MissingAgent agent, Absence own) {
     SyncStatus here = agent.here();
-    Optional<Instant> ended =
-        own.cause().get(Fact.SINCE).filter(any -> own.is(Trait.NOT_RUNNING)).map(Instant::parse);
+    Optional<Instant> ended = own.endedAt();
     Instant from =
         agent.waitBegan().plus(agent.isAtWork() ? here.waited().dividedBy(2) : Duration.ZERO);
     return agent
@@ -94,7 +94,7 @@ final class EarlierWaitRules {
         // That an agent of this wait was missing there explains nothing, except in a deadlock.
         .filter(
             cause ->
-                cause.kind() == CauseKind.DEADLOCK
+                cause.reason() instanceof Deadlock
                     || Collections.disjoint(cause.agents(), here.arrived()))
         .filter(cause -> refused(agent).or(() -> cameEarlier(agent)).isEmpty())
         .map(Absence::error);
@@ -109,30 +109,25 @@ final class EarlierWaitRules {
         && at.registry().died(before).contains(agent);
   }
 
-  private static Absence endOfItsWait(String agent, String syncId, Generation generation) {
-    CauseFacts gone =
-        CauseFacts.of(CauseKind.GONE_ON, Set.of(agent))
-            .with(Fact.POINT, syncId)
-            .with(Fact.GENERATION, generation.number());
-    if (!generation.waiting().contains(agent)) {
-      return Absence.warning(
-          gone.with(Fact.OUTCOME, SyncOutcome.WITHDRAWN)
-              .with(Fact.SINCE, generation.left(agent).map(Moment::wall)));
+  private static Absence endOfItsWait(MissingAgent agent, String syncId, Generation generation) {
+    if (!generation.waiting().contains(agent.id())) {
+      return agent.warning(
+          new Withdrew(syncId, generation.number(), generation.left(agent.id()).map(Moment::wall)));
+    }
+    for (Arrive failed : JournalCauses.failedArrivals(generation)) {
+      if (failed.agent().equals(agent.id())) {
+        return agent.error(JournalCauses.reason(failed, generation, Optional.of(syncId)));
+      }
     }
     End end = generation.end().orElseThrow();
     Set<String> absent = new TreeSet<>(generation.spec().required());
     absent.removeAll(generation.arrived());
-    return generation
-        .cause()
-        .filter(cause -> cause.kind() == CauseKind.FAILED && cause.agents().contains(agent))
-        .map(
-            failure ->
-                Absence.error(failure.about(Set.of(agent), List.of()).with(Fact.POINT, syncId)))
-        .orElseGet(
-            () ->
-                Absence.warning(
-                    gone.with(Fact.OUTCOME, end.outcome())
-                        .with(Fact.SINCE, end.due())
-                        .with(Fact.NAMES, absent)));
+    return agent.warning(
+        new GoneOn(
+            syncId,
+            generation.number(),
+            end.outcome(),
+            Optional.of(end.due()),
+            Optional.of(NameList.of(absent))));
   }
 }

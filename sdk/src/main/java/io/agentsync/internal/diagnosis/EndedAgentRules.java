@@ -2,20 +2,22 @@ package io.agentsync.internal.diagnosis;
 
 import io.agentsync.internal.diagnosis.Facts.AgentEnd;
 import io.agentsync.internal.diagnosis.Sightings.Sighting;
-import io.agentsync.internal.syncpoint.CauseFacts;
-import io.agentsync.internal.syncpoint.CauseFacts.Fact;
+import io.agentsync.internal.diagnosis.reason.EndedAgent.Died;
+import io.agentsync.internal.diagnosis.reason.EndedAgent.Exited;
+import io.agentsync.internal.diagnosis.reason.EndedAgent.Failed;
+import io.agentsync.internal.diagnosis.reason.EndedAgent.Left;
+import io.agentsync.internal.diagnosis.reason.LastSign;
+import io.agentsync.internal.diagnosis.reason.Reason;
+import io.agentsync.internal.diagnosis.reason.StoredReasons;
 import io.agentsync.model.AgentActivity;
 import io.agentsync.model.AgentInfo;
 import io.agentsync.model.AgentStatus;
-import io.agentsync.model.CauseKind;
 import io.agentsync.model.Liveness;
 import io.agentsync.model.ProcessEvidence;
 import java.util.Optional;
 
 /** Rules for an agent that has died, failed or left. */
 final class EndedAgentRules {
-
-  private static final String EXIT_CODE = "exit code ";
 
   private EndedAgentRules() {}
 
@@ -24,25 +26,24 @@ final class EndedAgentRules {
     return agent
         .registered()
         .filter(info -> info.status() == AgentStatus.ERROR)
-        .map(info -> Absence.error(failure(agent, info)));
+        .map(info -> agent.error(failure(agent, info)));
   }
 
-  private static CauseFacts failure(MissingAgent agent, AgentInfo info) {
+  private static Reason failure(MissingAgent agent, AgentInfo info) {
     AgentEnd end = agent.at().registry().end(agent.id());
-    Optional<String> code =
-        info.lastAction()
-            .filter(text -> text.matches(EXIT_CODE + "\\d+"))
-            .map(text -> text.substring(EXIT_CODE.length()));
-    boolean dead = info.liveness() == Liveness.DEAD || code.isPresent();
-    return agent
-        .cause(dead ? CauseKind.DIED : CauseKind.FAILED)
-        .with(Fact.PROCESS, info.process())
-        .with(Fact.BEGAN, info.registeredAt())
-        .with(Fact.SINCE, end.failed().orElse(info.lastSeen()))
-        .with(Fact.EXIT, code)
-        .with(Fact.OBSERVED, leftRunning(agent))
-        .with(Fact.TEXT, info.lastAction().filter(text -> code.isEmpty()))
-        .with(Fact.ACTION, end.action().filter(text -> !info.lastAction().orElse("").equals(text)));
+    Optional<String> error = info.lastAction();
+    LastSign sign =
+        LastSign.of(info)
+            .withStart(info.registeredAt())
+            .withTime(end.failed().orElse(info.lastSeen()))
+            .withAction(end.action().filter(text -> !error.orElse("").equals(text)));
+    Optional<Long> code = error.flatMap(StoredReasons::exitCode);
+    if (code.isPresent()) {
+      return new Exited(code.get(), sign, leftRunning(agent));
+    }
+    return info.liveness() == Liveness.DEAD
+        ? new Died(error, sign, leftRunning(agent))
+        : new Failed(error, sign);
   }
 
   /** Describes the processes that the agent's command left running when it failed. */
@@ -61,20 +62,14 @@ final class EndedAgentRules {
     return agent
         .registered()
         .filter(info -> info.liveness() == Liveness.DEAD)
-        .map(info -> Absence.error(agent.cause(CauseKind.DIED, info)));
+        .map(info -> agent.error(Died.silently(LastSign.of(info))));
   }
 
   /** Applies if an unregistered agent was killed while it was waiting at another sync point. */
   static Optional<Absence> diedElsewhere(MissingAgent agent) {
     return placeOfDeath(agent)
         .filter(seen -> agent.registered().isEmpty())
-        .map(
-            seen ->
-                Absence.error(
-                    agent
-                        .cause(CauseKind.DIED)
-                        .with(Fact.SINCE, seen.at())
-                        .with(Fact.POINT, seen.syncId())));
+        .map(seen -> agent.error(Died.silently(seen.sign())));
   }
 
   /** Returns the agent's last arrival, if the process that made it has died. */
@@ -97,11 +92,6 @@ final class EndedAgentRules {
     return end.departed()
         .filter(time -> agent.lastSighting().filter(it -> it.at().isAfter(time)).isEmpty())
         .map(
-            time ->
-                Absence.warning(
-                    agent
-                        .cause(CauseKind.LEFT)
-                        .with(Fact.SINCE, time)
-                        .with(Fact.ACTION, end.action())));
+            time -> agent.warning(new Left(LastSign.NONE.withTime(time).withAction(end.action()))));
   }
 }

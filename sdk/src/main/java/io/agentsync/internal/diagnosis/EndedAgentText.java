@@ -1,122 +1,194 @@
 package io.agentsync.internal.diagnosis;
 
-import io.agentsync.internal.diagnosis.CauseText.Wording;
-import io.agentsync.internal.syncpoint.CauseFacts.Fact;
+import io.agentsync.internal.diagnosis.reason.EndedAgent;
+import io.agentsync.internal.diagnosis.reason.EndedAgent.ArrivedFailed;
+import io.agentsync.internal.diagnosis.reason.EndedAgent.CrashLoop;
+import io.agentsync.internal.diagnosis.reason.EndedAgent.Death;
+import io.agentsync.internal.diagnosis.reason.EndedAgent.Died;
+import io.agentsync.internal.diagnosis.reason.EndedAgent.DiedWaiting;
+import io.agentsync.internal.diagnosis.reason.EndedAgent.ExitLoop;
+import io.agentsync.internal.diagnosis.reason.EndedAgent.Exited;
+import io.agentsync.internal.diagnosis.reason.EndedAgent.Failed;
+import io.agentsync.internal.diagnosis.reason.EndedAgent.Left;
+import io.agentsync.internal.diagnosis.reason.EndedAgent.PassedOn;
+import io.agentsync.internal.diagnosis.reason.EndedAgent.ReportedError;
+import io.agentsync.internal.diagnosis.reason.EndedAgent.ResultTooLarge;
+import io.agentsync.internal.diagnosis.reason.LastSign;
+import io.agentsync.model.text.Phrases;
+import java.time.Instant;
+import java.util.Optional;
 
-/** Words the causes of {@link EndedAgentRules}, and a death after arriving. */
-final class EndedAgentText {
+/** Words the reasons of an {@link EndedAgent}. */
+record EndedAgentText(CauseText text) implements EndedAgent.Visitor<Wording> {
 
-  private EndedAgentText() {}
+  static final String DELIVER_A_PATH = "have the workers deliver a path or URL instead of the data";
 
-  static Wording died(CauseText text) {
-    String evidence =
-        death(text)
-            + text.say("; error: %s", Fact.TEXT)
-            + text.lastAction()
-            + text.say("; %s", Fact.OBSERVED);
-    boolean memory = ExitCodes.mayMeanOutOfMemory(text.number(Fact.EXIT));
-    if (text.has(Fact.CRASHES)) {
+  @Override
+  public Wording visit(Exited reason) {
+    return died(reason);
+  }
+
+  @Override
+  public Wording visit(Died reason) {
+    return died(reason);
+  }
+
+  @Override
+  public Wording visit(CrashLoop reason) {
+    return new Wording(
+        text.headline(keeps() + " crashing"),
+        "%s %s %d times during this wait; its last process%s%s"
+            .formatted(
+                text.first(),
+                text.over() ? "crashed" : "has crashed",
+                reason.crashes(),
+                death(reason.last(), reason.restarted().isPresent()),
+                restarted(reason.restarted())),
+        "Restarting has not helped. Check the %s of %s and fix the crash"
+            .formatted(
+                mayLackMemory(reason.last()) ? "log and the memory use" : "log", text.agents()));
+  }
+
+  @Override
+  public Wording visit(Failed reason) {
+    return failed(reason, "an error", fixTheError());
+  }
+
+  @Override
+  public Wording visit(PassedOn reason) {
+    return failed(reason, "an error", fixTheError());
+  }
+
+  @Override
+  public Wording visit(ArrivedFailed reason) {
+    return failed(reason, "status FAILED", fixTheError());
+  }
+
+  @Override
+  public Wording visit(ResultTooLarge reason) {
+    return failed(reason, "an error", "To stay within the limit, " + DELIVER_A_PATH);
+  }
+
+  @Override
+  public Wording visit(Left reason) {
+    String arrives = text.kind().arrive() + text.agree("s", "");
+    return new Wording(
+        text.headline("left without " + text.kind().arriving()),
+        text.first() + " was deregistered" + text.when(reason.sign().at()) + text.lastAction(),
+        isTooLateToRestart()
+            ? "Make sure that %s %s before exiting".formatted(text.agents(), arrives)
+            : "Restart %s and make sure that %s %s before exiting"
+                .formatted(text.agents(), text.agree("it", "they"), arrives));
+  }
+
+  @Override
+  public Wording visit(ExitLoop reason) {
+    return new Wording(
+        text.headline(keeps() + " exiting without " + text.kind().arriving()),
+        "%s %s %d times during this wait, most recently%s%s%s"
+            .formatted(
+                text.first(),
+                text.over() ? "started and exited" : "has started and exited",
+                reason.exits(),
+                text.lastSeen(),
+                text.lastAction(),
+                restarted(reason.restarted())),
+        "Restarting has not helped. Check the log of %s for a crash or an early exit"
+            .formatted(text.agents()));
+  }
+
+  @Override
+  public Wording visit(DiedWaiting reason) {
+    String where = text.say(" at %s", Optional.of(text.some(reason.syncIds())));
+    if (text.inGather()) {
       return new Wording(
-          text.agents() + keeps(text) + " crashing",
-          "%s %s %s times during this wait; its last process%s%s"
-              .formatted(
-                  text.first(),
-                  text.over() ? "crashed" : "has crashed",
-                  text.fact(Fact.CRASHES),
-                  evidence,
-                  restarted(text)),
-          "Restarting has not helped. Check the %s of %s and fix the crash"
-              .formatted(memory ? "log and the memory use" : "log", text.agents()));
+          text.headline("died while waiting" + where),
+          "its process is no longer running, but no result is lost, and workers can still deliver",
+          "Restart %s to collect the results".formatted(text.agents()));
     }
+    return new Wording(
+        text.headline("died after arriving" + where),
+        text.agree(
+            "its process is no longer running, but its arrival still counts",
+            "their processes are no longer running, but their arrivals still count"),
+        "Restart %s; the others will continue either way".formatted(text.agents()));
+  }
+
+  private Wording died(Death death) {
     String advice = "Restart " + text.agents();
-    if (text.has(Fact.OBSERVED)) {
+    if (isTooLateToRestart()) {
+      advice =
+          "Check the log of %s to find out why %s died"
+              .formatted(text.agents(), text.agree("it", "they"));
+    } else if (death.leftRunning().isPresent()) {
       advice =
           "Stop the processes that %s left running before you restart %s"
               .formatted(text.agents(), text.them());
-    } else if (memory) {
+    } else if (mayLackMemory(death)) {
       advice += " and check whether %s ran out of memory".formatted(text.agree("it", "they"));
     }
-    return new Wording(text.agents() + " died", text.process() + evidence, advice);
+    return new Wording(text.headline("died"), text.process() + death(death, false), advice);
   }
 
-  static Wording failed(CauseText text) {
-    String message = text.agentsHave() + " failed" + text.say(" (%s)", Fact.TEXT);
-    String evidence =
-        text.first()
-            + " reported "
-            + (text.has(Fact.GENERATION) ? "status FAILED" : "an error")
-            + text.say(" at %s", Fact.POINT)
-            + text.when(Fact.SINCE)
-            + text.lastAction();
-    String advice = "Fix the error and restart " + text.agents();
-    return new Wording(message, evidence, advice);
+  /** Returns what follows "the process". */
+  private String death(Death death, boolean restarted) {
+    String end = death instanceof Exited exited ? exit(exited) : vanished((Died) death, restarted);
+    return end + text.lastAction() + text.say("; %s", death.leftRunning());
   }
 
-  static Wording diedWaiting(CauseText text) {
-    String message = text.agents() + " died after arriving" + text.say(" at %s", Fact.POINT);
-    String evidence =
-        text.agree(
-            "its process is no longer running, but its arrival still counts",
-            "their processes are no longer running, but their arrivals still count");
-    String advice = "Restart %s; the others will continue either way".formatted(text.agents());
-    return new Wording(message, evidence, advice);
+  private String exit(Exited exited) {
+    LastSign sign = exited.sign();
+    String when = text.when(sign.at());
+    Optional<String> uptime =
+        sign.began().flatMap(start -> sign.at().map(end -> Phrases.since(start, end)));
+    return " ended with exit code "
+        + exited.code()
+        + text.say(" (%s)", ExitCodes.signal(exited.code()))
+        + (when.isEmpty() ? "" : "," + when)
+        + text.say(", after running for %s", uptime);
   }
 
-  static Wording left(CauseText text) {
-    if (text.has(Fact.EXITS)) {
-      return new Wording(
-          text.agents() + keeps(text) + " exiting without " + text.arriving(),
-          "%s %s %s times during this wait, most recently%s%s%s"
-              .formatted(
-                  text.first(),
-                  text.over() ? "started and exited" : "has started and exited",
-                  text.fact(Fact.EXITS),
-                  text.lastSeen(),
-                  text.lastAction(),
-                  restarted(text)),
-          "Restarting has not helped. Check the log of %s for a crash or an early exit"
-              .formatted(text.agents()));
-    }
-    String message = text.agents() + " left without " + text.arriving();
-    String evidence =
-        text.first() + " was deregistered" + text.when(Fact.SINCE) + text.lastAction();
-    String advice =
-        "Restart %s and make sure that %s before exiting"
-            .formatted(text.agents(), text.agree("it %ss", "they %s").formatted(text.arrive()));
-    return new Wording(message, evidence, advice);
+  private String vanished(Died died, boolean restarted) {
+    String seen =
+        died.sign().at().isPresent()
+            ? "; last seen" + text.say(" at %s", died.sign().point()) + text.lastSeen()
+            : "";
+    return (restarted ? " ended without recording an exit code" : " is no longer running" + seen)
+        + text.say("; error: %s", died.error());
   }
 
-  private static String keeps(CauseText text) {
-    return text.over() ? " kept" : text.agree(" keeps", " keep");
+  private static boolean mayLackMemory(Death death) {
+    return death instanceof Exited exited && ExitCodes.mayMeanOutOfMemory(exited.code());
   }
 
-  private static String restarted(CauseText text) {
-    return text.has(Fact.RESTARTED)
-        ? "; it was restarted" + text.when(Fact.RESTARTED, "the end")
-        : "";
+  private Wording failed(ReportedError reason, String what, String advice) {
+    return new Wording(
+        text.headline(text.have() + " failed" + text.say(" (%s)", reason.error())),
+        "%s reported %s%s%s%s"
+            .formatted(
+                text.first(),
+                what,
+                text.say(" at %s", reason.sign().point()),
+                text.when(reason.sign().at()),
+                text.lastAction()),
+        advice);
   }
 
-  private static String death(CauseText text) {
-    if (text.has(Fact.EXIT)) {
-      String uptime =
-          text.instant(Fact.BEGAN)
-              .flatMap(
-                  start ->
-                      text.instant(Fact.SINCE)
-                          .map(end -> ", after running for " + Phrases.since(start, end)))
-              .orElse("");
-      return " ended with exit code "
-          + text.fact(Fact.EXIT)
-          + ExitCodes.signal(text.number(Fact.EXIT))
-          + text.when(Fact.SINCE).replaceFirst("^ ", ", ")
-          + uptime;
-    }
-    if (text.has(Fact.RESTARTED)) {
-      return " ended without recording an exit code";
-    }
-    return " is no longer running"
-        + (text.has(Fact.SINCE)
-            ? "; last seen" + text.say(" at %s", Fact.POINT) + text.lastSeen()
-            : "");
+  private String fixTheError() {
+    return (isTooLateToRestart() ? "Fix the error in " : "Fix the error and restart ")
+        + text.agents();
+  }
+
+  /** After the end of its gather, a restarted worker could only deliver late. */
+  private boolean isTooLateToRestart() {
+    return text.inGather() && text.over();
+  }
+
+  private String keeps() {
+    return text.over() ? "kept" : text.agree("keeps", "keep");
+  }
+
+  private String restarted(Optional<Instant> time) {
+    return time.isPresent() ? "; it was restarted" + text.when(time, "the end") : "";
   }
 }

@@ -1,6 +1,7 @@
 package io.agentsync.internal.diagnosis;
 
 import java.util.Map;
+import java.util.Optional;
 
 /** Explains the exit codes by which a shell or the JDK reports that a signal ended a process. */
 final class ExitCodes {
@@ -29,16 +30,16 @@ final class ExitCodes {
 
   private ExitCodes() {}
 
-  /** Returns a phrase such as {@code " (killed by SIGTERM)"}; empty for an ordinary exit code. */
-  static String signal(long code) {
+  /** Returns a phrase such as {@code killed by SIGTERM}; empty for an ordinary exit code. */
+  static Optional<String> signal(long code) {
     long signal = code - SIGNAL_BASE;
     if (signal < 1 || signal > LAST_SIGNAL) {
-      return "";
+      return Optional.empty();
     }
-    return " (killed by %s%s)"
-        .formatted(
-            NAMES.getOrDefault(signal, "signal " + signal),
-            mayMeanOutOfMemory(code) ? ", possibly for lack of memory" : "");
+    return Optional.of(
+        "killed by "
+            + NAMES.getOrDefault(signal, "signal " + signal)
+            + (mayMeanOutOfMemory(code) ? ", possibly for lack of memory" : ""));
   }
 
   /** The kernel and container runtimes use SIGKILL when memory runs out. */

@@ -1,16 +1,22 @@
 package io.agentsync.internal.diagnosis;
 
 import io.agentsync.internal.diagnosis.Facts.AgentEnd;
+import io.agentsync.internal.diagnosis.Sightings.Sighting;
+import io.agentsync.internal.diagnosis.reason.EndedAgent.Exited;
+import io.agentsync.internal.diagnosis.reason.EndedAgent.Failed;
+import io.agentsync.internal.diagnosis.reason.EndedAgent.PassedOn;
+import io.agentsync.internal.diagnosis.reason.LastSign;
+import io.agentsync.internal.diagnosis.reason.RootCause;
 import io.agentsync.internal.registry.AgentFailure;
-import io.agentsync.internal.syncpoint.CauseFacts;
-import io.agentsync.internal.syncpoint.CauseFacts.Fact;
 import io.agentsync.internal.syncpoint.End;
-import io.agentsync.model.CauseKind;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.Set;
 
-/** Rules for an agent whose block has thrown an exception. */
+/**
+ * Rules for an agent whose block has thrown an exception (R-6), or whose command has passed on a
+ * failure.
+ */
 public final class FailedBlockRules {
 
   private FailedBlockRules() {}
@@ -21,13 +27,13 @@ public final class FailedBlockRules {
    *
    * @param action what the agent last reported doing
    */
-  public static CauseFacts cause(
+  public static RootCause cause(
       String agent, AgentFailure failure, Instant at, Optional<String> action) {
-    return CauseFacts.of(CauseKind.FAILED, Set.of(agent))
-        .with(Fact.TEXT, failure.error())
-        .with(Fact.POINT, failure.passedOn())
-        .with(Fact.SINCE, at)
-        .with(Fact.ACTION, action);
+    LastSign sign = LastSign.seen(Optional.of(at), failure.passedOn()).withAction(action);
+    Optional<String> error = Optional.of(failure.error());
+    return RootCause.of(
+        failure.passedOn().isPresent() ? new PassedOn(error, sign) : new Failed(error, sign),
+        Set.of(agent));
   }
 
   /** Applies if the agent's block has thrown an exception of its own. */
@@ -46,20 +52,50 @@ public final class FailedBlockRules {
         .map(end -> Absence.error(original(agent, end).orElseGet(() -> cause(agent, end))));
   }
 
-  private static Optional<CauseFacts> original(MissingAgent agent, AgentEnd end) {
+  /**
+   * Applies if the agent's command has exited with an error right after its wait elsewhere in this
+   * run failed. Like an exception, that counts throughout the run.
+   */
+  static Optional<Absence> exitedAfterItsWait(MissingAgent agent) {
+    Absence own = EndedAgentRules.failed(agent).orElse(null);
+    if (own == null || !(own.reason() instanceof Exited exited) || agent.here().run().isEmpty()) {
+      return Optional.empty();
+    }
+    return agent
+        .lastWait()
+        .filter(seen -> !seen.syncId().equals(agent.here().syncId()) && isPassedOn(exited, seen))
+        .flatMap(seen -> lastingCause(agent, seen))
+        .map(Absence::error);
+  }
+
+  /** Returns whether a command has ended by itself, soon after a wait of its own had failed. */
+  public static boolean isPassedOn(Exited exit, Sighting wait) {
+    End end = wait.endBy(Instant.MAX).orElse(null);
+    return end != null
+        && !end.outcome().success()
+        && ExitCodes.signal(exit.code()).isEmpty()
+        && exit.sign().began().filter(wait.at()::isBefore).isEmpty()
+        && exit.sign()
+            .at()
+            .filter(
+                at -> !at.isBefore(end.due()) && at.isBefore(end.due().plus(MissingAgent.REACTION)))
+            .isPresent();
+  }
+
+  private static Optional<RootCause> original(MissingAgent agent, AgentEnd end) {
     Optional<String> point = end.thrown().orElseThrow().passedOn();
     return agent
         .lastWait()
         .filter(seen -> point.equals(Optional.of(seen.syncId())))
-        .flatMap(
-            seen ->
-                seen.endBy(agent.horizon())
-                    .flatMap(
-                        failed ->
-                            seen.causeOfEnd().filter(cause -> stillHolds(cause, failed, agent))));
+        .flatMap(seen -> lastingCause(agent, seen));
   }
 
-  private static boolean stillHolds(CauseFacts cause, End failed, MissingAgent agent) {
+  private static Optional<RootCause> lastingCause(MissingAgent agent, Sighting wait) {
+    return wait.endBy(agent.horizon())
+        .flatMap(failed -> wait.causeOfEnd().filter(cause -> stillHolds(cause, failed, agent)));
+  }
+
+  private static boolean stillHolds(RootCause cause, End failed, MissingAgent agent) {
     return cause.agents().stream()
         .noneMatch(
             culprit ->
@@ -81,7 +117,7 @@ public final class FailedBlockRules {
         .map(time -> end);
   }
 
-  private static CauseFacts cause(MissingAgent agent, AgentEnd end) {
+  private static RootCause cause(MissingAgent agent, AgentEnd end) {
     return cause(
         agent.id(), end.thrown().orElseThrow(), end.departed().orElseThrow(), end.action());
   }

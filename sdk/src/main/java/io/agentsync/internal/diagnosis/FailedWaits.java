@@ -1,9 +1,14 @@
 package io.agentsync.internal.diagnosis;
 
-import static io.agentsync.internal.diagnosis.Phrases.some;
+import static io.agentsync.model.text.Phrases.some;
 
-import io.agentsync.internal.syncpoint.CauseFacts;
-import io.agentsync.internal.syncpoint.CauseFacts.Fact;
+import io.agentsync.internal.diagnosis.reason.EarlierWait.Latecomer;
+import io.agentsync.internal.diagnosis.reason.EarlierWait.Refusal;
+import io.agentsync.internal.diagnosis.reason.EndedAgent.ReportedError;
+import io.agentsync.internal.diagnosis.reason.NameList;
+import io.agentsync.internal.diagnosis.reason.RootCause;
+import io.agentsync.internal.diagnosis.reason.RunningAgent.Busy;
+import io.agentsync.internal.diagnosis.reason.WaitProblem.Outage;
 import io.agentsync.internal.syncpoint.End;
 import io.agentsync.internal.syncpoint.Gather;
 import io.agentsync.internal.syncpoint.Generation;
@@ -19,6 +24,7 @@ import io.agentsync.model.SyncStatus;
 import io.agentsync.model.report.Advice;
 import io.agentsync.model.report.Audience;
 import io.agentsync.model.report.Explanation;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -43,20 +49,20 @@ public final class FailedWaits {
    * @param uncollected whether it is a gather whose outcome no lead has received (G-9)
    */
   public record Failure(
-      SyncStatus point, Instant due, CauseFacts facts, boolean gather, boolean uncollected) {
+      SyncStatus point, Instant due, RootCause root, boolean gather, boolean uncollected) {
 
     public Failure {
-      facts = gather ? GatherRules.inGather(facts, point.syncId()) : facts;
+      root = gather ? root.inGather(point.syncId()) : root;
     }
 
     public static Failure of(
-        String syncId, Optional<String> run, Generation ended, CauseFacts facts) {
+        String syncId, Optional<String> run, Generation ended, RootCause root) {
       End end = ended.end().orElseThrow();
       SyncStatus status = SyncStatuses.status(syncId, ended, end.at()).inRun(run);
       return new Failure(
           SyncStatuses.withWaiting(status, ended.waiting()),
           end.due(),
-          facts,
+          root,
           ended instanceof Gather,
           ended instanceof Gather it && !it.collected());
     }
@@ -68,19 +74,37 @@ public final class FailedWaits {
 
     /** Returns the {@link #cause} with its actions. */
     public Explanation explanation() {
-      Severity severity = point.state() == SyncState.ERROR ? Severity.ERROR : Severity.INFO;
-      CauseText text = new CauseText(facts, severity, point.run(), due, true, gather);
-      boolean allMissing =
-          facts.agents().size() + text.number(Fact.MORE) == point.missing().size()
-              && point.missing().containsAll(facts.agents());
-      Set<String> agents =
-          text.has(Fact.OUTAGE)
-              ? Set.of()
-              : LatecomerRules.responsible(text, point)
-                  .orElse(allMissing ? point.missing() : facts.agents());
+      return explanation(Optional.empty());
+    }
+
+    /** Returns the same for the agents of a process that may not have run at the deadline. */
+    public Explanation explanation(Optional<Duration> ownPause) {
+      CauseText text =
+          text(
+              gather ? CauseText.Occasion.ENDED_GATHER : CauseText.Occasion.ENDED_BARRIER,
+              ownPause);
+      Set<String> agents = responsible();
       Set<String> blocked = new TreeSet<>(point.arrived());
       blocked.removeAll(agents);
       return FailedWaits.cause(text, agents, blocked, point.syncId(), point.endedAt());
+    }
+
+    CauseText text(CauseText.Occasion occasion, Optional<Duration> ownPause) {
+      Severity severity = point.state() == SyncState.ERROR ? Severity.ERROR : Severity.INFO;
+      return new CauseText(root, severity, point.run(), due, occasion, ownPause);
+    }
+
+    private Set<String> responsible() {
+      if (root.reason() instanceof Outage) {
+        return Set.of();
+      }
+      if (root.reason() instanceof Latecomer late) {
+        return LatecomerRules.responsible(late, point);
+      }
+      boolean allMissing =
+          root.agents().size() + root.more() == point.missing().size()
+              && point.missing().containsAll(root.agents());
+      return allMissing ? point.missing() : root.agents();
     }
   }
 
@@ -91,8 +115,8 @@ public final class FailedWaits {
       together
           .computeIfAbsent(
               List.of(
-                  RootCauses.likeness(each.facts()),
-                  each.facts().agents(),
+                  each.root().key(),
+                  each.root().agents(),
                   each.point().outcome(),
                   each.gather(),
                   each.uncollected()),
@@ -141,23 +165,27 @@ public final class FailedWaits {
             first.evidence(),
             first.waits(),
             List.of());
-    return Explanation.of(cause, remedies, cause.message());
+    return Explanation.of(cause, remedies, own.key() + syncIds);
   }
 
   /** Explains a timeout from its journal alone, when there was no time to read anything else. */
-  public static CauseFacts ofTimeout(
+  public static RootCause ofTimeout(
       String syncId, Optional<String> run, SyncPoint state, Generation failed) {
     return state
         .whole(failed.number() - 1)
         .flatMap(before -> LatecomerRules.inJournal(syncId, run.isPresent(), before, failed))
-        .orElseGet(() -> CauseFacts.of(CauseKind.DEADLINE_PASSED, failed.missing()));
+        .orElseGet(() -> RootCause.of(Busy.TOO_LATE, failed.missing()));
   }
 
-  /** Returns the facts of a call that was refused. */
-  public static CauseFacts refusal(String agent, Set<String> expected, Set<String> required) {
-    return CauseFacts.of(CauseKind.DIFFERENT_SETS, Set.of(agent))
-        .with(Fact.NAMES, expected)
-        .with(Fact.TEAM, required);
+  /** Returns the words that follow "exited with code 1" if the command's own wait had failed. */
+  public static String ofExit(Failure wait) {
+    Cause cause = wait.cause();
+    // The error may itself end with the root of a longer chain, so it is not shortened here.
+    String why =
+        wait.root().reason() instanceof ReportedError failed && failed.error().isPresent()
+            ? some(cause.agents()) + " failed (" + failed.error().get() + ")"
+            : cause.message() + ": " + cause.evidence();
+    return " after its wait at %s failed: %s".formatted(wait.point().syncId(), why);
   }
 
   /** Returns the cause of a call that was refused, with what it takes to be accepted. */
@@ -168,25 +196,27 @@ public final class FailedWaits {
       Optional<String> run,
       Instant now,
       Audience audience) {
-    CauseFacts facts = refusal(call.agent(), call.expected(), result.required());
-    CauseText text = new CauseText(facts, Severity.ERROR, run, now, false);
+    Refusal refusal = Refusal.of(NameList.of(call.expected()), NameList.of(result.required()));
+    RootCause root = RootCause.of(refusal, Set.of(call.agent()));
+    CauseText text = new CauseText(root, Severity.ERROR, run, now, CauseText.Occasion.OPEN_WAIT);
     long number = result.generation();
     TeamChange change = new TeamChange(call.syncId(), number, run, state.boundSpec().isPresent());
     Advice advice =
         state.generation(number).filter(Generation::open).isPresent()
-            ? change.afterRefusal(text)
+            ? change.afterRefusal(text, refusal)
             : change.withoutOpenGeneration(
-                text, state.ended(number).filter(ended -> ended.outcome().success()).isPresent());
-    return ofCall(facts, result, run, now).with(List.of(audience.remedy(advice)));
+                text,
+                refusal,
+                state.ended(number).filter(ended -> ended.outcome().success()).isPresent());
+    return ofCall(root, result, run, now).with(List.of(audience.remedy(advice)));
   }
 
   /** Returns a cause that concerns one call, such as a warning about its outcome. */
-  public static Cause ofCall(
-      CauseFacts facts, SyncResult result, Optional<String> run, Instant now) {
+  public static Cause ofCall(RootCause root, SyncResult result, Optional<String> run, Instant now) {
     Severity severity = result.success() ? Severity.WARNING : Severity.ERROR;
     return cause(
-            new CauseText(facts, severity, run, now, false),
-            facts.agents(),
+            new CauseText(root, severity, run, now, CauseText.Occasion.OPEN_WAIT),
+            root.agents(),
             Set.of(),
             result.syncId(),
             Optional.of(now))
@@ -214,7 +244,7 @@ public final class FailedWaits {
             text.evidence(),
             text.waits(),
             List.of());
-    return Explanation.of(cause, List.of(Remedies.advice(text)), cause.message());
+    return Explanation.of(cause, List.of(text.advice()), text.cause().identity(text.severity()));
   }
 
   public static Cause ofRefusal(

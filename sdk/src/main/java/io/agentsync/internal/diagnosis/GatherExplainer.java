@@ -1,11 +1,11 @@
 package io.agentsync.internal.diagnosis;
 
-import static io.agentsync.internal.diagnosis.Phrases.count;
-import static io.agentsync.internal.diagnosis.Phrases.list;
-import static io.agentsync.internal.diagnosis.Phrases.listOr;
-import static io.agentsync.internal.diagnosis.Phrases.time;
 import static io.agentsync.internal.diagnosis.RecordExplainer.Explanation.effect;
 import static io.agentsync.internal.diagnosis.RecordExplainer.Explanation.ignored;
+import static io.agentsync.model.text.Phrases.count;
+import static io.agentsync.model.text.Phrases.list;
+import static io.agentsync.model.text.Phrases.listOr;
+import static io.agentsync.model.text.Phrases.time;
 
 import io.agentsync.internal.diagnosis.RecordExplainer.Explanation;
 import io.agentsync.internal.syncpoint.End;

@@ -1,8 +1,14 @@
 package io.agentsync.internal.diagnosis;
 
 import io.agentsync.internal.diagnosis.FailedWaits.Failure;
-import io.agentsync.internal.syncpoint.CauseFacts;
-import io.agentsync.internal.syncpoint.CauseFacts.Fact;
+import io.agentsync.internal.diagnosis.reason.EarlierWait.RunReused;
+import io.agentsync.internal.diagnosis.reason.Reason;
+import io.agentsync.internal.diagnosis.reason.RootCause;
+import io.agentsync.internal.diagnosis.reason.RunningAgent.Busy;
+import io.agentsync.internal.diagnosis.reason.Timing;
+import io.agentsync.internal.diagnosis.reason.Traits.Trait;
+import io.agentsync.internal.diagnosis.reason.UnknownAgent;
+import io.agentsync.internal.diagnosis.reason.UnknownAgent.UnnamedWorkers;
 import io.agentsync.internal.syncpoint.Gather;
 import io.agentsync.internal.syncpoint.GatherSnapshot;
 import io.agentsync.internal.syncpoint.LeadOperation.Answer;
@@ -18,8 +24,7 @@ import io.agentsync.model.SyncState;
 import io.agentsync.model.SyncStatus;
 import io.agentsync.model.WorkerFailure;
 import io.agentsync.model.report.Audience;
-import io.agentsync.model.text.CauseTraits;
-import io.agentsync.model.text.CauseTraits.Trait;
+import io.agentsync.model.text.Phrases;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -27,7 +32,6 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -83,34 +87,40 @@ public record GatherOutcomes(GatherSnapshot gather, Audience audience) {
   }
 
   private WorkerFailure explained(String worker, WorkerFailure failure) {
-    CauseFacts facts = gather.evidence().get(worker);
+    RootCause root = JournalCauses.evidence(gather, worker).orElse(null);
     boolean absent =
         failure.kind() == WorkerFailure.Kind.LOST || failure.kind() == WorkerFailure.Kind.MISSING;
-    if (facts == null || !absent) {
+    if (root == null || !absent) {
       return failure;
     }
-    Cause cause = cause(facts);
+    Cause cause = cause(root);
     List<String> clauses = new ArrayList<>();
-    if (!facts.agents().equals(Set.of(worker))) {
+    boolean own = root.agents().equals(Set.of(worker));
+    if (!own) {
       // The cause lies with other agents, so the message has to lead from this worker to them.
-      facts.waits().stream()
+      root.waits().stream()
           .filter(wait -> wait.arrived().contains(worker))
           .limit(1)
           .forEach(
               wait ->
                   clauses.add(
-                      "%s waited at %s for %s"
-                          .formatted(worker, wait.syncId(), Phrases.some(wait.missing()))));
+                      "waited at %s for %s"
+                          .formatted(wait.syncId(), Phrases.some(wait.missing()))));
     }
-    if (failure.message().equals(Gather.NOT_STARTED)
-        && cause.kind() != CauseKind.NEVER_STARTED
-        && facts.get(Fact.PROCESS).isPresent()) {
-      // The process that the cause describes may belong to an earlier job.
-      clauses.add(worker + " " + Gather.NOT_STARTED);
+    CauseText text =
+        failure(root)
+            .text(
+                own ? CauseText.Occasion.WORKER_ENTRY : CauseText.Occasion.ENDED_GATHER,
+                Optional.empty());
+    if (gather.unstarted().contains(worker)
+        && !(root.reason() instanceof UnknownAgent)
+        && root.reason().sign().process().isPresent()) {
+      // The process that the cause describes may be doing other work.
+      clauses.add(failure.message());
     }
-    clauses.add(failure.withCause(cause).message());
+    clauses.add(text.message() + ": " + text.evidence());
     if (gather.status().late().contains(worker)) {
-      clauses.add(worker + " delivered after the end");
+      clauses.add((own ? "it" : worker) + " delivered after the end");
     }
     return new WorkerFailure(
         failure.kind(),
@@ -143,11 +153,9 @@ public record GatherOutcomes(GatherSnapshot gather, Audience audience) {
     if (!answer.replayed() || !result.success()) {
       return storedCause(result).map(result::withCause).orElse(result);
     }
-    CauseFacts replay =
-        CauseFacts.of(CauseKind.RUN_USED_AGAIN, Set.of(lead))
-            .with(Fact.POINT, result.syncId())
-            .with(Fact.GATHER, result.syncId())
-            .with(Fact.SINCE, gather.due());
+    RootCause replay =
+        RootCause.of(new RunReused(result.syncId(), Optional.of(gather.due())), Set.of(lead))
+            .inGather(result.syncId());
     return result.withCause(FailedWaits.ofCall(replay, result, point().run(), now));
   }
 
@@ -173,8 +181,7 @@ public record GatherOutcomes(GatherSnapshot gather, Audience audience) {
   }
 
   private Optional<Cause> storedCause(SyncResult result) {
-    return gather
-        .cause()
+    return JournalCauses.of(gather)
         .or(
             () ->
                 result.outcome() == SyncOutcome.TIMED_OUT
@@ -183,31 +190,33 @@ public record GatherOutcomes(GatherSnapshot gather, Audience audience) {
         .map(this::cause);
   }
 
-  private CauseFacts ofTimeout() {
+  private RootCause ofTimeout() {
     Set<String> missing = point().missing();
-    return worstOf(missing.stream().map(gather.evidence()::get).filter(Objects::nonNull).toList())
-        .orElseGet(
-            () ->
-                missing.isEmpty()
-                    ? GatherRules.unnamed(
-                        CauseKind.DEADLINE_PASSED, point().syncId(), gather.status().unnamed())
-                    : CauseFacts.of(CauseKind.DEADLINE_PASSED, missing));
+    Reason late =
+        missing.isEmpty()
+            ? new UnnamedWorkers(Timing.PASSED, gather.status().unnamed())
+            : Busy.TOO_LATE;
+    return worstOf(
+            missing.stream().flatMap(it -> JournalCauses.evidence(gather, it).stream()).toList())
+        .orElse(RootCause.of(late, missing));
   }
 
   /** Returns the evidence about a worker that best explains the end of the whole gather. */
-  public static Optional<CauseFacts> worstOf(Collection<CauseFacts> evidence) {
+  public static Optional<RootCause> worstOf(Collection<RootCause> evidence) {
     return evidence.stream()
         .min(
-            Comparator.comparing((CauseFacts it) -> !CauseTraits.of(it.kind()).is(Trait.PROVEN))
+            Comparator.comparing((RootCause it) -> !it.is(Trait.PROVEN))
+                .thenComparing(it -> it.is(Trait.SECONDARY))
                 .thenComparing(it -> it.kind() == CauseKind.DEADLINE_PASSED));
   }
 
-  private Cause cause(CauseFacts facts) {
+  private Cause cause(RootCause root) {
+    return failure(root).explanation().to(audience).cause();
+  }
+
+  private Failure failure(RootCause root) {
     SyncStatus wait = SyncStatuses.withWaiting(point(), gather.status().leads());
-    return new Failure(wait, gather.due(), facts, true, !gather.status().collected())
-        .explanation()
-        .to(audience)
-        .cause();
+    return new Failure(wait, gather.due(), root, true, !gather.status().collected());
   }
 
   private SyncStatus point() {

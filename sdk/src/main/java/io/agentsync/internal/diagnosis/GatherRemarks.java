@@ -1,5 +1,7 @@
 package io.agentsync.internal.diagnosis;
 
+import io.agentsync.internal.diagnosis.reason.EndedAgent.ResultTooLarge;
+import io.agentsync.internal.diagnosis.reason.StoredReasons;
 import io.agentsync.internal.syncpoint.Gather;
 import io.agentsync.internal.syncpoint.GatherPlan;
 import io.agentsync.internal.syncpoint.GatherSnapshot;
@@ -12,6 +14,7 @@ import io.agentsync.model.WorkerFailure;
 import io.agentsync.model.report.Action;
 import io.agentsync.model.report.Audience;
 import io.agentsync.model.text.FreeText;
+import io.agentsync.model.text.Phrases;
 import java.util.Collection;
 import java.util.Map;
 import java.util.Optional;
@@ -75,10 +78,7 @@ record GatherRemarks(Facts facts, GatherStatus gather, Audience audience) {
     if (failed.isEmpty()) {
       return Optional.empty();
     }
-    int tolerated =
-        gather.expected().flatMap(size -> gather.atLeast().map(least -> size - least)).orElse(0);
-    boolean open = gather.point().open();
-    boolean doomed = open && gather.expected().isPresent() && failed.size() > tolerated;
+    boolean doomed = gather.point().open() && JournalCauses.isDoomed(gather);
     return Optional.of(
         new Finding(
             "failed-workers",
@@ -102,8 +102,9 @@ record GatherRemarks(Facts facts, GatherStatus gather, Audience audience) {
         gather.point().open()
             ? "restart the worker; its result replaces the failure as long as the gather is open"
             : "repeat that work in a new run or with a new ID";
-    if (failures.stream().anyMatch(it -> Gather.isNoRoom(it.message()))) {
-      return GatherText.DELIVER_A_PATH + ", and " + again;
+    if (failures.stream()
+        .anyMatch(it -> StoredReasons.ofDelivery(it.message()) instanceof ResultTooLarge)) {
+      return EndedAgentText.DELIVER_A_PATH + ", and " + again;
     }
     return (gather.point().open() ? "fix the error and " : "the gather has ended, so ") + again;
   }

@@ -1,22 +1,27 @@
 package io.agentsync.internal.diagnosis;
 
 import io.agentsync.internal.diagnosis.Sightings.Sighting;
+import io.agentsync.internal.diagnosis.reason.LastSign;
+import io.agentsync.internal.diagnosis.reason.NameList;
+import io.agentsync.internal.diagnosis.reason.Reason;
+import io.agentsync.internal.diagnosis.reason.UnknownAgent.AwaitsOwnResult;
+import io.agentsync.internal.diagnosis.reason.UnknownAgent.MisspeltAgent;
+import io.agentsync.internal.diagnosis.reason.UnknownAgent.MisspeltGather;
+import io.agentsync.internal.diagnosis.reason.UnknownAgent.NotStartedAgain;
+import io.agentsync.internal.diagnosis.reason.UnknownAgent.OtherRun;
+import io.agentsync.internal.diagnosis.reason.UnknownAgent.Queued;
+import io.agentsync.internal.diagnosis.reason.UnknownAgent.Unstarted;
 import io.agentsync.internal.registry.Assignment;
-import io.agentsync.internal.syncpoint.CauseFacts;
-import io.agentsync.internal.syncpoint.CauseFacts.Fact;
 import io.agentsync.internal.syncpoint.Gather;
 import io.agentsync.internal.syncpoint.GatherPlan;
 import io.agentsync.model.AgentInfo;
 import io.agentsync.model.AgentStatus;
-import io.agentsync.model.CauseKind;
 import io.agentsync.model.Liveness;
 import io.agentsync.model.NearNames;
 import java.time.Instant;
 import java.util.Comparator;
-import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
 
 /** Rules for a worker that is missing from a gather. None of them applies at a sync point. */
 final class GatherRules {
@@ -29,7 +34,7 @@ final class GatherRules {
         .at()
         .gather()
         .filter(any -> worker.here().arrived().contains(worker.id()))
-        .map(any -> Absence.info(worker.cause(CauseKind.WAITS_FOR_ITSELF)));
+        .map(any -> worker.info(new AwaitsOwnResult()));
   }
 
   /** Applies if a worker with a similar name has started or delivered instead (G-8). */
@@ -37,12 +42,10 @@ final class GatherRules {
     if (!hasNotStarted(worker) || worker.isAtWork()) {
       return Optional.empty();
     }
-    return strangers(worker)
+    return strangers(worker).known().stream()
         .filter(other -> NearNames.sameSpelling(worker.id(), other))
         .min(Comparator.naturalOrder())
-        .map(
-            other ->
-                Absence.warning(worker.cause(CauseKind.MISSPELT_AGENT).with(Fact.NAME, other)));
+        .map(other -> worker.warning(new MisspeltAgent(other)));
   }
 
   /** Applies if the worker has used a similar ID, for which there is no lead. */
@@ -55,13 +58,7 @@ final class GatherRules {
                 hasNotStarted(worker)
                     && isAstray(seen, worker)
                     && NearNames.sameSpelling(seen.syncId(), id))
-        .map(
-            seen ->
-                Absence.warning(
-                    worker
-                        .cause(CauseKind.MISSPELT_SYNC_POINT)
-                        .with(Fact.POINT, id)
-                        .with(Fact.NAME, seen.syncId())));
+        .map(seen -> astray(worker, seen, new MisspeltGather(id, seen.syncId())));
   }
 
   /** Applies if the worker has used this ID in another run, where there is no lead. */
@@ -73,22 +70,34 @@ final class GatherRules {
         .sightings()
         .inOtherRuns(worker.id(), worker.here().syncId(), Set.of())
         .filter(seen -> isAstray(seen, worker))
-        .findFirst()
+        .max(Comparator.comparing(Sighting::at))
         .map(
             seen ->
-                Absence.warning(
-                    worker
-                        .cause(CauseKind.OTHER_RUN)
-                        .with(Fact.POINT, seen.syncId())
-                        .with(Fact.RUN, seen.run())
-                        .with(Fact.SINCE, seen.at())));
+                astray(
+                    worker, seen, new OtherRun(seen.syncId(), seen.run(), Optional.of(seen.at()))));
   }
 
+  /** A delivery stays evidence until a lead collects it. A mere start may be an old job's. */
   private static boolean isAstray(Sighting seen, MissingAgent worker) {
-    return seen.workerOf().filter(there -> there.open() && there.plan().isEmpty()).isPresent()
-        && seen.at().isAfter(worker.waitBegan().minus(MissingAgent.SAME_JOB))
+    Gather there = seen.workerOf().orElse(null);
+    return there != null
+        && there.open()
+        && there.plan().isEmpty()
+        && (isRecent(seen, worker) || there.arrived().contains(worker.id()))
         && !seen.at().isAfter(worker.horizon())
         && !worker.startedAfter(seen.at());
+  }
+
+  /** An old delivery raises no alarm as long as the worker may still start on this gather. */
+  private static Absence astray(MissingAgent worker, Sighting seen, Reason reason) {
+    boolean overdue =
+        quietFrom(worker.at()).orElseThrow().isBefore(worker.at().now())
+            && worker.runningWorkers() == 0;
+    return isRecent(seen, worker) || overdue ? worker.warning(reason) : worker.info(reason);
+  }
+
+  private static boolean isRecent(Sighting seen, MissingAgent worker) {
+    return seen.at().isAfter(worker.waitBegan().minus(MissingAgent.SAME_JOB));
   }
 
   /**
@@ -108,15 +117,8 @@ final class GatherRules {
     }
     Optional<Instant> ended =
         held.map(AgentInfo::lastSeen).or(worker.at().registry().end(worker.id())::departed);
-    Absence unseen = UnknownAgentRules.neverSeen(worker);
     return Optional.of(
-        new Absence(
-            unseen
-                .cause()
-                .with(Fact.SINCE, ended)
-                .with(Fact.POINT, other.get().gather())
-                .with(Fact.RUN, other.get().run()),
-            unseen.severity()));
+        afterEarlierWork(worker, LastSign.seen(ended, other.get().gather()), other.get().run()));
   }
 
   /** Returns a worker's last assignment, if that is known to belong to another run. */
@@ -138,7 +140,7 @@ final class GatherRules {
     }
     Optional<Sighting> elsewhere =
         worker.lastSighting().filter(seen -> seen.workerOf().isPresent());
-    Absence unseen = UnknownAgentRules.neverSeen(worker);
+
     return worker
         .at()
         .registry()
@@ -148,12 +150,26 @@ final class GatherRules {
         .filter(left -> !left.isAfter(worker.waitBegan()) || elsewhere.isPresent())
         .map(
             left ->
-                new Absence(
-                    unseen
-                        .cause()
-                        .with(Fact.SINCE, left)
-                        .with(Fact.POINT, elsewhere.map(Sighting::syncId)),
-                    unseen.severity()));
+                afterEarlierWork(
+                    worker,
+                    LastSign.seen(Optional.of(left), elsewhere.map(Sighting::syncId)),
+                    Optional.empty()));
+  }
+
+  private static Absence afterEarlierWork(
+      MissingAgent worker, LastSign sign, Optional<String> run) {
+    return UnknownAgentRules.unstarted(worker, new NotStartedAgain(sign, run, strangers(worker)));
+  }
+
+  /** Applies if the worker has not started while others are running, and no typo is in sight. */
+  static Optional<Absence> queued(MissingAgent worker, Absence own) {
+    if (own.reason() instanceof Unstarted reason
+        && reason.strangers().isEmpty()
+        && hasNotStarted(worker)
+        && worker.runningWorkers() > 0) {
+      return Optional.of(worker.info(new Queued(reason, worker.runningWorkers())));
+    }
+    return Optional.empty();
   }
 
   /** Returns whether an agent is missing from a gather that has no record of it. */
@@ -167,34 +183,22 @@ final class GatherRules {
   }
 
   /** Returns the workers that have started or delivered although the lead named others. */
-  private static Stream<String> strangers(MissingAgent worker) {
-    Gather gather = worker.at().gather().orElseThrow();
-    Set<String> named = gather.plan().map(GatherPlan::workers).orElse(Set.of());
-    return gather.workersSeen().keySet().stream()
-        .filter(other -> !named.isEmpty() && !named.contains(other));
+  static NameList strangers(MissingAgent worker) {
+    Optional<Gather> gather = worker.at().gather();
+    Set<String> named = gather.flatMap(Gather::plan).map(GatherPlan::workers).orElse(Set.of());
+    return named.isEmpty()
+        ? NameList.EMPTY
+        : NameList.of(
+            gather.orElseThrow().workersSeen().keySet().stream()
+                .filter(other -> !named.contains(other))
+                .sorted()
+                .toList());
   }
 
-  /** Marks the cause that lies with a missing worker itself, for {@link GatherText}. */
+  /** Marks the cause that lies with a missing worker itself, so that it gets a gather's words. */
   static Absence labeled(MissingAgent agent, Absence found) {
-    CauseFacts cause = found.cause();
-    if (agent.at().gather().isEmpty() || !cause.agents().equals(Set.of(agent.id()))) {
-      return found;
-    }
-    List<String> strangers =
-        cause.kind() == CauseKind.NEVER_STARTED ? strangers(agent).sorted().toList() : List.of();
-    cause = strangers.isEmpty() ? cause : cause.with(Fact.NAMES, Phrases.some(strangers));
-    return new Absence(inGather(cause, agent.here().syncId()), found.severity());
-  }
-
-  /** Marks a cause as one about the workers of a gather, unless it has waits of its own. */
-  static CauseFacts inGather(CauseFacts cause, String gatherId) {
-    return cause.waits().isEmpty() && cause.get(Fact.GATHER).isEmpty()
-        ? cause.with(Fact.GATHER, gatherId)
-        : cause;
-  }
-
-  /** Returns the cause for workers of which only the number is known. It names no agent. */
-  static CauseFacts unnamed(CauseKind kind, String gatherId, int count) {
-    return inGather(CauseFacts.of(kind, Set.of()).with(Fact.COUNT, count), gatherId);
+    return agent.at().gather().isPresent() && found.cause().agents().equals(Set.of(agent.id()))
+        ? new Absence(found.cause().inGather(agent.here().syncId()), found.severity())
+        : found;
   }
 }

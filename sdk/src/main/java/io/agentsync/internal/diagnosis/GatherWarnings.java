@@ -1,10 +1,12 @@
 package io.agentsync.internal.diagnosis;
 
+import io.agentsync.internal.diagnosis.reason.EndedAgent.ResultTooLarge;
+import io.agentsync.internal.diagnosis.reason.StoredReasons;
 import io.agentsync.internal.syncpoint.FirstResult;
-import io.agentsync.internal.syncpoint.Gather;
 import io.agentsync.internal.syncpoint.GatherSnapshot;
 import io.agentsync.internal.syncpoint.LeadOperation.Answer;
 import io.agentsync.model.SyncStatus;
+import io.agentsync.model.text.Phrases;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -115,14 +117,15 @@ public final class GatherWarnings {
   private Optional<String> noRoom() {
     List<String> workers =
         gather.status().failures().entrySet().stream()
-            .filter(it -> Gather.isNoRoom(it.getValue().message()))
+            .filter(
+                it -> StoredReasons.ofDelivery(it.getValue().message()) instanceof ResultTooLarge)
             .map(Map.Entry::getKey)
             .toList();
     return workers.isEmpty()
         ? Optional.empty()
         : Optional.of(
             "\"%s\" had no room left for %s, so %s."
-                .formatted(point.syncId(), Phrases.some(workers), GatherText.DELIVER_A_PATH));
+                .formatted(point.syncId(), Phrases.some(workers), EndedAgentText.DELIVER_A_PATH));
   }
 
   /** Returns when the matching results that count were delivered, by worker. */

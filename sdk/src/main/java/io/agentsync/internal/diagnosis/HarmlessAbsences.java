@@ -1,9 +1,10 @@
 package io.agentsync.internal.diagnosis;
 
-import io.agentsync.internal.syncpoint.CauseFacts.Fact;
+import io.agentsync.internal.diagnosis.reason.EndedAgent.Left;
+import io.agentsync.internal.diagnosis.reason.Reason;
+import io.agentsync.internal.diagnosis.reason.UnknownAgent.Unstarted;
 import io.agentsync.model.CauseKind;
 import io.agentsync.model.Severity;
-import io.agentsync.model.text.CauseTraits.Trait;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;
@@ -26,34 +27,28 @@ final class HarmlessAbsences {
     if (absence.severity() != Severity.WARNING) {
       return false;
     }
-    CauseKind kind = absence.cause().kind();
+    Reason reason = absence.reason();
     boolean young =
         agent.at().waiting().isPresent()
             && agent.here().waited().compareTo(MissingAgent.REACTION) < 0;
-    return (kind == CauseKind.NEVER_STARTED && areEnoughAtWork(agent))
-        || (kind == CauseKind.LEFT
+    return (reason instanceof Unstarted && areEnoughAtWork(agent))
+        || (reason instanceof Left
             && (areEnoughAtWork(agent) || (young && leftWithEarlierJob(agent))))
-        || (kind == CauseKind.GONE_ON && young && isRetry(agent.at()));
+        || (reason.kind() == CauseKind.GONE_ON && young && isRetry(agent.at()));
   }
 
   /** A lead may start before its workers, and workers may be queued behind each other. */
   private boolean mayStillStart(MissingAgent worker, Absence absence) {
     Facts at = worker.at();
-    if (absence.cause().kind() == CauseKind.NEVER_STARTED) {
+    if (absence.reason() instanceof Unstarted) {
       return !GatherRules.quietFrom(at).orElseThrow().isBefore(at.now())
           || anyAtWork.computeIfAbsent(
               worker.here().syncId(),
               id -> worker.here().missing().stream().anyMatch(it -> worker.other(it).isAtWork()));
     }
     // The registry still shows how the worker ended in an earlier job.
-    return absence.is(Trait.NOT_RUNNING)
-        && worker.here().waited().compareTo(MissingAgent.REACTION) < 0
-        && absence
-            .cause()
-            .get(Fact.SINCE)
-            .map(Instant::parse)
-            .filter(worker.waitBegan()::isAfter)
-            .isPresent();
+    return worker.here().waited().compareTo(MissingAgent.REACTION) < 0
+        && absence.endedAt().filter(worker.waitBegan()::isAfter).isPresent();
   }
 
   private boolean areEnoughAtWork(MissingAgent agent) {

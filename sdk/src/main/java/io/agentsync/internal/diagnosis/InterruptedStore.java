@@ -1,8 +1,8 @@
 package io.agentsync.internal.diagnosis;
 
-import io.agentsync.internal.diagnosis.CauseText.Wording;
-import io.agentsync.internal.syncpoint.CauseFacts;
-import io.agentsync.internal.syncpoint.CauseFacts.Fact;
+import io.agentsync.internal.diagnosis.reason.NameList;
+import io.agentsync.internal.diagnosis.reason.RootCause;
+import io.agentsync.internal.diagnosis.reason.WaitProblem.Outage;
 import io.agentsync.model.CauseKind;
 import java.time.Duration;
 import java.util.Collections;
@@ -35,26 +35,16 @@ public record InterruptedStore(Duration length, Set<String> calling) {
    *
    * @param found the cause that the store suggests
    */
-  public CauseFacts ofTimeout(Optional<CauseFacts> found, Set<String> missing) {
+  public RootCause ofTimeout(Optional<RootCause> found, Set<String> missing) {
     return found
         .filter(cause -> !WEAKER.contains(cause.kind()))
         .filter(cause -> Collections.disjoint(cause.agents(), calling))
-        .orElseGet(() -> facts(missing));
+        .orElseGet(() -> outage(missing));
   }
 
-  private CauseFacts facts(Set<String> missing) {
-    return CauseFacts.of(CauseKind.DEADLINE_PASSED, missing)
-        .with(Fact.OUTAGE, length.toMillis())
-        .with(Fact.NAMES, missing.stream().filter(calling::contains).toList())
-        .shortened();
-  }
-
-  static Wording wording(CauseText text) {
-    return new Wording(
-        "an outage made the store unreachable for at least " + text.length(Fact.OUTAGE),
-        "the deadline passed before all agents could reconnect; still missing: "
-            + text.agents()
-            + text.say("; tried to arrive during the outage: %s", Fact.NAMES),
-        "Check that the server is running and reachable");
+  private RootCause outage(Set<String> missing) {
+    return RootCause.of(
+        new Outage(length, NameList.of(missing.stream().filter(calling::contains).toList())),
+        missing);
   }
 }

@@ -1,7 +1,7 @@
 package io.agentsync.internal.diagnosis;
 
-import static io.agentsync.internal.diagnosis.Phrases.list;
-import static io.agentsync.internal.diagnosis.Phrases.listOr;
+import static io.agentsync.model.text.Phrases.list;
+import static io.agentsync.model.text.Phrases.listOr;
 
 import io.agentsync.internal.diagnosis.RecordExplainer.Explanation;
 import io.agentsync.internal.syncpoint.End;
@@ -27,6 +27,7 @@ import io.agentsync.model.Moment;
 import io.agentsync.model.Problem;
 import io.agentsync.model.StoryLine;
 import io.agentsync.model.SyncOutcome;
+import io.agentsync.model.text.Phrases;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

@@ -1,16 +1,19 @@
 package io.agentsync.internal.diagnosis;
 
-import io.agentsync.internal.syncpoint.CauseFacts;
-import io.agentsync.internal.syncpoint.CauseFacts.Fact;
+import io.agentsync.internal.diagnosis.reason.EarlierWait.GoneOn;
+import io.agentsync.internal.diagnosis.reason.EarlierWait.Latecomer;
+import io.agentsync.internal.diagnosis.reason.EndedAgent.Left;
+import io.agentsync.internal.diagnosis.reason.NameList;
+import io.agentsync.internal.diagnosis.reason.RootCause;
+import io.agentsync.internal.diagnosis.reason.RunningAgent.Busy;
 import io.agentsync.internal.syncpoint.End;
 import io.agentsync.internal.syncpoint.Generation;
-import io.agentsync.model.CauseKind;
+import io.agentsync.model.Severity;
 import io.agentsync.model.SyncOutcome;
 import io.agentsync.model.SyncStatus;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
 
 /**
  * Rules for a wait in which the missing agent was on time, and the waiting agents came too late.
@@ -23,16 +26,13 @@ final class LatecomerRules {
 
   /** Applies if the agent waited until the end of a generation that all waiting agents missed. */
   static Optional<Absence> missedItsWait(MissingAgent agent, Absence own) {
-    CauseFacts cause = own.cause();
-    if (cause.kind() != CauseKind.GONE_ON
-        || !cause.get(Fact.POINT).equals(Optional.of(agent.here().syncId()))
-        || cause.get(Fact.OUTCOME).equals(Optional.of(SyncOutcome.WITHDRAWN.name()))) {
+    if (!(own.reason() instanceof GoneOn gone) || !gone.syncId().equals(agent.here().syncId())) {
       return Optional.empty();
     }
     return missedGeneration(agent)
         // The agents that were missing are not the reason for an abort.
         .filter(before -> before.end().orElseThrow().outcome() != SyncOutcome.ABORTED)
-        .map(before -> new Absence(late(cause, agent, before), own.severity()));
+        .map(before -> new Absence(late(gone, agent, before), own.severity()));
   }
 
   /**
@@ -40,20 +40,16 @@ final class LatecomerRules {
    * since. That is no reason for an alarm, since the latecomers may be early for the next round.
    */
   static Optional<Absence> missedItsQuorum(MissingAgent agent, Absence own, boolean ending) {
-    CauseKind kind = own.cause().kind();
+    boolean unremarkable = own.reason() instanceof Busy || own.reason() instanceof Left;
     // In a run, a latecomer gets the completed outcome, and then comes for the next generation.
-    if ((kind != CauseKind.BUSY && kind != CauseKind.LEFT) || agent.here().run().isPresent()) {
+    if (!unremarkable || agent.here().run().isPresent()) {
       return Optional.empty();
     }
     return missedGeneration(agent)
         .filter(before -> before.completed() && before.spec().quorum().isPresent())
         .filter(before -> agent.isOfThisJob(before) && !mayBeInTheNextRound(agent, before))
-        .map(
-            before -> {
-              CauseFacts late =
-                  late(endOf(before, agent.here().syncId(), Set.of(agent.id())), agent, before);
-              return ending ? Absence.warning(late) : new Absence(late, own.severity());
-            });
+        .map(before -> late(endOf(before, agent.here().syncId()), agent, before))
+        .map(late -> new Absence(late, ending ? Severity.WARNING : own.severity()));
   }
 
   /**
@@ -61,7 +57,7 @@ final class LatecomerRules {
    *
    * @param before the generation before it
    */
-  static Optional<CauseFacts> inJournal(
+  static Optional<RootCause> inJournal(
       String syncId, boolean inRun, Generation before, Generation failed) {
     End end = before.end().orElseThrow();
     Instant began = failed.first().map(first -> first.at()).orElse(failed.openedAt()).wall();
@@ -73,24 +69,19 @@ final class LatecomerRules {
             && end.due().isAfter(began.minus(MissingAgent.SAME_JOB));
     return late
         ? Optional.of(
-            endOf(before, syncId, failed.missing())
-                .with(Fact.LATE, failed.arrived())
-                .with(Fact.BEGAN, began))
+            RootCause.of(
+                new Latecomer(
+                    endOf(before, syncId), NameList.of(failed.arrived()), Optional.of(began)),
+                failed.missing()))
         : Optional.empty();
   }
 
-  /** Returns the agents that are to blame for a failed wait, if they are latecomers. */
-  static Optional<Set<String>> responsible(CauseText text, SyncStatus failed) {
-    if (text.cause().kind() != CauseKind.GONE_ON || !text.has(Fact.LATE)) {
-      return Optional.empty();
-    }
-    // The fact is cut short if there are many latecomers.
-    return Optional.of(
-        text.fact(Fact.POINT).equals(failed.syncId())
-            ? failed.arrived()
-            : text.names(Fact.LATE).stream()
-                .filter(name -> !name.endsWith("..."))
-                .collect(Collectors.toSet()));
+  /** Returns the latecomers, who are to blame for a failed wait. */
+  static Set<String> responsible(Latecomer reason, SyncStatus failed) {
+    // The stored list is cut short if there are many latecomers.
+    return reason.missed().syncId().equals(failed.syncId())
+        ? failed.arrived()
+        : Set.copyOf(reason.late().known());
   }
 
   /** Returns the previous generation, if the agent arrived there and no waiting agent did. */
@@ -109,13 +100,10 @@ final class LatecomerRules {
         && before.spec().required().containsAll(waiting);
   }
 
-  private static CauseFacts endOf(Generation before, String syncId, Set<String> agents) {
+  private static GoneOn endOf(Generation before, String syncId) {
     End end = before.end().orElseThrow();
-    return CauseFacts.of(CauseKind.GONE_ON, agents)
-        .with(Fact.POINT, syncId)
-        .with(Fact.GENERATION, before.number())
-        .with(Fact.OUTCOME, end.outcome())
-        .with(Fact.SINCE, end.due());
+    return new GoneOn(
+        syncId, before.number(), end.outcome(), Optional.of(end.due()), Optional.empty());
   }
 
   /** Returns whether the job appears to continue, so that the agent's own progress matters more. */
@@ -136,10 +124,10 @@ final class LatecomerRules {
     return !newProcesses || agent.at().past().usage().rounds() > 1;
   }
 
-  private static CauseFacts late(CauseFacts cause, MissingAgent agent, Generation before) {
-    return cause
-        .with(Fact.LATE, agent.here().arrived())
-        .with(Fact.BEGAN, agent.waitBegan())
-        .with(Fact.POOL, ThreadPoolRules.heldUpLatecomers(agent, before));
+  private static RootCause late(GoneOn missed, MissingAgent agent, Generation before) {
+    Latecomer reason =
+        new Latecomer(missed, NameList.of(agent.here().arrived()), Optional.of(agent.waitBegan()));
+    return RootCause.of(reason, Set.of(agent.id()))
+        .inPool(ThreadPoolRules.heldUpLatecomers(agent, before));
   }
 }

@@ -1,79 +1,60 @@
 package io.agentsync.internal.diagnosis;
 
-import io.agentsync.internal.diagnosis.CauseText.Wording;
-import io.agentsync.internal.syncpoint.CauseFacts.Fact;
+import io.agentsync.internal.diagnosis.reason.EarlierWait.GoneOn;
+import io.agentsync.internal.diagnosis.reason.EarlierWait.Latecomer;
 import io.agentsync.model.SyncOutcome;
+import io.agentsync.model.report.Advice;
+import io.agentsync.model.text.Phrases;
+import java.time.Instant;
 
-/** Words the causes of {@link LatecomerRules}. */
-final class LatecomerText {
+/** Words a wait for which the waiting agents came too late. */
+record LatecomerText(CauseText text, Latecomer reason) {
 
   private static final String USE_A_RUN =
       "the job a run name (AGENT_SYNC_RUN or --run), so that a latecomer receives the outcome that it missed";
 
-  private LatecomerText() {}
-
-  static Wording of(CauseText text) {
-    String outcome = text.fact(Fact.OUTCOME);
-    if (outcome.equals(SyncOutcome.COMPLETED.name()) || outcome.equals(SyncOutcome.FORCED.name())) {
-      return afterSuccess(text);
-    }
-    boolean timedOut = outcome.equals(SyncOutcome.TIMED_OUT.name());
-    String message =
-        "%s arrived %s generation %s had %s"
-            .formatted(
-                latecomers(text),
-                after(text),
-                text.fact(Fact.GENERATION),
-                timedOut ? "timed out" : "ended");
-    String evidence =
-        "%s had been waiting at %s, but stopped%s"
-            .formatted(text.agents(), text.fact(Fact.POINT), text.when(Fact.SINCE));
-    if (text.has(Fact.POOL)) {
-      return ThreadPoolText.latecomers(text, latecomers(text), message, evidence);
-    }
-    String advice;
-    if (!text.over()) {
-      advice = "Have %s retry".formatted(text.agents());
-    } else if (timedOut) {
-      advice = "Start %s earlier or use a longer timeout".formatted(latecomers(text));
-    } else {
-      advice = "Restart %s sooner or use a longer loss grace period".formatted(latecomers(text));
-    }
-    return new Wording(message, evidence, advice);
+  Wording wording() {
+    GoneOn missed = reason.missed();
+    String late = text.some(reason.late());
+    return missed.outcome().success() ? afterSuccess(missed, late) : afterFailure(missed, late);
   }
 
-  private static Wording afterSuccess(CauseText text) {
-    String message =
-        "%s completed generation %s without %s"
-            .formatted(text.agents(), text.fact(Fact.GENERATION), latecomers(text));
-    String evidence =
+  private Wording afterFailure(GoneOn missed, String late) {
+    boolean timedOut = missed.outcome() == SyncOutcome.TIMED_OUT;
+    Advice advice;
+    if (!text.over()) {
+      advice = Advice.manual("Have %s retry".formatted(text.agents()));
+    } else if (timedOut) {
+      advice = Wording.longerTimeout("Start %s earlier or use a longer timeout".formatted(late));
+    } else {
+      advice = Advice.manual("Restart %s sooner or use a longer loss grace period".formatted(late));
+    }
+    return new Wording(
+        "%s arrived %s generation %s had %s"
+            .formatted(late, after(), missed.generation(), timedOut ? "timed out" : "ended"),
+        "%s had been waiting at %s, but stopped%s"
+            .formatted(text.agents(), missed.syncId(), text.when(missed.ended())),
+        advice);
+  }
+
+  private Wording afterSuccess(GoneOn missed, String late) {
+    return new Wording(
+        text.headline("completed generation %s without %s".formatted(missed.generation(), late)),
         "that generation of %s ended with %s%s, and %s arrived %s that"
-            .formatted(
-                text.fact(Fact.POINT),
-                text.fact(Fact.OUTCOME),
-                text.when(Fact.SINCE),
-                latecomers(text),
-                after(text));
-    String advice =
+            .formatted(missed.syncId(), missed.outcome(), text.when(missed.ended()), late, after()),
         text.over()
             ? "Give " + USE_A_RUN
-            : "Unless %s going to arrive again, stop %s. Next time, give %s"
-                .formatted(text.agentsAre(), latecomers(text), USE_A_RUN);
-    return new Wording(message, evidence, advice);
-  }
-
-  private static String latecomers(CauseText text) {
-    return Phrases.some(text.names(Fact.LATE));
+            : "Unless %s %s going to arrive again, stop %s. Next time, give %s"
+                .formatted(text.agents(), text.be(), late, USE_A_RUN));
   }
 
   /** Returns a phrase such as {@code 3s after}. */
-  private static String after(CauseText text) {
-    return text.instant(Fact.SINCE)
-        .flatMap(
-            end ->
-                text.instant(Fact.BEGAN)
-                    .filter(end::isBefore)
-                    .map(arrival -> Phrases.since(end, arrival) + " after"))
+  private String after() {
+    Instant end = reason.missed().ended().orElse(Instant.MAX);
+    return reason
+        .arrived()
+        .filter(end::isBefore)
+        .map(arrival -> Phrases.since(end, arrival) + " after")
         .orElse("just after");
   }
 }

@@ -1,12 +1,12 @@
 package io.agentsync.internal.diagnosis;
 
 import io.agentsync.internal.diagnosis.Sightings.Sighting;
-import io.agentsync.internal.syncpoint.CauseFacts;
-import io.agentsync.internal.syncpoint.CauseFacts.Fact;
+import io.agentsync.internal.diagnosis.reason.Reason;
+import io.agentsync.internal.diagnosis.reason.RootCause;
 import io.agentsync.internal.syncpoint.Generation;
 import io.agentsync.internal.syncpoint.SyncRecord.Mismatch;
 import io.agentsync.model.AgentInfo;
-import io.agentsync.model.CauseKind;
+import io.agentsync.model.Severity;
 import io.agentsync.model.SyncStatus;
 import java.time.Duration;
 import java.time.Instant;
@@ -22,9 +22,15 @@ import java.util.stream.Stream;
  * @param at the sync point
  * @param points all open sync points, by ID
  * @param horizon the time after which nothing counts
+ * @param running caches {@link #runningWorkers} by gather, so that a large team is counted once
  */
 record MissingAgent(
-    String id, Facts at, Map<String, Facts> points, Sightings sightings, Instant horizon) {
+    String id,
+    Facts at,
+    Map<String, Facts> points,
+    Sightings sightings,
+    Instant horizon,
+    Map<String, Long> running) {
 
   /** A generation that ended longer before a wait began belongs to another job. */
   static final Duration SAME_JOB = Duration.ofMinutes(10);
@@ -34,7 +40,7 @@ record MissingAgent(
 
   /** Returns another agent, as seen from the same sync point. */
   MissingAgent other(String agent) {
-    return new MissingAgent(agent, at, points, sightings, horizon);
+    return new MissingAgent(agent, at, points, sightings, horizon, running);
   }
 
   /** Returns the sync point from which the agent is missing. */
@@ -83,16 +89,30 @@ record MissingAgent(
     return at.mismatches().stream().filter(each -> !each.at().wall().isAfter(horizon));
   }
 
-  /** Returns a cause that names this agent. */
-  CauseFacts cause(CauseKind kind) {
-    return CauseFacts.of(kind, Set.of(id));
+  /** Returns how many missing workers have started on this gather and are still running. */
+  long runningWorkers() {
+    return running.computeIfAbsent(
+        here().syncId(),
+        any ->
+            here().missing().stream()
+                .filter(it -> !GatherRules.hasNotStarted(other(it)) && other(it).isAtWork())
+                .count());
   }
 
-  /** Returns a cause that names this agent, with the facts of its registration. */
-  CauseFacts cause(CauseKind kind, AgentInfo info) {
-    return cause(kind)
-        .with(Fact.PROCESS, info.process())
-        .with(Fact.SINCE, info.lastSeen())
-        .with(Fact.ACTION, info.lastAction());
+  /** Returns an absence whose cause lies with this agent. */
+  Absence because(Reason reason, Severity severity) {
+    return new Absence(RootCause.of(reason, Set.of(id)), severity);
+  }
+
+  Absence error(Reason reason) {
+    return because(reason, Severity.ERROR);
+  }
+
+  Absence warning(Reason reason) {
+    return because(reason, Severity.WARNING);
+  }
+
+  Absence info(Reason reason) {
+    return because(reason, Severity.INFO);
   }
 }

@@ -1,22 +1,27 @@
 package io.agentsync.internal.diagnosis;
 
-import io.agentsync.internal.deadlock.WaitingAgents;
 import io.agentsync.internal.diagnosis.RootCauses.Root;
-import io.agentsync.internal.syncpoint.CauseFacts;
-import io.agentsync.internal.syncpoint.CauseFacts.Fact;
+import io.agentsync.internal.diagnosis.reason.EndedAgent.DiedWaiting;
+import io.agentsync.internal.diagnosis.reason.NameList;
+import io.agentsync.internal.diagnosis.reason.RootCause;
+import io.agentsync.internal.diagnosis.reason.WaitProblem.Damaged;
+import io.agentsync.internal.syncpoint.Gather;
+import io.agentsync.internal.syncpoint.GatherSnapshot;
 import io.agentsync.model.CauseKind;
 import io.agentsync.model.Severity;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
 /** Finds the causes that have nothing to do with a missing agent. */
 record OtherRoots(Map<String, Facts> points) {
+
+  /** Keeps the diagnosis readable if each worker has an error of its own. */
+  private static final int MOST_FAILURES = 5;
 
   /** Finds the agents that died while they waited, unless others wait for them as well. */
   List<Root> deaths(List<Root> known) {
@@ -37,42 +42,56 @@ record OtherRoots(Map<String, Facts> points) {
           syncIds.forEach(
               id -> others.addAll(Objects.requireNonNull(points.get(id)).status().arrived()));
           others.removeAll(places.keySet());
+          String first = syncIds.iterator().next();
+          RootCause cause = RootCause.of(new DiedWaiting(NameList.of(syncIds)), Set.of(agent));
           deaths.add(
               new Root(
-                  RootCauses.where(Set.of(agent), others, syncIds, syncIds.iterator().next()),
-                  CauseFacts.of(CauseKind.DIED_WAITING, Set.of(agent))
-                      .with(Fact.POINT, Phrases.some(syncIds))
-                      .with(
-                          Fact.GATHER,
-                          Optional.of(syncIds.iterator().next())
-                              .filter(any -> syncIds.stream().allMatch(this::isGather))),
+                  RootCauses.where(Set.of(agent), others, syncIds, first),
+                  syncIds.stream().allMatch(this::isGather) ? cause.inGather(first) : cause,
                   Severity.WARNING));
         });
     return deaths;
   }
 
+  /** Finds the failed and lost workers without which an open gather cannot succeed. */
+  List<Root> failedWorkers() {
+    List<Root> roots = new ArrayList<>();
+    for (Facts point : points.values()) {
+      Gather open = point.gather().filter(Gather::open).orElse(null);
+      if (open == null) {
+        continue;
+      }
+      String id = point.status().syncId();
+      GatherSnapshot gather = GatherSnapshot.of(id, point.status().run(), open, open.changedAt());
+      if (JournalCauses.isDoomed(gather.status())) {
+        // A worker without a receipt has started again, and may yet replace its failure.
+        JournalCauses.failedWorkers(gather, gather.receipts()::containsKey).stream()
+            .limit(MOST_FAILURES)
+            .forEach(cause -> roots.add(warning(cause.inGather(id), point)));
+      }
+    }
+    return roots;
+  }
+
   List<Root> damage() {
-    List<Root> damage = new ArrayList<>();
-    points.forEach(
-        (id, point) ->
-            point.problems().stream()
-                .filter(problem -> !problem.unused())
-                .limit(1)
-                .map(
-                    problem ->
-                        Map.of(Fact.POINT, id, Fact.TEXT, problem.path() + ": " + problem.reason()))
-                .map(
-                    facts ->
-                        new Root(
-                            RootCauses.where(
-                                Set.of(),
-                                point.waiting().map(WaitingAgents::waiting).orElse(Set.of()),
-                                Set.of(id),
-                                id),
-                            new CauseFacts(CauseKind.DAMAGED, Set.of(), facts, List.of()),
-                            Severity.WARNING))
-                .forEach(damage::add));
-    return damage;
+    List<Root> roots = new ArrayList<>();
+    for (Facts point : points.values()) {
+      point.problems().stream()
+          .filter(problem -> !problem.unused())
+          .findFirst()
+          .map(
+              problem ->
+                  new Damaged(point.status().syncId(), problem.path() + ": " + problem.reason()))
+          .ifPresent(reason -> roots.add(warning(RootCause.of(reason, Set.of()), point)));
+    }
+    return roots;
+  }
+
+  private static Root warning(RootCause cause, Facts point) {
+    String id = point.status().syncId();
+    Set<String> waiting = point.awaits() ? point.status().arrived() : Set.of();
+    return new Root(
+        RootCauses.where(cause.agents(), waiting, Set.of(id), id), cause, Severity.WARNING);
   }
 
   private boolean isGather(String syncId) {

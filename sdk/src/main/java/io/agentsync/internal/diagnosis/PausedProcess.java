@@ -1,9 +1,8 @@
 package io.agentsync.internal.diagnosis;
 
-import io.agentsync.internal.diagnosis.CauseText.Wording;
-import io.agentsync.internal.syncpoint.CauseFacts;
-import io.agentsync.internal.syncpoint.CauseFacts.Fact;
-import io.agentsync.model.Cause;
+import io.agentsync.internal.diagnosis.reason.NameList;
+import io.agentsync.internal.diagnosis.reason.RootCause;
+import io.agentsync.internal.diagnosis.reason.WaitProblem.Paused;
 import io.agentsync.model.CauseKind;
 import java.time.Duration;
 import java.util.EnumSet;
@@ -33,51 +32,13 @@ public record PausedProcess(Duration length) {
    * @param paused the agents that waited in this process
    * @param waited the time from the first arrival until now
    */
-  public Optional<CauseFacts> ofTimeout(
-      Optional<CauseFacts> found, Set<String> paused, Set<String> missing, Duration waited) {
+  public Optional<RootCause> ofTimeout(
+      Optional<RootCause> found, Set<String> paused, Set<String> missing, Duration waited) {
     if (paused.isEmpty()
         || length.multipliedBy(SMALLEST_SHARE).compareTo(waited) < 0
         || found.filter(cause -> !WEAKER.contains(cause.kind())).isPresent()) {
       return found;
     }
-    return Optional.of(
-        CauseFacts.of(CauseKind.STOPPED, paused)
-            .with(Fact.PAUSED, length.toMillis())
-            .with(Fact.NAMES, missing)
-            .shortened());
-  }
-
-  /** Returns a cause as this process's agents get it, whichever process stored it. */
-  public Cause forItsAgents(Cause cause) {
-    String note = "this process did not run for " + Phrases.time(length);
-    return new Cause(
-        cause.kind(),
-        cause.severity(),
-        cause.run(),
-        cause.agents(),
-        cause.blocked(),
-        cause.syncIds(),
-        cause.syncId(),
-        cause.since(),
-        cause.over(),
-        cause.message(),
-        cause.message().endsWith(didNotRun(Phrases.time(length)))
-            ? cause.evidence().replaceFirst("^(its|their) process", "this process")
-            : "%s; also, %s, during which the deadline passed".formatted(cause.evidence(), note),
-        cause.waits(),
-        cause.remedies());
-  }
-
-  static Wording wording(CauseText text) {
-    String message = text.agents() + didNotRun(text.length(Fact.PAUSED));
-    String evidence =
-        "%s process was suspended or paused, for example by Ctrl-Z or a long garbage collection, and the deadline passed meanwhile%s"
-            .formatted(text.agree("its", "their"), text.say("; still missing: %s", Fact.NAMES));
-    String advice = "Find out what paused " + text.agents();
-    return new Wording(message, evidence, advice);
-  }
-
-  private static String didNotRun(String length) {
-    return " did not run for " + length;
+    return Optional.of(RootCause.of(new Paused(length, NameList.of(missing)), paused));
   }
 }

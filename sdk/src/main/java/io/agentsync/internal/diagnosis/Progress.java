@@ -1,8 +1,10 @@
 package io.agentsync.internal.diagnosis;
 
 import io.agentsync.internal.diagnosis.Sightings.Sighting;
-import io.agentsync.internal.syncpoint.CauseFacts;
-import io.agentsync.internal.syncpoint.CauseFacts.Fact;
+import io.agentsync.internal.diagnosis.reason.Activity;
+import io.agentsync.internal.diagnosis.reason.Alarm;
+import io.agentsync.internal.diagnosis.reason.LastSign;
+import io.agentsync.internal.diagnosis.reason.Work;
 import io.agentsync.internal.syncpoint.End;
 import io.agentsync.model.AgentActivity;
 import io.agentsync.model.AgentActivity.Step;
@@ -11,10 +13,11 @@ import io.agentsync.model.ProcessEvidence;
 import io.agentsync.model.ThreadEvidence;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Collectors;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
@@ -27,9 +30,6 @@ record Progress(AgentInfo agent, AgentActivity known, Facts at) {
   /** After a pause this long, the waiting processes log what the agent is doing. */
   static final Duration NOTEWORTHY_PAUSE = Duration.ofSeconds(10);
 
-  /** Progress this recent counts in any wait. Samplers need about as long to notice a pause. */
-  static final Duration RECENT = Duration.ofSeconds(5);
-
   /** A sample of work is outdated after this long without progress: its sampler has stopped. */
   private static final Duration WORK_EXPIRES = Duration.ofSeconds(15);
 
@@ -41,22 +41,15 @@ record Progress(AgentInfo agent, AgentActivity known, Facts at) {
 
   /** Returns the progress of an agent, or empty if it is not registered. */
   static Optional<Progress> of(MissingAgent agent) {
-    return agent
-        .registered()
-        .flatMap(
-            info ->
-                agent
-                    .at()
-                    .registry()
-                    .activity(agent.id())
-                    .map(
-                        known ->
-                            agent
-                                .lastSighting()
-                                .filter(seen -> seen.workerOf().isEmpty())
-                                .map(seen -> including(seen, known, agent))
-                                .orElse(known))
-                    .map(known -> new Progress(info, known, agent.at())));
+    AgentInfo info = agent.registered().orElse(null);
+    AgentActivity known =
+        info == null ? null : agent.at().registry().activity(agent.id()).orElse(null);
+    if (info == null || known == null) {
+      return Optional.empty();
+    }
+    Sighting wait = agent.lastSighting().filter(seen -> seen.workerOf().isEmpty()).orElse(null);
+    return Optional.of(
+        new Progress(info, wait == null ? known : including(wait, known, agent), agent.at()));
   }
 
   /** Counts an agent's last wait as progress. With sampling off, only the sync point records it. */
@@ -81,33 +74,43 @@ record Progress(AgentInfo agent, AgentActivity known, Facts at) {
   /** Returns whether progress at a given time suggests that the agent is still on its way. */
   static boolean isRecent(Instant progress, Facts at) {
     // In a long wait, agents that report their steps do so less often.
-    Duration limit = Collections.max(List.of(RECENT, at.status().waited().dividedBy(10)));
+    Duration limit = Collections.max(List.of(Work.RECENT, at.status().waited().dividedBy(10)));
     return !progress.plus(limit).isBefore(at.now());
   }
 
-  /** Adds all that is known about the agent's progress to a cause. */
-  CauseFacts addTo(CauseFacts cause) {
-    Optional<Step> step = known.step();
-    CauseFacts facts =
-        activity()
-            .addTo(cause)
-            .with(Fact.PROGRESS, known.lastProgress())
-            .with(Fact.STEP, step.map(Step::since))
-            .with(Fact.EXPECTED, step.flatMap(Step::expected).map(Duration::toMillis))
-            .with(Fact.LONGEST, known.longestEarlierStep().map(Duration::toMillis))
-            .with(
-                Fact.REJECTED, known.rejectedArrival().map(it -> it.syncId() + ": " + it.reason()));
-    if (sampled() == Activity.UNKNOWN) {
-      return facts;
+  /** Returns all that is known about the agent's progress. */
+  Work work(LastSign sign) {
+    return new Work(
+        sign,
+        activity(),
+        Optional.of(known.lastProgress()),
+        known.step().map(Step::since),
+        known.step().flatMap(Step::expected),
+        known.longestEarlierStep(),
+        known.rejectedArrival().map(it -> it.syncId() + ": " + it.reason()),
+        sampled() == Activity.UNKNOWN ? Optional.empty() : Optional.of(sample()));
+  }
+
+  /**
+   * Workers in the same call differ in their thread names and process IDs, so the place has
+   * neither.
+   */
+  private Work.Sample sample() {
+    List<String> clauses = new ArrayList<>();
+    List<Object> place = new ArrayList<>();
+    if (known.thread().isPresent()) {
+      ThreadEvidence thread = known.thread().get();
+      clauses.add(thread.describe());
+      place.add(
+          List.of(
+              thread.state(), thread.call(), thread.caller(), new TreeSet<>(thread.lockOwners())));
     }
-    String observed =
-        Stream.concat(
-                known.thread().map(ThreadEvidence::describe).stream(),
-                known.processes().map(ProcessEvidence::describe).stream())
-            .collect(Collectors.joining("; "));
-    return facts
-        .withDescription(Fact.OBSERVED, observed)
-        .with(Fact.USUAL, at.past().usual().map(Duration::toMillis));
+    if (known.processes().isPresent()) {
+      ProcessEvidence processes = known.processes().get();
+      clauses.add(processes.describe());
+      processes.blocked().forEach(it -> place.add(List.of(it.program(), it.on(), it.detail())));
+    }
+    return new Work.Sample(String.join("; ", clauses), place, at.past().usual());
   }
 
   private Activity activity() {

@@ -1,37 +1,38 @@
 package io.agentsync.internal.diagnosis;
 
+import io.agentsync.internal.diagnosis.reason.Activity;
+import io.agentsync.internal.diagnosis.reason.LastSign;
+import io.agentsync.internal.diagnosis.reason.RunningAgent.TimeoutTooShort;
+import io.agentsync.internal.diagnosis.reason.Work;
 import io.agentsync.internal.syncpoint.CauseFacts;
-import io.agentsync.internal.syncpoint.CauseFacts.Fact;
+import io.agentsync.model.CauseKind;
+import io.agentsync.model.report.Advice;
+import io.agentsync.model.text.Phrases;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Optional;
 
-/** Words what a running agent is doing, and what to do about it, for any kind of cause. */
-final class ProgressText {
+/** Words what a running agent is doing, and what to do about it, for any reason. */
+record ProgressText(CauseText text, Work work) {
 
-  private ProgressText() {}
-
-  /** Returns the agent's progress, its current step and its samples, or else when it was seen. */
-  static String evidence(CauseText text) {
-    List<String> clauses = new ArrayList<>(List.of(headline(text)));
-    clauses.addAll(details(text));
-    return String.join("; ", clauses);
+  static ProgressText of(CauseText text) {
+    return new ProgressText(text, text.cause().reason().work());
   }
 
-  private static String headline(CauseText text) {
-    Optional<Instant> progress = text.instant(Fact.PROGRESS);
-    Activity activity = Activity.in(text.cause());
-    boolean neverProgressed = text.cause().get(Fact.PROGRESS).equals(text.cause().get(Fact.BEGAN));
-    if (progress.isEmpty()
+  /** Returns the agent's progress, its current step and its samples, or else when it was seen. */
+  String evidence() {
+    return progress() + details();
+  }
+
+  private String progress() {
+    Activity activity = work.activity();
+    boolean neverProgressed = work.progress().equals(work.sign().began());
+    if (work.progress().isEmpty()
         || activity == Activity.DETACHED
         || (activity == Activity.UNKNOWN && neverProgressed)) {
-      return RunningAgentText.lastSign(text);
+      return lastSign();
     }
-    String agent = text.first() + text.say(" (%s)", Fact.PROCESS);
-    String pause = Phrases.since(progress.get(), text.now());
-    String has = text.over() ? "had" : "has";
+    String agent = text.firstLocated();
+    String pause = Phrases.since(work.progress().get(), text.now());
     if (activity == Activity.WORKING) {
       return "%s %s still working".formatted(agent, text.isOrWas());
     } else if (activity == Activity.ADVANCING || activity == Activity.REJECTED) {
@@ -40,64 +41,71 @@ final class ProgressText {
     }
     // Without a sample, the agent may well be working in silence.
     String verb = activity == Activity.UNKNOWN ? "reported" : "made";
-    return "%s %s %s no progress for %s".formatted(agent, has, verb, pause);
+    return "%s %s %s no progress for %s".formatted(agent, text.over() ? "had" : "has", verb, pause);
   }
 
-  /** Returns the clauses that follow one about the agent. */
-  static List<String> details(CauseText text) {
-    List<String> clauses = new ArrayList<>();
-    text.cause()
-        .get(Fact.REJECTED)
-        .ifPresent(
-            it ->
-                clauses.add(
-                    "its %s was rejected at %s"
-                        .formatted(text.has(Fact.GATHER) ? "delivery" : "arrival", it)));
-    text.cause().get(Fact.OBSERVED).ifPresent(clauses::add);
-    Optional<String> taken =
-        text.instant(Fact.STEP)
-            .map(
-                since ->
-                    "its current step %s taken %s"
-                        .formatted(text.over() ? "had" : "has", Phrases.since(since, text.now())));
-    if (text.has(Fact.EXPECTED)) {
-      taken.ifPresent(it -> clauses.add(it + " (expected: " + text.length(Fact.EXPECTED) + ")"));
-      return clauses;
+  private String lastSign() {
+    LastSign sign = work.sign();
+    if (sign.point().isPresent()) {
+      return "%s is not registered and was last seen at %s%s"
+          .formatted(text.first(), sign.point().get(), text.when(sign.at()));
     }
-    taken
-        .filter(any -> text.has(Fact.OBSERVED) && beganBeforeThePause(text))
-        .ifPresent(clauses::add);
-    if (text.has(Fact.LONGEST) && Activity.in(text.cause()) != Activity.WORKING) {
-      clauses.add("its longest earlier step took " + text.length(Fact.LONGEST));
-    } else if (text.has(Fact.USUAL) && !text.has(Fact.TIMEOUT)) {
-      clauses.add("the sync point usually takes " + text.length(Fact.USUAL));
+    if (sign.at().isEmpty()) {
+      return text.cause().kind() == CauseKind.DEADLINE_PASSED
+          ? "nothing else is known about " + text.agents()
+          : "there %s no record of %s in the registry or at any other sync point"
+              .formatted(text.isOrWas(), text.agents());
     }
-    return clauses;
+    if (text.when(sign.began()).isEmpty()) {
+      return text.firstLocated() + " was last seen" + text.lastSeen();
+    }
+    String seen = text.when(sign.at(), "the end");
+    return "%s started%s and was last seen%s"
+        .formatted(
+            text.firstLocated(), text.when(sign.began()), seen.isEmpty() ? " at the end" : seen);
   }
 
-  /** Otherwise, the length of the pause has already said how long the step has taken. */
-  private static boolean beganBeforeThePause(CauseText text) {
-    Instant pauseBegan = text.instant(Fact.PROGRESS).orElse(text.now());
-    return text.instant(Fact.STEP)
-        .filter(since -> Duration.between(since, pauseBegan).compareTo(Progress.RECENT) > 0)
-        .isPresent();
+  /** Returns the clauses that follow one about the agent, each after a semicolon. */
+  String details() {
+    return text.say(
+            "; its " + (text.inGather() ? "delivery" : "arrival") + " was rejected at %s",
+            work.rejected())
+        + work.sample()
+            .map(it -> "; " + CauseFacts.description(it.description(), CauseFacts.FACT_BYTES))
+            .orElse("")
+        + step()
+        + comparison();
   }
 
-  /**
-   * Briefly describes a missing agent that the stored cause does not name. Returns empty if nothing
-   * is known about the agent.
-   */
-  static Optional<String> inBrief(CauseFacts cause) {
-    if (cause.agents().isEmpty()) {
-      return cause.get(Fact.COUNT).map(count -> count + " more whose names are unknown");
+  private String step() {
+    Instant began = work.stepBegan().orElse(null);
+    if (began == null) {
+      return "";
     }
-    String agents = Phrases.some(cause.agents());
-    return cause
-        .get(Fact.REJECTED)
-        .map("its arrival was rejected at "::concat)
-        .or(() -> cause.get(Fact.OBSERVED))
-        .or(() -> Optional.of("making progress").filter(any -> Activity.in(cause).isProgress()))
-        .map(what -> "%s (%s)".formatted(agents, what));
+    String taken =
+        "; its current step %s taken %s"
+            .formatted(text.over() ? "had" : "has", Phrases.since(began, text.now()));
+    if (work.expected().isPresent()) {
+      return taken + " (expected: " + Phrases.time(work.expected().get()) + ")";
+    }
+    // Otherwise, the length of the pause has already said how long the step has taken.
+    boolean beforeThePause =
+        Duration.between(began, work.progress().orElse(text.now())).compareTo(Work.RECENT) > 0;
+    return work.sample().isPresent() && beforeThePause ? taken : "";
+  }
+
+  private String comparison() {
+    if (work.expected().isPresent()) {
+      return "";
+    }
+    if (work.longest().isPresent() && work.activity() != Activity.WORKING) {
+      return "; its longest earlier step took " + Phrases.time(work.longest().get());
+    }
+    return text.cause().reason() instanceof TimeoutTooShort
+        ? ""
+        : text.say(
+            "; the sync point usually takes %s",
+            work.sample().flatMap(Work.Sample::usual).map(Phrases::time));
   }
 
   /**
@@ -105,15 +113,20 @@ final class ProgressText {
    *
    * @param moreTime the advice to give if there is a sign of progress, and only then
    */
-  static String advice(CauseText text, String moreTime) {
+  Advice advice(Advice moreTime) {
+    String step = nextStep(moreTime.text());
+    return work.activity().isProgress() ? new Advice(step, moreTime.action()) : Advice.manual(step);
+  }
+
+  private String nextStep(String moreTime) {
     String agents = text.agents();
-    String are = text.agree(" is", " are");
-    return switch (Activity.in(text.cause())) {
+    String are = " " + text.are();
+    return switch (work.activity()) {
       // CPU time and output do not prove that the work is useful.
       case WORKING ->
           text.over() ? "Check that this is not an endless loop. " + moreTime : moreTime;
       case ADVANCING -> moreTime;
-      case UNKNOWN -> howToGetEvidence(text);
+      case UNKNOWN -> howToGetEvidence();
       case DETACHED ->
           "Restarting %s while that process runs would do the work twice. Check on the process"
               .formatted(agents);
@@ -142,16 +155,16 @@ final class ProgressText {
       case PIPE -> "Check the process at the other end of the pipe";
       case FILE_LOCK -> "Have the process that holds the lock release it, or stop that process";
       case REJECTED ->
-          "Correct the rejected call and have %s %s again".formatted(agents, text.arrive());
+          "Correct the rejected call and have %s %s again".formatted(agents, text.kind().arrive());
     };
   }
 
-  private static String howToGetEvidence(CauseText text) {
+  private String howToGetEvidence() {
     String how =
-        text.has(Fact.PROGRESS) || text.has(Fact.BEGAN)
+        work.progress().isPresent() || work.sign().began().isPresent()
             ? "have %s report each step (Agent.doing in Java, or the status subcommand with --action)"
             : "register %s (as an Agent in Java, or with the exec subcommand)";
-    return "Nothing shows whether %s working or hung. To find out, %s"
-        .formatted(text.agentsAre(), how.formatted(text.them()));
+    return "Nothing shows whether %s %s working or hung. To find out, %s"
+        .formatted(text.agents(), text.be(), how.formatted(text.them()));
   }
 }

@@ -1,9 +1,9 @@
 package io.agentsync.internal.diagnosis;
 
-import static io.agentsync.internal.diagnosis.Phrases.list;
-import static io.agentsync.internal.diagnosis.Phrases.time;
 import static io.agentsync.internal.diagnosis.RecordExplainer.Explanation.effect;
 import static io.agentsync.internal.diagnosis.RecordExplainer.Explanation.ignored;
+import static io.agentsync.model.text.Phrases.list;
+import static io.agentsync.model.text.Phrases.time;
 
 import io.agentsync.internal.syncpoint.CompletionRule;
 import io.agentsync.internal.syncpoint.Deadline;

@@ -1,9 +1,9 @@
 package io.agentsync.internal.diagnosis;
 
-import static io.agentsync.internal.diagnosis.Phrases.each;
-import static io.agentsync.internal.diagnosis.Phrases.list;
-import static io.agentsync.internal.diagnosis.Phrases.reason;
-import static io.agentsync.internal.diagnosis.Phrases.time;
+import static io.agentsync.model.text.Phrases.each;
+import static io.agentsync.model.text.Phrases.list;
+import static io.agentsync.model.text.Phrases.reason;
+import static io.agentsync.model.text.Phrases.time;
 
 import io.agentsync.internal.syncpoint.SyncRecord.Excuse;
 import io.agentsync.internal.syncpoint.SyncRecord.Extend;
@@ -19,6 +19,7 @@ import io.agentsync.model.SyncState;
 import io.agentsync.model.SyncStatus;
 import io.agentsync.model.report.Action;
 import io.agentsync.model.report.Audience;
+import io.agentsync.model.text.Phrases;
 import java.util.Collection;
 import java.util.List;
 import java.util.Objects;

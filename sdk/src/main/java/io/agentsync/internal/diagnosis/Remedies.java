@@ -1,16 +1,17 @@
 package io.agentsync.internal.diagnosis;
 
-import static io.agentsync.internal.diagnosis.Phrases.some;
+import static io.agentsync.model.text.Phrases.some;
 
 import io.agentsync.internal.deadlock.WaitAnalysis.WaitRoot;
-import io.agentsync.internal.syncpoint.CauseFacts;
-import io.agentsync.internal.syncpoint.CauseFacts.Fact;
-import io.agentsync.model.CauseKind;
+import io.agentsync.internal.diagnosis.reason.EarlierWait.Refusal;
+import io.agentsync.internal.diagnosis.reason.Reason;
+import io.agentsync.internal.diagnosis.reason.Traits.Trait;
+import io.agentsync.internal.diagnosis.reason.UnknownAgent.MisspeltAgent;
+import io.agentsync.internal.diagnosis.reason.UnknownAgent.MisspeltSyncPoint;
+import io.agentsync.internal.diagnosis.reason.UnknownAgent.SpellingOfWaiter;
 import io.agentsync.model.SyncStatus;
 import io.agentsync.model.report.Action;
 import io.agentsync.model.report.Advice;
-import io.agentsync.model.text.CauseTraits;
-import io.agentsync.model.text.CauseTraits.Trait;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -47,8 +48,8 @@ final class Remedies {
   /** Returns the ways to end a wait, the best first. */
   List<Advice> of(CauseText cause, WaitRoot where) {
     List<Advice> remedies = new ArrayList<>(teamChanges(cause, where));
-    if (remedies.isEmpty() && !cause.advice().isEmpty()) {
-      remedies.add(advice(cause));
+    if (remedies.isEmpty() && !cause.advice().text().isEmpty()) {
+      remedies.add(cause.advice());
     }
     for (Advice next : commands(cause, where)) {
       if (!next.hasCommand()
@@ -59,20 +60,9 @@ final class Remedies {
     return remedies;
   }
 
-  /** Returns the advice that belongs to the text of a cause. */
-  static Advice advice(CauseText cause) {
-    String text = cause.advice();
-    if (cause.cause().kind() == CauseKind.NEVER_STARTED) {
-      return new Advice(text, new Action.CheckStore());
-    }
-    return text.contains("se a longer timeout")
-        ? new Advice(text, new Action.LongerTimeout())
-        : Advice.manual(text);
-  }
-
   /** Returns the advice with its command, if an open generation would keep it from working. */
   private List<Advice> teamChanges(CauseText cause, WaitRoot where) {
-    CauseKind kind = cause.cause().kind();
+    Reason reason = cause.cause().reason();
     List<Advice> found = new ArrayList<>();
     for (Facts point : facts(where)) {
       SyncStatus status = point.status();
@@ -86,15 +76,15 @@ final class Remedies {
           new TeamChange(
               status.syncId(), status.generation(), status.run(), point.past().usage().declared());
       Advice remedy;
-      if (kind == CauseKind.DIFFERENT_SETS && hasRefused(point, missing)) {
-        remedy = change.afterRefusal(cause);
-      } else if (kind == CauseKind.WAITS_FOR_ITSELF && !point.quorum()) {
+      if (reason instanceof Refusal refusal && hasRefused(point, missing)) {
+        remedy = change.afterRefusal(cause, refusal);
+      } else if (reason instanceof SpellingOfWaiter && !point.quorum()) {
         String words = "%s To let the open generation complete, excuse the name %s:";
         remedy =
             new Advice(
-                words.formatted(cause.advice(), missing.get(0)),
+                words.formatted(cause.advice().text(), missing.get(0)),
                 new Action.Excuse(target(point), missing.get(0)));
-      } else if (kind == CauseKind.MISSPELT_AGENT || kind == CauseKind.WAITS_FOR_ITSELF) {
+      } else if (reason instanceof MisspeltAgent || reason instanceof SpellingOfWaiter) {
         remedy = change.afterTypo(cause);
       } else {
         continue;
@@ -109,12 +99,7 @@ final class Remedies {
   }
 
   private List<Advice> commands(CauseText cause, WaitRoot where) {
-    if (cause.has(Fact.RESTARTED)) {
-      // The agent is running again, so diagnose --fix must not drop it.
-      return List.of();
-    }
-    CauseTraits traits = CauseTraits.of(cause.cause().kind());
-    return switch (traits.commands()) {
+    return switch (cause.cause().reason().traits().repairs()) {
       case NONE -> List.of();
       case DOCTOR ->
           List.of(
@@ -138,17 +123,11 @@ final class Remedies {
       return repairs.get();
     }
     // More time would keep a wrong team in place.
-    return CauseTraits.of(cause.cause().kind()).is(Trait.WRONG_TEAM)
-        ? List.of()
-        : moreTime(cause, where);
+    return cause.cause().is(Trait.WRONG_TEAM) ? List.of() : moreTime(cause, where);
   }
 
   private List<Advice> abortOneSpelling(CauseText cause, WaitRoot where) {
-    if (cause.has(Fact.GATHER)) {
-      // The gather with the lead is still good, and no agent is waiting at the other one.
-      return List.of();
-    }
-    Facts point = smallerSpelling(cause.cause(), where);
+    Facts point = smallerSpelling((MisspeltSyncPoint) cause.cause().reason(), where);
     SyncStatus smallest = point.status();
     String words = "To release %s from %s, abort that generation:";
     return List.of(
@@ -184,7 +163,7 @@ final class Remedies {
   }
 
   private static boolean isProgressing(CauseText cause) {
-    return Activity.in(cause.cause()).isProgress();
+    return cause.cause().reason().work().activity().isProgress();
   }
 
   private List<Advice> moreTime(CauseText cause, WaitRoot where) {
@@ -269,9 +248,8 @@ final class Remedies {
   }
 
   /** Returns the sync point to abort: the spelling at which fewer agents are waiting. */
-  private Facts smallerSpelling(CauseFacts cause, WaitRoot where) {
-    List<String> spellings =
-        Stream.of(Fact.POINT, Fact.NAME).flatMap(fact -> cause.get(fact).stream()).toList();
+  private Facts smallerSpelling(MisspeltSyncPoint reason, WaitRoot where) {
+    List<String> spellings = List.of(reason.one(), reason.other());
     return where.syncIds().stream()
         .filter(spellings::contains)
         .map(points)

@@ -3,9 +3,13 @@ package io.agentsync.internal.diagnosis;
 import io.agentsync.internal.deadlock.WaitAnalysis;
 import io.agentsync.internal.deadlock.WaitAnalysis.WaitRoot;
 import io.agentsync.internal.deadlock.WaitingAgents;
-import io.agentsync.internal.diagnosis.Activity.Outlook;
-import io.agentsync.internal.syncpoint.CauseFacts;
-import io.agentsync.internal.syncpoint.CauseFacts.Fact;
+import io.agentsync.internal.diagnosis.reason.Activity.Outlook;
+import io.agentsync.internal.diagnosis.reason.RootCause;
+import io.agentsync.internal.diagnosis.reason.RunningAgent.Busy;
+import io.agentsync.internal.diagnosis.reason.Timing;
+import io.agentsync.internal.diagnosis.reason.Traits.Trait;
+import io.agentsync.internal.diagnosis.reason.UnknownAgent.UnnamedWorkers;
+import io.agentsync.internal.diagnosis.reason.WaitProblem.Deadlock;
 import io.agentsync.internal.syncpoint.CauseFacts.Wait;
 import io.agentsync.model.AgentStatus;
 import io.agentsync.model.Cause;
@@ -14,8 +18,7 @@ import io.agentsync.model.Liveness;
 import io.agentsync.model.Severity;
 import io.agentsync.model.SyncStatus;
 import io.agentsync.model.report.Explanation;
-import io.agentsync.model.text.CauseTraits;
-import io.agentsync.model.text.CauseTraits.Trait;
+import io.agentsync.model.text.Phrases;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -54,12 +57,17 @@ public final class RootCauses {
   /** Keeps the description of a long chain of waits readable. */
   private static final int MOST_WAITS = 8;
 
+  /** Orders the causes that {@link #worstFirst} finds equally bad. */
+  private static final Comparator<Root> TELLING_FIRST =
+      Comparator.comparing((Root root) -> root.cause().is(Trait.SECONDARY))
+          .thenComparing(root -> root.cause().kind() == CauseKind.BUSY);
+
   private final Map<String, Facts> points = new TreeMap<>();
   private final AbsentAgents absent;
   private final Map<Boolean, List<Root>> knownRoots = new TreeMap<>();
 
   /** A cause, and the waits that it holds up. */
-  record Root(WaitRoot where, CauseFacts cause, Severity severity) {}
+  record Root(WaitRoot where, RootCause cause, Severity severity) {}
 
   /**
    * Takes what is known.
@@ -72,13 +80,13 @@ public final class RootCauses {
     this.absent = new AbsentAgents(points, sightings, horizon);
   }
 
-  /** Returns all causes, in any order. */
+  /** Returns all causes, for {@link #worstFirst} to sort. */
   public List<Explanation> all() {
     List<Root> roots = new ArrayList<>(roots(false).stream().map(this::byDeadlines).toList());
     OtherRoots others = new OtherRoots(points);
     roots.addAll(others.deaths(roots));
     roots.addAll(others.damage());
-    return roots.stream().map(this::cause).toList();
+    return roots.stream().sorted(TELLING_FIRST).map(this::cause).toList();
   }
 
   /** Returns the worst causes to report to waiting agents, who already know their deadline. */
@@ -91,33 +99,27 @@ public final class RootCauses {
   }
 
   /** Returns the cause of a wait that fails at this moment. */
-  public Optional<CauseFacts> ofFailure(String syncId) {
-    List<Root> roots = rootsAt(syncId, true).toList();
-    if (roots.isEmpty()) {
-      return Optional.empty();
-    }
-    Root worst = roots.get(0);
-    CauseFacts cause = atTheEnd(worst);
-    // Only one cause is stored, so it also carries what the next missing agents were doing.
-    List<String> others =
-        roots.stream()
-            .skip(1)
-            .flatMap(root -> ProgressText.inBrief(root.cause()).stream())
-            .limit(MOST_NEWS - 1)
-            .toList();
-    return Optional.of(
-        (others.isEmpty() ? cause : cause.withDescription(Fact.OTHERS, Phrases.and(others)))
-            .shortened());
+  public Optional<RootCause> ofFailure(String syncId) {
+    return OtherAgentsText.firstOf(
+        rootsAt(syncId, true).map(root -> at(Timing.PASSED, root)).toList());
   }
 
-  private static CauseFacts atTheEnd(Root root) {
-    return isVague(root) ? root.cause().as(CauseKind.DEADLINE_PASSED) : root.cause();
+  /** Lets the deadline name the cause, if nothing else is wrong. */
+  private static RootCause at(Timing timing, Root root) {
+    RootCause cause = root.cause();
+    if (!isVague(root)) {
+      return cause;
+    }
+    return cause.because(
+        cause.reason() instanceof UnnamedWorkers workers
+            ? new UnnamedWorkers(timing, workers.count())
+            : new Busy(timing, cause.reason().work()));
   }
 
   /**
    * Returns the root cause for each of some workers, if their gather ends at this moment (G-11).
    */
-  public Map<String, CauseFacts> ofWorkers(String gatherId, Collection<String> workers) {
+  public Map<String, RootCause> ofWorkers(String gatherId, Collection<String> workers) {
     Facts at = point(gatherId);
     // Even a worker that the gather can do without may be held up by another agent.
     List<WaitRoot> blockers =
@@ -125,7 +127,7 @@ public final class RootCauses {
             ? List.of()
             : analysis(wait -> wait.syncId().equals(gatherId) ? wait.needingAll() : wait)
                 .blockers();
-    Map<String, CauseFacts> found = new TreeMap<>();
+    Map<String, RootCause> found = new TreeMap<>();
     for (String worker : workers) {
       WaitRoot blocker =
           blockers.stream()
@@ -134,8 +136,9 @@ public final class RootCauses {
               .filter(it -> it.agents().contains(worker) || it.blocked().contains(worker))
               .findFirst()
               .orElse(where(Set.of(worker), at.status().arrived(), Set.of(gatherId), gatherId));
-      CauseFacts cause =
-          atTheEnd(
+      RootCause cause =
+          at(
+              Timing.PASSED,
               blocker.kind() == WaitRoot.Kind.MISSING_AGENT
                   ? absentees(List.of(blocker), true).get(0)
                   : circle(blocker));
@@ -147,7 +150,7 @@ public final class RootCauses {
                           ? new Wait(gatherId, it.arrived(), Set.of(worker))
                           : it)
               .toList();
-      found.put(worker, cause.about(cause.agents(), waits).shortened());
+      found.put(worker, cause.about(cause.agents(), waits));
     }
     return found;
   }
@@ -160,13 +163,7 @@ public final class RootCauses {
     return rootsAt(syncId, false)
         .filter(root -> root.severity() == Severity.INFO)
         .filter(root -> outlook(root).compareTo(Outlook.NO_EVIDENCE) > 0)
-        .filter(
-            root ->
-                root.cause()
-                    .get(Fact.PROGRESS)
-                    .map(Instant::parse)
-                    .filter(began::isAfter)
-                    .isPresent())
+        .filter(root -> root.cause().reason().work().progress().filter(began::isAfter).isPresent())
         .limit(MOST_NEWS)
         .map(this::cause)
         .toList();
@@ -189,7 +186,10 @@ public final class RootCauses {
     RootCauses found =
         new RootCauses(List.of(ready), new Sightings(List.of(), id -> List.of()), Instant.MAX);
     return worstFirst(
-        found.absentees(eachMissing(ready.status()), false).stream().map(found::cause).toList(),
+        found.absentees(eachMissing(ready.status()), false).stream()
+            .sorted(TELLING_FIRST)
+            .map(found::cause)
+            .toList(),
         ready.now());
   }
 
@@ -199,6 +199,7 @@ public final class RootCauses {
         .filter(root -> root.where().syncIds().contains(syncId))
         .sorted(
             Comparator.comparing(Root::severity)
+                .thenComparing(root -> !root.cause().is(Trait.SECONDARY))
                 .thenComparing(root -> !isVague(root))
                 .thenComparing(RootCauses::outlook)
                 .thenComparing(root -> root.where().blocked().size())
@@ -206,11 +207,11 @@ public final class RootCauses {
   }
 
   private static Outlook outlook(Root root) {
-    return Activity.in(root.cause()).outlook();
+    return root.cause().reason().work().activity().outlook();
   }
 
   private static boolean isVague(Root root) {
-    return root.severity() == Severity.INFO && CauseTraits.of(root.cause().kind()).is(Trait.VAGUE);
+    return root.severity() == Severity.INFO && root.cause().is(Trait.VAGUE);
   }
 
   /** Sorts causes, the worst first. */
@@ -223,8 +224,7 @@ public final class RootCauses {
                     cause.kind() == CauseKind.DEADLINE_NEAR
                         || cause.kind() == CauseKind.DEADLINE_PASSED)
             .thenComparing(Comparator.<Cause>comparingLong(cause -> lost(cause, now)).reversed())
-            .thenComparing(Cause::syncId)
-            .thenComparing(cause -> cause.kind() == CauseKind.BUSY);
+            .thenComparing(Cause::syncId);
     return causes.stream().sorted(Comparator.comparing(Explanation::cause, order)).toList();
   }
 
@@ -240,7 +240,8 @@ public final class RootCauses {
   }
 
   private List<Root> roots(boolean ending) {
-    List<Root> roots = new ArrayList<>();
+    // After the end, the journal itself shows the failed workers.
+    List<Root> roots = new ArrayList<>(ending ? List.of() : new OtherRoots(points).failedWorkers());
     List<WaitRoot> missing = new ArrayList<>();
     List<Root> unnamed = new ArrayList<>();
     Set<String> explained = new HashSet<>();
@@ -267,7 +268,9 @@ public final class RootCauses {
         unnamed.add(
             new Root(
                 nobody,
-                GatherRules.unnamed(CauseKind.BUSY, id, point.unnamed()).about(Set.of(), waits),
+                RootCause.of(new UnnamedWorkers(Timing.IN_TIME, point.unnamed()), Set.of())
+                    .inGather(id)
+                    .about(Set.of(), waits),
                 Severity.INFO));
       }
     }
@@ -320,7 +323,7 @@ public final class RootCauses {
               .orElseThrow();
       together
           .computeIfAbsent(
-              List.of(likeness(worst.cause()), worst.severity(), blocker.syncIds()),
+              List.of(worst.cause().key(), worst.severity(), blocker.syncIds()),
               its -> new ArrayList<>())
           .add(new Root(blocker, worst.cause(), worst.severity()));
     }
@@ -328,28 +331,6 @@ public final class RootCauses {
         .map(this::merged)
         .sorted(Comparator.comparing(RootCauses::outlook).reversed())
         .toList();
-  }
-
-  /** Returns a key that is equal for causes that one message can describe together. */
-  static Object likeness(CauseFacts cause) {
-    boolean ended = cause.kind() == CauseKind.DIED || cause.kind() == CauseKind.LEFT;
-    return List.of(
-        cause.kind(),
-        cause.get(Fact.NAME),
-        Stream.of(Fact.LATE, Fact.POOL, Fact.CRASHES, Fact.EXITS).map(cause::get).toList(),
-        Activity.in(cause),
-        cause.get(Fact.ALARM),
-        // A worker that has run before is described differently from one that is unknown.
-        cause.kind() == CauseKind.NEVER_STARTED && cause.get(Fact.SINCE).isPresent(),
-        // Workers in the same call differ only in their thread numbers or process IDs.
-        cause
-            .get(Fact.OBSERVED)
-            .filter(text -> !Activity.in(cause).isProgress())
-            .map(text -> text.replaceAll("\\d", "")),
-        // Each stopped process needs a command of its own.
-        cause.get(Fact.PROCESS).filter(process -> cause.kind() == CauseKind.STOPPED),
-        cause.get(Fact.TEXT).filter(text -> !ended),
-        cause.get(Fact.ACTION).filter(text -> !ended));
   }
 
   private Root merged(List<Root> same) {
@@ -376,13 +357,13 @@ public final class RootCauses {
       Set<String> team = status(one).required();
       Optional<String> two = spellings.other(one, other -> status(other).required().equals(team));
       if (two.isPresent()) {
-        CauseFacts cause = UnknownAgentRules.misspelt(blocker.agents(), status(one), two.get());
+        RootCause cause = UnknownAgentRules.misspelt(blocker.agents(), status(one), two.get());
         return new Root(blocker, cause.about(blocker.agents(), waits(blocker)), Severity.ERROR);
       }
     }
     return new Root(
         blocker,
-        new CauseFacts(CauseKind.DEADLOCK, blocker.agents(), Map.of(), waits(blocker)),
+        RootCause.of(new Deadlock(), blocker.agents()).about(blocker.agents(), waits(blocker)),
         blocker.kind() == WaitRoot.Kind.DEADLOCK ? Severity.ERROR : Severity.WARNING);
   }
 
@@ -409,18 +390,15 @@ public final class RootCauses {
 
   /** Raises the severity of a cause if one of its waits is running out of time. */
   private Root byDeadlines(Root root) {
+    if (root.cause().is(Trait.SECONDARY)) {
+      return root;
+    }
     List<Facts> waits = root.where().syncIds().stream().map(this::point).toList();
     if (waits.stream().anyMatch(Facts::overdue)) {
-      return new Root(
-          root.where(),
-          isVague(root) ? root.cause().as(CauseKind.DEADLINE_PASSED) : root.cause(),
-          Severity.ERROR);
+      return new Root(root.where(), at(Timing.PASSED, root), Severity.ERROR);
     }
     return root.severity() == Severity.INFO && waits.stream().anyMatch(Facts::nearDeadline)
-        ? new Root(
-            root.where(),
-            isVague(root) ? root.cause().as(CauseKind.DEADLINE_NEAR) : root.cause(),
-            Severity.WARNING)
+        ? new Root(root.where(), at(Timing.NEAR, root), Severity.WARNING)
         : root;
   }
 
@@ -428,7 +406,12 @@ public final class RootCauses {
     WaitRoot where = root.where();
     Facts first = point(where.syncId());
     CauseText text =
-        new CauseText(root.cause(), root.severity(), first.status().run(), first.now(), false);
+        new CauseText(
+            root.cause(),
+            root.severity(),
+            first.status().run(),
+            first.now(),
+            CauseText.Occasion.OPEN_WAIT);
     List<String> waits = new ArrayList<>(text.waits());
     if (waits.size() == MOST_WAITS && where.syncIds().size() > MOST_WAITS) {
       waits.add(
@@ -451,7 +434,8 @@ public final class RootCauses {
             text.evidence(),
             waits,
             List.of());
-    return Explanation.of(cause, new Remedies(this::point).of(text, where), cause.message());
+    return Explanation.of(
+        cause, new Remedies(this::point).of(text, where), root.cause().identity(root.severity()));
   }
 
   static WaitRoot where(
@@ -465,15 +449,5 @@ public final class RootCauses {
 
   private SyncStatus status(String syncId) {
     return point(syncId).status();
-  }
-
-  /** Returns whether a cause can be why an agent is lost. */
-  public static boolean explainsLoss(CauseKind kind) {
-    return CauseTraits.of(kind).is(Trait.EXPLAINS_LOSS);
-  }
-
-  /** Returns whether a cause can be why agents are waiting in a cycle. */
-  public static boolean explainsCircle(CauseKind kind) {
-    return CauseTraits.of(kind).is(Trait.EXPLAINS_CYCLE);
   }
 }

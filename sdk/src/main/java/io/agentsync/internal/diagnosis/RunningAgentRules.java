@@ -1,9 +1,16 @@
 package io.agentsync.internal.diagnosis;
 
-import io.agentsync.internal.syncpoint.CauseFacts;
-import io.agentsync.internal.syncpoint.CauseFacts.Fact;
+import io.agentsync.internal.diagnosis.reason.Activity;
+import io.agentsync.internal.diagnosis.reason.Alarm;
+import io.agentsync.internal.diagnosis.reason.LastSign;
+import io.agentsync.internal.diagnosis.reason.RunningAgent.Busy;
+import io.agentsync.internal.diagnosis.reason.RunningAgent.NeedsPerson;
+import io.agentsync.internal.diagnosis.reason.RunningAgent.NoHeartbeat;
+import io.agentsync.internal.diagnosis.reason.RunningAgent.Stuck;
+import io.agentsync.internal.diagnosis.reason.StoredReasons;
+import io.agentsync.internal.diagnosis.reason.Timing;
+import io.agentsync.internal.diagnosis.reason.Work;
 import io.agentsync.model.AgentInfo;
-import io.agentsync.model.CauseKind;
 import io.agentsync.model.Liveness;
 import io.agentsync.model.Severity;
 import java.util.Optional;
@@ -18,7 +25,7 @@ final class RunningAgentRules {
     return agent
         .registered()
         .filter(agent.at().registry()::isStopped)
-        .map(info -> Absence.error(agent.cause(CauseKind.STOPPED, info)));
+        .map(info -> agent.error(StoredReasons.suspended(LastSign.of(info))));
   }
 
   /** Applies if the agent has asked a person for a permission or an answer. */
@@ -28,11 +35,10 @@ final class RunningAgentRules {
         .filter(info -> info.needs().isPresent())
         .map(
             info ->
-                new Absence(
-                    agent
-                        .cause(CauseKind.NEEDS_PERSON, info)
-                        .with(Fact.TEXT, info.needs())
-                        .with(Fact.SINCE, info.needsSince()),
+                agent.because(
+                    new NeedsPerson(
+                        info.needs(),
+                        LastSign.of(info).withTime(info.needsSince().orElse(info.lastSeen()))),
                     agent.here().arrived().isEmpty() ? Severity.INFO : Severity.ERROR));
   }
 
@@ -41,16 +47,8 @@ final class RunningAgentRules {
     return Progress.of(agent)
         // If nothing but the pause is known, the missing heartbeats say more.
         .filter(it -> it.agent().liveness() != Liveness.SUSPECT || it.known().thread().isPresent())
-        .flatMap(
-            progress ->
-                progress
-                    .alarm()
-                    .map(
-                        alarm ->
-                            new Absence(
-                                alarm.addTo(
-                                    withProgress(CauseKind.SILENT, agent, progress.agent())),
-                                alarm.severity())));
+        .flatMap(Progress::alarm)
+        .map(alarm -> agent.because(new Stuck(alarm, work(agent)), alarm.severity()));
   }
 
   /** Applies if the agent has sent no heartbeat for so long that it is suspect. */
@@ -58,7 +56,7 @@ final class RunningAgentRules {
     return agent
         .registered()
         .filter(info -> info.liveness() == Liveness.SUSPECT)
-        .map(info -> Absence.warning(withProgress(CauseKind.SILENT, agent, info)));
+        .map(info -> agent.warning(new NoHeartbeat(work(agent))));
   }
 
   /** Applies if the agent has missed a few heartbeats, which is no reason for an alarm yet. */
@@ -66,12 +64,12 @@ final class RunningAgentRules {
     return agent
         .registered()
         .filter(info -> info.liveness() == Liveness.LATE)
-        .map(info -> Absence.info(withProgress(CauseKind.SILENT, agent, info)));
+        .map(info -> agent.info(new NoHeartbeat(work(agent))));
   }
 
   /** Applies to any other registered agent. */
   static Optional<Absence> running(MissingAgent agent) {
-    return agent.registered().map(info -> Absence.info(withProgress(CauseKind.BUSY, agent, info)));
+    return agent.registered().map(info -> agent.info(new Busy(Timing.IN_TIME, work(agent))));
   }
 
   /** Applies if the agent is not registered, but has used a sync point. */
@@ -82,16 +80,13 @@ final class RunningAgentRules {
             seen -> {
               Activity activity =
                   Progress.isRecent(seen.at(), agent.at()) ? Activity.ADVANCING : Activity.UNKNOWN;
-              return Absence.info(
-                  activity
-                      .addTo(agent.cause(CauseKind.BUSY))
-                      .with(Fact.POINT, seen.syncId())
-                      .with(Fact.SINCE, seen.at()));
+              return agent.info(new Busy(Timing.IN_TIME, Work.of(seen.sign(), activity)));
             });
   }
 
-  private static CauseFacts withProgress(CauseKind kind, MissingAgent agent, AgentInfo info) {
-    CauseFacts cause = agent.cause(kind, info).with(Fact.BEGAN, info.registeredAt());
-    return Progress.of(agent).map(it -> it.addTo(cause)).orElse(cause);
+  private static Work work(MissingAgent agent) {
+    AgentInfo info = agent.registered().orElseThrow();
+    LastSign sign = LastSign.of(info).withStart(info.registeredAt());
+    return Progress.of(agent).map(it -> it.work(sign)).orElse(Work.of(sign, Activity.UNKNOWN));
   }
 }

@@ -1,6 +1,7 @@
 package io.agentsync.internal.diagnosis;
 
-import io.agentsync.internal.syncpoint.CauseFacts;
+import io.agentsync.internal.diagnosis.reason.LastSign;
+import io.agentsync.internal.diagnosis.reason.RootCause;
 import io.agentsync.internal.syncpoint.End;
 import io.agentsync.internal.syncpoint.Gather;
 import io.agentsync.internal.syncpoint.Generation;
@@ -147,12 +148,12 @@ public final class Sightings {
     }
 
     /** Returns the cause with which its wait ended. In a gather, that may be a failed worker. */
-    Optional<CauseFacts> causeOfEnd() {
-      return generation.flatMap(
-          it ->
-              it instanceof Gather
-                  ? it.cause().map(cause -> GatherRules.inGather(cause, syncId))
-                  : it.end().flatMap(End::cause));
+    Optional<RootCause> causeOfEnd() {
+      return generation.flatMap(it -> JournalCauses.passedOn(syncId, it));
+    }
+
+    LastSign sign() {
+      return LastSign.seen(Optional.of(at), Optional.of(syncId));
     }
 
     /** Returns the end of its generation, if that came before a time. */

@@ -1,5 +1,8 @@
 package io.agentsync.internal.diagnosis;
 
+import io.agentsync.internal.diagnosis.reason.EarlierWait.Refusal;
+import io.agentsync.internal.diagnosis.reason.EarlierWait.TeamMismatch;
+import io.agentsync.model.NearNames;
 import io.agentsync.model.report.Action;
 import io.agentsync.model.report.Advice;
 import io.agentsync.model.text.WaitKind;
@@ -15,27 +18,30 @@ import java.util.Optional;
  */
 record TeamChange(String syncId, long generation, Optional<String> run, boolean declared) {
 
+  private static final String SAME = "Give every agent the same %s.";
   private static final String DECLARE = "declare %s again with createSyncPoint";
 
   /** Returns the advice for agents that the open generation has refused. */
-  Advice afterRefusal(CauseText cause) {
-    String setting = cause.disputedSetting();
-    if (cause.refusedAgentIsRequired()) {
+  Advice afterRefusal(CauseText cause, Refusal refusal) {
+    String setting = EarlierWaitText.disputedSetting(refusal);
+    if (!(refusal instanceof TeamMismatch teams)
+        || teams.team().cut()
+        || teams.team().known().contains(cause.firstName())) {
       return abort(
           "%s If generation %d of %s has the right %s, restart only %s. Otherwise,"
-              .formatted(cause.sameSetting(), generation, syncId, setting, cause.agents()),
+              .formatted(SAME.formatted(setting), generation, syncId, setting, cause.agents()),
           setting);
     }
     String typo =
-        cause
-            .similarTeamMember()
+        NearNames.of(cause.firstName(), teams.omitted().known()).stream()
+            .findFirst()
             .map(
                 member ->
                     " If %s is a typo for %s, correct it and retry."
                         .formatted(cause.agents(), member))
             .orElse("");
     return abort(
-        "%s%s To add %s to the team,".formatted(cause.sameSetting(), typo, cause.agents()),
+        "%s%s To add %s to the team,".formatted(SAME.formatted(setting), typo, cause.agents()),
         setting);
   }
 
@@ -44,7 +50,7 @@ record TeamChange(String syncId, long generation, Optional<String> run, boolean 
     return abort(
         "%s If %s %s,"
             .formatted(
-                cause.advice(),
+                cause.advice().text(),
                 cause.agents(),
                 cause.cause().agents().size() == 1
                     ? "is right, restart the other agent under that name. If it is the typo"
@@ -57,19 +63,19 @@ record TeamChange(String syncId, long generation, Optional<String> run, boolean 
    *
    * @param completed whether the call was for a generation that had completed
    */
-  Advice withoutOpenGeneration(CauseText cause, boolean completed) {
-    String setting = cause.disputedSetting();
+  Advice withoutOpenGeneration(CauseText cause, Refusal refusal, boolean completed) {
+    String setting = EarlierWaitText.disputedSetting(refusal);
     String advice;
     if (completed && run.isPresent()) {
       advice =
           "%s Generation %d of %s has already completed in run %s, so use a new run to change the %s."
-              .formatted(cause.sameSetting(), generation, syncId, run.get(), setting);
+              .formatted(SAME.formatted(setting), generation, syncId, run.get(), setting);
     } else if (declared) {
       advice =
           "%s To change the declared %s, %s."
-              .formatted(cause.sameSetting(), setting, DECLARE.formatted(syncId));
+              .formatted(SAME.formatted(setting), setting, DECLARE.formatted(syncId));
     } else {
-      advice = cause.advice();
+      advice = cause.advice().text();
     }
     return Advice.manual(advice);
   }

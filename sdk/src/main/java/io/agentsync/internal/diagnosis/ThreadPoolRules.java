@@ -1,12 +1,12 @@
 package io.agentsync.internal.diagnosis;
 
 import io.agentsync.internal.diagnosis.Sightings.Sighting;
-import io.agentsync.internal.syncpoint.CauseFacts.Fact;
+import io.agentsync.internal.diagnosis.reason.RootCause;
+import io.agentsync.internal.diagnosis.reason.UnknownAgent.Unstarted;
 import io.agentsync.internal.syncpoint.Generation;
 import io.agentsync.internal.syncpoint.SyncRecord.Arrive;
 import io.agentsync.model.AgentActivity;
 import io.agentsync.model.AgentInfo;
-import io.agentsync.model.CauseKind;
 import io.agentsync.model.ThreadEvidence;
 import io.agentsync.model.ThreadEvidence.State;
 import java.time.Duration;
@@ -44,7 +44,7 @@ final class ThreadPoolRules {
     boolean hasNotRun =
         registered
             .map(info -> info.active() && hasNotRun(agent, info))
-            .orElse(own.cause().kind() == CauseKind.NEVER_STARTED);
+            .orElse(own.reason() instanceof Unstarted);
     if (!hasNotRun) {
       return Optional.empty();
     }
@@ -56,7 +56,7 @@ final class ThreadPoolRules {
         .filter(thread -> thread.state() == State.AT_SYNC_POINT)
         .flatMap(thread -> thread.pool().stream())
         .findFirst()
-        .map(pool -> new Absence(own.cause().with(Fact.POOL, pool), own.severity()));
+        .map(pool -> new Absence(own.cause().inPool(Optional.of(pool)), own.severity()));
   }
 
   /**
@@ -65,7 +65,7 @@ final class ThreadPoolRules {
    */
   static Optional<String> heldUpLatecomers(MissingAgent agent, Generation before) {
     Instant end = before.end().orElseThrow().at().wall();
-    Optional<String> sampled = before.cause().flatMap(cause -> cause.get(Fact.POOL));
+    Optional<String> sampled = JournalCauses.stored(before).flatMap(RootCause::pool);
     MissingAgent late = agent.other(agent.here().arrived().iterator().next());
     Set<String> sessions = sessions(before).collect(Collectors.toSet());
     boolean sameProcess =

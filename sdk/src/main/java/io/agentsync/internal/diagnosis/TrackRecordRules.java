@@ -1,8 +1,8 @@
 package io.agentsync.internal.diagnosis;
 
-import io.agentsync.internal.syncpoint.CauseFacts.Fact;
+import io.agentsync.internal.diagnosis.reason.RunningAgent.FailsRepeatedly;
+import io.agentsync.internal.diagnosis.reason.RunningAgent.TimeoutTooShort;
 import io.agentsync.internal.syncpoint.Generation;
-import io.agentsync.model.CauseKind;
 import java.util.Optional;
 
 /** Rules that use the earlier generations of a sync point when nothing else seems to be wrong. */
@@ -23,8 +23,7 @@ final class TrackRecordRules {
       return Optional.empty();
     }
     return Optional.of(
-        Absence.error(
-            own.cause().as(CauseKind.FAILS_REPEATEDLY).with(Fact.COUNT, past.failures() + more)));
+        agent.error(new FailsRepeatedly((long) past.failures() + more, own.reason().work())));
   }
 
   /** Applies if the sync point usually takes longer than this wait is allowed to. */
@@ -35,11 +34,8 @@ final class TrackRecordRules {
         .filter(usual -> usual.compareTo(at.whole()) > 0)
         .map(
             usual ->
-                Absence.warning(
-                    own.cause()
-                        .as(CauseKind.TIMEOUT_TOO_SHORT)
-                        .with(Fact.POINT, at.status().syncId())
-                        .with(Fact.USUAL, usual.toMillis())
-                        .with(Fact.TIMEOUT, at.whole().toMillis())));
+                agent.warning(
+                    new TimeoutTooShort(
+                        at.status().syncId(), usual, at.whole(), own.reason().work())));
   }
 }

@@ -1,13 +1,24 @@
 package io.agentsync.internal.diagnosis;
 
 import io.agentsync.internal.diagnosis.Sightings.Sighting;
-import io.agentsync.internal.syncpoint.CauseFacts;
-import io.agentsync.internal.syncpoint.CauseFacts.Fact;
-import io.agentsync.internal.syncpoint.Generation;
+import io.agentsync.internal.diagnosis.reason.LastSign;
+import io.agentsync.internal.diagnosis.reason.NameList;
+import io.agentsync.internal.diagnosis.reason.RootCause;
+import io.agentsync.internal.diagnosis.reason.UnknownAgent.DuplicateAgent;
+import io.agentsync.internal.diagnosis.reason.UnknownAgent.MisspeltAgent;
+import io.agentsync.internal.diagnosis.reason.UnknownAgent.MisspeltSyncPoint;
+import io.agentsync.internal.diagnosis.reason.UnknownAgent.NameInUse;
+import io.agentsync.internal.diagnosis.reason.UnknownAgent.NeverSeen;
+import io.agentsync.internal.diagnosis.reason.UnknownAgent.OtherRun;
+import io.agentsync.internal.diagnosis.reason.UnknownAgent.SpellingOfWaiter;
+import io.agentsync.internal.diagnosis.reason.UnknownAgent.Unstarted;
+import io.agentsync.internal.diagnosis.reason.WaitProblem.Aborted;
+import io.agentsync.internal.registry.Assignment;
 import io.agentsync.internal.syncpoint.SyncRecord.Mismatch;
-import io.agentsync.model.CauseKind;
+import io.agentsync.model.AgentInfo;
+import io.agentsync.model.AgentStatus;
+import io.agentsync.model.Liveness;
 import io.agentsync.model.NearNames;
-import io.agentsync.model.Severity;
 import io.agentsync.model.SyncStatus;
 import java.util.List;
 import java.util.Optional;
@@ -30,8 +41,8 @@ final class UnknownAgentRules {
         .filter(
             seen ->
                 seen.generation()
-                    .flatMap(Generation::cause)
-                    .filter(it -> it.kind() == CauseKind.ABORTED)
+                    .flatMap(it -> JournalCauses.of(seen.syncId(), it))
+                    .filter(it -> it.reason() instanceof Aborted)
                     .isEmpty())
         .filter(seen -> NearNames.sameSpelling(seen.syncId(), here.syncId()))
         .filter(
@@ -46,12 +57,10 @@ final class UnknownAgentRules {
             });
   }
 
-  static CauseFacts misspelt(Set<String> agents, SyncStatus point, String otherId) {
+  static RootCause misspelt(Set<String> agents, SyncStatus point, String otherId) {
     List<String> ids = Stream.of(point.syncId(), otherId).sorted().toList();
-    return CauseFacts.of(CauseKind.MISSPELT_SYNC_POINT, agents)
-        .with(Fact.POINT, ids.get(0))
-        .with(Fact.NAME, ids.get(1))
-        .with(Fact.TEAM, point.required());
+    return RootCause.of(
+        new MisspeltSyncPoint(ids.get(0), ids.get(1), NameList.of(point.required())), agents);
   }
 
   /** Applies if the agent is unknown in this run, but is waiting for these agents in another. */
@@ -71,14 +80,42 @@ final class UnknownAgentRules {
         .filter(seen -> awaits(seen, here) && seen.waitedUntil().isAfter(agent.waitBegan()))
         .filter(seen -> seen.generation().orElseThrow().waiting().contains(agent.id()))
         .findFirst()
-        .map(
-            seen ->
-                Absence.error(
-                    agent
-                        .cause(CauseKind.OTHER_RUN)
-                        .with(Fact.POINT, seen.syncId())
-                        .with(Fact.RUN, seen.run())
-                        .with(Fact.SINCE, seen.at())));
+        .map(seen -> agent.error(new OtherRun(seen.syncId(), seen.run(), Optional.of(seen.at()))));
+  }
+
+  /**
+   * Applies if a running process has registered the name for another job, and has not taken part in
+   * this one. Its samples say nothing about this wait. That is no alarm, as jobs may be queued.
+   */
+  static Optional<Absence> nameInUse(MissingAgent agent) {
+    AgentInfo holder = agent.registered().orElse(null);
+    if (holder == null
+        || holder.liveness() == Liveness.DEAD
+        || holder.status() == AgentStatus.ERROR) {
+      return Optional.empty();
+    }
+    Assignment work = agent.at().registry().assignment(agent.id()).orElse(null);
+    if (work == null) {
+      return Optional.empty();
+    }
+    SyncStatus here = agent.here();
+    boolean otherRun =
+        GatherRules.workInAnotherRun(agent).isPresent()
+            && agent.lastSighting().filter(seen -> !agent.startedAfter(seen.at())).isEmpty();
+    // Without runs, only the IDs of their gathers tell two jobs apart.
+    boolean otherGather =
+        here.run().isEmpty()
+            && work.run().isEmpty()
+            && GatherRules.hasNotStarted(agent)
+            && !work.covers(here.run(), here.syncId());
+    LastSign sign =
+        LastSign.of(holder)
+            .withStart(holder.registeredAt())
+            .withPoint(work.gather())
+            .withAction(Optional.empty());
+    return otherRun || otherGather
+        ? Optional.of(agent.info(new NameInUse(sign, work.run(), otherRun)))
+        : Optional.empty();
   }
 
   private static boolean awaits(Sighting seen, SyncStatus here) {
@@ -95,8 +132,7 @@ final class UnknownAgentRules {
                 NearNames.sameSpelling(agent.id(), other)
                     && NearNames.spelling(agent.id()).equals(NearNames.spelling(other)))
         .findFirst()
-        .map(
-            other -> Absence.error(agent.cause(CauseKind.WAITS_FOR_ITSELF).with(Fact.NAME, other)));
+        .map(other -> agent.error(new SpellingOfWaiter(other)));
   }
 
   /** Applies if an agent outside the team has a similar name, or was refused in its place. */
@@ -114,8 +150,7 @@ final class UnknownAgentRules {
         .filter(other -> NearNames.sameSpelling(agent.id(), other) || here.missing().size() == 1)
         .findFirst()
         .or(() -> agent.sightings().similar(agent.id(), agent.at().registry(), stranger.and(known)))
-        .map(
-            meant -> Absence.warning(agent.cause(CauseKind.MISSPELT_AGENT).with(Fact.NAME, meant)));
+        .map(meant -> agent.warning(new MisspeltAgent(meant)));
   }
 
   /** Applies if several processes have arrived under one name, so one may be the missing agent. */
@@ -124,17 +159,15 @@ final class UnknownAgentRules {
         .findFirst()
         .map(
             copies ->
-                Absence.warning(
-                    agent
-                        .cause(CauseKind.DUPLICATE_AGENT)
-                        .with(Fact.NAME, copies.getKey())
-                        .with(Fact.PROCESS, copies.getValue())));
+                agent.warning(new DuplicateAgent(copies.getKey(), NameList.of(copies.getValue()))));
   }
 
   /** Applies if no other rule does. */
   static Absence neverSeen(MissingAgent agent) {
-    return new Absence(
-        agent.cause(CauseKind.NEVER_STARTED),
-        agent.at().shouldHaveStarted() ? Severity.WARNING : Severity.INFO);
+    return unstarted(agent, new NeverSeen(GatherRules.strangers(agent)));
+  }
+
+  static Absence unstarted(MissingAgent agent, Unstarted reason) {
+    return agent.at().shouldHaveStarted() ? agent.warning(reason) : agent.info(reason);
   }
 }

@@ -1,13 +1,13 @@
 package io.agentsync.internal.diagnosis;
 
 import io.agentsync.internal.diagnosis.Sightings.Sighting;
-import io.agentsync.internal.syncpoint.CauseFacts;
-import io.agentsync.internal.syncpoint.CauseFacts.Fact;
+import io.agentsync.internal.diagnosis.reason.RootCause;
+import io.agentsync.internal.diagnosis.reason.Traits.Trait;
+import io.agentsync.internal.diagnosis.reason.UnknownAgent.NameInUse;
 import io.agentsync.internal.syncpoint.End;
 import io.agentsync.internal.syncpoint.Generation;
 import io.agentsync.model.CauseKind;
-import io.agentsync.model.text.CauseTraits;
-import io.agentsync.model.text.CauseTraits.Trait;
+import io.agentsync.model.Severity;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
@@ -21,7 +21,7 @@ import java.util.Set;
  * @param seen the agent's arrival there
  * @param cause why that wait has failed, or would fail now
  */
-public record WaitInOtherRun(Sighting seen, CauseFacts cause) {
+public record WaitInOtherRun(Sighting seen, RootCause cause) {
 
   /** The causes that may be no more than a consequence of the agent's wait in the other run. */
   private static final Set<CauseKind> CONSEQUENCES =
@@ -38,7 +38,9 @@ public record WaitInOtherRun(Sighting seen, CauseFacts cause) {
   static Optional<Absence> heldUp(MissingAgent agent, Absence own, boolean ending) {
     boolean stalled = own.cause().kind() == CauseKind.SILENT && agent.isAtWork();
     // The other run is known only as it is now.
-    if ((!CONSEQUENCES.contains(own.cause().kind()) && !stalled)
+    if ((!CONSEQUENCES.contains(own.cause().kind())
+            && !stalled
+            && !(own.reason() instanceof NameInUse))
         || !agent.horizon().equals(Instant.MAX)
         || agent.here().arrived().isEmpty()) {
       return Optional.empty();
@@ -46,7 +48,7 @@ public record WaitInOtherRun(Sighting seen, CauseFacts cause) {
     return agent
         .sightings()
         .waitInOtherRun(agent.id())
-        .filter(wait -> CauseTraits.of(wait.cause.kind()).is(Trait.PROVEN))
+        .filter(wait -> wait.cause.is(Trait.PROVEN))
         .filter(wait -> wait.isOf(agent) && wait.explains(agent, own, ending))
         .map(WaitInOtherRun::asAbsence);
   }
@@ -64,8 +66,7 @@ public record WaitInOtherRun(Sighting seen, CauseFacts cause) {
   }
 
   private boolean explains(MissingAgent agent, Absence own, boolean ending) {
-    Optional<Instant> ended =
-        own.cause().get(Fact.SINCE).filter(any -> own.is(Trait.NOT_RUNNING)).map(Instant::parse);
+    Optional<Instant> ended = own.endedAt();
     End end = generation().end().orElse(null);
     if (end == null) {
       return ended.isEmpty() && seen.waitedUntil().isAfter(agent.waitBegan());
@@ -74,7 +75,7 @@ public record WaitInOtherRun(Sighting seen, CauseFacts cause) {
     Duration head = agent.isAtWork() ? agent.here().waited().dividedBy(2) : Duration.ZERO;
     boolean lasts =
         own.is(Trait.NOT_RUNNING)
-            && CauseTraits.of(cause.kind()).is(Trait.NOT_RUNNING)
+            && cause.is(Trait.NOT_RUNNING)
             && cause.agents().stream().noneMatch(id -> agent.other(id).isAtWork());
     return (ending || lasts)
         && end.due().isAfter(agent.waitBegan().plus(head))
@@ -82,21 +83,12 @@ public record WaitInOtherRun(Sighting seen, CauseFacts cause) {
   }
 
   private Absence asAbsence() {
-    CauseFacts labeled =
-        cause.get(Fact.FOREIGN).isPresent()
-            ? cause
-            : cause.with(Fact.FOREIGN, cause.waits().size()).with(Fact.RUN, seen.run());
-    return cause.kind() == CauseKind.SILENT ? Absence.warning(labeled) : Absence.error(labeled);
+    return new Absence(
+        cause.fromRun(seen.run()),
+        cause.kind() == CauseKind.SILENT ? Severity.WARNING : Severity.ERROR);
   }
 
   private Generation generation() {
     return seen.generation().orElseThrow();
-  }
-
-  /** Returns a phrase such as {@code " in run r"}, if a wait of the cause is in another run. */
-  static String place(CauseText text, int wait) {
-    return wait < text.number(Fact.FOREIGN)
-        ? text.cause().get(Fact.RUN).map(" in run "::concat).orElse(" outside any run")
-        : "";
   }
 }

@@ -1,6 +1,7 @@
 package io.agentsync.internal.evidence;
 
 import io.agentsync.internal.diagnosis.AgentExit;
+import io.agentsync.internal.diagnosis.reason.StoredReasons;
 import io.agentsync.internal.machine.ProcessTable;
 import io.agentsync.internal.registry.AgentProcess;
 import io.agentsync.internal.registry.AgentState.Change;
@@ -27,10 +28,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class AgentExits {
 
-  private static final String EXIT_CODE = "exit code ";
-
   /** SIGINT and SIGTERM are requests to stop, as in a rolling restart. */
-  private static final Set<String> ASKED_TO_STOP = Set.of("130", "143");
+  private static final Set<Long> ASKED_TO_STOP = Set.of(130L, 143L);
 
   private final JournalStore store;
   private @Nullable Map<String, Moment> sessionStarts;
@@ -79,10 +78,10 @@ final class AgentExits {
         .map(any -> new AgentExit(held.since().wall(), at, false, Optional.empty()));
   }
 
-  private static Optional<String> code(Registration held) {
+  private static Optional<Long> code(Registration held) {
     return held.action()
-        .filter(text -> held.status() == AgentStatus.ERROR && text.matches(EXIT_CODE + "\\d+"))
-        .map(text -> text.substring(EXIT_CODE.length()));
+        .filter(any -> held.status() == AgentStatus.ERROR)
+        .flatMap(StoredReasons::exitCode);
   }
 
   /** Returns whether a registration was replaced because its holder had died. */

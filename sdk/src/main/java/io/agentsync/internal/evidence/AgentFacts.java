@@ -174,7 +174,11 @@ public final class AgentFacts implements Facts.Registry {
 
   @Override
   public Optional<Assignment> assignment(String id) {
-    return history(id).assignment(Instant.MAX);
+    Optional<Registration> held =
+        agent(id).flatMap(any -> registrations.getOrDefault(id, Optional.empty()));
+    return held.isPresent()
+        ? held.get().profile().assignment()
+        : history(id).assignment(Instant.MAX);
   }
 
   @Override

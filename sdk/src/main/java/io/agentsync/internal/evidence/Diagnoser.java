@@ -5,11 +5,13 @@ import io.agentsync.internal.diagnosis.Diagnosis;
 import io.agentsync.internal.diagnosis.Facts;
 import io.agentsync.internal.diagnosis.FailedWaits;
 import io.agentsync.internal.diagnosis.FailedWaits.Failure;
+import io.agentsync.internal.diagnosis.JournalCauses;
 import io.agentsync.internal.diagnosis.RootCauses;
 import io.agentsync.internal.diagnosis.Sightings;
 import io.agentsync.internal.diagnosis.Sightings.Sighting;
 import io.agentsync.internal.diagnosis.TrackRecord;
-import io.agentsync.internal.syncpoint.CauseFacts;
+import io.agentsync.internal.diagnosis.reason.EarlierWait.GoneOn;
+import io.agentsync.internal.diagnosis.reason.RootCause;
 import io.agentsync.internal.syncpoint.DeadlineClock;
 import io.agentsync.internal.syncpoint.End;
 import io.agentsync.internal.syncpoint.Gather;
@@ -17,7 +19,6 @@ import io.agentsync.internal.syncpoint.Generation;
 import io.agentsync.internal.syncpoint.SyncRecord.Arrive;
 import io.agentsync.internal.syncpoint.SyncStatuses;
 import io.agentsync.journal.JournalName;
-import io.agentsync.model.CauseKind;
 import io.agentsync.model.Moment;
 import io.agentsync.model.SyncOutcome;
 import io.agentsync.model.SyncState;
@@ -132,8 +133,7 @@ public final class Diagnoser {
    * only facts up to its deadline count.
    */
   public Optional<Failure> failure(JournalName name, Generation ended, TrackRecord past) {
-    return ended
-        .cause()
+    return JournalCauses.of(name.id(), ended)
         .or(
             () ->
                 ended
@@ -144,17 +144,17 @@ public final class Diagnoser {
   }
 
   /** If a missing agent gave up elsewhere during this wait, what held it up there is the cause. */
-  private Optional<CauseFacts> inHindsight(
+  private Optional<RootCause> inHindsight(
       JournalName name, Generation ended, TrackRecord past, Instant due) {
-    Optional<CauseFacts> last = around(name, ended, past, Optional.of(due)).ofFailure(name.id());
-    return last.filter(
-            cause ->
-                cause.kind() == CauseKind.GONE_ON && cause.get(CauseFacts.Fact.NAMES).isPresent())
-        .flatMap(cause -> cause.get(CauseFacts.Fact.SINCE))
-        .map(Instant::parse)
+    Optional<RootCause> last = around(name, ended, past, Optional.of(due)).ofFailure(name.id());
+    return last.flatMap(Diagnoser::gaveUpAt)
         .filter(ended.openedAt().wall()::isBefore)
         .flatMap(gaveUp -> around(name, ended, past, Optional.of(gaveUp)).ofFailure(name.id()))
         .or(() -> last);
+  }
+
+  private static Optional<Instant> gaveUpAt(RootCause cause) {
+    return cause.reason() instanceof GoneOn gone ? gone.ended() : Optional.empty();
   }
 
   /**

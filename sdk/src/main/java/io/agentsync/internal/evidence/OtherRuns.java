@@ -1,8 +1,9 @@
 package io.agentsync.internal.evidence;
 
+import io.agentsync.internal.diagnosis.JournalCauses;
 import io.agentsync.internal.diagnosis.Sightings.Sighting;
 import io.agentsync.internal.diagnosis.WaitInOtherRun;
-import io.agentsync.internal.syncpoint.CauseFacts;
+import io.agentsync.internal.diagnosis.reason.RootCause;
 import io.agentsync.internal.syncpoint.Generation;
 import io.agentsync.journal.JournalName;
 import io.agentsync.model.AgentInfo;
@@ -23,7 +24,7 @@ public final class OtherRuns {
 
   private final Function<String, List<Subject>> withId;
   private final Supplier<List<Subject>> readNearby;
-  private final Map<JournalName, Optional<CauseFacts>> causes = new HashMap<>();
+  private final Map<JournalName, Optional<RootCause>> causes = new HashMap<>();
   private @Nullable Map<String, Subject> lastPlaces;
   private List<Subject> nearby = List.of();
 
@@ -58,13 +59,16 @@ public final class OtherRuns {
     Sighting seen = seen(point, agent);
     return seen.generation()
         .filter(wait -> wait.waiting().contains(agent) && !wait.completed())
-        .flatMap(wait -> wait.open() ? cause(point, wait, agents, now) : wait.cause())
+        .flatMap(
+            wait ->
+                wait.open()
+                    ? cause(point, wait, agents, now)
+                    : JournalCauses.of(point.name().id(), wait))
         .map(cause -> new WaitInOtherRun(seen, cause));
   }
 
   /** Diagnoses the wait within its own run, so that a chain crosses only one border. */
-  private Optional<CauseFacts> cause(
-      Subject point, Generation wait, AgentFacts agents, Moment now) {
+  private Optional<RootCause> cause(Subject point, Generation wait, AgentFacts agents, Moment now) {
     return causes.computeIfAbsent(
         point.name(),
         name -> {

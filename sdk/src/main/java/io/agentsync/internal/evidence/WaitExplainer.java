@@ -2,9 +2,11 @@ package io.agentsync.internal.evidence;
 
 import io.agentsync.internal.diagnosis.Facts;
 import io.agentsync.internal.diagnosis.FailedWaits.Failure;
+import io.agentsync.internal.diagnosis.JournalCauses;
 import io.agentsync.internal.diagnosis.RootCauses;
+import io.agentsync.internal.diagnosis.reason.RootCause;
+import io.agentsync.internal.diagnosis.reason.Traits.Trait;
 import io.agentsync.internal.follow.BatchedStore;
-import io.agentsync.internal.syncpoint.CauseFacts;
 import io.agentsync.internal.syncpoint.Generation;
 import io.agentsync.internal.thread.Threads;
 import io.agentsync.journal.JournalName;
@@ -15,8 +17,6 @@ import io.agentsync.model.CauseKind;
 import io.agentsync.model.Moment;
 import io.agentsync.model.TimeSource;
 import io.agentsync.model.report.Explanation;
-import io.agentsync.model.text.CauseTraits;
-import io.agentsync.model.text.CauseTraits.Trait;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -138,8 +138,8 @@ public final class WaitExplainer {
       Moment at,
       Instant validUntil,
       List<Explanation> explanations,
-      Optional<CauseFacts> ofFailure,
-      Map<String, CauseFacts> ofWorkers) {
+      Optional<RootCause> ofFailure,
+      Map<String, RootCause> ofWorkers) {
 
     public List<Cause> news() {
       return Explanation.causes(explanations);
@@ -151,8 +151,8 @@ public final class WaitExplainer {
     }
 
     /** Returns an answer with other news, and with only those causes to store that are certain. */
-    Answer with(List<Explanation> otherNews, Predicate<CauseFacts> certain) {
-      Map<String, CauseFacts> workers = new TreeMap<>(ofWorkers);
+    Answer with(List<Explanation> otherNews, Predicate<RootCause> certain) {
+      Map<String, RootCause> workers = new TreeMap<>(ofWorkers);
       workers.values().removeIf(certain.negate());
       return new Answer(about, at, validUntil, otherNews, ofFailure.filter(certain), workers);
     }
@@ -462,7 +462,7 @@ public final class WaitExplainer {
     boolean inHindsight = !draft.generation().open() || isPast(question.end(), found.at());
     // The cause with which a generation has ended needs no proof.
     boolean certain =
-        draft.generation().cause().isPresent()
+        JournalCauses.of(found.about().point().id(), draft.generation()).isPresent()
             || (confirmed && current && question.end().isPresent());
     Answer answer =
         found.with(news, cause -> certain || (confirmed && !inHindsight && isProven(cause)));
@@ -473,9 +473,8 @@ public final class WaitExplainer {
   }
 
   /** A cause that names another sync point rests on where its agent was seen last. */
-  private static boolean isProven(CauseFacts cause) {
-    return CauseTraits.of(cause.kind()).is(Trait.PROVEN)
-        && cause.get(CauseFacts.Fact.POINT).isEmpty();
+  private static boolean isProven(RootCause cause) {
+    return cause.is(Trait.PROVEN) && cause.reason().sign().point().isEmpty();
   }
 
   private static boolean isPast(Optional<Instant> end, Moment now) {
@@ -491,12 +490,12 @@ public final class WaitExplainer {
           now,
           Instant.MAX,
           List.of(),
-          diagnoser.failure(point.name(), generation, point.past()).map(Failure::facts),
+          diagnoser.failure(point.name(), generation, point.past()).map(Failure::root),
           Map.of());
     }
     Optional<Instant> past = end.filter(any -> isPast(end, now));
     RootCauses causes = diagnoser.around(point.name(), generation, point.past(), past);
-    Optional<CauseFacts> ofFailure = causes.ofFailure(point.name().id());
+    Optional<RootCause> ofFailure = causes.ofFailure(point.name().id());
     // Time alone makes an agent suspicious that is unknown or gone, or that is making no progress.
     Stream<Instant> graceEnds =
         ofFailure.filter(it -> it.kind() == CauseKind.DEADLINE_PASSED).isPresent()

@@ -2,11 +2,14 @@ package io.agentsync.internal.evidence;
 
 import io.agentsync.internal.diagnosis.RootCauses;
 import io.agentsync.internal.diagnosis.TrackRecord;
+import io.agentsync.internal.diagnosis.reason.RootCause;
+import io.agentsync.internal.diagnosis.reason.StoredReasons;
+import io.agentsync.internal.diagnosis.reason.Traits.Trait;
+import io.agentsync.internal.diagnosis.reason.WaitProblem.Outage;
 import io.agentsync.internal.follow.BatchedStore;
 import io.agentsync.internal.follow.CombinedStore;
 import io.agentsync.internal.follow.SyncSpaces;
 import io.agentsync.internal.syncpoint.CauseFacts;
-import io.agentsync.internal.syncpoint.CauseFacts.Fact;
 import io.agentsync.internal.syncpoint.Gather;
 import io.agentsync.internal.syncpoint.GatherSnapshot;
 import io.agentsync.internal.syncpoint.Generation;
@@ -19,9 +22,8 @@ import io.agentsync.model.StoreException;
 import io.agentsync.model.SyncStatus;
 import io.agentsync.model.TimeSource;
 import io.agentsync.model.WorkerFailure;
-import io.agentsync.model.text.CauseTraits;
-import io.agentsync.model.text.CauseTraits.Trait;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -33,21 +35,25 @@ import java.util.Optional;
  */
 public record WorkerEvidence(JournalStore store, TimeSource time) {
 
-  /** Bounds the evidence about one gather. */
+  /** Bounds the evidence about one gather. The workers that have started come first. */
   public static final int MOST_WORKERS = 50;
 
   /** For this long after the end, a worker that is dead is taken to have died before the end. */
   private static final Duration JUST_NOW = Duration.ofSeconds(2);
 
   /** Returns the root cause for each of the first missing workers; nothing for a sync point. */
-  static Map<String, CauseFacts> ofWorkers(Subject point, RootCauses causes) {
+  static Map<String, RootCause> ofWorkers(Subject point, RootCauses causes) {
     return point
         .newest()
         .flatMap(Generation::asGather)
         .map(
             gather ->
                 causes.ofWorkers(
-                    point.name().id(), gather.missing().stream().limit(MOST_WORKERS).toList()))
+                    point.name().id(),
+                    gather.missing().stream()
+                        .sorted(Comparator.comparing(it -> gather.startOf(it).isEmpty()))
+                        .limit(MOST_WORKERS)
+                        .toList()))
         .orElse(Map.of());
   }
 
@@ -59,13 +65,17 @@ public record WorkerEvidence(JournalStore store, TimeSource time) {
     SyncStatus point = gather.status().point();
     List<String> lacking =
         point.missing().stream()
+            .sorted(Comparator.comparing(gather.unstarted()::contains))
             .filter(it -> !gather.evidence().containsKey(it))
             .limit(Math.max(0, MOST_WORKERS - gather.evidence().size()))
             .toList();
     // After an outage, the workers are not to blame, and another read could take long.
     if (point.open()
         || lacking.isEmpty()
-        || gather.cause().flatMap(it -> it.get(Fact.OUTAGE)).isPresent()) {
+        || gather
+            .cause()
+            .filter(it -> StoredReasons.read(it).reason() instanceof Outage)
+            .isPresent()) {
       return gather;
     }
     Map<String, CauseFacts> evidence = new HashMap<>(gather.evidence());
@@ -78,7 +88,7 @@ public record WorkerEvidence(JournalStore store, TimeSource time) {
                 if (failure == null
                     || failure.kind() != WorkerFailure.Kind.LOST
                     || provesLoss(cause)) {
-                  evidence.put(worker, cause);
+                  evidence.put(worker, StoredReasons.write(cause));
                 }
               });
     } catch (StoreException unreadable) {
@@ -91,12 +101,11 @@ public record WorkerEvidence(JournalStore store, TimeSource time) {
   /**
    * Returns whether a cause says why a worker is gone, rather than that it is running or unknown.
    */
-  public static boolean provesLoss(CauseFacts cause) {
-    CauseTraits traits = CauseTraits.of(cause.kind());
-    return traits.is(Trait.EXPLAINS_LOSS) && !traits.is(Trait.VAGUE);
+  public static boolean provesLoss(RootCause cause) {
+    return cause.is(Trait.EXPLAINS_LOSS) && !cause.is(Trait.VAGUE);
   }
 
-  private Map<String, CauseFacts> derive(GatherSnapshot gather, List<String> workers) {
+  private Map<String, RootCause> derive(GatherSnapshot gather, List<String> workers) {
     SyncStatus status = gather.status().point();
     JournalName name = new Space(SyncSpaces.SYNC_POINTS, status.run()).journal(status.syncId());
     JournalStore view = new CombinedStore(store.withShortTimeout());
@@ -114,7 +123,7 @@ public record WorkerEvidence(JournalStore store, TimeSource time) {
     Moment now = time.now();
     Diagnoser diagnoser =
         new Diagnoser(subjects, agents, surroundings.otherRuns(name.space()), now);
-    Map<String, CauseFacts> found =
+    Map<String, RootCause> found =
         new HashMap<>(
             diagnoser
                 .around(name, ended, TrackRecord.NONE, Optional.of(gather.due()))

@@ -1,6 +1,7 @@
 package io.agentsync.internal.inspect;
 
 import io.agentsync.internal.diagnosis.FailedWaits.Failure;
+import io.agentsync.internal.diagnosis.JournalCauses;
 import io.agentsync.internal.diagnosis.TrackRecord;
 import io.agentsync.internal.evidence.AgentFacts;
 import io.agentsync.internal.evidence.Diagnoser;
@@ -68,7 +69,8 @@ final class FailureCollector {
         continue;
       }
       Optional<Failure> failure =
-          ended.cause().map(cause -> Failure.of(name.id(), name.space().run(), ended, cause));
+          JournalCauses.of(name.id(), ended)
+              .map(cause -> Failure.of(name.id(), name.space().run(), ended, cause));
       if (failure.isEmpty() && ended.end().orElseThrow().outcome() == SyncOutcome.TIMED_OUT) {
         diagnoser = diagnoser == null ? diagnoser(name, journal) : diagnoser;
         failure = diagnoser.failure(name, ended, TrackRecord.of(generations.subList(0, i)));

@@ -1,13 +1,13 @@
 package io.agentsync.internal.session;
 
-import io.agentsync.internal.syncpoint.CauseFacts;
-import io.agentsync.internal.syncpoint.CauseFacts.Fact;
+import io.agentsync.internal.diagnosis.reason.NameList;
+import io.agentsync.internal.diagnosis.reason.RootCause;
+import io.agentsync.internal.diagnosis.reason.UnknownAgent.DuplicateAgent;
 import io.agentsync.internal.syncpoint.Generation;
 import io.agentsync.internal.syncpoint.SyncRecord.Arrive;
 import io.agentsync.journal.JournalStore;
 import io.agentsync.journal.JournalStore.Life;
 import io.agentsync.journal.JournalStore.SessionInfo;
-import io.agentsync.model.CauseKind;
 import io.agentsync.model.StoreException;
 import java.util.HashSet;
 import java.util.List;
@@ -22,7 +22,7 @@ final class AgentCopies {
   private AgentCopies() {}
 
   /** Returns the first such agent. A process that was killed is not a duplicate. */
-  static Optional<CauseFacts> in(Generation ended, JournalStore store) {
+  static Optional<RootCause> in(Generation ended, JournalStore store) {
     Map<String, Set<String>> sessions = new TreeMap<>();
     for (Arrive claim : ended.claims()) {
       claim
@@ -44,8 +44,6 @@ final class AgentCopies {
     sessions.values().removeIf(its -> its.size() < 2);
     return sessions.keySet().stream()
         .findFirst()
-        .map(
-            agent ->
-                CauseFacts.of(CauseKind.DUPLICATE_AGENT, Set.of(agent)).with(Fact.NAME, agent));
+        .map(agent -> RootCause.of(new DuplicateAgent(agent, NameList.EMPTY), Set.of(agent)));
   }
 }

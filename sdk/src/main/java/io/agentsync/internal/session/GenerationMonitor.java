@@ -1,9 +1,10 @@
 package io.agentsync.internal.session;
 
 import io.agentsync.internal.deadlock.FailFastMonitor;
-import io.agentsync.internal.diagnosis.RootCauses;
+import io.agentsync.internal.diagnosis.reason.RootCause;
+import io.agentsync.internal.diagnosis.reason.StoredReasons;
+import io.agentsync.internal.diagnosis.reason.Traits.Trait;
 import io.agentsync.internal.syncpoint.Barrier;
-import io.agentsync.internal.syncpoint.CauseFacts;
 import io.agentsync.internal.syncpoint.Deadline;
 import io.agentsync.internal.syncpoint.DeadlineClock;
 import io.agentsync.internal.syncpoint.Gather;
@@ -115,10 +116,12 @@ final class GenerationMonitor {
 
   /** Puts the evidence first, because the other records may end the gather (G-11). */
   private List<SyncRecord> afterEvidence(
-      Map<String, CauseFacts> evidence, List<? extends SyncRecord> records, Moment now) {
+      Map<String, RootCause> evidence, List<? extends SyncRecord> records, Moment now) {
     List<SyncRecord> all = new ArrayList<>();
     evidence.forEach(
-        (worker, cause) -> all.add(new Evidence(ids.next(), worker, Optional.of(cause), now)));
+        (worker, cause) ->
+            all.add(
+                new Evidence(ids.next(), worker, Optional.of(StoredReasons.write(cause)), now)));
     all.addAll(records);
     return all;
   }
@@ -134,8 +137,8 @@ final class GenerationMonitor {
       causes.observe(open, left, operations.anyWaiting(), now);
     } else if (left != null && !operations.sparesOverdue()) {
       Deadline passed = deadlines.judge(open, now).orElseThrow();
-      Optional<CauseFacts> cause = causes.ofDeadline(open, now.wallAfter(left), now);
-      return open.endAtDeadline(passed, cause, ids.next(), now);
+      Optional<RootCause> cause = causes.ofDeadline(open, now.wallAfter(left), now);
+      return open.endAtDeadline(passed, cause.map(StoredReasons::write), ids.next(), now);
     }
     return null;
   }
@@ -162,14 +165,15 @@ final class GenerationMonitor {
             .map(
                 abort ->
                     abort.because(
-                        causes.ofEnd(
-                            open, now.wall(), cause -> RootCauses.explainsCircle(cause.kind()))))
+                        causes
+                            .ofEnd(open, now.wall(), cause -> cause.is(Trait.EXPLAINS_CYCLE))
+                            .map(StoredReasons::write)))
         : Optional.empty();
   }
 
   /** Returns whether a cause concerns a lost agent, or a wait that the agent was in. */
-  private static boolean explains(CauseFacts cause, Lost lost) {
-    return RootCauses.explainsLoss(cause.kind())
+  private static boolean explains(RootCause cause, Lost lost) {
+    return cause.is(Trait.EXPLAINS_LOSS)
         && Stream.concat(
                 cause.agents().stream(),
                 cause.waits().stream().flatMap(wait -> wait.arrived().stream()))

@@ -1,6 +1,7 @@
 package io.agentsync.internal.session;
 
 import io.agentsync.internal.diagnosis.InterruptedStore;
+import io.agentsync.internal.diagnosis.reason.StoredReasons;
 import io.agentsync.internal.syncpoint.Generation;
 import io.agentsync.internal.syncpoint.SyncRecord;
 import io.agentsync.internal.syncpoint.SyncRecord.Timeout;
@@ -74,7 +75,9 @@ final class LastOutage {
         timeout.generation(),
         timeout.nonce(),
         timeout.deadline(),
-        Optional.of(outage.ofTimeout(timeout.cause(), open.missing())),
+        Optional.of(
+            StoredReasons.write(
+                outage.ofTimeout(timeout.cause().map(StoredReasons::read), open.missing()))),
         timeout.at());
   }
 }

@@ -1,6 +1,11 @@
 package io.agentsync.internal.session;
 
 import io.agentsync.internal.diagnosis.FailedBlockRules;
+import io.agentsync.internal.diagnosis.JournalCauses;
+import io.agentsync.internal.diagnosis.reason.EndedAgent.PassedOn;
+import io.agentsync.internal.diagnosis.reason.RootCause;
+import io.agentsync.internal.diagnosis.reason.StoredReasons;
+import io.agentsync.internal.diagnosis.reason.Traits.Trait;
 import io.agentsync.internal.follow.SignsOfLifeReader;
 import io.agentsync.internal.follow.SyncSpaces;
 import io.agentsync.internal.registry.Assignment;
@@ -8,7 +13,6 @@ import io.agentsync.internal.session.AgentLives.AgentLife;
 import io.agentsync.internal.session.AgentLives.FailedBlock;
 import io.agentsync.internal.session.AgentLives.Finding;
 import io.agentsync.internal.syncpoint.CauseFacts;
-import io.agentsync.internal.syncpoint.CauseFacts.Fact;
 import io.agentsync.internal.syncpoint.Gather;
 import io.agentsync.internal.syncpoint.GatherRecord.Lead;
 import io.agentsync.internal.syncpoint.GatherRecord.Lose;
@@ -21,8 +25,6 @@ import io.agentsync.internal.syncpoint.SyncRecord.Lost;
 import io.agentsync.journal.JournalName;
 import io.agentsync.model.Moment;
 import io.agentsync.model.StoreException;
-import io.agentsync.model.text.CauseTraits;
-import io.agentsync.model.text.CauseTraits.Trait;
 import io.agentsync.model.text.FreeText;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -71,7 +73,7 @@ final class LostAgentMonitor {
   private static final long TOO_SHORT_NANOS = Duration.ofMillis(1_500).toNanos();
 
   /** The proof that an agent is gone, and the exception that it ended with, if that counts here. */
-  private record Loss(String evidence, Optional<CauseFacts> thrown) {}
+  private record Loss(String evidence, Optional<RootCause> thrown) {}
 
   private final Ticker ticker;
   private final AgentLives lives;
@@ -248,20 +250,17 @@ final class LostAgentMonitor {
    *
    * @param diagnosis finds a cause that meets a condition
    */
-  static Lost explained(
-      Lost lost, Function<Predicate<CauseFacts>, Optional<CauseFacts>> diagnosis) {
-    CauseFacts thrown = lost.cause().orElse(null);
-    if (thrown == null) {
-      return lost.because(diagnosis.apply(any -> true));
+  static Lost explained(Lost lost, Function<Predicate<RootCause>, Optional<RootCause>> diagnosis) {
+    RootCause thrown = lost.cause().map(StoredReasons::read).orElse(null);
+    if (thrown != null && !isPassedOn(thrown)) {
+      return lost;
     }
-    return isPassedOn(thrown)
-        ? lost.because(
-            diagnosis.apply(found -> !CauseTraits.of(found.kind()).is(Trait.VAGUE)).or(lost::cause))
-        : lost;
+    Optional<RootCause> found = diagnosis.apply(it -> thrown == null || !it.is(Trait.VAGUE));
+    return lost.because(found.map(StoredReasons::write).or(lost::cause));
   }
 
-  private static boolean isPassedOn(CauseFacts thrown) {
-    return thrown.get(Fact.POINT).isPresent();
+  private static boolean isPassedOn(RootCause thrown) {
+    return thrown.reason() instanceof PassedOn;
   }
 
   /** Returns the missing agents to check now. The next call continues with the following ones. */
@@ -306,7 +305,7 @@ final class LostAgentMonitor {
       }
       FailedBlock failed = life.failure().orElse(null);
       if (failed != null && endsWait(failed, grace, asOf, opened, own)) {
-        CauseFacts thrown =
+        RootCause thrown =
             FailedBlockRules.cause(agent, failed.thrown(), failed.at().wall(), failed.action());
         gone.put(agent, new Loss(Lost.THREW + failed.thrown().error(), Optional.of(thrown)));
       } else if (((life.livedAfter() && !endedOtherWork(life))
@@ -364,11 +363,16 @@ final class LostAgentMonitor {
             .map(lost -> lost.getKey() + " was lost: " + lost.getValue().evidence())
             .collect(Collectors.joining("; "));
     CauseFacts.Wait wait = new CauseFacts.Wait(name.id(), open.arrived(), open.missing());
-    Optional<CauseFacts> thrown =
+    List<RootCause> all =
         gone.values().stream()
             .flatMap(loss -> loss.thrown().stream())
-            .min(Comparator.comparing(LostAgentMonitor::isPassedOn))
-            .map(cause -> cause.about(cause.agents(), List.of(wait)).shortened());
+            .sorted(Comparator.comparing(LostAgentMonitor::isPassedOn))
+            .toList();
+    // An exception that was only passed on adds nothing to the first one.
+    Optional<CauseFacts> thrown =
+        JournalCauses.merged(all.stream().filter(it -> !isPassedOn(it)).toList())
+            .or(() -> all.stream().findFirst())
+            .map(cause -> StoredReasons.write(cause.about(cause.agents(), List.of(wait))));
     return new Lost(
         id, open.number(), open.nonce(), gone.keySet(), FreeText.reason(reason), thrown, now);
   }

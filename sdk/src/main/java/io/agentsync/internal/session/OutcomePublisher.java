@@ -1,5 +1,7 @@
 package io.agentsync.internal.session;
 
+import io.agentsync.internal.diagnosis.JournalCauses;
+import io.agentsync.internal.diagnosis.reason.StoredReasons;
 import io.agentsync.internal.follow.JournalFollower;
 import io.agentsync.internal.syncpoint.CauseFacts;
 import io.agentsync.internal.syncpoint.End;
@@ -14,6 +16,7 @@ import io.agentsync.journal.JournalName;
 import io.agentsync.model.AgentSyncException;
 import io.agentsync.model.Durability;
 import io.agentsync.model.Moment;
+import io.agentsync.model.SyncOutcome;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -196,7 +199,8 @@ final class OutcomePublisher {
     End end = generation.end().orElseThrow();
     Arrive first = generation.first().orElse(null);
     Duration took = first == null ? Duration.ZERO : first.at().elapsedUntil(end.at());
-    Optional<CauseFacts> cause = generation.cause();
+    Optional<CauseFacts> cause =
+        end.outcome() == SyncOutcome.COMPLETED ? Optional.empty() : cause(generation, end);
     boolean named =
         generation.asGather().flatMap(Gather::plan).filter(it -> it.size() > MOST_NAMED).isEmpty();
     Ended ended =
@@ -211,7 +215,7 @@ final class OutcomePublisher {
             took,
             end.reason(),
             end.actor(),
-            cause.isEmpty() ? cause : Optional.of(cause.get().shortened()),
+            cause,
             now);
     try {
       journal.appendUnconfirmed(ended);
@@ -223,5 +227,11 @@ final class OutcomePublisher {
           point.id(),
           e);
     }
+  }
+
+  private Optional<CauseFacts> cause(Generation generation, End end) {
+    return end.cause()
+        .map(CauseFacts::shortened)
+        .or(() -> JournalCauses.of(point.id(), generation).map(StoredReasons::write));
   }
 }

@@ -3,15 +3,16 @@ package io.agentsync.internal.session;
 import io.agentsync.internal.diagnosis.FailedWaits;
 import io.agentsync.internal.diagnosis.FailedWaits.Failure;
 import io.agentsync.internal.diagnosis.GatherOutcomes;
+import io.agentsync.internal.diagnosis.JournalCauses;
 import io.agentsync.internal.diagnosis.PausedProcess;
 import io.agentsync.internal.diagnosis.StoreNote;
+import io.agentsync.internal.diagnosis.reason.EarlierWait.RunReused;
+import io.agentsync.internal.diagnosis.reason.RootCause;
 import io.agentsync.internal.evidence.WaitExplainer;
 import io.agentsync.internal.evidence.WaitExplainer.Answer;
 import io.agentsync.internal.evidence.WaitExplainer.Wait;
 import io.agentsync.internal.evidence.WorkerEvidence;
 import io.agentsync.internal.follow.SyncSpaces;
-import io.agentsync.internal.syncpoint.CauseFacts;
-import io.agentsync.internal.syncpoint.CauseFacts.Fact;
 import io.agentsync.internal.syncpoint.End;
 import io.agentsync.internal.syncpoint.Gather;
 import io.agentsync.internal.syncpoint.Generation;
@@ -203,9 +204,9 @@ final class WaitCauses {
   }
 
   /** Returns the cause with which a generation ends at its deadline. */
-  Optional<CauseFacts> ofDeadline(Generation open, Instant deadline, Moment now) {
+  Optional<RootCause> ofDeadline(Generation open, Instant deadline, Moment now) {
     Optional<PausedProcess> pause = pauseAt(deadline);
-    Optional<CauseFacts> found =
+    Optional<RootCause> found =
         open instanceof Gather gather ? ofGather(gather, deadline) : ofBarrier(open, deadline);
     if (pause.isEmpty()) {
       return found;
@@ -219,13 +220,13 @@ final class WaitCauses {
     return pause.get().ofTimeout(found, own, open.missing(), waited);
   }
 
-  private Optional<CauseFacts> ofBarrier(Generation open, Instant deadline) {
+  private Optional<RootCause> ofBarrier(Generation open, Instant deadline) {
     CompletableFuture<Answer> pending = questionAtServer();
     if (pending == null) {
       return ofEnd(open, deadline, any -> true);
     }
     Wait wait = Wait.of(point, open);
-    Optional<CauseFacts> known = ready(wait, deadline, any -> true);
+    Optional<RootCause> known = ready(wait, deadline, any -> true);
     if (known.isPresent()) {
       return known;
     }
@@ -233,7 +234,7 @@ final class WaitCauses {
     return ready(wait, deadline, any -> true);
   }
 
-  private Optional<CauseFacts> ofGather(Gather open, Instant deadline) {
+  private Optional<RootCause> ofGather(Gather open, Instant deadline) {
     CompletableFuture<Answer> pending = questionAtServer();
     Wait wait = Wait.of(point, open);
     int wanted = Math.min(open.missing().size(), WorkerEvidence.MOST_WORKERS);
@@ -273,7 +274,7 @@ final class WaitCauses {
    *
    * @param fits whether a cause agrees with the way in which it ends
    */
-  Optional<CauseFacts> ofEnd(Generation generation, Instant end, Predicate<CauseFacts> fits) {
+  Optional<RootCause> ofEnd(Generation generation, Instant end, Predicate<RootCause> fits) {
     Wait wait = Wait.of(point, generation);
     return ready(wait, end, fits)
         .or(() -> askIfThereIsTime(wait, end).flatMap(Answer::ofFailure).filter(fits))
@@ -282,12 +283,12 @@ final class WaitCauses {
   }
 
   /** Returns the evidence about the missing workers that is ready after {@link #ofDeadline}. */
-  Map<String, CauseFacts> ofMissingWorkers(Gather gather, Instant end) {
+  Map<String, RootCause> ofMissingWorkers(Gather gather, Instant end) {
     return evidence(gather, gather.missing(), end, any -> true);
   }
 
   /** Returns why some workers are gone. Waits a moment only if that is not known yet. */
-  Map<String, CauseFacts> ofLostWorkers(Gather gather, List<String> lost, Instant end) {
+  Map<String, RootCause> ofLostWorkers(Gather gather, List<String> lost, Instant end) {
     if (evidence(gather, lost, end, WorkerEvidence::provesLoss).size() < lost.size()) {
       Optional<Answer> unused = askIfThereIsTime(Wait.of(point, gather), end);
     }
@@ -295,13 +296,13 @@ final class WaitCauses {
   }
 
   /** What is known about a worker stays true when other workers deliver or are lost. */
-  private Map<String, CauseFacts> evidence(
-      Gather gather, Collection<String> workers, Instant end, Predicate<CauseFacts> fits) {
+  private Map<String, RootCause> evidence(
+      Gather gather, Collection<String> workers, Instant end, Predicate<RootCause> fits) {
     List<Answer> known =
         answers(Wait.of(point, gather), end)
             .sorted(Comparator.comparing((Answer it) -> it.at().wall()).reversed())
             .toList();
-    Map<String, CauseFacts> found = new TreeMap<>();
+    Map<String, RootCause> found = new TreeMap<>();
     for (String worker : workers) {
       known.stream()
           .flatMap(it -> Stream.ofNullable(it.ofWorkers().get(worker)))
@@ -319,7 +320,7 @@ final class WaitCauses {
     return answer;
   }
 
-  private Optional<CauseFacts> ready(Wait wait, Instant end, Predicate<CauseFacts> fits) {
+  private Optional<RootCause> ready(Wait wait, Instant end, Predicate<RootCause> fits) {
     return answers(wait, end)
         .filter(answer -> answer.about().equals(wait))
         .flatMap(answer -> answer.ofFailure().stream())
@@ -379,8 +380,7 @@ final class WaitCauses {
   private Optional<Cause> causeOf(
       SyncResult result, @Nullable JoinRequest call, SyncPoint state, Moment now) {
     Optional<String> run = point.space().run();
-    Function<CauseFacts, Cause> ofCall =
-        facts -> FailedWaits.ofCall(facts, result, run, now.wall());
+    Function<RootCause, Cause> ofCall = facts -> FailedWaits.ofCall(facts, result, run, now.wall());
     if (call != null && result.outcome() == SyncOutcome.MISMATCH) {
       return Optional.of(
           namingTheStore(FailedWaits.ofRefusal(call, result, state, run, now.wall())));
@@ -397,12 +397,10 @@ final class WaitCauses {
         && result.arrived().contains(call.agent())
         && !collects(call.agent(), ended, now)) {
       return Optional.of(
-              CauseFacts.of(CauseKind.RUN_USED_AGAIN, Set.of(call.agent()))
-                  .with(Fact.POINT, point.id())
-                  .with(Fact.SINCE, end.due()))
+              RootCause.of(new RunReused(point.id(), Optional.of(end.due())), Set.of(call.agent())))
           .map(ofCall);
     }
-    Optional<CauseFacts> cause = ended.cause();
+    Optional<RootCause> cause = JournalCauses.of(point.id(), ended);
     if (cause.isEmpty() && end.outcome() == SyncOutcome.TIMED_OUT) {
       // An older process has ended it, or one that knew no cause in time.
       cause =
@@ -414,8 +412,12 @@ final class WaitCauses {
             ? pauseAt(end.due())
             : Optional.empty();
     return cause
-        .map(facts -> namingTheStore(Failure.of(point.id(), run, ended, facts).cause()))
-        .map(found -> pause.map(it -> it.forItsAgents(found)).orElse(found))
+        .map(
+            facts ->
+                namingTheStore(
+                    Failure.of(point.id(), run, ended, facts)
+                        .explanation(pause.map(PausedProcess::length))
+                        .cause()))
         .or(
             () ->
                 call == null || result.late()

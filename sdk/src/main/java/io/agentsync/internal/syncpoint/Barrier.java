@@ -45,6 +45,7 @@ public final class Barrier extends Generation {
   private final Map<String, Moment> withdrawals = new HashMap<>();
   private final Map<String, ArrivalFate> notCounted = new HashMap<>();
   private @Nullable Map<String, Object> finalPayloads;
+  private Set<String> lostAgents = Set.of();
 
   Barrier(long number, String nonce, Spec spec, boolean declared, Moment openedAt) {
     super(number, nonce, spec.timeout(), openedAt);
@@ -226,8 +227,14 @@ public final class Barrier extends Generation {
     }
   }
 
+  /** Returns the agents whose loss has ended it, sorted. */
+  public Set<String> lostAgents() {
+    return lostAgents;
+  }
+
   void lost(Lost record) {
     if (missing().containsAll(record.agents()) && hopelessWithout(record.agents())) {
+      lostAgents = record.agents();
       Optional<String> reason = Optional.of(record.reason());
       end =
           new End(
@@ -236,7 +243,7 @@ public final class Barrier extends Generation {
               Optional.empty(),
               record.op(),
               record.at(),
-              Optional.of(record.causeOrLoss()),
+              record.cause(),
               record.at().wall());
     }
   }

@@ -13,11 +13,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.stream.Collectors;
 
 /**
- * A cause as journals keep it: its kind, its agents, and the facts that prove it (SP-21). Readers
- * make the sentences, since paths and commands differ among them.
+ * A cause as journals keep it: its kind, its agents, and the facts that prove it (SP-21). This is
+ * only a format: the diagnosis works with typed reasons, which {@code StoredReasons} converts.
  *
  * @param agents the agents that cause it, sorted
  * @param facts the facts about the first of them
@@ -29,7 +28,7 @@ public record CauseFacts(
   private static final int LONGEST_FACT = 200;
 
   /** Two facts of this size leave room for the rest of a cause. */
-  private static final int FACT_BYTES = 3 * LONGEST_FACT;
+  public static final int FACT_BYTES = 3 * LONGEST_FACT;
 
   /** How much of its beginning a description keeps if it is too long. */
   private static final int DESCRIPTION_START = 30;
@@ -76,7 +75,9 @@ public record CauseFacts(
     FOREIGN,
     PAUSED,
     OUTAGE,
-    GATHER
+    GATHER,
+    EXTRA,
+    OMITTED
   }
 
   /** The agents that wait at a sync point, and those that they wait for. */
@@ -105,35 +106,53 @@ public record CauseFacts(
     return Optional.ofNullable(facts.get(fact));
   }
 
-  /** Adds a fact, as the beginning of its text on one line. */
+  /** Adds a fact, as a {@link #line}. */
   public CauseFacts with(Fact fact, Object value) {
-    return with(fact, value, LONGEST_FACT);
+    return put(fact, line(value.toString()));
+  }
+
+  /** Adds a fact if it is known. */
+  public CauseFacts with(Fact fact, Optional<?> value) {
+    return value.isPresent() ? with(fact, value.get()) : this;
+  }
+
+  /** Adds a longer fact, as a {@link #description}. */
+  public CauseFacts withDescription(Fact fact, String text) {
+    return put(fact, description(text, FACT_BYTES));
+  }
+
+  private CauseFacts put(Fact fact, String value) {
+    Map<Fact, String> more = new HashMap<>(facts);
+    more.put(fact, value);
+    return new CauseFacts(kind, agents, more, waits);
   }
 
   /**
-   * Adds a longer fact. If it does not fit, it loses its middle, as it may end with a stack frame.
+   * Returns a text on one line. If it does not fit, it loses its middle, as it may end with a stack
+   * frame.
    */
-  public CauseFacts withDescription(Fact fact, String text) {
+  public static String description(String text, int room) {
     String shown = text;
-    if (bytes(text) >= FACT_BYTES) {
-      String start = text.substring(0, text.offsetByCodePoints(0, DESCRIPTION_START)) + "...";
+    if (bytes(text) >= room) {
+      String start = beginning(text, DESCRIPTION_START, room / 3);
       int from = text.length();
-      while (bytes(start + text.substring(text.offsetByCodePoints(from, -1))) < FACT_BYTES) {
+      while (bytes(start + text.substring(text.offsetByCodePoints(from, -1))) < room) {
         from = text.offsetByCodePoints(from, -1);
       }
       shown = start + text.substring(from);
     }
-    return with(fact, shown, FACT_BYTES);
+    return beginning(shown, room, room);
   }
 
-  private CauseFacts with(Fact fact, Object value, int longest) {
+  /** Returns the beginning of a text, on one line. */
+  public static String line(String text) {
+    return beginning(text, LONGEST_FACT, FACT_BYTES);
+  }
+
+  private static String beginning(String text, int longest, int mostBytes) {
     StringBuilder line = new StringBuilder();
-    String text =
-        value instanceof Collection<?> names
-            ? names.stream().map(String::valueOf).collect(Collectors.joining(", "))
-            : value.toString();
     int read = 0;
-    int room = FACT_BYTES;
+    int room = mostBytes;
     while (read < text.length() && read < longest && room > 0) {
       int c = text.codePointAt(read);
       read += Character.charCount(c);
@@ -143,22 +162,7 @@ public record CauseFacts(
       line.append(piece);
       room -= bytes(piece);
     }
-    Map<Fact, String> more = new HashMap<>(facts);
-    more.put(fact, line + (read < text.length() ? "..." : ""));
-    return new CauseFacts(kind, agents, more, waits);
-  }
-
-  /** Adds a fact if it is known. */
-  public CauseFacts with(Fact fact, Optional<?> value) {
-    return value.isPresent() ? with(fact, value.get()) : this;
-  }
-
-  public CauseFacts as(CauseKind other) {
-    return new CauseFacts(other, agents, facts, waits);
-  }
-
-  public CauseFacts about(Set<String> others, List<Wait> theirWaits) {
-    return new CauseFacts(kind, others, facts, theirWaits);
+    return line + (read < text.length() ? "..." : "");
   }
 
   /** Returns what fits into a record: without the last waits, and then without the last agents. */
@@ -188,7 +192,8 @@ public record CauseFacts(
       }
     }
     int more = agents.size() - named.size();
-    return more == 0 ? about(named, kept) : about(named, kept).with(Fact.MORE, more);
+    CauseFacts fitting = new CauseFacts(kind, named, facts, kept);
+    return more == 0 ? fitting : fitting.with(Fact.MORE, more);
   }
 
   private static int bytes(Collection<String> texts) {
@@ -196,7 +201,7 @@ public record CauseFacts(
   }
 
   /** Returns the most bytes that a text takes in JSON. */
-  private static int bytes(String text) {
+  public static int bytes(String text) {
     return text.chars().map(c -> c > '~' || c < ' ' ? 6 : c == '"' || c == '\\' ? 2 : 1).sum();
   }
 }

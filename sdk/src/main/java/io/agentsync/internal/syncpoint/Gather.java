@@ -4,7 +4,6 @@ import static io.agentsync.model.WorkerFailure.Kind.EXCUSED;
 import static io.agentsync.model.WorkerFailure.Kind.FAILED;
 import static io.agentsync.model.WorkerFailure.Kind.LOST;
 
-import io.agentsync.internal.syncpoint.CauseFacts.Fact;
 import io.agentsync.internal.syncpoint.GatherRecord.Collect;
 import io.agentsync.internal.syncpoint.GatherRecord.Deliver;
 import io.agentsync.internal.syncpoint.GatherRecord.Discard;
@@ -15,11 +14,9 @@ import io.agentsync.internal.syncpoint.GatherRecord.Start;
 import io.agentsync.internal.syncpoint.SyncRecord.Excuse;
 import io.agentsync.internal.syncpoint.SyncRecord.Extend;
 import io.agentsync.internal.syncpoint.SyncRecord.Force;
-import io.agentsync.internal.syncpoint.SyncRecord.Lost;
 import io.agentsync.internal.syncpoint.SyncRecord.Timeout;
 import io.agentsync.internal.syncpoint.SyncRecord.Withdraw;
 import io.agentsync.internal.syncpoint.Workers.Fate;
-import io.agentsync.model.CauseKind;
 import io.agentsync.model.Delivery.Status;
 import io.agentsync.model.Moment;
 import io.agentsync.model.Names;
@@ -33,7 +30,6 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -55,14 +51,11 @@ public final class Gather extends Generation {
   /** The limit on all results together, which bounds what a lead has to read (G-10). */
   static final long MOST_BYTES = 16L * 1024 * 1024;
 
-  /** Describes a missing worker that, unlike other workers, has not recorded its start. */
-  public static final String NOT_STARTED = "had not started on this gather";
-
   /**
    * Stands for a result without room (G-10). Every version recognizes it by its message, which is
    * therefore a constant of the store format and cannot be reworded.
    */
-  static final WorkerFailure NO_ROOM =
+  public static final WorkerFailure NO_ROOM =
       WorkerFailure.reported("its result did not fit: all results together are limited to 16 MiB");
 
   private final Workers workers = new Workers();
@@ -90,11 +83,6 @@ public final class Gather extends Generation {
     super(NUMBER, first.op(), Duration.ZERO, first.at());
     this.lastOp = first.op();
     this.changedAt = first.at();
-  }
-
-  /** Returns whether a stored failure is {@link #NO_ROOM}. */
-  public static boolean isNoRoom(String failure) {
-    return NO_ROOM.message().equals(failure);
   }
 
   @Override
@@ -161,32 +149,6 @@ public final class Gather extends Generation {
     int places = workers.openPlaces();
     int needed = plan().map(GatherPlan::needed).orElse(0) - workers.successes();
     return Math.max(0, places - needed) + Math.max(0, workers.awaited().size() - places);
-  }
-
-  /** Returns the cause of the end. Unless a record names one, that is a failed or lost worker. */
-  @Override
-  public Optional<CauseFacts> cause() {
-    End end = end().orElse(null);
-    if (end == null || end.cause().isPresent() || !workers.allAccountedFor()) {
-      return super.cause();
-    }
-    Map<String, Fate> failed = workers.placed(it -> it.is(FAILED));
-    if (!failed.isEmpty()) {
-      return Optional.of(
-          CauseFacts.of(CauseKind.FAILED, failed.keySet())
-              .with(
-                  Fact.TEXT, failed.values().iterator().next().failure().orElseThrow().message()));
-    }
-    return missing().stream()
-        .findFirst()
-        .map(first -> evidence(first).orElseGet(() -> loss(first)));
-  }
-
-  private CauseFacts loss(String worker) {
-    String reason = Objects.requireNonNull(failures().get(worker)).message();
-    return reason.startsWith(Lost.THREW)
-        ? CauseFacts.of(CauseKind.FAILED, Set.of(worker)).with(Fact.TEXT, reason)
-        : CauseFacts.of(Lost.kindOf(reason), Set.of(worker));
   }
 
   /** Returns a {@link Timeout}, at which the number of results decides the outcome (G-4). */
@@ -290,14 +252,18 @@ public final class Gather extends Generation {
         .forEach((worker, fate) -> failures.put(worker, fate.failure().orElseThrow()));
     for (String worker : open() ? Set.<String>of() : workers.awaited()) {
       String what = startOf(worker).isPresent() ? "started, but had" : "had";
-      // If other workers record their starts, this one probably would have done so too.
       String message =
-          startOf(worker).isEmpty() && workers.anyStarted()
-              ? NOT_STARTED
+          isUnstarted(worker)
+              ? "had not started on this gather"
               : what + " not delivered by the end";
       failures.put(worker, WorkerFailure.of(WorkerFailure.Kind.MISSING, message));
     }
     return failures;
+  }
+
+  /** If other workers record their starts, this one probably would have done so too. */
+  boolean isUnstarted(String worker) {
+    return workers.isAwaited(worker) && startOf(worker).isEmpty() && workers.anyStarted();
   }
 
   Set<String> unexpected() {

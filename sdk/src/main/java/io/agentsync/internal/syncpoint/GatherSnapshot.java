@@ -9,14 +9,16 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * An immutable copy of a gather, whose causes have yet to be put into words.
  *
  * @param status the state, with failures that lack their causes
  * @param result the outcome with the results; empty while the gather is open
- * @param cause the cause of the end
+ * @param cause the cause that was stored with the end
  * @param evidence what was recorded about the workers that have no result
+ * @param unstarted the missing workers that, unlike other workers, have not recorded a start
  * @param due when the wait was over, or else when the copy was made
  * @param receipts the receipt for each worker's last delivery since its newest start
  * @param firstResults the first success of each worker
@@ -27,6 +29,7 @@ public record GatherSnapshot(
     Optional<SyncResult> result,
     Optional<CauseFacts> cause,
     Map<String, CauseFacts> evidence,
+    Set<String> unstarted,
     Instant due,
     Map<String, Delivery.Status> receipts,
     Map<String, FirstResult> firstResults,
@@ -34,13 +37,14 @@ public record GatherSnapshot(
 
   /** Returns a copy with other evidence about the workers. */
   public GatherSnapshot withEvidence(Map<String, CauseFacts> other) {
-    return new GatherSnapshot(status, result, cause, other, due, receipts, firstResults, surplus);
+    return new GatherSnapshot(
+        status, result, cause, other, unstarted, due, receipts, firstResults, surplus);
   }
 
   /** Returns a copy without what only the lead and the workers need. */
   public GatherSnapshot stateOnly() {
     return new GatherSnapshot(
-        status, Optional.empty(), cause, evidence, due, Map.of(), Map.of(), Set.of());
+        status, Optional.empty(), cause, evidence, unstarted, due, Map.of(), Map.of(), Set.of());
   }
 
   /** Copies a gather. */
@@ -64,8 +68,9 @@ public record GatherSnapshot(
     return new GatherSnapshot(
         status,
         gather.end().map(end -> SyncResults.of(id, gather)),
-        gather.cause(),
+        gather.end().flatMap(End::cause),
         evidence,
+        status.failures().keySet().stream().filter(gather::isUnstarted).collect(Collectors.toSet()),
         gather.end().map(End::due).orElse(now.wall()),
         Map.copyOf(gather.lastReceipts),
         Map.copyOf(gather.firstResults),

@@ -1,6 +1,5 @@
 package io.agentsync.internal.syncpoint;
 
-import io.agentsync.internal.syncpoint.CauseFacts.Fact;
 import io.agentsync.internal.syncpoint.SyncPoint.ArrivalFate;
 import io.agentsync.internal.syncpoint.SyncRecord.Abort;
 import io.agentsync.internal.syncpoint.SyncRecord.Arrive;
@@ -11,10 +10,7 @@ import io.agentsync.internal.syncpoint.SyncRecord.Force;
 import io.agentsync.internal.syncpoint.SyncRecord.Mismatch;
 import io.agentsync.internal.syncpoint.SyncRecord.Timeout;
 import io.agentsync.internal.syncpoint.SyncRecord.Withdraw;
-import io.agentsync.model.ArrivalStatus;
-import io.agentsync.model.CauseKind;
 import io.agentsync.model.Moment;
-import io.agentsync.model.Names;
 import io.agentsync.model.Straggler;
 import io.agentsync.model.SyncOutcome;
 import io.agentsync.model.SyncState;
@@ -25,7 +21,6 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -91,30 +86,6 @@ public abstract sealed class Generation permits Barrier, Gather {
 
   public Optional<End> end() {
     return Optional.ofNullable(end);
-  }
-
-  /** Returns the cause of its end, as far as this journal shows it (SP-21). */
-  public Optional<CauseFacts> cause() {
-    if (end == null || end.cause().isPresent() || end.outcome() != SyncOutcome.ABORTED) {
-      return end == null ? Optional.empty() : end.cause();
-    }
-    List<Arrive> failed =
-        claims.inOrder().stream().filter(it -> it.status() == ArrivalStatus.FAILED).toList();
-    if (end.actor().isEmpty() && !failed.isEmpty()) {
-      Arrive first = Collections.min(failed, Comparator.comparing(Arrive::agent));
-      return Optional.of(
-          CauseFacts.of(CauseKind.FAILED, Names.sorted(failed.stream().map(Arrive::agent).toList()))
-              .with(Fact.GENERATION, number)
-              .with(Fact.SINCE, first.at().wall())
-              .with(Fact.TEXT, first.payload().map(StoredPayload::parse)));
-    }
-    // If all agents have withdrawn, there is no failed wait to explain.
-    return end.actor().isEmpty() && claims.empty()
-        ? Optional.empty()
-        : Optional.of(
-            CauseFacts.of(CauseKind.ABORTED, Set.of())
-                .with(Fact.NAME, end.actor())
-                .with(Fact.TEXT, end.reason()));
   }
 
   /** Returns whether it has ended with success, so that the waiting agents continue. */

@@ -2,7 +2,6 @@ package io.agentsync.internal.syncpoint;
 
 import io.agentsync.internal.state.JournalState.JournalHead;
 import io.agentsync.model.ArrivalStatus;
-import io.agentsync.model.CauseKind;
 import io.agentsync.model.Moment;
 import io.agentsync.model.Names;
 import io.agentsync.model.SyncOutcome;
@@ -270,15 +269,6 @@ public sealed interface SyncRecord
 
     public Lost because(Optional<CauseFacts> found) {
       return new Lost(op, generation, nonce, agents, reason, found, at);
-    }
-
-    /** Returns the cause; if its writer knew none, the loss itself. */
-    CauseFacts causeOrLoss() {
-      return cause.orElseGet(() -> CauseFacts.of(kindOf(reason), agents));
-    }
-
-    static CauseKind kindOf(String reason) {
-      return reason.contains("was deregistered") ? CauseKind.LEFT : CauseKind.DIED;
     }
 
     @Override

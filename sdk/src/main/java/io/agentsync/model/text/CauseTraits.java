@@ -2,148 +2,47 @@ package io.agentsync.model.text;
 
 import static io.agentsync.model.text.CauseTraits.Trait.ABOUT_THE_AGENT;
 import static io.agentsync.model.text.CauseTraits.Trait.CIRCULAR;
-import static io.agentsync.model.text.CauseTraits.Trait.EXPLAINS_CYCLE;
-import static io.agentsync.model.text.CauseTraits.Trait.EXPLAINS_LOSS;
+import static io.agentsync.model.text.CauseTraits.Trait.ENDED;
 import static io.agentsync.model.text.CauseTraits.Trait.NEVER_SEEN;
 import static io.agentsync.model.text.CauseTraits.Trait.NOT_COMING;
-import static io.agentsync.model.text.CauseTraits.Trait.NOT_RUNNING;
-import static io.agentsync.model.text.CauseTraits.Trait.PROVEN;
 import static io.agentsync.model.text.CauseTraits.Trait.SAME_CODE_DOWNSTREAM;
-import static io.agentsync.model.text.CauseTraits.Trait.SELF_EXPLANATORY;
-import static io.agentsync.model.text.CauseTraits.Trait.VAGUE;
-import static io.agentsync.model.text.CauseTraits.Trait.WRONG_TEAM;
 
 import java.util.Optional;
 import java.util.Set;
 
 /**
- * The table that says what each {@code CauseKind} means to the rest of the code. It has one row for
- * each kind, under the same name, and no default.
+ * The table that says what each {@code CauseKind} means to code that has only a public {@code
+ * Cause}. It has one row for each kind, under the same name, and no default.
  *
  * <p>The columns are the finding code if the agent is missing from the diagnosed sync point, the
- * label next to the agent's name in tables, who may apply a remedy, which commands are suggested,
- * and any further traits. An empty code means that the deadline decides the code.
+ * label next to the agent's name in tables, who may apply a remedy, and any further traits. An
+ * empty code means that the deadline decides the code.
  */
 public enum CauseTraits {
-  NEEDS_PERSON(
-      "waits-for-you",
-      "needs input",
-      Fix.MANUAL,
-      Commands.CONTINUE_WITHOUT,
-      SAME_CODE_DOWNSTREAM,
-      PROVEN,
-      SELF_EXPLANATORY),
-  DEADLOCK(
-      "deadlock",
-      "",
-      Fix.AUTOMATIC,
-      Commands.BREAK_DEADLOCK,
-      PROVEN,
-      CIRCULAR,
-      EXPLAINS_CYCLE,
-      EXPLAINS_LOSS),
-  DIED(
-      "dead-agents",
-      "died",
-      Fix.AUTOMATIC,
-      Commands.CONTINUE_WITHOUT,
-      PROVEN,
-      ABOUT_THE_AGENT,
-      NOT_RUNNING,
-      NOT_COMING,
-      EXPLAINS_LOSS),
-  FAILED(
-      "",
-      "failed",
-      Fix.AUTOMATIC,
-      Commands.CONTINUE_WITHOUT,
-      PROVEN,
-      ABOUT_THE_AGENT,
-      NOT_RUNNING,
-      NOT_COMING,
-      EXPLAINS_LOSS),
-  DIED_WAITING(
-      "died-waiting", "", Fix.AUTOMATIC, Commands.NONE, SAME_CODE_DOWNSTREAM, EXPLAINS_LOSS),
-  LEFT(
-      "departed-agents",
-      "left",
-      Fix.AUTOMATIC,
-      Commands.CONTINUE_WITHOUT,
-      NOT_RUNNING,
-      NOT_COMING,
-      EXPLAINS_LOSS),
-  NEVER_STARTED(
-      "never-registered",
-      "not seen",
-      Fix.AUTOMATIC,
-      Commands.CONTINUE_WITHOUT,
-      NEVER_SEEN,
-      NOT_RUNNING,
-      NOT_COMING),
-  MISSPELT_AGENT(
-      "never-registered",
-      "typo?",
-      Fix.AUTOMATIC,
-      Commands.CONTINUE_WITHOUT,
-      NEVER_SEEN,
-      WRONG_TEAM,
-      EXPLAINS_LOSS),
-  MISSPELT_SYNC_POINT(
-      "deadlock",
-      "",
-      Fix.AUTOMATIC,
-      Commands.ABORT_ONE_SPELLING,
-      CIRCULAR,
-      EXPLAINS_CYCLE,
-      EXPLAINS_LOSS),
-  DIFFERENT_SETS(
-      "mismatched-sets",
-      "team mismatch",
-      Fix.MANUAL,
-      Commands.CONTINUE_WITHOUT,
-      PROVEN,
-      WRONG_TEAM,
-      EXPLAINS_LOSS),
-  FAILS_REPEATEDLY("", "missing again", Fix.AUTOMATIC, Commands.CONTINUE_WITHOUT, NOT_COMING),
-  TIMEOUT_TOO_SHORT("", "", Fix.EXTEND_ONLY, Commands.MORE_TIME),
-  DEADLINE_PASSED("", "", Fix.EXTEND_ONLY, Commands.CONTINUE_WITHOUT),
-  DEADLINE_NEAR("", "", Fix.EXTEND_ONLY, Commands.MORE_TIME, EXPLAINS_LOSS),
-  SILENT(
-      "silent-agents",
-      "no heartbeat",
-      Fix.MANUAL,
-      Commands.CONTINUE_WITHOUT,
-      PROVEN,
-      ABOUT_THE_AGENT,
-      VAGUE),
-  BUSY("", "", Fix.AUTOMATIC, Commands.NONE, VAGUE, EXPLAINS_LOSS),
-  ABORTED("", "", Fix.AUTOMATIC, Commands.CONTINUE_WITHOUT, EXPLAINS_LOSS),
-  DAMAGED("", "", Fix.MANUAL, Commands.DOCTOR, EXPLAINS_LOSS),
-  OTHER_RUN("", "in another run", Fix.MANUAL, Commands.CONTINUE_WITHOUT, EXPLAINS_LOSS),
-  RUN_USED_AGAIN("", "", Fix.AUTOMATIC, Commands.CONTINUE_WITHOUT, EXPLAINS_LOSS),
-  GONE_ON(
-      "",
-      "moved on",
-      Fix.AUTOMATIC,
-      Commands.CONTINUE_WITHOUT,
-      NOT_COMING,
-      EXPLAINS_CYCLE,
-      EXPLAINS_LOSS),
-  STOPPED(
-      "silent-agents",
-      "suspended",
-      Fix.MANUAL,
-      Commands.CONTINUE_WITHOUT,
-      PROVEN,
-      SELF_EXPLANATORY),
-  DUPLICATE_AGENT("duplicate-agents", "", Fix.AUTOMATIC, Commands.CONTINUE_WITHOUT, EXPLAINS_LOSS),
-  WAITS_FOR_ITSELF(
-      "never-registered",
-      "typo?",
-      Fix.AUTOMATIC,
-      Commands.CONTINUE_WITHOUT,
-      WRONG_TEAM,
-      EXPLAINS_LOSS);
+  NEEDS_PERSON("waits-for-you", "needs input", Fix.MANUAL, SAME_CODE_DOWNSTREAM),
+  DEADLOCK("deadlock", "", Fix.AUTOMATIC, CIRCULAR),
+  DIED("dead-agents", "died", Fix.AUTOMATIC, ABOUT_THE_AGENT, ENDED, NOT_COMING),
+  FAILED("", "failed", Fix.AUTOMATIC, ABOUT_THE_AGENT, ENDED, NOT_COMING),
+  DIED_WAITING("died-waiting", "", Fix.AUTOMATIC, SAME_CODE_DOWNSTREAM),
+  LEFT("departed-agents", "left", Fix.AUTOMATIC, ENDED, NOT_COMING),
+  NEVER_STARTED("never-registered", "not seen", Fix.AUTOMATIC, NEVER_SEEN, NOT_COMING),
+  MISSPELT_AGENT("never-registered", "typo?", Fix.AUTOMATIC, NEVER_SEEN),
+  MISSPELT_SYNC_POINT("deadlock", "", Fix.AUTOMATIC, CIRCULAR),
+  DIFFERENT_SETS("mismatched-sets", "team mismatch", Fix.MANUAL),
+  FAILS_REPEATEDLY("", "missing again", Fix.AUTOMATIC, NOT_COMING),
+  TIMEOUT_TOO_SHORT("", "", Fix.EXTEND_ONLY),
+  DEADLINE_PASSED("", "", Fix.EXTEND_ONLY),
+  DEADLINE_NEAR("", "", Fix.EXTEND_ONLY),
+  SILENT("silent-agents", "no heartbeat", Fix.MANUAL, ABOUT_THE_AGENT),
+  BUSY("", "", Fix.AUTOMATIC),
+  ABORTED("", "", Fix.AUTOMATIC),
+  DAMAGED("", "", Fix.MANUAL),
+  OTHER_RUN("", "in another run", Fix.MANUAL),
+  RUN_USED_AGAIN("", "", Fix.AUTOMATIC),
+  GONE_ON("", "moved on", Fix.AUTOMATIC, NOT_COMING),
+  STOPPED("silent-agents", "suspended", Fix.MANUAL),
+  DUPLICATE_AGENT("duplicate-agents", "", Fix.AUTOMATIC),
+  WAITS_FOR_ITSELF("never-registered", "typo?", Fix.AUTOMATIC);
 
   /** Who may apply a remedy. */
   public enum Fix {
@@ -155,58 +54,34 @@ public enum CauseTraits {
     MANUAL
   }
 
-  /** The repair commands that follow the advice. */
-  public enum Commands {
-    NONE,
-    CONTINUE_WITHOUT,
-    /** Extends the deadline if there is a sign of progress, or else continues without the agent. */
-    MORE_TIME,
-    BREAK_DEADLOCK,
-    ABORT_ONE_SPELLING,
-    DOCTOR
-  }
-
   /** A property that only some kinds have. */
   public enum Trait {
     /** It describes the agent's own health, so a health check need not list the agent again. */
     ABOUT_THE_AGENT,
     /** Its agents are waiting for each other. */
     CIRCULAR,
-    /** It can be why agents are waiting in a cycle. */
-    EXPLAINS_CYCLE,
-    /** It can be why an agent is lost. */
-    EXPLAINS_LOSS,
     /** It claims that the agent has not been seen at any sync point. */
     NEVER_SEEN,
     /** The agent is not going to arrive. After a typo or a deadlock, it still can. */
     NOT_COMING,
-    /** It lasts until the agent is started, even after a wait for the agent has failed. */
-    NOT_RUNNING,
-    /** No later arrival at another sync point can disprove it. */
-    PROVEN,
+    /** The agent has died, failed or left. */
+    ENDED,
     /** Its finding code also applies at sync points from which the agent is not missing. */
-    SAME_CODE_DOWNSTREAM,
-    /** No earlier failure can explain it. */
-    SELF_EXPLANATORY,
-    /** Unless it is urgent, it gives no reason for the absence, so the deadline names the kind. */
-    VAGUE,
-    /** The team of the open generation may be the mistake. */
-    WRONG_TEAM
+    SAME_CODE_DOWNSTREAM
   }
 
   private final String code;
   private final String label;
   private final Fix fix;
-  private final Commands commands;
 
   @SuppressWarnings("ImmutableEnumChecker") // Set.of returns an immutable set.
   private final Set<Trait> traits;
 
-  CauseTraits(String code, String label, Fix fix, Commands commands, Trait... traits) {
+  CauseTraits(String code, String label, Fix fix, Trait... traits) {
     this.code = code;
     this.label = label;
     this.fix = fix;
-    this.commands = commands;
+
     this.traits = Set.of(traits);
   }
 
@@ -237,10 +112,6 @@ public enum CauseTraits {
 
   public Fix fix() {
     return fix;
-  }
-
-  public Commands commands() {
-    return commands;
   }
 
   public boolean is(Trait trait) {

@@ -2,15 +2,16 @@ package io.agentsync.internal.diagnosis;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.agentsync.internal.diagnosis.reason.StoredReasons;
 import io.agentsync.internal.syncpoint.CauseFacts;
 import io.agentsync.internal.syncpoint.CauseFacts.Fact;
 import io.agentsync.internal.syncpoint.CauseFacts.Wait;
 import io.agentsync.model.CauseKind;
 import io.agentsync.model.Severity;
 import io.agentsync.model.SyncOutcome;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
@@ -30,8 +31,8 @@ class CauseTextTest {
         "NEVER_STARTED    | if a is already running | if they are already running",
       })
   void theAdviceAgreesWithTheNumberOfAgents(CauseKind kind, String singular, String plural) {
-    assertThat(ended(cause(kind, "a")).advice()).contains(singular);
-    assertThat(ended(cause(kind, "a", "b")).advice()).contains(plural);
+    assertThat(ended(cause(kind, "a")).advice().text()).contains(singular);
+    assertThat(ended(cause(kind, "a", "b")).advice().text()).contains(plural);
   }
 
   @ParameterizedTest
@@ -61,13 +62,13 @@ class CauseTextTest {
         List.of(
             new Wait("p", Set.of("a"), Set.of("x")), new Wait("q", Set.of("b", "c"), Set.of("a")));
 
-    assertThat(open(cause(CauseKind.DIED).about(Set.of("x"), waits)).waits())
+    assertThat(open(new CauseFacts(CauseKind.DIED, Set.of("x"), Map.of(), waits)).waits())
         .containsExactly("a is waiting at p for x", "b and c are waiting at q for a");
   }
 
   @Test
   void theAdviceToStartTogetherDoesNotChainLists() {
-    assertThat(ended(cause(CauseKind.GONE_ON, "a", "b")).advice())
+    assertThat(ended(cause(CauseKind.GONE_ON, "a", "b")).advice().text())
         .startsWith("Start the agents closer together");
   }
 
@@ -86,28 +87,8 @@ class CauseTextTest {
   @ParameterizedTest
   @CsvSource({"ops, Check with ops that", "agent-sync, Check that"})
   void onlyAPersonIsToBeAskedAboutAnAbort(String actor, String advice) {
-    assertThat(ended(cause(CauseKind.ABORTED).with(Fact.NAME, actor)).advice()).startsWith(advice);
-  }
-
-  @ParameterizedTest
-  @CsvSource({
-    "PT0S, 0s",
-    "PT0.5004S, 500ms",
-    "PT5.9S, 5s",
-    "PT3M30.2S, 3m30s",
-    "PT5M, 5m",
-    "PT2H5M59S, 2h5m",
-    "P7DT59M, 7d",
-    "PT-5S, 5s"
-  })
-  void aDurationHasItsTwoLargestUnitsInTheFormatOfOptions(Duration duration, String text) {
-    assertThat(Phrases.time(duration)).isEqualTo(text);
-  }
-
-  @ParameterizedTest
-  @CsvSource({"1, 1 record", "2, 2 records"})
-  void aNounAgreesWithItsCount(int count, String text) {
-    assertThat(Phrases.count(count, "record")).isEqualTo(text);
+    assertThat(ended(cause(CauseKind.ABORTED).with(Fact.NAME, actor)).advice().text())
+        .startsWith(advice);
   }
 
   @ParameterizedTest
@@ -126,22 +107,46 @@ class CauseTextTest {
   }
 
   private static CauseFacts earlierWait(SyncOutcome outcome) {
-    return cause(CauseKind.GONE_ON, "a")
-        .with(Fact.POINT, "p")
-        .with(Fact.GENERATION, 1)
-        .with(Fact.OUTCOME, outcome)
-        .with(Fact.NAMES, List.of("b", "c"));
+    return cause(CauseKind.GONE_ON, "a").with(Fact.OUTCOME, outcome);
   }
 
+  /** Returns a cause with no more facts than its kind needs. */
   private static CauseFacts cause(CauseKind kind, String... agents) {
-    return CauseFacts.of(kind, Set.of(agents));
+    Map<Fact, String> facts =
+        switch (kind) {
+          case FAILS_REPEATEDLY -> Map.of(Fact.COUNT, "3");
+          case MISSPELT_AGENT -> Map.of(Fact.NAME, "c");
+          case DIFFERENT_SETS -> Map.of(Fact.NAMES, "a, b", Fact.TEAM, "a, c");
+          case GONE_ON ->
+              Map.of(
+                  Fact.POINT,
+                  "p",
+                  Fact.GENERATION,
+                  "1",
+                  Fact.OUTCOME,
+                  "TIMED_OUT",
+                  Fact.NAMES,
+                  "b, c");
+          default -> Map.of();
+        };
+    return new CauseFacts(kind, Set.of(agents), facts, List.of());
   }
 
   private static CauseText open(CauseFacts cause) {
-    return new CauseText(cause, Severity.ERROR, Optional.empty(), Instant.EPOCH, false);
+    return new CauseText(
+        StoredReasons.read(cause),
+        Severity.ERROR,
+        Optional.empty(),
+        Instant.EPOCH,
+        CauseText.Occasion.OPEN_WAIT);
   }
 
   private static CauseText ended(CauseFacts cause) {
-    return new CauseText(cause, Severity.ERROR, Optional.empty(), Instant.EPOCH, true);
+    return new CauseText(
+        StoredReasons.read(cause),
+        Severity.ERROR,
+        Optional.empty(),
+        Instant.EPOCH,
+        CauseText.Occasion.ENDED_BARRIER);
   }
 }

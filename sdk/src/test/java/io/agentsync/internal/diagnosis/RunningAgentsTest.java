@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.agentsync.internal.deadlock.WaitingAgents;
 import io.agentsync.internal.diagnosis.Facts.AgentEnd;
 import io.agentsync.internal.diagnosis.Sightings.Sighting;
+import io.agentsync.internal.diagnosis.reason.StoredReasons;
 import io.agentsync.internal.syncpoint.CauseFacts;
 import io.agentsync.internal.syncpoint.CauseFacts.Fact;
 import io.agentsync.model.AgentActivity;
@@ -164,7 +165,7 @@ class RunningAgentsTest {
   @Test
   void withoutEvidenceTheAdviceSaysHowToGetSome() {
     assertThat(allAdvice()).noneMatch(advice -> advice.matches(MORE_TIME));
-    assertThat(stored().advice()).contains("Nothing shows whether", "Agent.doing");
+    assertThat(stored().advice().text()).contains("Nothing shows whether", "Agent.doing");
   }
 
   @Test
@@ -173,7 +174,7 @@ class RunningAgentsTest {
     left = Duration.ofSeconds(10);
 
     assertThat(live().fix().orElseThrow().command()).contains("extend");
-    assertThat(stored().advice()).contains("endless loop", "Use a longer timeout");
+    assertThat(stored().advice().text()).contains("endless loop", "Use a longer timeout");
   }
 
   @Test
@@ -187,7 +188,7 @@ class RunningAgentsTest {
   void anAgentThatKeepsItsPaceBetweenCallsGetsMoreTime() {
     b.pausing(20).longest(30).thread(State.NETWORK);
 
-    assertThat(stored().advice()).startsWith("Use a longer timeout");
+    assertThat(stored().advice().text()).startsWith("Use a longer timeout");
   }
 
   @ParameterizedTest
@@ -249,7 +250,7 @@ class RunningAgentsTest {
 
     assertThat(stored().cause().kind()).isEqualTo(kind);
     assertThat(stored().evidence()).contains(CALLER);
-    assertThat(stored().advice()).contains("holds the lock");
+    assertThat(stored().advice().text()).contains("holds the lock");
   }
 
   @Test
@@ -276,7 +277,7 @@ class RunningAgentsTest {
     List<Remedy> remedies = new ArrayList<>(live().remedies());
     left = Duration.ofSeconds(10);
     remedies.addAll(live().remedies());
-    remedies.add(new Remedy(stored().advice(), List.of()));
+    remedies.add(new Remedy(stored().advice().text(), List.of()));
     return remedies.stream().map(Remedy::advice).toList();
   }
 
@@ -286,7 +287,11 @@ class RunningAgentsTest {
 
   private CauseText stored() {
     return new CauseText(
-        causes().ofFailure("p").orElseThrow(), Severity.ERROR, Optional.empty(), NOW, true);
+        StoredReasons.read(StoredReasons.write(causes().ofFailure("p").orElseThrow())),
+        Severity.ERROR,
+        Optional.empty(),
+        NOW,
+        CauseText.Occasion.ENDED_BARRIER);
   }
 
   private RootCauses causes() {

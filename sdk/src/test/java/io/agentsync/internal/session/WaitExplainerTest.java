@@ -3,12 +3,12 @@ package io.agentsync.internal.session;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.agentsync.AgentSynchronizer;
+import io.agentsync.internal.diagnosis.reason.RootCause;
 import io.agentsync.internal.evidence.WaitExplainer;
 import io.agentsync.internal.evidence.WaitExplainer.Answer;
 import io.agentsync.internal.evidence.WaitExplainer.Wait;
 import io.agentsync.internal.follow.SyncPointReader;
 import io.agentsync.internal.machine.SystemTime;
-import io.agentsync.internal.syncpoint.CauseFacts;
 import io.agentsync.journal.JournalName;
 import io.agentsync.journal.JournalStore;
 import io.agentsync.model.Cause;
@@ -70,7 +70,7 @@ class WaitExplainerTest {
     Answer answer = news("p");
 
     assertThat(answer.news()).isEmpty();
-    assertThat(answer.ofFailure().map(CauseFacts::kind))
+    assertThat(answer.ofFailure().map(RootCause::kind))
         .isNotEqualTo(Optional.of(CauseKind.DEADLOCK));
   }
 
@@ -175,7 +175,7 @@ class WaitExplainerTest {
         .askAboutEnd(waitAt(point), Instant.now().plusSeconds(600), Duration.ZERO)
         .join()
         .ofFailure()
-        .map(CauseFacts::kind);
+        .map(RootCause::kind);
   }
 
   private Wait waitAt(String point) {

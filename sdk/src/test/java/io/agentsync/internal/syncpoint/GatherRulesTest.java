@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.agentsync.internal.codec.SyncRecordCodec;
+import io.agentsync.internal.diagnosis.JournalCauses;
+import io.agentsync.internal.diagnosis.reason.RootCause;
 import io.agentsync.internal.syncpoint.GatherRecord.Collect;
 import io.agentsync.internal.syncpoint.GatherRecord.Deliver;
 import io.agentsync.internal.syncpoint.GatherRecord.Discard;
@@ -231,7 +233,7 @@ class GatherRulesTest {
 
     point.accept(new Lose(op(), "a", Optional.empty(), "it was deregistered", at(20)));
 
-    assertThat(gather().cause()).map(CauseFacts::kind).contains(CauseKind.LEFT);
+    assertThat(JournalCauses.of("g", gather())).map(RootCause::kind).contains(CauseKind.LEFT);
   }
 
   @Test

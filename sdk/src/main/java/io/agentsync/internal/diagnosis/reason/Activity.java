@@ -1,16 +1,10 @@
-package io.agentsync.internal.diagnosis;
+package io.agentsync.internal.diagnosis.reason;
 
-import io.agentsync.internal.syncpoint.CauseFacts;
-import io.agentsync.internal.syncpoint.CauseFacts.Fact;
 import io.agentsync.model.ProcessEvidence;
 import io.agentsync.model.ThreadEvidence;
-import java.util.Locale;
-import java.util.stream.Stream;
 
-/**
- * What a running agent is doing instead of arriving. A cause stores it as {@link Fact#ACTIVITY}.
- */
-enum Activity {
+/** What a running agent is doing instead of arriving. */
+public enum Activity {
   /** It is computing or doing I/O. */
   WORKING(Outlook.PROGRESS),
   /** It has recently reported a step or arrived somewhere. */
@@ -33,7 +27,7 @@ enum Activity {
   REJECTED(Outlook.BLOCKED);
 
   /** What an activity suggests about the agent's arrival, the most hopeful first. */
-  enum Outlook {
+  public enum Outlook {
     PROGRESS,
     NO_EVIDENCE,
     SLOW_OR_HUNG,
@@ -51,30 +45,16 @@ enum Activity {
     this.outlook = outlook;
   }
 
-  Outlook outlook() {
+  public Outlook outlook() {
     return outlook;
   }
 
   /** Returns whether there is a sign of progress, which alone justifies recommending more time. */
-  boolean isProgress() {
+  public boolean isProgress() {
     return outlook == Outlook.PROGRESS;
   }
 
-  /** Returns the activity in a cause. A later version may store one that is unknown here. */
-  static Activity in(CauseFacts cause) {
-    String stored = cause.get(Fact.ACTIVITY).orElse("");
-    return Stream.of(values()).filter(it -> it.word().equals(stored)).findFirst().orElse(UNKNOWN);
-  }
-
-  CauseFacts addTo(CauseFacts cause) {
-    return this == UNKNOWN ? cause : cause.with(Fact.ACTIVITY, word());
-  }
-
-  private String word() {
-    return name().toLowerCase(Locale.ROOT);
-  }
-
-  static Activity of(ThreadEvidence thread) {
+  public static Activity of(ThreadEvidence thread) {
     if (thread.gcPercent() >= THRASHING_PERCENT
         && thread.state() != ThreadEvidence.State.DEADLOCKED) {
       return GARBAGE_COLLECTION;
@@ -90,7 +70,7 @@ enum Activity {
     };
   }
 
-  static Activity of(ProcessEvidence processes) {
+  public static Activity of(ProcessEvidence processes) {
     if (processes.detached()) {
       return DETACHED;
     }

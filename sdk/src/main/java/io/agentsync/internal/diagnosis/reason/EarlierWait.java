@@ -1,0 +1,188 @@
+package io.agentsync.internal.diagnosis.reason;
+
+import io.agentsync.internal.diagnosis.reason.Traits.Repairs;
+import io.agentsync.internal.diagnosis.reason.Traits.Trait;
+import io.agentsync.model.CauseKind;
+import io.agentsync.model.SyncOutcome;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+
+/** The agent's own wait, or its attempt to join one, explains its absence. */
+public sealed interface EarlierWait extends Reason {
+
+  /** The agent's arrival was refused (SP-2). */
+  sealed interface Refusal extends EarlierWait {
+    /** Returns the team that the other agents expected. */
+    NameList team();
+
+    /** Returns the reason for a refusal, given both teams in full. */
+    static Refusal of(NameList expected, NameList team) {
+      NameList extra = expected.without(team);
+      NameList omitted = team.without(expected);
+      return extra.isEmpty() && omitted.isEmpty()
+          ? new QuorumMismatch(team)
+          : new TeamMismatch(expected, team, extra, omitted);
+    }
+  }
+
+  /**
+   * It expected another team. The difference is kept separately, because long lists are stored
+   * without their ends. It is empty if an older version has stored only such lists.
+   *
+   * @param extra the names that only the refused agent expected
+   * @param omitted the names that only the others expected
+   */
+  record TeamMismatch(NameList expected, NameList team, NameList extra, NameList omitted)
+      implements Refusal {
+    @Override
+    public Traits traits() {
+      return Traits.of(
+          CauseKind.DIFFERENT_SETS,
+          Repairs.CONTINUE_WITHOUT,
+          Trait.PROVEN,
+          Trait.WRONG_TEAM,
+          Trait.EXPLAINS_LOSS);
+    }
+
+    @Override
+    public List<?> key() {
+      return List.of(this);
+    }
+
+    @Override
+    public <T> T accept(Visitor<T> visitor) {
+      return visitor.visit(this);
+    }
+  }
+
+  /** It expected the same team, but another quorum. */
+  record QuorumMismatch(NameList team) implements Refusal {
+    @Override
+    public Traits traits() {
+      return Traits.of(
+          CauseKind.DIFFERENT_SETS,
+          Repairs.CONTINUE_WITHOUT,
+          Trait.PROVEN,
+          Trait.WRONG_TEAM,
+          Trait.EXPLAINS_LOSS);
+    }
+
+    @Override
+    public List<?> key() {
+      return List.of(team);
+    }
+
+    @Override
+    public <T> T accept(Visitor<T> visitor) {
+      return visitor.visit(this);
+    }
+  }
+
+  /** It was canceled or gave up while it was waiting. */
+  record Withdrew(String syncId, long generation, Optional<Instant> at) implements EarlierWait {
+    @Override
+    public Traits traits() {
+      return Traits.of(
+          CauseKind.GONE_ON, Repairs.CONTINUE_WITHOUT, Trait.EXPLAINS_CYCLE, Trait.EXPLAINS_LOSS);
+    }
+
+    @Override
+    public List<?> key() {
+      return List.of(syncId);
+    }
+
+    @Override
+    public <T> T accept(Visitor<T> visitor) {
+      return visitor.visit(this);
+    }
+  }
+
+  /**
+   * It waited until its generation ended, and has not come back.
+   *
+   * @param awaited the agents that it had to do without, if that explains anything
+   */
+  record GoneOn(
+      String syncId,
+      long generation,
+      SyncOutcome outcome,
+      Optional<Instant> ended,
+      Optional<NameList> awaited)
+      implements EarlierWait {
+    @Override
+    public Traits traits() {
+      return Traits.of(
+          CauseKind.GONE_ON, Repairs.CONTINUE_WITHOUT, Trait.EXPLAINS_CYCLE, Trait.EXPLAINS_LOSS);
+    }
+
+    @Override
+    public List<?> key() {
+      return List.of(syncId, outcome);
+    }
+
+    @Override
+    public <T> T accept(Visitor<T> visitor) {
+      return visitor.visit(this);
+    }
+  }
+
+  /** It was on time, and the waiting agents came after its generation had ended. */
+  record Latecomer(GoneOn missed, NameList late, Optional<Instant> arrived) implements EarlierWait {
+    @Override
+    public Traits traits() {
+      return Traits.of(
+          CauseKind.GONE_ON, Repairs.CONTINUE_WITHOUT, Trait.EXPLAINS_CYCLE, Trait.EXPLAINS_LOSS);
+    }
+
+    @Override
+    public List<?> key() {
+      return List.of(missed.key(), late);
+    }
+
+    @Override
+    public <T> T accept(Visitor<T> visitor) {
+      return visitor.visit(this);
+    }
+  }
+
+  /** It had already completed this wait in the same run, and got the old outcome. */
+  record RunReused(String syncId, Optional<Instant> completed) implements EarlierWait {
+    @Override
+    public Traits traits() {
+      return Traits.of(CauseKind.RUN_USED_AGAIN, Repairs.CONTINUE_WITHOUT, Trait.EXPLAINS_LOSS);
+    }
+
+    @Override
+    public List<?> key() {
+      return List.of(syncId);
+    }
+
+    @Override
+    public <T> T accept(Visitor<T> visitor) {
+      return visitor.visit(this);
+    }
+  }
+
+  /** Handles every reason of this topic. */
+  interface Visitor<T> {
+    T visit(TeamMismatch reason);
+
+    T visit(QuorumMismatch reason);
+
+    T visit(Withdrew reason);
+
+    T visit(GoneOn reason);
+
+    T visit(Latecomer reason);
+
+    T visit(RunReused reason);
+  }
+
+  <T> T accept(Visitor<T> visitor);
+
+  @Override
+  default <T> T accept(Visitors<T> visitors) {
+    return accept(visitors.earlier());
+  }
+}

@@ -1,0 +1,303 @@
+package io.agentsync.internal.diagnosis.reason;
+
+import io.agentsync.internal.diagnosis.reason.Traits.Repairs;
+import io.agentsync.internal.diagnosis.reason.Traits.Trait;
+import io.agentsync.internal.syncpoint.Gather;
+import io.agentsync.model.CauseKind;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+
+/** The agent has died, failed or left. */
+public sealed interface EndedAgent extends Reason {
+
+  /** The end of one process. */
+  sealed interface Death extends EndedAgent {
+    /** Describes the processes that the agent's command has left running. */
+    Optional<String> leftRunning();
+
+    /** An exit code that is recorded a moment after the death is not a second death. */
+    @Override
+    default List<?> news() {
+      return List.of();
+    }
+  }
+
+  /** A failure that comes with a description. */
+  sealed interface ReportedError extends EndedAgent {
+    Optional<String> error();
+  }
+
+  /** An agent that is running again must not be dropped by {@code diagnose --fix}. */
+  private static Repairs unless(Optional<Instant> restarted) {
+    return restarted.isPresent() ? Repairs.NONE : Repairs.CONTINUE_WITHOUT;
+  }
+
+  /** Its command has ended with an exit code other than 0. */
+  record Exited(long code, LastSign sign, Optional<String> leftRunning) implements Death {
+    @Override
+    public Traits traits() {
+      return Traits.of(
+          CauseKind.DIED,
+          Repairs.CONTINUE_WITHOUT,
+          Trait.PROVEN,
+          Trait.NOT_RUNNING,
+          Trait.EXPLAINS_LOSS);
+    }
+
+    @Override
+    public List<?> key() {
+      return List.of(code, leftRunning);
+    }
+
+    @Override
+    public <T> T accept(Visitor<T> visitor) {
+      return visitor.visit(this);
+    }
+  }
+
+  /** Its process is gone without an exit code, perhaps after reporting an error. */
+  record Died(Optional<String> error, LastSign sign, Optional<String> leftRunning)
+      implements Death {
+    public static Died silently(LastSign sign) {
+      return new Died(Optional.empty(), sign, Optional.empty());
+    }
+
+    @Override
+    public Traits traits() {
+      return Traits.of(
+          CauseKind.DIED,
+          Repairs.CONTINUE_WITHOUT,
+          Trait.PROVEN,
+          Trait.NOT_RUNNING,
+          Trait.EXPLAINS_LOSS);
+    }
+
+    @Override
+    public List<?> key() {
+      return List.of(error, leftRunning);
+    }
+
+    @Override
+    public <T> T accept(Visitor<T> visitor) {
+      return visitor.visit(this);
+    }
+  }
+
+  /** It has crashed several times during this wait, and may be running again. */
+  record CrashLoop(long crashes, Death last, Optional<Instant> restarted) implements EndedAgent {
+    @Override
+    public Traits traits() {
+      return Traits.of(
+          CauseKind.DIED, unless(restarted), Trait.PROVEN, Trait.NOT_RUNNING, Trait.EXPLAINS_LOSS);
+    }
+
+    @Override
+    public List<?> key() {
+      return List.of(crashes, last.key(), restarted.isPresent());
+    }
+
+    @Override
+    public List<?> news() {
+      return List.of(CrashLoop.class);
+    }
+
+    @Override
+    public LastSign sign() {
+      return last.sign();
+    }
+
+    @Override
+    public <T> T accept(Visitor<T> visitor) {
+      return visitor.visit(this);
+    }
+  }
+
+  /** It has reported an error, thrown an exception, or delivered a failure. */
+  record Failed(Optional<String> error, LastSign sign) implements ReportedError {
+    @Override
+    public Traits traits() {
+      return Traits.of(
+          CauseKind.FAILED,
+          Repairs.CONTINUE_WITHOUT,
+          Trait.PROVEN,
+          Trait.NOT_RUNNING,
+          Trait.EXPLAINS_LOSS);
+    }
+
+    @Override
+    public List<?> key() {
+      return List.of(error);
+    }
+
+    @Override
+    public <T> T accept(Visitor<T> visitor) {
+      return visitor.visit(this);
+    }
+  }
+
+  /** Its block has thrown because its own wait failed, at the point that the sign names. */
+  record PassedOn(Optional<String> error, LastSign sign) implements ReportedError {
+    @Override
+    public Traits traits() {
+      return Traits.of(
+          CauseKind.FAILED,
+          Repairs.CONTINUE_WITHOUT,
+          Trait.PROVEN,
+          Trait.NOT_RUNNING,
+          Trait.EXPLAINS_LOSS);
+    }
+
+    @Override
+    public List<?> key() {
+      return List.of(error);
+    }
+
+    @Override
+    public <T> T accept(Visitor<T> visitor) {
+      return visitor.visit(this);
+    }
+  }
+
+  /** It has arrived with the status FAILED. */
+  record ArrivedFailed(long generation, Optional<String> error, LastSign sign)
+      implements ReportedError {
+    @Override
+    public Traits traits() {
+      return Traits.of(
+          CauseKind.FAILED,
+          Repairs.CONTINUE_WITHOUT,
+          Trait.PROVEN,
+          Trait.NOT_RUNNING,
+          Trait.EXPLAINS_LOSS);
+    }
+
+    @Override
+    public List<?> key() {
+      return List.of(error);
+    }
+
+    @Override
+    public <T> T accept(Visitor<T> visitor) {
+      return visitor.visit(this);
+    }
+  }
+
+  /** Its result did not fit into the gather (G-10). */
+  record ResultTooLarge() implements ReportedError {
+    @Override
+    public Optional<String> error() {
+      return Optional.of(Gather.NO_ROOM.message());
+    }
+
+    @Override
+    public Traits traits() {
+      return Traits.of(
+          CauseKind.FAILED,
+          Repairs.CONTINUE_WITHOUT,
+          Trait.PROVEN,
+          Trait.NOT_RUNNING,
+          Trait.EXPLAINS_LOSS);
+    }
+
+    @Override
+    public List<?> key() {
+      return List.of();
+    }
+
+    @Override
+    public <T> T accept(Visitor<T> visitor) {
+      return visitor.visit(this);
+    }
+  }
+
+  /** It was deregistered before it arrived. */
+  record Left(LastSign sign) implements EndedAgent {
+    @Override
+    public Traits traits() {
+      return Traits.of(
+          CauseKind.LEFT, Repairs.CONTINUE_WITHOUT, Trait.NOT_RUNNING, Trait.EXPLAINS_LOSS);
+    }
+
+    @Override
+    public List<?> key() {
+      return List.of();
+    }
+
+    @Override
+    public <T> T accept(Visitor<T> visitor) {
+      return visitor.visit(this);
+    }
+  }
+
+  /** It has left several times without arriving, and may be running again. */
+  record ExitLoop(long exits, LastSign sign, Optional<Instant> restarted) implements EndedAgent {
+    @Override
+    public Traits traits() {
+      return Traits.of(CauseKind.LEFT, unless(restarted), Trait.NOT_RUNNING, Trait.EXPLAINS_LOSS);
+    }
+
+    @Override
+    public List<?> key() {
+      return List.of(exits, restarted.isPresent());
+    }
+
+    @Override
+    public List<?> news() {
+      return List.of(ExitLoop.class);
+    }
+
+    @Override
+    public <T> T accept(Visitor<T> visitor) {
+      return visitor.visit(this);
+    }
+  }
+
+  /** It has died after arriving, which holds up no other agent. */
+  record DiedWaiting(NameList syncIds) implements EndedAgent {
+    @Override
+    public Traits traits() {
+      return Traits.of(CauseKind.DIED_WAITING, Repairs.NONE, Trait.EXPLAINS_LOSS);
+    }
+
+    @Override
+    public List<?> key() {
+      return List.of(syncIds);
+    }
+
+    @Override
+    public <T> T accept(Visitor<T> visitor) {
+      return visitor.visit(this);
+    }
+  }
+
+  /** Handles every reason of this topic. */
+  interface Visitor<T> {
+    T visit(Exited reason);
+
+    T visit(Died reason);
+
+    T visit(CrashLoop reason);
+
+    T visit(Failed reason);
+
+    T visit(PassedOn reason);
+
+    T visit(ArrivedFailed reason);
+
+    T visit(ResultTooLarge reason);
+
+    T visit(Left reason);
+
+    T visit(ExitLoop reason);
+
+    T visit(DiedWaiting reason);
+  }
+
+  <T> T accept(Visitor<T> visitor);
+
+  @Override
+  default <T> T accept(Visitors<T> visitors) {
+    return accept(visitors.ended());
+  }
+}

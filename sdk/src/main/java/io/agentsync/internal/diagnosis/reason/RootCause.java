@@ -1,0 +1,121 @@
+package io.agentsync.internal.diagnosis.reason;
+
+import io.agentsync.internal.diagnosis.reason.Traits.Trait;
+import io.agentsync.internal.syncpoint.CauseFacts.Wait;
+import io.agentsync.model.CauseKind;
+import io.agentsync.model.Names;
+import io.agentsync.model.Severity;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * A reason, with the agents that share it and the waits that it leads to.
+ *
+ * @param reason the reason, with the details of the first agent
+ * @param more the number of further agents, whose names did not fit into the journal
+ * @param waits the waits, the nearest first
+ * @param gather the gather whose workers or leads the agents are
+ * @param pool the thread pool in which the agents may be queued; an empty string if it has no name
+ * @param foreign the other run in which the chain of waits begins
+ * @param others the stored note on agents with other reasons, since a failed wait has only one
+ *     cause
+ */
+public record RootCause(
+    Reason reason,
+    Set<String> agents,
+    long more,
+    List<Wait> waits,
+    Optional<String> gather,
+    Optional<String> pool,
+    Optional<ForeignWaits> foreign,
+    Optional<String> others) {
+
+  /** Says how many of the first waits are in another run, or outside any run. */
+  public record ForeignWaits(long count, Optional<String> run) {}
+
+  public RootCause {
+    agents = Names.sorted(agents);
+    waits = List.copyOf(waits);
+  }
+
+  public static RootCause of(Reason reason, Set<String> agents) {
+    return new RootCause(
+        reason,
+        agents,
+        0,
+        List.of(),
+        Optional.empty(),
+        Optional.empty(),
+        Optional.empty(),
+        Optional.empty());
+  }
+
+  /** Merges the causes that share a reason, and keeps their order. */
+  public static List<RootCause> grouped(Collection<RootCause> causes) {
+    Map<Object, List<RootCause>> groups =
+        causes.stream()
+            .collect(
+                Collectors.groupingBy(RootCause::key, LinkedHashMap::new, Collectors.toList()));
+    List<RootCause> merged = new ArrayList<>();
+    for (List<RootCause> same : groups.values()) {
+      Set<String> agents = new HashSet<>();
+      same.forEach(each -> agents.addAll(each.agents));
+      merged.add(same.get(0).about(agents, same.get(0).waits));
+    }
+    return merged;
+  }
+
+  public CauseKind kind() {
+    return reason.kind();
+  }
+
+  public boolean is(Trait trait) {
+    return reason.is(trait);
+  }
+
+  /** Returns a key that is equal for causes that one sentence can describe together. */
+  public Object key() {
+    return List.of(reason.getClass(), kind(), reason.key(), pool);
+  }
+
+  /** Returns a key that stays the same as long as there is nothing new to report. */
+  public String identity(Severity severity) {
+    return List.of(kind(), severity, agents, reason.news()).toString();
+  }
+
+  public RootCause because(Reason other) {
+    return new RootCause(other, agents, more, waits, gather, pool, foreign, others);
+  }
+
+  public RootCause about(Set<String> otherAgents, List<Wait> theirWaits) {
+    return new RootCause(reason, otherAgents, more, theirWaits, gather, pool, foreign, others);
+  }
+
+  /** Marks the agents as those of a gather, unless the cause comes from another wait. */
+  public RootCause inGather(String id) {
+    return waits.isEmpty() && gather.isEmpty()
+        ? new RootCause(reason, agents, more, waits, Optional.of(id), pool, foreign, others)
+        : this;
+  }
+
+  public RootCause inPool(Optional<String> name) {
+    return new RootCause(reason, agents, more, waits, gather, name, foreign, others);
+  }
+
+  /** Marks the waits so far as those of another run, unless they have such a mark. */
+  public RootCause fromRun(Optional<String> run) {
+    ForeignWaits first = foreign.orElse(new ForeignWaits(waits.size(), run));
+    return new RootCause(reason, agents, more, waits, gather, pool, Optional.of(first), others);
+  }
+
+  public RootCause withOthers(Optional<String> note) {
+    return new RootCause(reason, agents, more, waits, gather, pool, foreign, note);
+  }
+}

@@ -1,0 +1,202 @@
+package io.agentsync.internal.diagnosis.reason;
+
+import io.agentsync.internal.diagnosis.reason.Traits.Repairs;
+import io.agentsync.internal.diagnosis.reason.Traits.Trait;
+import io.agentsync.model.CauseKind;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+
+/** The agent is running, or may be, but has not arrived. */
+public sealed interface RunningAgent extends Reason {
+
+  /** Nothing is known to be wrong with it, unless its activity says so. */
+  record Busy(Timing timing, Work work) implements RunningAgent {
+    /** The reason for a timeout about which nothing else is known. */
+    public static final Busy TOO_LATE =
+        new Busy(Timing.PASSED, Work.of(LastSign.NONE, Activity.UNKNOWN));
+
+    @Override
+    public Traits traits() {
+      return timing.traits();
+    }
+
+    @Override
+    public List<?> key() {
+      return work.key();
+    }
+
+    @Override
+    public List<?> news() {
+      return List.of(sign().action(), work.activity() == Activity.REJECTED);
+    }
+
+    @Override
+    public <T> T accept(Visitor<T> visitor) {
+      return visitor.visit(this);
+    }
+  }
+
+  /** There is a reason for an alarm about its progress. */
+  record Stuck(Alarm alarm, Work work) implements RunningAgent {
+    @Override
+    public Traits traits() {
+      return Traits.of(CauseKind.SILENT, Repairs.CONTINUE_WITHOUT, Trait.PROVEN);
+    }
+
+    @Override
+    public List<?> key() {
+      return List.of(alarm, work.key());
+    }
+
+    @Override
+    public List<?> news() {
+      return List.of(alarm, sign().action());
+    }
+
+    @Override
+    public <T> T accept(Visitor<T> visitor) {
+      return visitor.visit(this);
+    }
+  }
+
+  /** It has stopped sending heartbeats. */
+  record NoHeartbeat(Work work) implements RunningAgent {
+    @Override
+    public Traits traits() {
+      return Traits.of(CauseKind.SILENT, Repairs.CONTINUE_WITHOUT, Trait.PROVEN, Trait.VAGUE);
+    }
+
+    @Override
+    public List<?> key() {
+      return work.key();
+    }
+
+    @Override
+    public List<?> news() {
+      return List.of(sign().action());
+    }
+
+    @Override
+    public <T> T accept(Visitor<T> visitor) {
+      return visitor.visit(this);
+    }
+  }
+
+  /** Its process is stopped, for example by Ctrl-Z. Each process has to be resumed separately. */
+  record Suspended(LastSign sign, Optional<Pid> pid) implements RunningAgent {
+    /** A process ID, and the machine on which it is valid. */
+    public record Pid(long number, String host) {}
+
+    @Override
+    public Traits traits() {
+      return Traits.of(
+          CauseKind.STOPPED, Repairs.CONTINUE_WITHOUT, Trait.PROVEN, Trait.SELF_EXPLANATORY);
+    }
+
+    @Override
+    public List<?> key() {
+      return List.of(sign.process(), sign.action());
+    }
+
+    @Override
+    public <T> T accept(Visitor<T> visitor) {
+      return visitor.visit(this);
+    }
+  }
+
+  /** It has asked a person for a permission or an answer. */
+  record NeedsPerson(Optional<String> request, LastSign sign) implements RunningAgent {
+    @Override
+    public Traits traits() {
+      return Traits.of(
+          CauseKind.NEEDS_PERSON, Repairs.CONTINUE_WITHOUT, Trait.PROVEN, Trait.SELF_EXPLANATORY);
+    }
+
+    @Override
+    public List<?> key() {
+      return List.of(request, sign.action());
+    }
+
+    @Override
+    public List<?> news() {
+      return List.of(request);
+    }
+
+    @Override
+    public <T> T accept(Visitor<T> visitor) {
+      return visitor.visit(this);
+    }
+  }
+
+  /** It was missing from several failed generations in a row. */
+  record FailsRepeatedly(long generations, Work work) implements RunningAgent {
+    @Override
+    public Traits traits() {
+      return Traits.of(CauseKind.FAILS_REPEATEDLY, Repairs.CONTINUE_WITHOUT);
+    }
+
+    @Override
+    public List<?> key() {
+      return work.key();
+    }
+
+    @Override
+    public List<?> news() {
+      return List.of();
+    }
+
+    @Override
+    public <T> T accept(Visitor<T> visitor) {
+      return visitor.visit(this);
+    }
+  }
+
+  /** The sync point usually takes longer than this wait is allowed to. */
+  record TimeoutTooShort(String syncId, Duration usual, Duration timeout, Work work)
+      implements RunningAgent {
+    @Override
+    public Traits traits() {
+      return Traits.of(CauseKind.TIMEOUT_TOO_SHORT, Repairs.MORE_TIME);
+    }
+
+    @Override
+    public List<?> key() {
+      return work.key();
+    }
+
+    @Override
+    public List<?> news() {
+      return List.of();
+    }
+
+    @Override
+    public <T> T accept(Visitor<T> visitor) {
+      return visitor.visit(this);
+    }
+  }
+
+  /** Handles every reason of this topic. */
+  interface Visitor<T> {
+    T visit(Busy reason);
+
+    T visit(Stuck reason);
+
+    T visit(NoHeartbeat reason);
+
+    T visit(Suspended reason);
+
+    T visit(NeedsPerson reason);
+
+    T visit(FailsRepeatedly reason);
+
+    T visit(TimeoutTooShort reason);
+  }
+
+  <T> T accept(Visitor<T> visitor);
+
+  @Override
+  default <T> T accept(Visitors<T> visitors) {
+    return accept(visitors.running());
+  }
+}

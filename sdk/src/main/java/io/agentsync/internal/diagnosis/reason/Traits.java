@@ -1,0 +1,47 @@
+package io.agentsync.internal.diagnosis.reason;
+
+import io.agentsync.model.CauseKind;
+import java.util.Set;
+
+/**
+ * What a {@link Reason} means to the rest of the diagnosis.
+ *
+ * @param kind what programs and other versions see
+ */
+public record Traits(CauseKind kind, Repairs repairs, Set<Trait> flags) {
+
+  static Traits of(CauseKind kind, Repairs repairs, Trait... flags) {
+    return new Traits(kind, repairs, Set.of(flags));
+  }
+
+  /** The commands that follow the advice while the wait is open. */
+  public enum Repairs {
+    NONE,
+    CONTINUE_WITHOUT,
+    /** Extends the deadline if there is a sign of progress, or else continues without the agent. */
+    MORE_TIME,
+    BREAK_DEADLOCK,
+    ABORT_ONE_SPELLING,
+    DOCTOR
+  }
+
+  /** A property that only some reasons have. */
+  public enum Trait {
+    /** It can be why agents are waiting in a cycle. */
+    EXPLAINS_CYCLE,
+    /** It can be why an agent is lost. */
+    EXPLAINS_LOSS,
+    /** It lasts until the agent is started, even after a wait for the agent has failed. */
+    NOT_RUNNING,
+    /** No later arrival at another sync point can disprove it. */
+    PROVEN,
+    /** It is likely to follow from another agent's reason, so it comes last and is no alarm. */
+    SECONDARY,
+    /** No earlier failure can explain it. */
+    SELF_EXPLANATORY,
+    /** Unless it is urgent, it says only that the agent is late, so the deadline names the kind. */
+    VAGUE,
+    /** The team of the open generation may be the mistake. */
+    WRONG_TEAM
+  }
+}
