@@ -6,18 +6,20 @@ import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.stream.Collectors;
 import tools.jackson.databind.JsonNode;
 
 /**
- * A labelled situation of {@code situations.txt}, which explains the format.
+ * A situation of {@code situations.txt}, which explains the format.
  *
  * @param title what has happened
- * @param kind the cause that has to come first; empty if all is well
+ * @param topic the file in which its answers are recorded
+ * @param kind the cause that has to come first; empty if all is well, or without a label
  * @param agents the agents that have to be named as the cause
  * @param lines the lines below its label
  */
-record Situation(String title, String kind, String agents, List<String> lines) {
+record Situation(String title, String topic, String kind, String agents, List<String> lines) {
 
   /** The forms in which a cause reaches people and programs. */
   enum Form {
@@ -30,6 +32,10 @@ record Situation(String title, String kind, String agents, List<String> lines) {
 
   boolean broken() {
     return !kind.isEmpty();
+  }
+
+  boolean healthy() {
+    return topic.equals("healthy");
   }
 
   List<String> steps() {
@@ -67,12 +73,17 @@ record Situation(String title, String kind, String agents, List<String> lines) {
         && List.of(agents.split("/", -1)).contains(named.isEmpty() ? "-" : named);
   }
 
+  /** Returns the situations that say what the right diagnosis is. */
+  static List<Situation> labeled() throws IOException {
+    return all().stream().filter(each -> each.broken() || each.healthy()).toList();
+  }
+
   /** Returns all situations of the file. */
   static List<Situation> all() throws IOException {
     List<Situation> all = new ArrayList<>();
     try (InputStream file = Situation.class.getResourceAsStream("/situations.txt")) {
       for (String line : new String(file.readAllBytes(), StandardCharsets.UTF_8).lines().toList()) {
-        if (line.startsWith("broken ") || line.startsWith("healthy ")) {
+        if (line.matches("(broken|healthy|recorded) .*")) {
           all.add(begin(line));
         } else if (!line.isBlank() && !line.startsWith("#")) {
           all.get(all.size() - 1).lines().add(line.strip());
@@ -89,8 +100,10 @@ record Situation(String title, String kind, String agents, List<String> lines) {
   private static Situation begin(String line) {
     String[] parts = line.split(" \\| ", 2);
     String[] label = parts[0].split(" ", -1);
-    return label.length == 1
-        ? new Situation(parts[1], "", "", new ArrayList<>())
-        : new Situation(parts[1], label[1], label[2], new ArrayList<>());
+    if (!label[0].equals("broken")) {
+      return new Situation(parts[1], label[label.length - 1], "", "", new ArrayList<>());
+    }
+    String topic = label[1].toLowerCase(Locale.ROOT).replace('_', '-');
+    return new Situation(parts[1], topic, label[1], label[2], new ArrayList<>());
   }
 }

@@ -14,10 +14,19 @@ import org.jspecify.annotations.Nullable;
  */
 final class SituationClock implements TimeSource {
 
-  private volatile Moment now = SystemTime.INSTANCE.now();
+  private static final Instant START = Instant.parse("2025-01-01T08:00:00Z");
+  private static final int QUIET_CHECKS = 5;
+
+  private volatile Moment now = at(START);
   private volatile @Nullable Reading last;
 
   private record Reading(Thread explainer, Moment at) {}
+
+  /** Returns a time as all processes of a situation read it. */
+  static Moment at(Instant time) {
+    return new Moment(
+        time, SystemTime.INSTANCE.now().domain(), Duration.between(START, time).toNanos());
+  }
 
   @Override
   public Moment now() {
@@ -35,9 +44,7 @@ final class SituationClock implements TimeSource {
   /** Moves to a time, unless that has passed. */
   synchronized void moveTo(Instant time) {
     if (time.isAfter(now.wall())) {
-      now =
-          new Moment(
-              time, now.domain(), now.nanos() + Duration.between(now.wall(), time).toNanos());
+      now = at(time);
     }
   }
 
@@ -46,7 +53,18 @@ final class SituationClock implements TimeSource {
   }
 
   /** Returns whether causes have been found at the present time. */
-  boolean isExplained() {
+  boolean isExplained() throws InterruptedException {
+    // A thread that was just given more work still appears to rest until it gets a processor.
+    for (int check = 0; check < QUIET_CHECKS; check++) {
+      if (!explainerRests()) {
+        return false;
+      }
+      Thread.sleep(10);
+    }
+    return explainerRests();
+  }
+
+  private boolean explainerRests() {
     Reading reading = last;
     return reading != null && reading.at().equals(now) && rests(reading.explainer());
   }

@@ -2,9 +2,10 @@ package io.agentsync.cli;
 
 import io.agentsync.AgentSynchronizer;
 import io.agentsync.SynchronizerBuilder;
-import io.agentsync.internal.machine.SystemTime;
-import io.agentsync.model.AgentStatus;
+import io.agentsync.model.GatherFailedException;
+import io.agentsync.model.Gathered;
 import io.agentsync.model.Moment;
+import io.agentsync.model.SyncFailedException;
 import io.agentsync.model.SyncResult;
 import io.agentsync.model.SyncState;
 import io.agentsync.model.SyncStatus;
@@ -17,9 +18,7 @@ import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -27,12 +26,10 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
+import tools.jackson.databind.json.JsonMapper;
 
 /** Makes one situation in a store of its own, with real processes and real waiting calls. */
 final class SituationMaker implements AutoCloseable {
-
-  private static final Path HOOK =
-      Page.ROOT.resolve("cli/src/main/resources/io/agentsync/cli/setup/agent-sync-hook.sh");
 
   private static final Duration MAX_WAIT = Duration.ofSeconds(60);
 
@@ -42,12 +39,17 @@ final class SituationMaker implements AutoCloseable {
   private final Path store;
   private final SituationClock clock = new SituationClock();
   private final AgentSynchronizer synchronizer;
-  private final Map<String, Process> processes = new HashMap<>();
+  private final SituationAgents agents;
   private final List<Call> calls = new ArrayList<>();
   private final List<String> failedSteps = new ArrayList<>();
 
-  /** A call of {@code sync} or {@code wait}. */
-  record Call(Thread thread, Future<Tool.Ran> result) {
+  /** A call of {@code sync}, {@code gather} or {@code wait}. */
+  record Call(SituationStep step, Thread thread, Future<Tool.Ran> result) {
+    boolean isAt(SyncStatus point) {
+      return step.run().equals(point.run())
+          && step.word(1).replaceFirst("#.*", "").equals(point.syncId());
+    }
+
     Tool.Ran await() throws Exception {
       return result.get(MAX_WAIT.toSeconds(), TimeUnit.SECONDS);
     }
@@ -56,17 +58,7 @@ final class SituationMaker implements AutoCloseable {
   SituationMaker(Path store) {
     this.store = store;
     this.synchronizer = open(Optional.empty());
-  }
-
-  /** Runs the tool in a process of its own, at the time that the first two arguments give. */
-  public static void main(String[] args) {
-    Moment now =
-        new Moment(
-            Instant.parse(args[0]), SystemTime.INSTANCE.now().domain(), Long.parseLong(args[1]));
-    Tool.Ran ran = Tool.in(Map.of()).by(() -> now).run(Arrays.copyOfRange(args, 2, args.length));
-    System.out.print(ran.out());
-    System.err.print(ran.err());
-    System.exit(ran.code());
+    this.agents = new SituationAgents(store, clock, synchronizer);
   }
 
   /** Returns the tool at the time to which the steps have led. */
@@ -90,27 +82,66 @@ final class SituationMaker implements AutoCloseable {
     return points().stream().filter(point -> point.state() == SyncState.SYNCING).toList();
   }
 
-  void make(List<String> steps) throws Exception {
-    for (String step : steps) {
-      clock.pass(Duration.ofMillis(1));
-      String[] words = step.split(" ", -1);
-      switch (words[0]) {
-        case "later" -> clock.pass(Duration.parse("PT" + words[1]));
-        case "expire" -> {
-          watch();
-          expire();
+  Path store() {
+    return store;
+  }
+
+  void make(List<String> lines) throws Exception {
+    for (String line : lines) {
+      for (SituationStep step : SituationStep.parse(line)) {
+        take(step);
+      }
+    }
+  }
+
+  /** Lets the waiting calls react to each line before the next, so that the result never varies. */
+  void makeInLockstep(List<String> lines) throws Exception {
+    for (String line : lines) {
+      make(List.of(line));
+      settle();
+    }
+  }
+
+  private void take(SituationStep step) throws Exception {
+    clock.pass(Duration.ofMillis(1));
+    switch (step.word(0)) {
+      case "later" -> clock.pass(Duration.parse("PT" + step.word(1)));
+      case "expire" -> {
+        watch();
+        expire();
+      }
+      case "start" -> agents.start(step);
+      case "exec" -> agents.exec(step);
+      case "exit" -> agents.exit(step.word(1), Integer.parseInt(step.word(2)));
+      case "stop" -> agents.suspend(step.word(1), true);
+      case "resume" -> agents.suspend(step.word(1), false);
+      case "kill" -> agents.kill(step.word(1));
+      case "ask" -> agents.ask(step.word(1));
+      case "throw" -> agents.runFailingBlock(step);
+      case "thread", "process" ->
+          SituationSamples.write(
+              step, synchronizer.registry().getAgent(step.word(1)).orElseThrow(), store, clock);
+      case "damage" -> append(step, "garbage");
+      case "timeout" -> append(step, timeoutRecord(step));
+      case "sync", "gather" -> call(step);
+      case "wait" -> watch(step);
+      case "!" -> run(false, step.arguments());
+      default -> run(true, step.arguments());
+    }
+  }
+
+  /** Lets the calls see the present time, and awaits those whose wait has ended. */
+  void settle() throws Exception {
+    List<Call> waiting = calls.stream().filter(call -> !call.result().isDone()).toList();
+    if (waiting.isEmpty()) {
+      return;
+    }
+    for (SyncStatus point : points()) {
+      List<Call> here = waiting.stream().filter(call -> call.isAt(point)).toList();
+      if (!here.isEmpty() && outcome(point).isPresent()) {
+        for (Call call : here) {
+          call.await();
         }
-        case "start" -> start(words[1]);
-        case "exit" -> exit(words[1], words[2]);
-        case "stop" -> suspend(words[1], true);
-        case "resume" -> suspend(words[1], false);
-        case "kill" -> kill(words[1]);
-        case "ask" -> ask(words[1]);
-        case "damage" -> damage(words[1]);
-        case "sync" -> sync(words);
-        case "wait" -> watch(words);
-        case "!" -> run(false, Arrays.copyOfRange(words, 1, words.length));
-        default -> run(true, words);
       }
     }
   }
@@ -118,13 +149,14 @@ final class SituationMaker implements AutoCloseable {
   /** Calls {@code wait} wherever agents wait. */
   void watch() throws Exception {
     for (SyncStatus point : waits()) {
-      watch(inRun(point, "wait", point.syncId() + "#" + point.generation()));
+      String id = point.syncId() + "#" + point.generation();
+      watch(new SituationStep(List.of(inRun(point, "wait", id))));
     }
     wakeWorkers();
   }
 
-  private void watch(String[] words) throws Exception {
-    Call call = inThread(words);
+  private void watch(SituationStep step) throws Exception {
+    Call call = inThread(step);
     until("the call waits", () -> SituationClock.rests(call.thread()));
   }
 
@@ -192,12 +224,23 @@ final class SituationMaker implements AutoCloseable {
   }
 
   void killAll() {
-    List.copyOf(processes.keySet()).forEach(this::kill);
+    agents.killAll();
   }
 
   Optional<SyncResult> outcome(SyncStatus point) throws InterruptedException {
     try (AgentSynchronizer its = open(point.run())) {
       return its.awaitSyncPoint(point.syncId(), point.generation(), Duration.ofMillis(1));
+    }
+  }
+
+  /** Returns the exception that a Java agent gets for a wait, if that has failed. */
+  Optional<SyncFailedException> failure(SyncStatus point) throws InterruptedException {
+    try (AgentSynchronizer its = open(point.run())) {
+      Optional<Gathered<Object>> gathered = its.gathers().result(point.syncId(), Object.class);
+      if (gathered.isPresent()) {
+        return gathered.filter(it -> !it.success()).map(it -> new GatherFailedException(it, ""));
+      }
+      return outcome(point).filter(it -> !it.success()).map(it -> new SyncFailedException(it, ""));
     }
   }
 
@@ -241,49 +284,45 @@ final class SituationMaker implements AutoCloseable {
     }
   }
 
-  private void sync(String[] words) throws Exception {
-    long before = arrivals(words[1]);
-    Call call =
-        words[words.length - 1].equals("&")
-            ? inProcess(Arrays.copyOf(words, words.length - 1))
-            : inThread(words);
+  private void call(SituationStep step) throws Exception {
+    int before = arrivals(step).size();
+    Call call = step.words().contains("&") ? inProcess(step) : inThread(step);
     until(
         "the agent arrives",
         () ->
             call.result().isDone()
-                || (arrivals(words[1]) > before && SituationClock.rests(call.thread())));
+                || (arrivals(step).size() > before && SituationClock.rests(call.thread())));
     if (waits().isEmpty()) {
       call.await();
     }
   }
 
-  private long arrivals(String syncId) throws IOException {
-    long arrivals = 0;
-    for (Path journal : journals(syncId)) {
-      arrivals += Files.readString(journal).lines().filter(it -> it.contains("\"arrive\"")).count();
-    }
-    return arrivals;
-  }
-
-  private List<Path> journals(String syncId) {
-    return synchronizer.admin().findInAllRuns(syncId).stream()
-        .map(point -> point.run().map(store.resolve("runs")::resolve).orElse(store))
-        .map(space -> space.resolve("syncpoints").resolve(syncId + ".jsonl"))
+  private List<String> arrivals(SituationStep step) throws IOException {
+    Path journal = journal(step);
+    return (Files.exists(journal) ? Files.readString(journal) : "")
+        .lines()
+        .filter(line -> line.matches(".*\"kind\":\"(arrive|gather)\".*"))
         .toList();
   }
 
-  private Call inThread(String[] words) {
-    return begin(() -> tool().run(Tool.plus(words, "--json")));
+  private Path journal(SituationStep step) {
+    return step.run()
+        .map(store.resolve("runs")::resolve)
+        .orElse(store)
+        .resolve(step.word(0).equals("gather") ? "gathers" : "syncpoints")
+        .resolve(step.word(1) + ".jsonl");
   }
 
-  private Call inProcess(String[] words) throws IOException {
-    List<String> command = Tool.command(store, Tool.plus(words, "--json"));
-    int main = command.indexOf(Main.class.getName());
-    command.set(main, SituationMaker.class.getName());
-    command.addAll(main + 1, List.of(now().wall().toString(), String.valueOf(now().nanos())));
-    Process process = new ProcessBuilder(command).start();
-    processes.put(words[List.of(words).indexOf("--agent") + 1], process);
+  private Call inThread(SituationStep step) {
+    return begin(step, () -> tool().run(Tool.plus(step.arguments(), "--json")));
+  }
+
+  private Call inProcess(SituationStep step) throws IOException {
+    Process process =
+        agents.startTool(
+            step.option("--agent").orElseThrow(), Tool.plus(step.arguments(), "--json"));
     return begin(
+        step,
         () ->
             new Tool.Ran(
                 process.waitFor(), text(process.getInputStream()), text(process.getErrorStream())));
@@ -293,15 +332,15 @@ final class SituationMaker implements AutoCloseable {
     return new String(output.readAllBytes(), StandardCharsets.UTF_8);
   }
 
-  private Call begin(Callable<Tool.Ran> tool) {
+  private Call begin(SituationStep step, Callable<Tool.Ran> tool) {
     FutureTask<Tool.Ran> result = new FutureTask<>(tool);
-    Call call = new Call(new Thread(result), result);
+    Call call = new Call(step, new Thread(result), result);
     call.thread().start();
     calls.add(call);
     return call;
   }
 
-  private static void until(String what, Callable<Boolean> condition) throws Exception {
+  static void until(String what, Callable<Boolean> condition) throws Exception {
     long end = System.nanoTime() + MAX_WAIT.toNanos();
     while (!condition.call()) {
       if (System.nanoTime() - end > 0) {
@@ -311,54 +350,16 @@ final class SituationMaker implements AutoCloseable {
     }
   }
 
-  private void start(String agent) throws IOException {
-    ProcessBuilder shell = new ProcessBuilder("sh").redirectErrorStream(true);
-    shell.environment().put("AGENT_SYNC_STORE", store.toString());
-    processes.put(agent, synchronizer.registry().startAgent(agent, "", shell));
+  private String timeoutRecord(SituationStep step) throws IOException {
+    String first = JsonMapper.shared().readTree(arrivals(step).get(0)).get("op").asString();
+    return """
+        {"kind":"timeout","op":"end","generation":1,"nonce":"%s","deadline":"spec:%s",\
+        "cause":%s,"at":"%s"}"""
+        .formatted(first, first, step.word(2), now().wall());
   }
 
-  private void exit(String agent, String code) {
-    kill(agent);
-    if (code.equals("0")) {
-      synchronizer.registry().deregisterAgent(agent);
-    } else {
-      synchronizer.registry().updateAgentStatus(agent, AgentStatus.ERROR, "exit code " + code);
-    }
-  }
-
-  private void suspend(String agent, boolean stopped) throws Exception {
-    long pid = process(agent).pid();
-    new ProcessBuilder("sh", "-c", (stopped ? "kill -STOP " : "kill -CONT ") + pid)
-        .start()
-        .waitFor();
-    Path state = Path.of("/proc/" + pid + "/stat");
-    until("the signal arrives", () -> Files.readString(state).contains(") T ") == stopped);
-  }
-
-  private void kill(String agent) {
-    // Unlike the process, its handle leaves the output readable.
-    process(agent).toHandle().destroyForcibly();
-    process(agent).onExit().join();
-  }
-
-  private Process process(String agent) {
-    return Optional.ofNullable(processes.get(agent)).orElseThrow();
-  }
-
-  private void ask(String agent) throws IOException {
-    Process client = process(agent);
-    client
-        .outputWriter()
-        .append("echo '{\"tool_name\":\"Bash\",\"tool_input\":{\"command\":\"npm test\"}}' |")
-        .append(" sh " + HOOK + " PermissionRequest >/dev/null; echo done\n")
-        .flush();
-    client.inputReader().readLine();
-    // The hook reads the real clock.
-    clock.moveTo(SystemTime.INSTANCE.now().wall());
-  }
-
-  private void damage(String syncId) throws IOException {
-    Files.writeString(journals(syncId).get(0), "garbage\n", StandardOpenOption.APPEND);
+  private void append(SituationStep step, String line) throws IOException {
+    Files.writeString(journal(step), line + "\n", StandardOpenOption.APPEND);
   }
 
   @Override

@@ -38,7 +38,7 @@ class SituationsTest {
   void theFirstSituationOfEachKindIsRightInAllForms() throws Exception {
     Set<String> kinds = new HashSet<>();
     score(
-        Situation.all().stream()
+        Situation.labeled().stream()
             .filter(each -> each.lines().stream().noneMatch(line -> line.endsWith("&")))
             .filter(each -> kinds.add(each.kind()))
             .toList());
@@ -47,7 +47,7 @@ class SituationsTest {
   @Test
   @Tag("slow")
   void theRightCauseComesFirst_andAHealthyStoreRaisesNoAlarm() throws Exception {
-    score(Situation.all());
+    score(Situation.labeled());
   }
 
   @Test
@@ -60,7 +60,7 @@ class SituationsTest {
     Tool shell = Tool.on(other);
     String before = shell.run("list", "-o", "plain").out();
     List<Situation> broken =
-        Situation.all().stream().filter(each -> each.broken() && each.has(Form.JSON)).toList();
+        Situation.labeled().stream().filter(each -> each.broken() && each.has(Form.JSON)).toList();
 
     Map<Situation, List<String>> failures = forEach(broken, each -> followAdvice(each, shell));
 
@@ -127,8 +127,8 @@ class SituationsTest {
     assertThat(wrong).isEmpty();
   }
 
-  private static <T> Map<Situation, T> forEach(
-      List<Situation> situations, Function<Situation, T> work) throws Exception {
+  static <T> Map<Situation, T> forEach(List<Situation> situations, Function<Situation, T> work)
+      throws Exception {
     List<Callable<T>> tasks = new ArrayList<>();
     situations.forEach(each -> tasks.add(() -> work.apply(each)));
     ExecutorService threads = Executors.newFixedThreadPool(3);

@@ -1,0 +1,91 @@
+package io.agentsync.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Compares the text, the JSON and the stored causes of every situation with a recording. {@code
+ * scripts/situations --record} renews the recordings, and {@code -Dagentsync.situations=REGEX}
+ * selects some of them by name.
+ */
+@NeedsProc
+@Tag("slow")
+class RecordedSituationsTest {
+
+  private static final boolean WRITE = Boolean.getBoolean("agentsync.situations.write");
+  private static final Path RECORDED = Path.of("src/test/resources/situations");
+  private static final Path ACTUAL = Path.of("target/situations");
+  private static final int MOST_ATTEMPTS = Integer.getInteger("agentsync.situations.attempts", 3);
+
+  @TempDir(factory = ShortPath.class)
+  private Path directory;
+
+  @Test
+  void everySituationGetsItsRecordedAnswers() throws Exception {
+    String topics = System.getProperty("agentsync.situations", ".*");
+    List<Situation> situations =
+        Situation.all().stream().filter(each -> each.topic().matches(topics)).toList();
+
+    Map<Situation, String> answers = SituationsTest.forEach(situations, this::answers);
+
+    Map<String, String> files = new TreeMap<>();
+    situations.forEach(
+        each -> files.merge(fileOf(each), answers.getOrDefault(each, ""), String::concat));
+    Path target = Files.createDirectories(WRITE ? RECORDED : ACTUAL);
+    List<String> changed = new ArrayList<>();
+    for (Map.Entry<String, String> file : files.entrySet()) {
+      Files.writeString(target.resolve(file.getKey()), file.getValue());
+      if (!file.getValue().equals(recorded(file.getKey()))) {
+        changed.add(file.getKey());
+      }
+    }
+    assertThat(files).as("the recordings that match %s", topics).isNotEmpty();
+    assertThat(changed)
+        .as("changed answers; see: diff -ru cli/%s cli/%s", RECORDED, ACTUAL)
+        .isEmpty();
+  }
+
+  /**
+   * Repeats a situation whose answers have changed, and records them only when they come twice. A
+   * wait ends without its cause if finding that takes half a second of real time, which can happen
+   * on a busy machine.
+   */
+  private String answers(Situation situation) {
+    try {
+      String recorded = recorded(fileOf(situation));
+      Set<String> seen = new HashSet<>();
+      String answers;
+      int attempts = 0;
+      do {
+        Path store = Files.createTempDirectory(directory, "");
+        answers = "=== " + situation.title() + "\n" + SituationTranscript.of(situation, store);
+      } while (!recorded.contains(answers)
+          && (seen.add(answers) || !WRITE)
+          && ++attempts < MOST_ATTEMPTS);
+      return answers;
+    } catch (Exception | AssertionError e) {
+      throw new AssertionError("cannot make the situation: " + situation.title(), e);
+    }
+  }
+
+  private static String fileOf(Situation situation) {
+    return situation.topic() + ".txt";
+  }
+
+  private static String recorded(String name) throws IOException {
+    Path file = RECORDED.resolve(name);
+    return Files.exists(file) ? Files.readString(file) : "";
+  }
+}
