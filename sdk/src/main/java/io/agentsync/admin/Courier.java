@@ -1,8 +1,10 @@
 package io.agentsync.admin;
 
 import io.agentsync.internal.codec.GatherRecordCodec;
+import io.agentsync.internal.diagnosis.FailedWaits.Failure;
 import io.agentsync.internal.diagnosis.GatherWarnings;
-import io.agentsync.internal.evidence.FailedCommands;
+import io.agentsync.internal.diagnosis.reason.StoredReasons;
+import io.agentsync.internal.evidence.PassedOnFailures;
 import io.agentsync.internal.inspect.GatherReader;
 import io.agentsync.internal.session.ArrivalLog;
 import io.agentsync.internal.session.StoreHandle;
@@ -10,6 +12,7 @@ import io.agentsync.internal.session.StoreSession;
 import io.agentsync.internal.syncpoint.DeliverOperation;
 import io.agentsync.internal.syncpoint.DeliverOperation.Content;
 import io.agentsync.internal.syncpoint.DeliverOperation.Receipt;
+import io.agentsync.internal.syncpoint.EvidenceOperation;
 import io.agentsync.journal.JournalName;
 import io.agentsync.journal.JournalStore;
 import io.agentsync.model.Delivery;
@@ -125,11 +128,38 @@ public final class Courier {
         .attempt(id, worker, () -> send(GatherRecordCodec.content(worker, value)));
   }
 
-  /** Delivers a failure. That of a command also names the failed wait that has led to it. */
+  /** Delivers a failure, with its root if it comes from a failed wait of the worker's own. */
   public Delivery fail(WorkerFailure failure) {
-    WorkerFailure explained =
-        new FailedCommands(route.store(), route.time()).withRoot(route.gather(), worker, failure);
+    WorkerFailure explained = recordRoot(failure);
     return route.arrivals().attempt(id, worker, () -> send(Content.of(explained)));
+  }
+
+  /**
+   * Returns the failure to deliver. An exception already names the root, but an exit code does not.
+   */
+  private WorkerFailure recordRoot(WorkerFailure failure) {
+    try {
+      Failure wait =
+          new PassedOnFailures(route.store(), route.time())
+              .waitBehind(route.gather(), worker, failure)
+              .orElse(null);
+      if (wait == null) {
+        return failure;
+      }
+      route
+          .handle()
+          .session()
+          .run(
+              route.gather(),
+              new EvidenceOperation(worker, StoredReasons.write(wait.withItsWait())));
+      return failure
+          .exitCode()
+          .map(code -> WorkerFailure.exited(code, failure.message() + wait.afterExit()))
+          .orElse(failure);
+    } catch (StoreException e) {
+      // Delivering the failure matters more than explaining it.
+      return failure;
+    }
   }
 
   /** Runs a step that has to come before the delivery, and retries it within the same time. */

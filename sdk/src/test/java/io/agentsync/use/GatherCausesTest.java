@@ -1,6 +1,7 @@
 package io.agentsync.use;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.tuple;
 
 import io.agentsync.Agent;
@@ -10,6 +11,7 @@ import io.agentsync.model.AgentStatus;
 import io.agentsync.model.Cause;
 import io.agentsync.model.CauseKind;
 import io.agentsync.model.Finding;
+import io.agentsync.model.GatherFailedException;
 import io.agentsync.model.Gathered;
 import io.agentsync.model.Remedy;
 import io.agentsync.model.SyncDiagnosis;
@@ -314,6 +316,40 @@ class GatherCausesTest {
           .startsWith("did not deliver in time (asking the model)");
       assertThat(message(lead.get(), "w2")).startsWith("was never seen in this store");
     }
+  }
+
+  @Test
+  void g11_aFailureIsFollowedThroughNestedGathersToItsRoot() throws Exception {
+    sync.gathers().fail("inner", "leaf", WorkerFailure.reported("no index"));
+    assertThatThrownBy(
+            () ->
+                sync.agent("block")
+                    .deliver("middle", me -> me.gather("inner", String.class).from("leaf").await()))
+        .isInstanceOf(GatherFailedException.class);
+    start("command");
+    sync.gathers().gather("middle", "command", String.class).from("block").awaitOutcome();
+    sync.gathers().fail("g", "command", WorkerFailure.exited(1, "exited with code 1"));
+
+    Cause cause = lead().from("command").awaitOutcome().result().cause().orElseThrow();
+
+    assertThat(cause.message()).isEqualTo("leaf has failed (no index)");
+    assertThat(cause.waits())
+        .containsExactly(
+            "block waited at inner for leaf",
+            "command waited at middle for block",
+            "lead waited at g for command");
+  }
+
+  @Test
+  void g11_aKilledCommandIsNotExcusedByItsFailedWait() throws Exception {
+    sync.gathers().fail("inner", "leaf", WorkerFailure.reported("no index"));
+    start("command");
+    sync.gathers().gather("inner", "command", String.class).from("leaf").awaitOutcome();
+    sync.gathers().fail("g", "command", WorkerFailure.exited(137, "exited with code 137"));
+
+    Cause cause = lead().from("command").awaitOutcome().result().cause().orElseThrow();
+
+    assertThat(cause.agents()).containsExactly("command");
   }
 
   @Test

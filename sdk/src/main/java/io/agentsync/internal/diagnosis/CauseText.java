@@ -41,6 +41,7 @@ record CauseText(
       "A gather ID is used only once, so repeat the job in a new run or with a new ID.";
 
   private static final int FIRST_OF_MANY = 5;
+  private static final int SHORT_LIST = 3;
 
   /** What the text is for. */
   enum Occasion {
@@ -78,7 +79,10 @@ record CauseText(
   /** Returns the facts that support the message. */
   String evidence() {
     // An agent that has arrived with a failure is not missing.
-    String also = cause.reason() instanceof ArrivedFailed ? "; also: " : "; also missing: ";
+    String also =
+        cause.reason() instanceof ArrivedFailed
+            ? "; also: "
+            : inGather() ? "; also without a result: " : "; also missing: ";
     return wording().evidence()
         + cause.others().map(also::concat).orElse("")
         + say(
@@ -149,6 +153,11 @@ record CauseText(
 
   String agents() {
     return followsName() ? "it" : Phrases.some(cause.agents(), cause.more());
+  }
+
+  /** Returns the agents for a text that has named them before, without repeating a long list. */
+  String again() {
+    return cause.agents().size() + cause.more() > SHORT_LIST ? "them" : agents();
   }
 
   String first() {

@@ -162,11 +162,13 @@ record EndedAgentText(CauseText text) implements EndedAgent.Visitor<Wording> {
   }
 
   private Wording failed(ReportedError reason, String what, String advice) {
+    // Without details of the first agent, there is no need to name it again.
+    String who = reason.sign().equals(LastSign.NONE) ? text.agree("it", "each") : text.first();
     return new Wording(
         text.headline(text.have() + " failed" + text.say(" (%s)", reason.error())),
         "%s reported %s%s%s%s"
             .formatted(
-                text.first(),
+                who,
                 what,
                 text.say(" at %s", reason.sign().point()),
                 text.when(reason.sign().at()),

@@ -9,6 +9,7 @@ import io.agentsync.internal.diagnosis.reason.NameList;
 import io.agentsync.internal.diagnosis.reason.RootCause;
 import io.agentsync.internal.diagnosis.reason.RunningAgent.Busy;
 import io.agentsync.internal.diagnosis.reason.WaitProblem.Outage;
+import io.agentsync.internal.syncpoint.CauseFacts.Wait;
 import io.agentsync.internal.syncpoint.End;
 import io.agentsync.internal.syncpoint.Gather;
 import io.agentsync.internal.syncpoint.Generation;
@@ -87,6 +88,22 @@ public final class FailedWaits {
       Set<String> blocked = new TreeSet<>(point.arrived());
       blocked.removeAll(agents);
       return FailedWaits.cause(text, agents, blocked, point.syncId(), point.endedAt());
+    }
+
+    /** Returns the root cause with a chain of waits that includes this one. */
+    public RootCause withItsWait() {
+      if (root.waits().stream().anyMatch(it -> it.syncId().equals(point.syncId()))) {
+        return root;
+      }
+      return root.leadingTo(new Wait(point.syncId(), point.arrived(), root.agents()));
+    }
+
+    /** Returns the words that follow "exited with code 1" for a command that was waiting here. */
+    public String afterExit() {
+      Cause cause = cause();
+      String evidence = root.reason() instanceof ReportedError ? "" : ": " + cause.evidence();
+      return " after its wait at %s failed: %s%s"
+          .formatted(point.syncId(), cause.message(), evidence);
     }
 
     CauseText text(CauseText.Occasion occasion, Optional<Duration> ownPause) {
@@ -175,17 +192,6 @@ public final class FailedWaits {
         .whole(failed.number() - 1)
         .flatMap(before -> LatecomerRules.inJournal(syncId, run.isPresent(), before, failed))
         .orElseGet(() -> RootCause.of(Busy.TOO_LATE, failed.missing()));
-  }
-
-  /** Returns the words that follow "exited with code 1" if the command's own wait had failed. */
-  public static String ofExit(Failure wait) {
-    Cause cause = wait.cause();
-    // The error may itself end with the root of a longer chain, so it is not shortened here.
-    String why =
-        wait.root().reason() instanceof ReportedError failed && failed.error().isPresent()
-            ? some(cause.agents()) + " failed (" + failed.error().get() + ")"
-            : cause.message() + ": " + cause.evidence();
-    return " after its wait at %s failed: %s".formatted(wait.point().syncId(), why);
   }
 
   /** Returns the cause of a call that was refused, with what it takes to be accepted. */

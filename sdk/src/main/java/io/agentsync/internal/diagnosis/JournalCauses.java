@@ -7,6 +7,7 @@ import io.agentsync.internal.diagnosis.reason.RootCause;
 import io.agentsync.internal.diagnosis.reason.StoredReasons;
 import io.agentsync.internal.diagnosis.reason.WaitProblem.Aborted;
 import io.agentsync.internal.syncpoint.Barrier;
+import io.agentsync.internal.syncpoint.CauseFacts.Wait;
 import io.agentsync.internal.syncpoint.End;
 import io.agentsync.internal.syncpoint.Gather;
 import io.agentsync.internal.syncpoint.GatherSnapshot;
@@ -16,6 +17,7 @@ import io.agentsync.model.ArrivalStatus;
 import io.agentsync.model.GatherStatus;
 import io.agentsync.model.SyncOutcome;
 import io.agentsync.model.SyncStatus;
+import io.agentsync.model.WorkerFailure;
 import io.agentsync.model.WorkerFailure.Kind;
 import io.agentsync.model.text.StoredPayload;
 import java.util.ArrayList;
@@ -98,8 +100,7 @@ public final class JournalCauses {
         .forEach(
             (worker, failure) -> {
               if (failure.kind() == Kind.FAILED && wanted.test(worker)) {
-                failed.add(
-                    RootCause.of(StoredReasons.ofDelivery(failure.message()), Set.of(worker)));
+                failed.add(ofFailure(gather, worker, failure));
               } else if (failure.kind() == Kind.LOST) {
                 lost.add(
                     evidence(gather, worker)
@@ -111,6 +112,19 @@ public final class JournalCauses {
             });
     failed.addAll(lost);
     return RootCause.grouped(failed);
+  }
+
+  /** A block or command that has only passed a failure on leaves its root as evidence (G-11). */
+  private static RootCause ofFailure(GatherSnapshot gather, String worker, WorkerFailure failure) {
+    RootCause root = evidence(gather, worker).orElse(null);
+    boolean reported = failure.exitCode().isEmpty() && failure.exception().isEmpty();
+    if (root == null || reported || root.agents().isEmpty() || root.agents().contains(worker)) {
+      return RootCause.of(StoredReasons.ofDelivery(failure.message()), Set.of(worker));
+    }
+    GatherStatus status = gather.status();
+    return status.leads().isEmpty()
+        ? root
+        : root.leadingTo(new Wait(status.point().syncId(), status.leads(), Set.of(worker)));
   }
 
   static Optional<RootCause> evidence(GatherSnapshot gather, String worker) {

@@ -52,9 +52,9 @@ record ProgressText(CauseText text, Work work) {
     }
     if (sign.at().isEmpty()) {
       return text.cause().kind() == CauseKind.DEADLINE_PASSED
-          ? "nothing else is known about " + text.agents()
+          ? "nothing else is known about " + text.again()
           : "there %s no record of %s in the registry or at any other sync point"
-              .formatted(text.isOrWas(), text.agents());
+              .formatted(text.isOrWas(), text.again());
     }
     if (text.when(sign.began()).isEmpty()) {
       return text.firstLocated() + " was last seen" + text.lastSeen();

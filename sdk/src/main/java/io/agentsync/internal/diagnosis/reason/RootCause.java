@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * A reason, with the agents that share it and the waits that it leads to.
@@ -96,6 +97,10 @@ public record RootCause(
 
   public RootCause about(Set<String> otherAgents, List<Wait> theirWaits) {
     return new RootCause(reason, otherAgents, more, theirWaits, gather, pool, foreign, others);
+  }
+
+  public RootCause leadingTo(Wait next) {
+    return about(agents, Stream.concat(waits.stream(), Stream.of(next)).toList());
   }
 
   /** Marks the agents as those of a gather, unless the cause comes from another wait. */

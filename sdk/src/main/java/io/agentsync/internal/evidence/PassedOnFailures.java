@@ -1,7 +1,6 @@
 package io.agentsync.internal.evidence;
 
 import io.agentsync.internal.diagnosis.FailedBlockRules;
-import io.agentsync.internal.diagnosis.FailedWaits;
 import io.agentsync.internal.diagnosis.FailedWaits.Failure;
 import io.agentsync.internal.diagnosis.Sightings.Sighting;
 import io.agentsync.internal.diagnosis.TrackRecord;
@@ -12,8 +11,9 @@ import io.agentsync.internal.follow.SyncSpaces;
 import io.agentsync.journal.JournalName;
 import io.agentsync.journal.JournalStore;
 import io.agentsync.model.AgentInfo;
+import io.agentsync.model.GatherFailedException;
 import io.agentsync.model.Moment;
-import io.agentsync.model.StoreException;
+import io.agentsync.model.SyncFailedException;
 import io.agentsync.model.TimeSource;
 import io.agentsync.model.WorkerFailure;
 import java.time.Instant;
@@ -21,27 +21,22 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 
-/**
- * Follows the failure of a worker's command to the wait that caused it. A Java block passes that on
- * in its exception, but a command leaves only an exit code.
- */
-public record FailedCommands(JournalStore store, TimeSource time) {
+/** Follows a worker's failure to the failed wait of its own that has caused it (G-11). */
+public record PassedOnFailures(JournalStore store, TimeSource time) {
 
-  /** Adds the cause of the worker's last wait to a failure, if that wait has only just failed. */
-  public WorkerFailure withRoot(JournalName gather, String worker, WorkerFailure failure) {
+  private static final Set<String> OF_WAITS =
+      Set.of(SyncFailedException.class.getName(), GatherFailedException.class.getName());
+
+  /**
+   * Returns the worker's last wait, if that has only just failed and the failure may come from it.
+   */
+  public Optional<Failure> waitBehind(JournalName gather, String worker, WorkerFailure failure) {
     int code = failure.exitCode().orElse(0);
-    if (code == 0) {
-      return failure;
-    }
-    try {
-      return failedWait(SyncSpaces.syncPoint(gather), worker, code)
-          .map(wait -> WorkerFailure.exited(code, failure.message() + FailedWaits.ofExit(wait)))
-          .orElse(failure);
-    } catch (StoreException unreadable) {
-      // Delivering the failure matters more than explaining it.
-      return failure;
-    }
+    return code != 0 || failure.exception().filter(OF_WAITS::contains).isPresent()
+        ? failedWait(SyncSpaces.syncPoint(gather), worker, code)
+        : Optional.empty();
   }
 
   private Optional<Failure> failedWait(JournalName gather, String worker, int code) {
@@ -50,10 +45,11 @@ public record FailedCommands(JournalStore store, TimeSource time) {
     List<Subject> points = new Surroundings(view, time).in(gather.space());
     Subject last =
         points.stream()
-            .filter(it -> it.seen().containsKey(worker))
+            .filter(
+                it -> it.seen().containsKey(worker) && seen(it, worker).generation().isPresent())
             .max(Comparator.comparing(it -> seen(it, worker).at()))
             .orElse(null);
-    if (last == null || last.name().equals(gather)) {
+    if (last == null) {
       return Optional.empty();
     }
     Sighting wait = seen(last, worker);
