@@ -2,10 +2,12 @@ package io.agentsync.internal.syncpoint;
 
 import io.agentsync.internal.syncpoint.GatherRecord.Collect;
 import io.agentsync.internal.syncpoint.GatherRecord.Lead;
+import io.agentsync.internal.syncpoint.Operation.Step;
 import io.agentsync.internal.syncpoint.Operation.WaitingOperation;
 import io.agentsync.internal.syncpoint.SyncRecord.Withdraw;
 import io.agentsync.model.InvalidRequestException;
 import io.agentsync.model.Moment;
+import io.agentsync.model.text.Phrases;
 import java.util.Optional;
 
 /**
@@ -125,7 +127,10 @@ public record LeadOperation(
 
   private String difference(GatherPlan fixed) {
     return "%s asks for %s, but the first lead asked for %s. Ask for the same workers, or use a new ID"
-        .formatted(request.lead(), request.plan().words(), fixed.words());
+        .formatted(
+            request.lead(),
+            request.plan().words(),
+            fixed.words() + Phrases.difference(request.plan().workers(), fixed.workers()));
   }
 
   private InvalidRequestException refusal(String reason) {

@@ -3,6 +3,7 @@ package io.agentsync.internal.syncpoint;
 import io.agentsync.internal.syncpoint.Operation.Step;
 import io.agentsync.model.SyncOutcome;
 import io.agentsync.model.SyncResult;
+import io.agentsync.model.text.Phrases;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -84,15 +85,16 @@ final class SyncResults {
   static SyncResult mismatched(JoinRequest request, long number, Spec spec) {
     String reason =
         "%s %s generation %d of \"%s\" requires %s"
-            .formatted(
-                request.agent(),
-                request
-                    .view()
-                    .map(view -> "expects " + words(view) + ", but")
-                    .orElse("is not in the team:"),
-                number,
-                request.syncId(),
-                words(spec));
+                .formatted(
+                    request.agent(),
+                    request
+                        .view()
+                        .map(view -> "expects " + words(view) + ", but")
+                        .orElse("is not in the team:"),
+                    number,
+                    request.syncId(),
+                    words(spec))
+            + Phrases.difference(request.expected(), spec.required());
     return withoutArrivals(
         request, number, SyncOutcome.MISMATCH, spec.required(), Optional.of(reason));
   }

@@ -6,6 +6,8 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -148,5 +150,15 @@ public final class Phrases {
     }
     return String.format(
         Locale.ROOT, amount < 9.95 ? "%.1f %cB" : "%.0f %cB", amount, "kMGTPE".charAt(unit));
+  }
+
+  /** Returns a clause that names the difference between two long lists, or else an empty string. */
+  public static String difference(Set<String> one, Set<String> other) {
+    Set<String> names = new TreeSet<>(one);
+    names.addAll(other);
+    names.removeIf(name -> one.contains(name) && other.contains(name));
+    return names.isEmpty() || Math.min(one.size(), other.size()) <= FEW
+        ? ""
+        : "; the lists differ in " + some(names);
   }
 }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -32,5 +33,13 @@ class PhrasesTest {
   @Test
   void aShortenedListCountsTheNamesThatItOmits() {
     assertThat(Phrases.first(List.of("a", "b", "c", "d", "e"), 2)).isEqualTo("a, b, +3");
+  }
+
+  @Test
+  void twoLongListsAreToldApart() {
+    Set<String> one = Set.of("a", "b", "c", "d", "e", "f", "x");
+    Set<String> other = Set.of("a", "b", "c", "d", "e", "f", "y");
+
+    assertThat(Phrases.difference(one, other)).isEqualTo("; the lists differ in x and y");
   }
 }
