@@ -2,6 +2,7 @@ package io.agentsync.internal.diagnosis;
 
 import io.agentsync.internal.diagnosis.reason.EndedAgent;
 import io.agentsync.internal.diagnosis.reason.EndedAgent.CrashLoop;
+import io.agentsync.internal.diagnosis.reason.EndedAgent.Died;
 import io.agentsync.internal.diagnosis.reason.EndedAgent.Exited;
 import io.agentsync.internal.diagnosis.reason.EndedAgent.ReportedError;
 import io.agentsync.internal.diagnosis.reason.Reason;
@@ -80,9 +81,10 @@ final class OtherAgentsText {
     } else if (reason instanceof Exited it) {
       return Optional.of(
           "exit code " + it.code() + ExitCodes.signal(it.code()).map(", "::concat).orElse(""));
+    } else if (reason instanceof Died it) {
+      return Optional.of("died" + error(it.error()));
     } else if (reason instanceof ReportedError it) {
-      return Optional.of(
-          "failed" + it.error().map(error -> ": " + CauseFacts.line(error)).orElse(""));
+      return Optional.of("failed" + error(it.error()));
     } else if (reason instanceof Queued) {
       return Optional.of("may be queued");
     }
@@ -98,5 +100,9 @@ final class OtherAgentsText {
     boolean certain = reason instanceof EndedAgent || reason.is(Trait.PROVEN);
     return Optional.of(CauseTraits.of(reason.kind()).label(!reason.is(Trait.VAGUE)))
         .filter(label -> certain && !label.isEmpty());
+  }
+
+  private static String error(Optional<String> error) {
+    return error.map(text -> ": " + CauseFacts.line(text)).orElse("");
   }
 }

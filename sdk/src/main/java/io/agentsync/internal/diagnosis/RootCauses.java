@@ -57,11 +57,6 @@ public final class RootCauses {
   /** Keeps the description of a long chain of waits readable. */
   private static final int MOST_WAITS = 8;
 
-  /** Orders the causes that {@link #worstFirst} finds equally bad. */
-  private static final Comparator<Root> TELLING_FIRST =
-      Comparator.comparing((Root root) -> root.cause().is(Trait.SECONDARY))
-          .thenComparing(root -> root.cause().kind() == CauseKind.BUSY);
-
   private final Map<String, Facts> points = new TreeMap<>();
   private final AbsentAgents absent;
   private final Map<Boolean, List<Root>> knownRoots = new TreeMap<>();
@@ -80,13 +75,13 @@ public final class RootCauses {
     this.absent = new AbsentAgents(points, sightings, horizon);
   }
 
-  /** Returns all causes, for {@link #worstFirst} to sort. */
+  /** Returns all causes, in any order. */
   public List<Explanation> all() {
     List<Root> roots = new ArrayList<>(roots(false).stream().map(this::byDeadlines).toList());
     OtherRoots others = new OtherRoots(points);
     roots.addAll(others.deaths(roots));
     roots.addAll(others.damage());
-    return roots.stream().sorted(TELLING_FIRST).map(this::cause).toList();
+    return roots.stream().map(this::cause).toList();
   }
 
   /** Returns the worst causes to report to waiting agents, who already know their deadline. */
@@ -186,10 +181,7 @@ public final class RootCauses {
     RootCauses found =
         new RootCauses(List.of(ready), new Sightings(List.of(), id -> List.of()), Instant.MAX);
     return worstFirst(
-        found.absentees(eachMissing(ready.status()), false).stream()
-            .sorted(TELLING_FIRST)
-            .map(found::cause)
-            .toList(),
+        found.absentees(eachMissing(ready.status()), false).stream().map(found::cause).toList(),
         ready.now());
   }
 
@@ -224,8 +216,12 @@ public final class RootCauses {
                     cause.kind() == CauseKind.DEADLINE_NEAR
                         || cause.kind() == CauseKind.DEADLINE_PASSED)
             .thenComparing(Comparator.<Cause>comparingLong(cause -> lost(cause, now)).reversed())
-            .thenComparing(Cause::syncId);
-    return causes.stream().sorted(Comparator.comparing(Explanation::cause, order)).toList();
+            .thenComparing(Cause::syncId)
+            .thenComparing(cause -> cause.kind() == CauseKind.BUSY);
+    return causes.stream()
+        .sorted(
+            Comparator.comparing(Explanation::secondary).thenComparing(Explanation::cause, order))
+        .toList();
   }
 
   /** Ranks stuck waits first, then failed waits, then waits that appear healthy. */
@@ -434,8 +430,12 @@ public final class RootCauses {
             text.evidence(),
             waits,
             List.of());
-    return Explanation.of(
-        cause, new Remedies(this::point).of(text, where), root.cause().identity(root.severity()));
+    Explanation found =
+        Explanation.of(
+            cause,
+            new Remedies(this::point).of(text, where),
+            root.cause().identity(root.severity()));
+    return root.cause().is(Trait.SECONDARY) && !cause.urgent() ? found.asSecondary() : found;
   }
 
   static WaitRoot where(

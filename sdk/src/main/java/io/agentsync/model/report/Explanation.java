@@ -12,8 +12,9 @@ import java.util.Optional;
  *
  * @param advice what the remedies of the cause were made from, in the same order
  * @param key an opaque value that is equal if the same cause is found again
+ * @param secondary whether it is likely to follow from another cause
  */
-public record Explanation(Cause cause, List<Advice> advice, String key) {
+public record Explanation(Cause cause, List<Advice> advice, String key, boolean secondary) {
 
   public Explanation {
     advice = List.copyOf(advice);
@@ -21,7 +22,7 @@ public record Explanation(Cause cause, List<Advice> advice, String key) {
 
   /** Gives a cause the remedies for some advice, without naming a store. */
   public static Explanation of(Cause cause, List<Advice> advice, String key) {
-    return new Explanation(cause, advice, key).to(Audience.ANYONE);
+    return new Explanation(cause, advice, key, false).to(Audience.ANYONE);
   }
 
   public static List<Cause> causes(List<Explanation> explanations) {
@@ -30,11 +31,16 @@ public record Explanation(Cause cause, List<Advice> advice, String key) {
 
   /** Returns this explanation with its remedies worded for a reader. */
   public Explanation to(Audience audience) {
-    return new Explanation(cause.with(advice.stream().map(audience::remedy).toList()), advice, key);
+    return new Explanation(
+        cause.with(advice.stream().map(audience::remedy).toList()), advice, key, secondary);
   }
 
   public Explanation withoutCommands() {
     return of(cause, advice.stream().filter(it -> !it.hasCommand()).toList(), key);
+  }
+
+  public Explanation asSecondary() {
+    return new Explanation(cause, advice, key, true);
   }
 
   public List<Action> actions() {
