@@ -81,6 +81,12 @@ public final class KnownProblems {
       return new Known(severity, agents, told, now, ended, relapsed, message);
     }
 
+    private Known noMilderThan(Known other) {
+      return severity.compareTo(other.severity) >= 0
+          ? this
+          : new Known(other.severity, agents, told, seen, ended, relapsed, other.message);
+    }
+
     private Known end() {
       return new Known(severity, agents, told, seen, true, relapsed, message);
     }
@@ -115,8 +121,11 @@ public final class KnownProblems {
     for (String place : problem.places()) {
       // Report the end of a problem once, no matter how many places it affects.
       String message = failed || place.equals(problem.place()) ? problem.message() : "";
-      known.put(place, next(known.get(place), problem, isNew, message, now));
-      present.add(place);
+      Known before = known.get(place);
+      Known next = next(before, problem, isNew, message, now);
+      boolean first = present.add(place);
+      // A milder problem at the same place must not make the worse one seem new in the next poll.
+      known.put(place, first || before == null ? next : next.noMilderThan(before));
     }
     return isNew;
   }

@@ -6,6 +6,8 @@ import io.agentsync.model.Cause;
 import io.agentsync.model.Severity;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -23,8 +25,18 @@ public final class NewCauses {
 
   /** Takes all causes found by one poll and returns the new ones. */
   public List<Cause> among(List<Cause> causes, Instant now) {
-    List<Cause> found =
-        causes.stream().filter(cause -> cause.urgent() && known.add(current(cause), now)).toList();
+    List<Cause> found = new ArrayList<>();
+    // Agents that have different reasons can be several causes of one problem.
+    Set<String> newPlaces = new HashSet<>();
+    for (Cause cause : causes) {
+      if (cause.urgent()) {
+        Current problem = current(cause);
+        if (known.add(problem, now) || newPlaces.contains(problem.place())) {
+          newPlaces.add(problem.place());
+          found.add(cause);
+        }
+      }
+    }
     known.finish(now);
     return found;
   }

@@ -103,4 +103,14 @@ class KnownProblemsTest {
     assertThat(known.finish(now)).isEmpty();
     assertThat(known.finish(now)).containsOnlyKeys("p");
   }
+
+  @Test
+  void aWarningAtTheSamePlaceDoesNotMakeAnErrorNewAgain() {
+    Current error = waiting(Severity.ERROR, Set.of("a"), "p");
+    known.add(error, now);
+    known.add(waiting(Severity.WARNING, Set.of("b"), "p"), now);
+    known.finish(now);
+
+    assertThat(known.add(error, now)).isFalse();
+  }
 }

@@ -132,6 +132,11 @@ public final class WaitingFor {
     for (String agent : point.missing()) {
       byReason.computeIfAbsent(reason(point, agent), its -> new TreeSet<>()).add(agent);
     }
+    // Before another group, agents without a reason would seem to share the reason of that group.
+    TreeSet<String> unexplained = byReason.remove("");
+    if (unexplained != null) {
+      byReason.put("", unexplained);
+    }
     List<String> parts = new ArrayList<>();
     byReason.forEach(
         (reason, agents) ->
