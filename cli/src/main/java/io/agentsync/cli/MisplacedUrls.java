@@ -8,7 +8,8 @@ import java.util.List;
 record MisplacedUrls(List<String> arguments) {
 
   /** A URL up to where its password starts. A message may have cut or corrected the rest. */
-  private static final String START = "(?is)^(:/+.*?" + Passwords.SECRET_WORDS + "=|:/+[^:]*:).*";
+  private static final String START =
+      "(?is)^(:/+[^:/?]*:(?=.*@)|:/+.*?" + Passwords.SECRET_WORDS + "=|:/+[^:]*:).*";
 
   /** How messages show the form of a URL. */
   private static final String EXAMPLE = "://user:password@";

@@ -47,6 +47,7 @@ class DatabaseUrlToolTest {
     for (String url :
         List.of(
             "postgres://me@org:" + PASSWORD + "@127.0.0.1:1/a",
+            "postgres://me:" + PASSWORD + "@127.0.0.1:1/a?token=1",
             "postgres://127.0.0.1:1/a?password=" + PASSWORD)) {
       Ran ran = run("memory://unused", call, url);
 
