@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Telling gathers from sync points in the results of the administration. */
+/** Telling gathers from sync points in reports. */
 class GatherOfTest {
 
   @TempDir Path store;

@@ -252,9 +252,4 @@ public final class FailedWaits {
             List.of());
     return Explanation.of(cause, List.of(text.advice()), text.cause().identity(text.severity()));
   }
-
-  public static Cause ofRefusal(
-      JoinRequest call, SyncResult result, SyncPoint state, Optional<String> run, Instant now) {
-    return ofRefusal(call, result, state, run, now, Audience.ANYONE);
-  }
 }

@@ -517,8 +517,4 @@ public final class WaitExplainer {
     return new Answer(
         wait, now, validUntil, news, ofFailure, WorkerEvidence.ofWorkers(point, causes));
   }
-
-  public CompletableFuture<Answer> askForNews(Wait wait, List<Cause> reported) {
-    return askForNews(wait, reported.stream().map(Cause::message).collect(Collectors.toSet()));
-  }
 }

@@ -2,6 +2,7 @@ package io.agentsync.internal.session;
 
 import io.agentsync.journal.JournalName;
 import io.agentsync.model.Cause;
+import io.agentsync.model.report.Explanation;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -24,13 +25,13 @@ final class ToldCauses {
     return point.equals(other);
   }
 
-  synchronized void accept(List<Cause> causes, boolean gather) {
-    for (Cause cause : causes) {
-      if (gather ? noteInGather(cause) : !told.contains(cause.message())) {
-        listener.accept(cause);
+  synchronized void accept(List<Explanation> causes, boolean gather) {
+    for (Explanation found : causes) {
+      if (gather ? noteInGather(found.cause()) : !told.contains(found.key())) {
+        listener.accept(found.cause());
       }
     }
-    told = causes.stream().map(Cause::message).toList();
+    told = causes.stream().map(Explanation::key).toList();
   }
 
   /** Returns whether a cause names a new agent. Its message changes with each delivery. */

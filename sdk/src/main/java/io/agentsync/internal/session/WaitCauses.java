@@ -5,7 +5,6 @@ import io.agentsync.internal.diagnosis.FailedWaits.Failure;
 import io.agentsync.internal.diagnosis.GatherOutcomes;
 import io.agentsync.internal.diagnosis.JournalCauses;
 import io.agentsync.internal.diagnosis.PausedProcess;
-import io.agentsync.internal.diagnosis.StoreNote;
 import io.agentsync.internal.diagnosis.reason.EarlierWait.RunReused;
 import io.agentsync.internal.diagnosis.reason.RootCause;
 import io.agentsync.internal.evidence.WaitExplainer;
@@ -29,6 +28,8 @@ import io.agentsync.model.CauseKind;
 import io.agentsync.model.Moment;
 import io.agentsync.model.SyncOutcome;
 import io.agentsync.model.SyncResult;
+import io.agentsync.model.report.Audience;
+import io.agentsync.model.report.Explanation;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
@@ -45,7 +46,6 @@ import java.util.function.Function;
 import java.util.function.IntSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
-import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -151,7 +151,7 @@ final class WaitCauses {
       Duration delay = left.minus(explainer.lead());
       beforeDeadline = explainer.askAboutEnd(Wait.of(point, open), now.wallAfter(left), delay);
       if (explainer.isCold() && !due) {
-        CompletableFuture<?> unused = explainer.askForNews(Wait.of(point, open), List.of());
+        CompletableFuture<?> unused = explainer.askForNews(Wait.of(point, open), Set.of());
       }
     }
     if (due) {
@@ -163,7 +163,7 @@ final class WaitCauses {
       log = logged;
       Wait wait = Wait.of(point, open);
       Answer last = newest;
-      List<Cause> told = last != null && last.about().equals(wait) ? last.news() : List.of();
+      Set<String> told = last != null && last.about().equals(wait) ? last.keys() : Set.of();
       CompletableFuture<?> unused =
           explainer
               .askForNews(wait, told)
@@ -185,22 +185,14 @@ final class WaitCauses {
 
   private void tell(Answer answer, ToldCauses logged, boolean gather) {
     newest = answer;
-    List<Cause> causes = answer.news().stream().map(this::namingTheStore).toList();
+    List<Explanation> causes = answer.explanations().stream().map(it -> it.to(audience())).toList();
     logged.accept(causes, gather);
     listeners.at(point).forEach(each -> each.accept(causes, gather));
   }
 
-  private Cause namingTheStore(Cause cause) {
-    Cause named =
-        cause.with(
-            cause.remedies().stream()
-                .map(it -> it.command().isEmpty() ? it : it.in(store.location()))
-                .toList());
-    Supplier<String> description = listeners.storeDescription();
-    // Describing the store searches for a Git repository, which other causes need not wait for.
-    return description != null && cause.kind() == CauseKind.NEVER_STARTED
-        ? StoreNote.addTo(named, description.get())
-        : named;
+  private Audience audience() {
+    return new Audience(
+        Optional.of(store.location()), Optional.ofNullable(listeners.storeDescription()), false);
   }
 
   /** Returns the cause with which a generation ends at its deadline. */
@@ -382,8 +374,7 @@ final class WaitCauses {
     Optional<String> run = point.space().run();
     Function<RootCause, Cause> ofCall = facts -> FailedWaits.ofCall(facts, result, run, now.wall());
     if (call != null && result.outcome() == SyncOutcome.MISMATCH) {
-      return Optional.of(
-          namingTheStore(FailedWaits.ofRefusal(call, result, state, run, now.wall())));
+      return Optional.of(FailedWaits.ofRefusal(call, result, state, run, now.wall(), audience()));
     }
     Generation ended = state.whole(result.generation()).orElse(null);
     if (ended == null || !result.outcome().ofGeneration()) {
@@ -414,10 +405,10 @@ final class WaitCauses {
     return cause
         .map(
             facts ->
-                namingTheStore(
-                    Failure.of(point.id(), run, ended, facts)
-                        .explanation(pause.map(PausedProcess::length))
-                        .cause()))
+                Failure.of(point.id(), run, ended, facts)
+                    .explanation(pause.map(PausedProcess::length))
+                    .to(audience())
+                    .cause())
         .or(
             () ->
                 call == null || result.late()

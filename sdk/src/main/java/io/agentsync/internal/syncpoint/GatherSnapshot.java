@@ -41,12 +41,6 @@ public record GatherSnapshot(
         status, result, cause, other, unstarted, due, receipts, firstResults, surplus);
   }
 
-  /** Returns a copy without what only the lead and the workers need. */
-  public GatherSnapshot stateOnly() {
-    return new GatherSnapshot(
-        status, Optional.empty(), cause, evidence, unstarted, due, Map.of(), Map.of(), Set.of());
-  }
-
   /** Copies a gather. */
   public static GatherSnapshot of(String id, Optional<String> run, Gather gather, Moment now) {
     GatherStatus status =

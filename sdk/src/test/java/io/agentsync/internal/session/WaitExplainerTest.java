@@ -15,7 +15,6 @@ import io.agentsync.model.Cause;
 import io.agentsync.model.CauseKind;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
@@ -97,7 +96,7 @@ class WaitExplainerTest {
   void sp22_aCauseThatIsKnownAlreadyCostsNoNewView() {
     sync.agent("b").join().close();
     arrive("p", "a", "b");
-    List<Cause> told = news("p").news();
+    Set<String> told = news("p").keys();
     takeView();
     int lists = store.calls("list");
 
@@ -167,7 +166,7 @@ class WaitExplainerTest {
   }
 
   private Answer news(String point) {
-    return explainer.askForNews(waitAt(point), List.of()).join();
+    return explainer.askForNews(waitAt(point), Set.of()).join();
   }
 
   private Optional<CauseKind> causeOfEnd(String point) {
