@@ -8,6 +8,7 @@ import io.agentsync.internal.follow.ActivityReader;
 import io.agentsync.internal.follow.AgentReader;
 import io.agentsync.internal.follow.BoundedRead;
 import io.agentsync.internal.follow.CombinedStore;
+import io.agentsync.internal.follow.StoreView;
 import io.agentsync.internal.follow.SyncPointReader;
 import io.agentsync.internal.follow.SyncSpaces;
 import io.agentsync.internal.inspect.GatherReader;
@@ -79,7 +80,7 @@ public final class StoreAdmin {
   private final JournalStore store;
 
   /** What readers see: the gathers among the sync points. */
-  private final JournalStore combined;
+  private final StoreView combined;
 
   private final Space space;
   private final TimeSource clock;
@@ -105,7 +106,7 @@ public final class StoreAdmin {
       ArrivalLog arrivals,
       String operator) {
     this.store = store;
-    this.combined = new CombinedStore(store);
+    this.combined = StoreView.of(new CombinedStore(store));
     this.space = space;
     this.clock = time;
     this.time = StoreClock.forReaders(time);

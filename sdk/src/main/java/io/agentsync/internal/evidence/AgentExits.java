@@ -2,12 +2,12 @@ package io.agentsync.internal.evidence;
 
 import io.agentsync.internal.diagnosis.AgentExit;
 import io.agentsync.internal.diagnosis.reason.StoredReasons;
+import io.agentsync.internal.follow.StoreView;
 import io.agentsync.internal.machine.ProcessTable;
 import io.agentsync.internal.registry.AgentProcess;
 import io.agentsync.internal.registry.AgentState.Change;
 import io.agentsync.internal.registry.Registration;
 import io.agentsync.internal.registry.SignsOfLife.ProcessLife;
-import io.agentsync.journal.JournalStore;
 import io.agentsync.journal.JournalStore.SessionInfo;
 import io.agentsync.model.AgentStatus;
 import io.agentsync.model.Moment;
@@ -31,10 +31,10 @@ final class AgentExits {
   /** SIGINT and SIGTERM are requests to stop, as in a rolling restart. */
   private static final Set<Long> ASKED_TO_STOP = Set.of(130L, 143L);
 
-  private final JournalStore store;
+  private final StoreView store;
   private @Nullable Map<String, Moment> sessionStarts;
 
-  AgentExits(JournalStore store) {
+  AgentExits(StoreView store) {
     this.store = store;
   }
 

@@ -6,15 +6,14 @@ import io.agentsync.internal.diagnosis.Facts.AgentEnd;
 import io.agentsync.internal.follow.ActivityReader;
 import io.agentsync.internal.follow.AgentJournals;
 import io.agentsync.internal.follow.AgentReader;
-import io.agentsync.internal.follow.BatchedStore;
 import io.agentsync.internal.follow.SignsOfLifeReader;
+import io.agentsync.internal.follow.StoreView;
 import io.agentsync.internal.machine.ProcessTable;
 import io.agentsync.internal.registry.Assignment;
 import io.agentsync.internal.registry.Registration;
 import io.agentsync.internal.syncpoint.Generation;
 import io.agentsync.internal.syncpoint.SyncRecord.Arrive;
 import io.agentsync.journal.JournalName;
-import io.agentsync.journal.JournalStore;
 import io.agentsync.model.AgentActivity;
 import io.agentsync.model.AgentInfo;
 import io.agentsync.model.Problem;
@@ -50,8 +49,8 @@ public final class AgentFacts implements Facts.Registry {
   /** After this many groups, reading the whole registry is likely to take fewer requests. */
   private static final int MOST_GROUPS = 3;
 
-  private final JournalStore source;
-  private final JournalStore store;
+  private final StoreView source;
+  private final StoreView store;
   private final TimeSource time;
   private final AgentReader reader;
   private final SignsOfLifeReader statuses;
@@ -80,13 +79,13 @@ public final class AgentFacts implements Facts.Registry {
   private boolean namesAreOld;
 
   /** Creates a reader that reads only the agents that it is asked about. */
-  public AgentFacts(JournalStore store, TimeSource time) {
+  public AgentFacts(StoreView store, TimeSource time) {
     this(store, time, AgentMemory.of(store, time));
   }
 
-  AgentFacts(JournalStore source, TimeSource time, AgentMemory memory) {
+  AgentFacts(StoreView source, TimeSource time, AgentMemory memory) {
     this.source = source;
-    this.store = BatchedStore.ofAll(source);
+    this.store = source.whole();
     this.memory = memory;
     this.time = time;
     this.reader = new AgentReader(store, time);
@@ -96,7 +95,7 @@ public final class AgentFacts implements Facts.Registry {
   }
 
   /** Reads all agents in one pass, with their proposals. */
-  public static AgentFacts ofAll(JournalStore store, TimeSource time) {
+  public static AgentFacts ofAll(StoreView store, TimeSource time) {
     AgentFacts all = new AgentFacts(store, time);
     RegistrySurvey survey =
         all.reader.survey((id, held) -> all.registrations.put(id, Optional.of(held)));
@@ -111,8 +110,7 @@ public final class AgentFacts implements Facts.Registry {
 
   /**
    * Returns a reader that reads agents again when it is asked about them. It keeps what is known of
-   * the registry as a whole: names, proposals and problems. If this reader was given a {@link
-   * BatchedStore}, refresh that first.
+   * the registry as a whole: names, proposals and problems. Refresh this reader's view first.
    */
   public AgentFacts again() {
     AgentFacts again = new AgentFacts(source, time, memory);
@@ -127,34 +125,44 @@ public final class AgentFacts implements Facts.Registry {
   public Optional<AgentInfo> agent(String id) {
     return names != null && !namesAreOld && !names.contains(id)
         ? Optional.empty()
-        : agents.computeIfAbsent(
-            id, any -> BatchedStore.paysOff(store) ? fromGroup(id) : info(id, statuses));
+        : agents.computeIfAbsent(id, this::fromGroup);
   }
 
-  /** Reads the agents that a diagnosis of a remote store is likely to ask about, all at once. */
-  void readTogether(Collection<String> ids) {
-    expected.addAll(ids);
-    readGroup(ids);
+  /** Announces the agents that a diagnosis is likely to ask about. */
+  void prefetch(Collection<String> ids) {
+    store
+        .readAhead(() -> readGroup(ids))
+        .ifPresent(
+            found -> {
+              fetched.putAll(found);
+              expected.addAll(ids);
+            });
   }
 
   private Optional<AgentInfo> fromGroup(String id) {
     if (!fetched.containsKey(id)) {
-      Set<String> group = groups < MOST_GROUPS ? Set.of(id) : read(this::listNames, Set.of());
+      Set<String> group = Set.of(id);
+      if (groups >= MOST_GROUPS) {
+        group = store.readAhead(() -> read(this::listNames, Set.<String>of())).orElse(group);
+      }
       if (group.contains(id)) {
-        readGroup(group);
+        fetched.putAll(readGroup(group));
       }
     }
     return fetched.getOrDefault(id, Optional.empty());
   }
 
-  private void readGroup(Collection<String> ids) {
+  private Map<String, Optional<AgentInfo>> readGroup(Collection<String> ids) {
     List<JournalName> unread =
         ids.stream().filter(id -> !fetched.containsKey(id)).map(AgentJournals::of).toList();
-    if (!unread.isEmpty()) {
-      groups++;
-      Map<String, AgentInfo> found = read(() -> infos(unread), Map.of());
-      unread.forEach(name -> fetched.put(name.id(), Optional.ofNullable(found.get(name.id()))));
+    if (unread.isEmpty()) {
+      return Map.of();
     }
+    groups++;
+    Map<String, AgentInfo> found = read(() -> infos(unread), Map.of());
+    Map<String, Optional<AgentInfo>> group = new HashMap<>();
+    unread.forEach(name -> group.put(name.id(), Optional.ofNullable(found.get(name.id()))));
+    return group;
   }
 
   private Map<String, AgentInfo> infos(List<JournalName> journals) {
@@ -165,8 +173,11 @@ public final class AgentFacts implements Facts.Registry {
         .read(journals, versions)
         .forEach(
             (name, result) -> {
-              Optional<Registration> held = read(result, Optional.empty());
-              registrations.put(name.id(), held);
+              // An unreadable agent is not remembered, so that areUnchanged tries it again.
+              Optional<Registration> held =
+                  read(
+                      () -> registrations.computeIfAbsent(name.id(), id -> result.get()),
+                      Optional.empty());
               held.ifPresent(it -> standing.put(name.id(), it));
             });
     return reader.infos(standing, statuses);

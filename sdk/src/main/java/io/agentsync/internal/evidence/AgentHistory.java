@@ -3,6 +3,7 @@ package io.agentsync.internal.evidence;
 import io.agentsync.internal.diagnosis.Facts.AgentEnd;
 import io.agentsync.internal.follow.AgentJournals;
 import io.agentsync.internal.follow.JournalReader;
+import io.agentsync.internal.follow.StoreView;
 import io.agentsync.internal.registry.AgentFailure;
 import io.agentsync.internal.registry.AgentLiveness;
 import io.agentsync.internal.registry.AgentProcess;
@@ -10,7 +11,6 @@ import io.agentsync.internal.registry.AgentState;
 import io.agentsync.internal.registry.Assignment;
 import io.agentsync.internal.registry.Registration;
 import io.agentsync.internal.registry.Registration.Need;
-import io.agentsync.journal.JournalStore;
 import io.agentsync.model.AgentInfo;
 import io.agentsync.model.AgentStatus;
 import io.agentsync.model.Liveness;
@@ -36,7 +36,7 @@ final class AgentHistory {
    *
    * @throws StoreException if it cannot be read
    */
-  static AgentHistory read(JournalStore store, String agent) {
+  static AgentHistory read(StoreView store, String agent) {
     List<AgentState> journals = new ArrayList<>();
     new JournalReader<>(AgentJournals.KIND, store)
         .readAll(AgentJournals.of(agent), past -> journals.add(past.state()))

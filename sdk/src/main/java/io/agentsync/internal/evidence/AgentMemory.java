@@ -1,10 +1,9 @@
 package io.agentsync.internal.evidence;
 
 import io.agentsync.internal.follow.AgentReader;
-import io.agentsync.internal.follow.BatchedStore;
+import io.agentsync.internal.follow.StoreView;
 import io.agentsync.internal.follow.VersionCache;
 import io.agentsync.internal.registry.Registration;
-import io.agentsync.journal.JournalStore;
 import io.agentsync.model.TimeSource;
 import java.util.Optional;
 
@@ -14,13 +13,12 @@ import java.util.Optional;
 record AgentMemory(
     VersionCache<Optional<Registration>> registrations, VersionCache<AgentHistory> histories) {
 
-  static AgentMemory of(JournalStore store, TimeSource time) {
+  static AgentMemory of(StoreView store, TimeSource time) {
     return new AgentMemory(
         new VersionCache<>(
-            names -> BatchedStore.fresh(store, names),
+            store.fresh()::prefetch,
             (from, name) -> new AgentReader(from, time).registration(name.id())),
         new VersionCache<>(
-            names -> BatchedStore.withHistory(store, names),
-            (from, name) -> AgentHistory.read(from, name.id())));
+            store::prefetchWithHistory, (from, name) -> AgentHistory.read(from, name.id())));
   }
 }

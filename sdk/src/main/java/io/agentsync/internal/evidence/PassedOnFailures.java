@@ -7,6 +7,7 @@ import io.agentsync.internal.diagnosis.TrackRecord;
 import io.agentsync.internal.diagnosis.reason.EndedAgent.Exited;
 import io.agentsync.internal.diagnosis.reason.LastSign;
 import io.agentsync.internal.follow.CombinedStore;
+import io.agentsync.internal.follow.StoreView;
 import io.agentsync.internal.follow.SyncSpaces;
 import io.agentsync.journal.JournalName;
 import io.agentsync.journal.JournalStore;
@@ -40,7 +41,7 @@ public record PassedOnFailures(JournalStore store, TimeSource time) {
   }
 
   private Optional<Failure> failedWait(JournalName gather, String worker, int code) {
-    JournalStore view = new CombinedStore(store.withShortTimeout());
+    StoreView view = StoreView.of(new CombinedStore(store.withShortTimeout()));
     AgentFacts agents = new AgentFacts(view, time);
     List<Subject> points = new Surroundings(view, time).in(gather.space());
     Subject last =

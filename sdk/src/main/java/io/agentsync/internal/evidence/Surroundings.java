@@ -1,11 +1,10 @@
 package io.agentsync.internal.evidence;
 
-import io.agentsync.internal.follow.BatchedStore;
 import io.agentsync.internal.follow.JournalReader.Reading;
+import io.agentsync.internal.follow.StoreView;
 import io.agentsync.internal.follow.SyncPointReader;
 import io.agentsync.internal.syncpoint.SyncPoint;
 import io.agentsync.journal.JournalName;
-import io.agentsync.journal.JournalStore;
 import io.agentsync.journal.Space;
 import io.agentsync.model.StoreException;
 import io.agentsync.model.StoreUnreachableException;
@@ -22,7 +21,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -56,8 +54,7 @@ public final class Surroundings {
   /** After this many batches, letting the view read ahead is likely to take fewer requests. */
   private static final int MOST_BATCHES = 4;
 
-  private final JournalStore store;
-  private final boolean ownsView;
+  private final StoreView store;
   private final SyncPointReader reader;
   private final TimeSource time;
   private final Map<Space, Set<JournalName>> listed = new HashMap<>();
@@ -72,16 +69,14 @@ public final class Surroundings {
 
   private record Known(@Nullable Long version, Optional<Subject> subject, long bytes) {}
 
-  /** Creates an empty view. If the source is a {@link BatchedStore}, its owner refreshes it. */
-  public Surroundings(JournalStore source, TimeSource time) {
-    this.store = BatchedStore.ofAll(source);
-    this.ownsView = !store.equals(source);
+  public Surroundings(StoreView source, TimeSource time) {
+    this.store = source.whole();
     this.reader = new SyncPointReader(store);
     this.time = time;
   }
 
   /**
-   * Makes the next queries read the store again.
+   * Makes the next queries read the store again. This refreshes a whole view that was given.
    *
    * @param agents a long journal with none of them is not read again, since each waiting process
    *     would else follow all busy sync points
@@ -96,9 +91,7 @@ public final class Surroundings {
     bytes = 0;
     cost = 0;
     batches = 0;
-    if (ownsView) {
-      BatchedStore.refresh(store);
-    }
+    store.refresh();
   }
 
   /** Returns what the same queries would cost after a refresh, in units of one file check. */
@@ -120,17 +113,10 @@ public final class Surroundings {
     List<JournalName> names = new ArrayList<>(wanted.keySet());
     names.removeIf(
         name -> subject(name).filter(wanted.getOrDefault(name, any -> true)).isPresent());
-    if (!BatchedStore.paysOff(store)) {
-      names.forEach(known::remove);
-      read(names, Long.MAX_VALUE);
-    } else if (!names.isEmpty()) {
-      Map<JournalName, Long> versions = BatchedStore.source(store).versionsOf(names);
+    if (!names.isEmpty()) {
+      Map<JournalName, Long> versions = store.freshVersions(names);
       List<JournalName> changed = keepUnchanged(names, versions, false);
-      read(
-          new SyncPointReader(BatchedStore.fresh(store, changed)),
-          changed,
-          versions,
-          Long.MAX_VALUE);
+      read(new SyncPointReader(store.fresh().prefetch(changed)), changed, versions, Long.MAX_VALUE);
     }
   }
 
@@ -239,28 +225,14 @@ public final class Surroundings {
 
   private void read(List<JournalName> wanted, long mostBytes) {
     List<JournalName> names = wanted.stream().filter(name -> !known.containsKey(name)).toList();
-    Map<JournalName, Long> versions = versions(names);
+    Map<JournalName, Long> versions = store.listedVersions(names);
     List<JournalName> changed = keepUnchanged(names, versions, mostBytes == MOST_BYTES);
     boolean announce = !changed.isEmpty() && bytes < mostBytes && batches++ < MOST_BATCHES;
     read(
-        announce ? new SyncPointReader(BatchedStore.of(store, changed)) : reader,
+        announce ? new SyncPointReader(store.prefetch(changed)) : reader,
         changed,
         versions,
         mostBytes);
-  }
-
-  private Map<JournalName, Long> versions(List<JournalName> names) {
-    Map<JournalName, Long> versions = new HashMap<>();
-    names.stream()
-        .collect(Collectors.groupingBy(JournalName::space))
-        .forEach(
-            (space, its) -> {
-              long[] found = store.versions(space, its);
-              for (int i = 0; i < found.length; i++) {
-                versions.put(its.get(i), found[i]);
-              }
-            });
-    return versions;
   }
 
   /** Takes over what is known of the names that need not be read again, and returns the others. */

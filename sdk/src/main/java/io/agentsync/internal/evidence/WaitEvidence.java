@@ -1,14 +1,13 @@
 package io.agentsync.internal.evidence;
 
-import io.agentsync.internal.follow.BatchedStore;
 import io.agentsync.internal.follow.JournalReader;
+import io.agentsync.internal.follow.StoreView;
 import io.agentsync.internal.follow.SyncPointJournals;
 import io.agentsync.internal.syncpoint.Generation;
 import io.agentsync.internal.syncpoint.SyncPoint;
 import io.agentsync.internal.syncpoint.SyncRecord;
 import io.agentsync.internal.syncpoint.SyncRecord.Arrive;
 import io.agentsync.journal.JournalName;
-import io.agentsync.journal.JournalStore;
 import io.agentsync.journal.Space;
 import io.agentsync.model.Cause;
 import io.agentsync.model.CauseKind;
@@ -50,7 +49,7 @@ public final class WaitEvidence {
   }
 
   /** Returns the waits as they are from now on. Reads a journal when it is first needed. */
-  public static WaitEvidence fresh(JournalStore store, Space space) {
+  public static WaitEvidence fresh(StoreView store, Space space) {
     JournalReader<SyncRecord, SyncPoint> reader =
         new JournalReader<>(SyncPointJournals.WITHOUT_PAYLOADS, store);
     Map<JournalName, Optional<Generation>> read = new HashMap<>();
@@ -63,12 +62,12 @@ public final class WaitEvidence {
    * all the given causes are read together.
    */
   public static Function<Space, WaitEvidence> fresh(
-      JournalStore store, Map<Space, List<Cause>> toConfirm) {
+      StoreView store, Map<Space, List<Cause>> toConfirm) {
     List<JournalName> names = new ArrayList<>();
     toConfirm.forEach(
         (space, causes) ->
             causes.forEach(cause -> cause.syncIds().forEach(id -> names.add(space.journal(id)))));
-    JournalStore batch = BatchedStore.fresh(store, names);
+    StoreView batch = store.fresh().prefetch(names);
     Map<Space, WaitEvidence> spaces = new HashMap<>();
     return space -> spaces.computeIfAbsent(space, any -> fresh(batch, space));
   }

@@ -6,7 +6,7 @@ import io.agentsync.internal.diagnosis.JournalCauses;
 import io.agentsync.internal.diagnosis.RootCauses;
 import io.agentsync.internal.diagnosis.reason.RootCause;
 import io.agentsync.internal.diagnosis.reason.Traits.Trait;
-import io.agentsync.internal.follow.BatchedStore;
+import io.agentsync.internal.follow.StoreView;
 import io.agentsync.internal.syncpoint.Generation;
 import io.agentsync.internal.thread.Threads;
 import io.agentsync.journal.JournalName;
@@ -81,7 +81,7 @@ public final class WaitExplainer {
   /** The minimum head start, so that the cause is ready at the deadline even in a small store. */
   private static final Duration LEAD = Duration.ofMillis(250);
 
-  private final JournalStore store;
+  private final StoreView store;
   private final TimeSource time;
   private final ScheduledThreadPoolExecutor thread = Threads.scheduler("agent-sync-causes");
   private final Queue<Question> questions = new ConcurrentLinkedQueue<>();
@@ -158,10 +158,10 @@ public final class WaitExplainer {
     }
   }
 
-  public WaitExplainer(JournalStore store, TimeSource time) {
-    this.store = store;
+  public WaitExplainer(JournalStore source, TimeSource time) {
+    this.store = StoreView.of(source);
     this.time = time;
-    this.remote = BatchedStore.paysOff(store);
+    this.remote = !store.onOneMachine();
     this.pace = new ExplainerPace(remote);
     this.memory = AgentMemory.of(store, time);
     this.surroundings = new Surroundings(store, time);
@@ -351,8 +351,8 @@ public final class WaitExplainer {
     due.forEach(each -> awaited.merge(each.about().point(), each.about()::is, Predicate::and));
     surroundings.readUnlessFitting(awaited);
     AgentFacts read = new AgentFacts(store, time, memory);
+    read.prefetch(likelyAgents(due));
     if (remote) {
-      read.readTogether(likelyAgents(due));
       early = earlyAnswers(due, read);
     }
     agents = read;

@@ -6,8 +6,8 @@ import io.agentsync.internal.diagnosis.reason.RootCause;
 import io.agentsync.internal.diagnosis.reason.StoredReasons;
 import io.agentsync.internal.diagnosis.reason.Traits.Trait;
 import io.agentsync.internal.diagnosis.reason.WaitProblem.Outage;
-import io.agentsync.internal.follow.BatchedStore;
 import io.agentsync.internal.follow.CombinedStore;
+import io.agentsync.internal.follow.StoreView;
 import io.agentsync.internal.follow.SyncSpaces;
 import io.agentsync.internal.syncpoint.CauseFacts;
 import io.agentsync.internal.syncpoint.Gather;
@@ -108,7 +108,7 @@ public record WorkerEvidence(JournalStore store, TimeSource time) {
   private Map<String, RootCause> derive(GatherSnapshot gather, List<String> workers) {
     SyncStatus status = gather.status().point();
     JournalName name = new Space(SyncSpaces.SYNC_POINTS, status.run()).journal(status.syncId());
-    JournalStore view = new CombinedStore(store.withShortTimeout());
+    StoreView view = StoreView.of(new CombinedStore(store.withShortTimeout()));
     Surroundings surroundings = new Surroundings(view, time);
     surroundings.readUnlessFitting(Map.of(name, any -> true));
     Generation ended = surroundings.subject(name).flatMap(Subject::newest).orElse(null);
@@ -117,9 +117,7 @@ public record WorkerEvidence(JournalStore store, TimeSource time) {
     }
     List<Subject> subjects = surroundings.in(name.space());
     AgentFacts agents = new AgentFacts(view, time);
-    if (BatchedStore.paysOff(view)) {
-      agents.readTogether(workers);
-    }
+    agents.prefetch(workers);
     Moment now = time.now();
     Diagnoser diagnoser =
         new Diagnoser(subjects, agents, surroundings.otherRuns(name.space()), now);

@@ -35,6 +35,10 @@ public final class ActivityJournals {
 
   /** Returns the sorted IDs of the agents that have a journal, or only a tombstone. */
   public static Set<String> agents(JournalStore store) {
+    return agents(StoreView.of(store));
+  }
+
+  static Set<String> agents(StoreView store) {
     Set<String> agents = new TreeSet<>();
     // In this order, because a rotation leaves the tombstone before it removes the journal.
     store.list(SPACE).forEach(name -> agents.add(name.id()));
@@ -43,7 +47,7 @@ public final class ActivityJournals {
   }
 
   /** Returns an agent's valid records, oldest first. */
-  public static List<ActivityRecord> read(JournalStore store, String agent) {
+  public static List<ActivityRecord> read(StoreView store, String agent) {
     JournalName name = SPACE.journal(agent);
     List<byte[]> lines = List.of();
     Optional<Journal> found = store.open(name);
@@ -64,7 +68,7 @@ public final class ActivityJournals {
 
   /** Returns the records that a name's tombstone hands on, followed by the given ones. */
   static List<ActivityRecord> afterTombstone(
-      JournalStore store, JournalName name, List<byte[]> lines) {
+      StoreView store, JournalName name, List<byte[]> lines) {
     List<ActivityRecord> records = new ArrayList<>();
     store.tombstone(name).ifPresent(summary -> records.addAll(decode(name, summary)));
     lines.forEach(line -> records.addAll(decode(name, line)));

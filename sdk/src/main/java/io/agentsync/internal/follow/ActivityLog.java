@@ -111,7 +111,8 @@ public final class ActivityLog {
       if (!journal.isCurrent()) {
         return;
       }
-      List<ActivityRecord> records = ActivityJournals.afterTombstone(store, journal.name(), lines);
+      List<ActivityRecord> records =
+          ActivityJournals.afterTombstone(StoreView.of(store), journal.name(), lines);
       store.remove(journal, ActivityRecordCodec.encodeSummary(ActivityJournals.latest(records)));
     }
     // Another process may have appended between the read and the removal.

@@ -36,7 +36,7 @@ public final class ActivityReader {
   /** Most agents have no journal. Beyond this many, one listing costs less than trying each. */
   private static final int FEW = 8;
 
-  private final JournalStore store;
+  private final StoreView store;
   private final TimeSource time;
   private final AgentReader agents;
   private final Map<String, List<ActivityRecord>> records = new HashMap<>();
@@ -46,6 +46,10 @@ public final class ActivityReader {
   private @Nullable Set<String> listed;
 
   public ActivityReader(JournalStore store, TimeSource time) {
+    this(StoreView.of(store), time);
+  }
+
+  public ActivityReader(StoreView store, TimeSource time) {
     this.store = store;
     this.time = time;
     this.agents = new AgentReader(store, time);
@@ -75,15 +79,17 @@ public final class ActivityReader {
     return Collections.unmodifiableMap(found);
   }
 
-  /** Reads the activity journals of many agents of a remote store at once, for later questions. */
+  /** Announces the agents whose activity is likely to be asked about. */
   public void prefetch(Collection<String> ids) {
-    if (BatchedStore.paysOff(store)) {
-      List<String> unread = ids.stream().filter(id -> !records.containsKey(id)).toList();
-      JournalStore batch =
-          BatchedStore.of(store, unread.stream().map(ActivityJournals.SPACE::journal).toList());
-      unread.forEach(
-          id -> records.put(id, readRecords(id, () -> ActivityJournals.read(batch, id))));
-    }
+    List<String> unread = ids.stream().filter(id -> !records.containsKey(id)).toList();
+    store.readAhead(() -> readTogether(unread)).ifPresent(records::putAll);
+  }
+
+  private Map<String, List<ActivityRecord>> readTogether(List<String> ids) {
+    StoreView batch = store.prefetch(ids.stream().map(ActivityJournals.SPACE::journal).toList());
+    Map<String, List<ActivityRecord>> found = new HashMap<>();
+    ids.forEach(id -> found.put(id, readRecords(id, () -> ActivityJournals.read(batch, id))));
+    return found;
   }
 
   private void readRegistrations(Collection<String> ids) {
@@ -123,7 +129,7 @@ public final class ActivityReader {
       return true;
     }
     List<String> asked = List.copyOf(registrations.keySet());
-    ActivityReader now = new ActivityReader(BatchedStore.source(store), time);
+    ActivityReader now = new ActivityReader(store.fresh(), time);
     now.readRegistrations(asked);
     now.prefetch(asked);
     prefetch(asked);

@@ -7,7 +7,6 @@ import io.agentsync.internal.registry.AgentRecord;
 import io.agentsync.internal.registry.AgentRecord.Head;
 import io.agentsync.internal.registry.AgentState;
 import io.agentsync.journal.JournalName;
-import io.agentsync.journal.JournalStore;
 import io.agentsync.journal.Space;
 import io.agentsync.model.Problem;
 import java.util.Collection;
@@ -30,7 +29,7 @@ public enum AgentJournals implements JournalKind<AgentRecord, AgentState> {
    *
    * @param strays receives what looks like a journal there but is not one
    */
-  public static Collection<JournalName> all(JournalStore store, Consumer<Problem> strays) {
+  public static Collection<JournalName> all(StoreView store, Consumer<Problem> strays) {
     Set<JournalName> names = new TreeSet<>(store.tombstones(SPACE));
     names.addAll(store.list(SPACE, strays));
     return names;

@@ -37,10 +37,14 @@ public final class AgentReader {
 
   private static final Duration PAUSE = Duration.ofMillis(20);
 
-  private final JournalStore store;
+  private final StoreView store;
   private final TimeSource time;
 
   public AgentReader(JournalStore store, TimeSource time) {
+    this(StoreView.of(store), time);
+  }
+
+  public AgentReader(StoreView store, TimeSource time) {
     this.store = store;
     this.time = time;
   }
@@ -67,7 +71,7 @@ public final class AgentReader {
    */
   public Map<String, Optional<Registration>> registrations(
       Collection<String> agents, BiConsumer<String, StoreException> unreadable) {
-    JournalStore batch = BatchedStore.of(store, journals(agents));
+    StoreView batch = store.prefetch(journals(agents));
     Map<String, Optional<Registration>> found = new TreeMap<>();
     for (String agent : agents) {
       try {
@@ -79,7 +83,7 @@ public final class AgentReader {
     return found;
   }
 
-  private static Optional<Registration> registration(JournalStore from, String agent) {
+  private static Optional<Registration> registration(StoreView from, String agent) {
     Optional<JournalReader.Reading<AgentState>> reading = read(from, agent);
     if (reading.isPresent() && reading.get().state().newest().isEmpty()) {
       for (Problem problem : reading.get().problems()) {
@@ -95,7 +99,7 @@ public final class AgentReader {
    */
   public Map<String, String> roles(Collection<String> agents) {
     JournalReader<AgentRecord, AgentState> reader =
-        new JournalReader<>(AgentJournals.KIND, BatchedStore.withHistory(store, journals(agents)));
+        new JournalReader<>(AgentJournals.KIND, store.prefetchWithHistory(journals(agents)));
     Map<String, String> roles = new TreeMap<>();
     for (String agent : agents) {
       JournalName name = AgentJournals.of(agent);
@@ -126,9 +130,9 @@ public final class AgentReader {
   public RegistrySurvey survey(BiConsumer<String, Registration> registrations) {
     List<Problem> problems = new ArrayList<>();
     Map<String, Registration> standing = new TreeMap<>();
-    JournalStore all = BatchedStore.ofAll(store);
+    StoreView all = store.whole();
     Collection<JournalName> names = AgentJournals.all(all, problems::add);
-    JournalStore batch = BatchedStore.of(all, names);
+    StoreView batch = all.prefetch(names);
     for (JournalName name : names) {
       try {
         read(batch, name.id())
@@ -167,7 +171,7 @@ public final class AgentReader {
     if (doubtful.isEmpty()) {
       return found;
     }
-    JournalStore afterwards = BatchedStore.fresh(store, journals(doubtful.keySet()));
+    StoreView afterwards = store.fresh().prefetch(journals(doubtful.keySet()));
     Map<String, Registration> changed = new TreeMap<>();
     doubtful.forEach(
         (agent, held) -> {
@@ -178,7 +182,7 @@ public final class AgentReader {
             current.ifPresent(next -> changed.put(agent, next));
           }
         });
-    found.putAll(judge(changed, new SignsOfLifeReader(BatchedStore.source(store))));
+    found.putAll(judge(changed, new SignsOfLifeReader(store.fresh())));
     return found;
   }
 
@@ -188,14 +192,14 @@ public final class AgentReader {
   }
 
   private Optional<Registration> readAgain(
-      JournalStore from, String agent, Registration standing, boolean dead) {
+      StoreView from, String agent, Registration standing, boolean dead) {
     try {
       AgentState state = state(from, agent);
       for (long left = TIME_TO_RECORD_EXIT.dividedBy(PAUSE);
           left > 0 && dead && isExitUnrecorded(standing, state);
           left--) {
         Threads.pause(PAUSE.toNanos());
-        state = state(BatchedStore.fresh(store, journals(List.of(agent))), agent);
+        state = state(store.fresh().prefetch(journals(List.of(agent))), agent);
       }
       return state.registration();
     } catch (StoreException unreadable) {
@@ -204,11 +208,11 @@ public final class AgentReader {
     }
   }
 
-  private static AgentState state(JournalStore from, String agent) {
+  private static AgentState state(StoreView from, String agent) {
     return read(from, agent).map(JournalReader.Reading::state).orElseGet(AgentState::new);
   }
 
-  private static Optional<JournalReader.Reading<AgentState>> read(JournalStore from, String agent) {
+  private static Optional<JournalReader.Reading<AgentState>> read(StoreView from, String agent) {
     return new JournalReader<>(AgentJournals.KIND, from).read(AgentJournals.of(agent));
   }
 

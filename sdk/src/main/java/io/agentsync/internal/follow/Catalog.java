@@ -16,20 +16,14 @@ import java.util.stream.Stream;
 /** One listing of all names of a kind, which answers the questions about each of its spaces. */
 final class Catalog {
 
-  private final List<Listing> newestFirst;
   private final NavigableMap<JournalName, Listing> byName = new TreeMap<>();
   private final Map<Space, List<Listing>> bySpace = new HashMap<>();
 
   Catalog(List<Listing> newestFirst) {
-    this.newestFirst = newestFirst;
     for (Listing listing : newestFirst) {
       byName.put(listing.name(), listing);
       bySpace.computeIfAbsent(listing.name().space(), any -> new ArrayList<>()).add(listing);
     }
-  }
-
-  List<Listing> all() {
-    return newestFirst;
   }
 
   Optional<Listing> find(JournalName name) {

@@ -35,7 +35,7 @@ import java.util.stream.Stream;
  *
  * <p>This class is thread-safe.
  */
-public final class CombinedStore extends ReadOnlyView {
+public final class CombinedStore extends ReadOnlyStore {
 
   /** Which names were gathers in the last {@link #listAll}, which saves asking for both kinds. */
   private volatile Map<JournalName, Boolean> listedAsGather = new ConcurrentHashMap<>();

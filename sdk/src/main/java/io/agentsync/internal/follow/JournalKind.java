@@ -58,6 +58,11 @@ public interface JournalKind<R, S extends JournalState<R>> {
    * after the journal was opened, so that the result is not older than the journal.
    */
   default R expectedHead(JournalStore store, JournalName name) {
+    return expectedHead(StoreView.of(store), name);
+  }
+
+  /** Returns the same as a view shows it. */
+  default R expectedHead(StoreView store, JournalName name) {
     Optional<byte[]> left = store.tombstone(name);
     if (left.isEmpty()) {
       return firstHead();

@@ -20,10 +20,14 @@ import java.util.function.Supplier;
  */
 public class JournalReader<R, S extends JournalState<R>> {
 
-  final JournalStore store;
+  final StoreView store;
   private final JournalKind<R, S> kind;
 
   public JournalReader(JournalKind<R, S> kind, JournalStore store) {
+    this(kind, StoreView.of(store));
+  }
+
+  public JournalReader(JournalKind<R, S> kind, StoreView store) {
     this.kind = kind;
     this.store = store;
   }

@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides which other names to fetch when a {@link BatchedStore} is asked for one: the names that
+ * Decides which other names to fetch when a {@link BatchedView} is asked for one: the names that
  * the caller has announced or, failing that, the neighbors in the store's listing.
  */
 final class ReadAhead {

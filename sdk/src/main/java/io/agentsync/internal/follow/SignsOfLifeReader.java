@@ -34,13 +34,17 @@ public final class SignsOfLifeReader {
 
   private static final Logger LOG = LoggerFactory.getLogger(SignsOfLifeReader.class);
 
-  private final JournalStore store;
+  private final StoreView store;
   private final Map<String, SessionLife> lives = new HashMap<>();
   private final Map<String, List<byte[]>> notes = new HashMap<>();
   private final Map<String, Optional<SessionInfo>> fetched = new HashMap<>();
   private @Nullable Map<String, SessionInfo> traces;
 
   public SignsOfLifeReader(JournalStore store) {
+    this(StoreView.of(store));
+  }
+
+  public SignsOfLifeReader(StoreView store) {
     this.store = store;
   }
 
@@ -51,22 +55,25 @@ public final class SignsOfLifeReader {
    * @throws StoreUnreachableException if the store does not respond
    */
   public void prefetch(Collection<String> sessions) {
-    if (!BatchedStore.paysOff(store)) {
-      return;
-    }
     Set<String> unread = new HashSet<>(sessions);
     unread.removeIf(fetched::containsKey);
+    if (unread.isEmpty()) {
+      return;
+    }
     try {
-      Map<String, SessionState> found = unread.isEmpty() ? Map.of() : store.readSessions(unread);
-      for (String session : unread) {
-        Optional<SessionState> state = Optional.ofNullable(found.get(session));
-        fetched.put(session, state.map(SessionState::info));
-        notes.putIfAbsent(session, state.map(SessionState::notes).orElse(List.of()));
-      }
+      store.readAhead(() -> store.readSessions(unread)).ifPresent(found -> keep(unread, found));
     } catch (StoreUnreachableException e) {
       throw e;
     } catch (StoreException e) {
       LOG.debug("The sessions cannot be read together, so they are read one by one.", e);
+    }
+  }
+
+  private void keep(Set<String> asked, Map<String, SessionState> found) {
+    for (String session : asked) {
+      Optional<SessionState> state = Optional.ofNullable(found.get(session));
+      fetched.put(session, state.map(SessionState::info));
+      notes.putIfAbsent(session, state.map(SessionState::notes).orElse(List.of()));
     }
   }
 
@@ -134,7 +141,7 @@ public final class SignsOfLifeReader {
 
   /** Returns whether the sessions that were asked about are still as they were. */
   public boolean areUnchanged() {
-    SignsOfLifeReader now = new SignsOfLifeReader(BatchedStore.source(store));
+    SignsOfLifeReader now = new SignsOfLifeReader(store.fresh());
     now.prefetch(lives.keySet());
     return lives.entrySet().stream().allMatch(it -> it.getValue() == words(now.life(it.getKey())));
   }

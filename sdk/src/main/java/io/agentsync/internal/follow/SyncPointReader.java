@@ -30,10 +30,18 @@ public final class SyncPointReader extends JournalReader<SyncRecord, SyncPoint> 
 
   /** Creates a reader that leaves out payloads and results. */
   public SyncPointReader(JournalStore store) {
+    this(StoreView.of(store));
+  }
+
+  public SyncPointReader(StoreView store) {
     this(SyncPointJournals.WITHOUT_PAYLOADS, store);
   }
 
   public SyncPointReader(SyncPointJournals kind, JournalStore store) {
+    this(kind, StoreView.of(store));
+  }
+
+  public SyncPointReader(SyncPointJournals kind, StoreView store) {
     super(kind, store);
   }
 

@@ -24,19 +24,18 @@ public final class VersionCache<T> {
 
   private record Cached<T>(long version, T value) {}
 
-  private final Function<List<JournalName>, JournalStore> view;
-  private final BiFunction<JournalStore, JournalName, T> reader;
+  private final Function<List<JournalName>, StoreView> view;
+  private final BiFunction<StoreView, JournalName, T> reader;
   private final Map<JournalName, Cached<T>> cached = RecentlyUsed.map();
 
   /**
    * Creates an empty cache.
    *
-   * @param view returns a new {@link BatchedStore} for the given names
+   * @param view returns a fresh view for the given names
    * @param reader reads one name from that view
    */
   public VersionCache(
-      Function<List<JournalName>, JournalStore> view,
-      BiFunction<JournalStore, JournalName, T> reader) {
+      Function<List<JournalName>, StoreView> view, BiFunction<StoreView, JournalName, T> reader) {
     this.view = view;
     this.reader = reader;
   }
@@ -61,7 +60,7 @@ public final class VersionCache<T> {
         changed.add(name);
       }
     }
-    JournalStore batch = view.apply(changed);
+    StoreView batch = view.apply(changed);
     for (JournalName name : changed) {
       try {
         T value = reader.apply(batch, name);

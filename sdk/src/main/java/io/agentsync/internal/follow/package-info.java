@@ -9,6 +9,8 @@
  *       these two classes write to journals.
  *   <li>{@code JournalReader} reads the current and archived journals of a name. {@code
  *       SyncPointReader} and {@code AgentReader} specialize it for sync points and agents.
+ *   <li>Readers see the store through a {@code StoreView}, which batches their requests to a
+ *       server.
  * </ul>
  */
 @NullMarked

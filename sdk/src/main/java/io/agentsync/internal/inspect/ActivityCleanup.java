@@ -3,9 +3,9 @@ package io.agentsync.internal.inspect;
 import io.agentsync.internal.codec.ActivityRecordCodec;
 import io.agentsync.internal.follow.ActivityJournals;
 import io.agentsync.internal.follow.AgentJournals;
-import io.agentsync.internal.follow.BatchedStore;
 import io.agentsync.internal.follow.JournalFollower;
 import io.agentsync.internal.follow.JournalReader;
+import io.agentsync.internal.follow.StoreView;
 import io.agentsync.internal.session.GroupRemoval;
 import io.agentsync.journal.Journal;
 import io.agentsync.journal.JournalName;
@@ -32,17 +32,18 @@ final class ActivityCleanup {
   private static final Logger LOG = LoggerFactory.getLogger(ActivityCleanup.class);
 
   private final JournalStore store;
+  private final StoreView current;
 
   ActivityCleanup(JournalStore store) {
     this.store = store;
+    this.current = StoreView.of(store);
   }
 
   void run() {
     try {
       Collection<String> agents = ActivityJournals.agents(store);
       // Most agents are still registered, and one batch rules them out.
-      Collection<String> suspects = BatchedStore.paysOff(store) ? gone(agents) : agents;
-      Groups.of(store, suspects, GroupRemoval.SIZE).forEach(this::deleteIfGone);
+      current.groups(gone(agents), GroupRemoval.SIZE).forEach(this::deleteIfGone);
       ActivityJournals.deleteHistory(store);
     } catch (AgentSyncException e) {
       LOG.debug("The activity journals could not be cleaned up.", e);
@@ -61,11 +62,11 @@ final class ActivityCleanup {
   }
 
   private List<String> gone(Collection<String> agents) {
-    JournalStore batch = BatchedStore.of(store, agents.stream().map(AgentJournals::of).toList());
+    StoreView batch = current.prefetch(agents.stream().map(AgentJournals::of).toList());
     return agents.stream().filter(agent -> isGone(batch, agent)).toList();
   }
 
-  private static boolean isGone(JournalStore from, String agent) {
+  private static boolean isGone(StoreView from, String agent) {
     try {
       return new JournalReader<>(AgentJournals.KIND, from).read(AgentJournals.of(agent)).isEmpty();
     } catch (StoreException e) {

@@ -1,9 +1,9 @@
 package io.agentsync.internal.inspect;
 
 import io.agentsync.internal.follow.AgentJournals;
-import io.agentsync.internal.follow.BatchedStore;
 import io.agentsync.internal.follow.JournalReader;
 import io.agentsync.internal.follow.SignsOfLifeReader;
+import io.agentsync.internal.follow.StoreView;
 import io.agentsync.internal.inspect.StoreCleanup.CleanupLog;
 import io.agentsync.internal.registry.AgentRecord;
 import io.agentsync.internal.registry.AgentRecord.Deregister;
@@ -37,6 +37,7 @@ public final class AgentCleanup {
   private static final int AT_ONCE = 2_000;
 
   private final JournalStore store;
+  private final StoreView current;
   private final Supplier<RegisteredAgents> agents;
   private final GroupRemoval together;
   private final Optional<Duration> maxAge;
@@ -74,13 +75,14 @@ public final class AgentCleanup {
       Moment now,
       CleanupLog log) {
     this.store = store;
+    this.current = StoreView.of(store);
     this.agents = agents;
     this.together = together;
     this.maxAge = maxAge;
     this.dryRun = dryRun;
     this.now = now;
     this.log = log;
-    this.started = new StartedWorkers(store, log::unreadJournal);
+    this.started = new StartedWorkers(current, log::unreadJournal);
   }
 
   /**
@@ -97,11 +99,10 @@ public final class AgentCleanup {
   }
 
   void clean() {
-    JournalStore view = BatchedStore.ofAll(store);
-    for (List<JournalName> names :
-        Groups.of(store, AgentJournals.all(view, stray -> {}), AT_ONCE)) {
-      Map<JournalName, AgentState> stale = findStale(read(BatchedStore.of(view, names), names));
-      for (List<JournalName> group : Groups.of(store, stale.keySet(), GroupRemoval.SIZE)) {
+    StoreView view = current.whole();
+    for (List<JournalName> names : current.groups(AgentJournals.all(view, stray -> {}), AT_ONCE)) {
+      Map<JournalName, AgentState> stale = findStale(read(view.prefetch(names), names));
+      for (List<JournalName> group : current.groups(stale.keySet(), GroupRemoval.SIZE)) {
         Map<JournalName, AgentState> states = new LinkedHashMap<>();
         group.forEach(name -> states.put(name, stale.get(name)));
         remove(states);
@@ -112,7 +113,7 @@ public final class AgentCleanup {
     }
   }
 
-  private Map<JournalName, AgentState> read(JournalStore view, List<JournalName> names) {
+  private Map<JournalName, AgentState> read(StoreView view, List<JournalName> names) {
     JournalReader<AgentRecord, AgentState> reader = new JournalReader<>(AgentJournals.KIND, view);
     Map<JournalName, AgentState> states = new LinkedHashMap<>();
     for (JournalName name : names) {

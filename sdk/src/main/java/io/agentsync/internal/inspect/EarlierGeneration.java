@@ -6,11 +6,11 @@ import io.agentsync.internal.evidence.Diagnoser;
 import io.agentsync.internal.evidence.Subject;
 import io.agentsync.internal.evidence.Surroundings;
 import io.agentsync.internal.follow.JournalReader.Reading;
+import io.agentsync.internal.follow.StoreView;
 import io.agentsync.internal.syncpoint.Generation;
 import io.agentsync.internal.syncpoint.SyncPoint;
 import io.agentsync.internal.syncpoint.SyncStatuses;
 import io.agentsync.journal.JournalName;
-import io.agentsync.journal.JournalStore;
 import io.agentsync.model.Moment;
 import io.agentsync.model.TimeSource;
 import io.agentsync.model.report.Audience;
@@ -21,7 +21,7 @@ import java.util.Optional;
 
 /** Diagnoses a generation that is no longer the newest, from the journals of its sync point. */
 record EarlierGeneration(
-    JournalStore store, TimeSource time, JournalName point, long number, Audience audience) {
+    StoreView store, TimeSource time, JournalName point, long number, Audience audience) {
 
   /**
    * Returns the diagnosis, or empty if no journal has the generation.

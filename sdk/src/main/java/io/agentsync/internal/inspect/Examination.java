@@ -5,10 +5,9 @@ import io.agentsync.internal.evidence.Diagnoser;
 import io.agentsync.internal.evidence.Subject;
 import io.agentsync.internal.evidence.Surroundings;
 import io.agentsync.internal.evidence.WaitEvidence;
-import io.agentsync.internal.follow.BatchedStore;
+import io.agentsync.internal.follow.StoreView;
 import io.agentsync.internal.inspect.SubjectReader.InSpace;
 import io.agentsync.journal.JournalName;
-import io.agentsync.journal.JournalStore;
 import io.agentsync.journal.Space;
 import io.agentsync.model.Cause;
 import io.agentsync.model.Problem;
@@ -34,7 +33,7 @@ final class Examination {
   /** Bounds the number of runs whose sync points are in memory at the same time. */
   private static final int RUNS_AT_ONCE = 4096;
 
-  private final JournalStore store;
+  private final StoreView store;
   private final TimeSource time;
   private final SpaceReader reader;
   private final AgentFacts agents;
@@ -42,7 +41,7 @@ final class Examination {
 
   /** Reads the sync points of some spaces from the given view of the store. */
   interface SpaceReader {
-    List<InSpace> read(JournalStore view, List<Space> spaces);
+    List<InSpace> read(StoreView view, List<Space> spaces);
   }
 
   /** The sync points of a space with their causes, and the reasons why some are not among them. */
@@ -66,8 +65,8 @@ final class Examination {
     }
   }
 
-  Examination(JournalStore store, TimeSource time, SpaceReader reader) {
-    this.store = BatchedStore.ofAll(store);
+  Examination(StoreView store, TimeSource time, SpaceReader reader) {
+    this.store = store.whole();
     this.time = time;
     this.reader = reader;
     this.agents = AgentFacts.ofAll(this.store, time);
@@ -76,7 +75,7 @@ final class Examination {
 
   /** Passes on the result for each space, in the given order. */
   void examine(List<Space> spaces, Consumer<Examined> each) {
-    for (List<Space> group : Groups.of(store, spaces, RUNS_AT_ONCE)) {
+    for (List<Space> group : store.groups(spaces, RUNS_AT_ONCE)) {
       examineTogether(group).values().forEach(each);
     }
   }
@@ -92,7 +91,7 @@ final class Examination {
     doubtful.values().removeIf(List::isEmpty);
     for (int i = 0; i < MOST_CONFIRMATIONS && !doubtful.isEmpty(); i++) {
       Map<Space, Examined> again = examineAgain(List.copyOf(doubtful.keySet()));
-      JournalStore afterwards = BatchedStore.fresh(store, alarmingSyncPoints(again));
+      StoreView afterwards = store.fresh().prefetch(alarmingSyncPoints(again));
       again.forEach(
           (space, read) -> {
             Examined earlier = Objects.requireNonNull(found.put(space, read));
@@ -105,12 +104,12 @@ final class Examination {
   }
 
   private Map<Space, Examined> examineAgain(List<Space> spaces) {
-    BatchedStore.refresh(store);
+    store.refresh();
     runs.refresh(agent -> true);
     List<InSpace> read = reader.read(store, spaces);
     // From a remote store, all agents together take fewer requests than a few, one at a time.
     return explain(
-        read, BatchedStore.paysOff(store) ? AgentFacts.ofAll(store, time) : agents.again());
+        read, store.readAhead(() -> AgentFacts.ofAll(store, time)).orElseGet(agents::again));
   }
 
   private Map<Space, Examined> explain(List<InSpace> spaces, AgentFacts facts) {

@@ -8,10 +8,10 @@ import io.agentsync.internal.evidence.Diagnoser;
 import io.agentsync.internal.evidence.Subject;
 import io.agentsync.internal.evidence.Surroundings;
 import io.agentsync.internal.follow.JournalReader.Reading;
+import io.agentsync.internal.follow.StoreView;
 import io.agentsync.internal.syncpoint.Generation;
 import io.agentsync.internal.syncpoint.SyncPoint;
 import io.agentsync.journal.JournalName;
-import io.agentsync.journal.JournalStore;
 import io.agentsync.journal.Space;
 import io.agentsync.model.FailedGeneration;
 import io.agentsync.model.SyncOutcome;
@@ -33,7 +33,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class FailureCollector {
 
-  private final JournalStore store;
+  private final StoreView store;
   private final TimeSource time;
   private final Function<Space, List<Subject>> readAll;
   private final Surroundings runs;
@@ -46,7 +46,7 @@ final class FailureCollector {
   /** The failures by nonce: a journal that is archived meanwhile is read twice. */
   private final Map<String, FailedGeneration> failures = new LinkedHashMap<>();
 
-  FailureCollector(JournalStore store, TimeSource time, Function<Space, List<Subject>> readAll) {
+  FailureCollector(StoreView store, TimeSource time, Function<Space, List<Subject>> readAll) {
     this.store = store;
     this.time = time;
     this.readAll = readAll;

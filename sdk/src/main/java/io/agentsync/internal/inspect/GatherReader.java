@@ -1,6 +1,6 @@
 package io.agentsync.internal.inspect;
 
-import io.agentsync.internal.follow.BatchedStore;
+import io.agentsync.internal.follow.StoreView;
 import io.agentsync.internal.follow.SyncPointJournals;
 import io.agentsync.internal.follow.SyncPointReader;
 import io.agentsync.internal.follow.SyncSpaces;
@@ -26,9 +26,10 @@ public record GatherReader(JournalStore store, TimeSource time) {
 
   private Optional<GatherSnapshot> read(JournalName point, SyncPointJournals kind) {
     JournalName name = SyncSpaces.gather(point);
-    return new SyncPointReader(kind, BatchedStore.fresh(store, List.of(name)))
+    StoreView view = StoreView.of(store);
+    return new SyncPointReader(kind, view.prefetch(List.of(name)))
         .read(name)
-        .or(() -> new JournalHistory(kind, store).read(name).newest())
+        .or(() -> new JournalHistory(kind, view).read(name).newest())
         .flatMap(reading -> reading.state().gather())
         .map(gather -> GatherSnapshot.of(name.id(), name.space().run(), gather, time.now()));
   }

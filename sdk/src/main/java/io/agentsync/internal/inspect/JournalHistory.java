@@ -7,6 +7,7 @@ import io.agentsync.internal.diagnosis.JournalExplainer.JournalTranscript.Line;
 import io.agentsync.internal.diagnosis.JournalExplainer.JournalTranscript.Written;
 import io.agentsync.internal.follow.FoldedJournal;
 import io.agentsync.internal.follow.JournalReader.Reading;
+import io.agentsync.internal.follow.StoreView;
 import io.agentsync.internal.follow.SyncPointJournals;
 import io.agentsync.internal.syncpoint.End;
 import io.agentsync.internal.syncpoint.Generation;
@@ -15,7 +16,6 @@ import io.agentsync.internal.syncpoint.SyncRecord;
 import io.agentsync.journal.Entry;
 import io.agentsync.journal.Journal;
 import io.agentsync.journal.JournalName;
-import io.agentsync.journal.JournalStore;
 import io.agentsync.model.Moment;
 import io.agentsync.model.Problem;
 import io.agentsync.model.StoreException;
@@ -36,14 +36,14 @@ final class JournalHistory {
   private static final int MOST_DAMAGED = 100;
 
   private final SyncPointJournals kind;
-  private final JournalStore store;
+  private final StoreView store;
 
   /** Creates a reader that leaves out payloads and results. */
-  JournalHistory(JournalStore store) {
+  JournalHistory(StoreView store) {
     this(SyncPointJournals.WITHOUT_PAYLOADS, store);
   }
 
-  JournalHistory(SyncPointJournals kind, JournalStore store) {
+  JournalHistory(SyncPointJournals kind, StoreView store) {
     this.kind = kind;
     this.store = store;
   }

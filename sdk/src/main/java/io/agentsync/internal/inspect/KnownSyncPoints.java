@@ -1,10 +1,9 @@
 package io.agentsync.internal.inspect;
 
 import io.agentsync.internal.evidence.Subject;
-import io.agentsync.internal.follow.BatchedStore;
+import io.agentsync.internal.follow.StoreView;
 import io.agentsync.internal.follow.SyncPointReader;
 import io.agentsync.journal.JournalName;
-import io.agentsync.journal.JournalStore;
 import io.agentsync.journal.Space;
 import io.agentsync.model.Moment;
 import io.agentsync.model.Problem;
@@ -52,15 +51,17 @@ final class KnownSyncPoints {
    *
    * @param whole whether to read those again of which a file keeps only the status
    */
-  Update update(JournalStore store, Space space, boolean whole) {
+  Update update(StoreView store, Space space, boolean whole) {
     List<Problem> strays = new ArrayList<>();
     List<JournalName> names =
         new SyncPointReader(store).withRotated(space, store.list(space, strays::add));
     SavedSyncPoints file = names.size() < MANY ? null : saved;
     SoftReference<List<Known>> last = memory.putIfAbsent(space, new SoftReference<>(null));
     // Most callers never ask again, but the listing of a remote store includes the versions.
-    boolean once = last == null && file == null && !BatchedStore.paysOff(store);
-    long[] versions = once ? new long[0] : store.versions(space, names);
+    long[] versions =
+        last == null && file == null
+            ? store.readAhead(() -> store.versions(space, names)).orElse(new long[0])
+            : store.versions(space, names);
     if (versions.length == 0) {
       return new Update(space, names, strays, (read, now) -> read);
     }

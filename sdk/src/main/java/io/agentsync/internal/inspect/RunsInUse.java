@@ -1,11 +1,11 @@
 package io.agentsync.internal.inspect;
 
+import io.agentsync.internal.follow.StoreView;
 import io.agentsync.internal.follow.SyncPointJournals;
 import io.agentsync.internal.follow.SyncPointReader;
 import io.agentsync.internal.follow.SyncSpaces;
 import io.agentsync.internal.syncpoint.Generation;
 import io.agentsync.journal.JournalName;
-import io.agentsync.journal.JournalStore;
 import io.agentsync.journal.Space;
 import io.agentsync.model.Moment;
 import io.agentsync.model.StoreException;
@@ -24,7 +24,7 @@ final class RunsInUse {
 
   private static final Logger LOG = LoggerFactory.getLogger(RunsInUse.class);
 
-  private final JournalStore store;
+  private final StoreView store;
   private final SyncPointReader reader;
   private final Duration quiet;
   private final Moment now;
@@ -35,7 +35,7 @@ final class RunsInUse {
    *
    * @param quiet how long a run must have been idle before it no longer counts as in use
    */
-  RunsInUse(JournalStore store, Duration quiet, Moment now) {
+  RunsInUse(StoreView store, Duration quiet, Moment now) {
     this.store = store;
     this.reader = new SyncPointReader(store);
     this.quiet = quiet;

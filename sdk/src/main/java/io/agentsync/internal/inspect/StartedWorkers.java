@@ -1,11 +1,10 @@
 package io.agentsync.internal.inspect;
 
-import io.agentsync.internal.follow.BatchedStore;
+import io.agentsync.internal.follow.StoreView;
 import io.agentsync.internal.follow.SyncPointReader;
 import io.agentsync.internal.follow.SyncSpaces;
 import io.agentsync.internal.syncpoint.Gather;
 import io.agentsync.journal.JournalName;
-import io.agentsync.journal.JournalStore;
 import io.agentsync.model.StoreException;
 import java.util.HashMap;
 import java.util.List;
@@ -21,11 +20,11 @@ import org.jspecify.annotations.Nullable;
  */
 final class StartedWorkers {
 
-  private final JournalStore store;
+  private final StoreView store;
   private final Consumer<StoreException> unreadable;
   private @Nullable Map<String, JournalName> gathers;
 
-  StartedWorkers(JournalStore store, Consumer<StoreException> unreadable) {
+  StartedWorkers(StoreView store, Consumer<StoreException> unreadable) {
     this.store = store;
     this.unreadable = unreadable;
   }
@@ -39,10 +38,10 @@ final class StartedWorkers {
   }
 
   private Map<String, JournalName> read() {
-    JournalStore view = BatchedStore.ofAll(store);
+    StoreView view = store.whole();
     List<JournalName> names =
         view.spaces(SyncSpaces.GATHERS).stream().flatMap(run -> view.list(run).stream()).toList();
-    SyncPointReader reader = new SyncPointReader(BatchedStore.of(view, names));
+    SyncPointReader reader = new SyncPointReader(view.prefetch(names));
     Map<String, JournalName> found = new HashMap<>();
     for (JournalName name : names) {
       try {

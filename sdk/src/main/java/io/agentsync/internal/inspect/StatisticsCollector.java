@@ -1,8 +1,8 @@
 package io.agentsync.internal.inspect;
 
 import io.agentsync.internal.diagnosis.Statistics;
-import io.agentsync.internal.follow.BatchedStore;
 import io.agentsync.internal.follow.JournalReader.Reading;
+import io.agentsync.internal.follow.StoreView;
 import io.agentsync.internal.follow.SyncPointReader;
 import io.agentsync.internal.syncpoint.End;
 import io.agentsync.internal.syncpoint.Gather;
@@ -11,7 +11,6 @@ import io.agentsync.internal.syncpoint.SyncPoint;
 import io.agentsync.internal.syncpoint.SyncRecord.Arrive;
 import io.agentsync.internal.syncpoint.SyncStatuses;
 import io.agentsync.journal.JournalName;
-import io.agentsync.journal.JournalStore;
 import io.agentsync.journal.JournalStore.Life;
 import io.agentsync.journal.Space;
 import io.agentsync.model.GenerationTimes;
@@ -43,7 +42,7 @@ public final class StatisticsCollector {
   /** Keeps the timeline of a busy store small enough to display. */
   private static final int MOST_GENERATIONS = 500;
 
-  private final JournalStore store;
+  private final StoreView store;
   private final List<Space> spaces;
   private final FailureCollector failures;
   private final Statistics statistics = new Statistics();
@@ -53,7 +52,7 @@ public final class StatisticsCollector {
   private long historyBytes;
   private long tombstones;
 
-  StatisticsCollector(JournalStore store, List<Space> spaces, FailureCollector failures) {
+  StatisticsCollector(StoreView store, List<Space> spaces, FailureCollector failures) {
     this.store = store;
     this.spaces = spaces;
     this.failures = failures;
@@ -82,7 +81,7 @@ public final class StatisticsCollector {
       journals += current.size();
       tombstones += store.tombstones(space).size();
     }
-    SyncPointReader reader = new SyncPointReader(BatchedStore.of(store, all));
+    SyncPointReader reader = new SyncPointReader(store.prefetch(all));
     all.forEach(name -> count(reader, name, each.andThen(failures::accept)));
     long dead = store.sessions().stream().filter(trace -> trace.life() == Life.DEAD).count();
     StoreHealth health =

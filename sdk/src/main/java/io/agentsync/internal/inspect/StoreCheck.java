@@ -1,7 +1,7 @@
 package io.agentsync.internal.inspect;
 
 import io.agentsync.internal.clock.StoreClock;
-import io.agentsync.internal.follow.BatchedStore;
+import io.agentsync.internal.follow.StoreView;
 import io.agentsync.internal.follow.SyncPointJournals;
 import io.agentsync.internal.follow.SyncSpaces;
 import io.agentsync.internal.machine.PlatformLimits;
@@ -20,6 +20,7 @@ import io.agentsync.model.Problem;
 import io.agentsync.model.RegistrySurvey;
 import io.agentsync.model.StoreException;
 import io.agentsync.model.TimeSource;
+import io.agentsync.model.text.Phrases;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -48,7 +49,7 @@ public record StoreCheck(JournalStore store, String kind, TimeSource time) {
     PlatformLimits.ofPlatform().map(StoreCheck::platform).ifPresent(checks::add);
     checks.add(clock());
     checks.add(journals());
-    JournalStore view = BatchedStore.ofAll(store);
+    StoreView view = StoreView.of(store).whole();
     checks.add(tombstones(view));
     sharedIds(view).ifPresent(checks::add);
     checks.add(sessions());
@@ -115,7 +116,7 @@ public record StoreCheck(JournalStore store, String kind, TimeSource time) {
   }
 
   private Check journals() {
-    JournalStore view = BatchedStore.ofAllWithHistory(store);
+    StoreView view = StoreView.of(store).wholeWithHistory();
     JournalHistory history = new JournalHistory(view);
     List<Problem> problems = new ArrayList<>();
     List<String> empty = new ArrayList<>();
@@ -144,7 +145,7 @@ public record StoreCheck(JournalStore store, String kind, TimeSource time) {
               .formatted(empty.get(0)),
           "nothing to do; the next agent to arrive will write the record");
     }
-    String more = gathers == 0 ? "" : ", %d gather%s".formatted(gathers, gathers == 1 ? "" : "s");
+    String more = gathers == 0 ? "" : ", " + Phrases.count(gathers, "gather");
     return readable(
         "journals",
         "all readable, including their history (%d sync point%s%s)"
@@ -153,12 +154,12 @@ public record StoreCheck(JournalStore store, String kind, TimeSource time) {
         "sync-diag explain ID shows the affected records; find out which other program is writing to the store");
   }
 
-  private List<Space> spaces(JournalStore view) {
+  private List<Space> spaces(StoreView view) {
     return Stream.of(kind, SyncSpaces.GATHERS).flatMap(it -> view.spaces(it).stream()).toList();
   }
 
   /** Finds the IDs that both kinds use, which only a race or an older version allows (G-1). */
-  private Optional<Check> sharedIds(JournalStore view) {
+  private Optional<Check> sharedIds(StoreView view) {
     List<JournalName> shared = new ArrayList<>();
     try {
       for (Space space : view.spaces(SyncSpaces.GATHERS)) {
@@ -185,7 +186,7 @@ public record StoreCheck(JournalStore store, String kind, TimeSource time) {
                     "give one of the two another ID, and upgrade every agent that uses the store"));
   }
 
-  private Check tombstones(JournalStore view) {
+  private Check tombstones(StoreView view) {
     List<Problem> problems = new ArrayList<>();
     int known = 0;
     try {

@@ -1,10 +1,10 @@
 package io.agentsync.internal.inspect;
 
 import io.agentsync.internal.follow.AgentJournals;
-import io.agentsync.internal.follow.BatchedStore;
 import io.agentsync.internal.follow.JournalFollower;
 import io.agentsync.internal.follow.JournalKind;
 import io.agentsync.internal.follow.JournalReader.Reading;
+import io.agentsync.internal.follow.StoreView;
 import io.agentsync.internal.follow.SyncPointJournals;
 import io.agentsync.internal.follow.SyncPointReader;
 import io.agentsync.internal.follow.SyncSpaces;
@@ -67,6 +67,7 @@ public final class StoreCleanup {
   private static final int DELETED_AT_ONCE = 2_000;
 
   private final JournalStore store;
+  private final StoreView current;
   private final Set<Space> spaces = new LinkedHashSet<>();
   private final CleanupOptions options;
   private final UncollectedGathers uncollected;
@@ -102,6 +103,7 @@ public final class StoreCleanup {
       Supplier<StoreSession> session,
       Moment now) {
     this.store = store;
+    this.current = StoreView.of(store);
     this.spaces.addAll(spaces);
     spaces.forEach(space -> this.spaces.add(SyncSpaces.gathers(space)));
     this.uncollected = new UncollectedGathers(store, uncollectedOlderThan, now);
@@ -151,7 +153,7 @@ public final class StoreCleanup {
     if (age.compareTo(HISTORY_AGE) >= 0) {
       pruneHistory(age, space -> true);
     } else {
-      RunsInUse runs = new RunsInUse(BatchedStore.ofAll(store), age, now);
+      RunsInUse runs = new RunsInUse(current.whole(), age, now);
       pruneHistory(age, space -> selected(space) && !runs.contains(space));
       pruneHistory(HISTORY_AGE, space -> !selected(space) || runs.contains(space));
     }
@@ -173,11 +175,11 @@ public final class StoreCleanup {
   }
 
   private void clean() {
-    JournalStore view = BatchedStore.ofAll(store);
-    for (List<Space> runs : Groups.of(store, spaces, Math.max(1, spaces.size()))) {
+    StoreView view = current.whole();
+    for (List<Space> runs : current.groups(spaces, Math.max(1, spaces.size()))) {
       SyncPointReader lister = new SyncPointReader(view);
       List<JournalName> names = runs.stream().flatMap(run -> lister.list(run).stream()).toList();
-      SyncPointReader reader = new SyncPointReader(BatchedStore.of(view, names));
+      SyncPointReader reader = new SyncPointReader(view.prefetch(names));
       for (JournalName name : names) {
         try {
           reader.read(name).ifPresent(reading -> clean(name, reading));
@@ -230,7 +232,7 @@ public final class StoreCleanup {
 
   private void remove(JournalName name, Generation newest) {
     ended.put(name, newest);
-    if (!BatchedStore.paysOff(store) || ended.size() == GroupRemoval.SIZE) {
+    if (ended.size() == current.groupSize(GroupRemoval.SIZE)) {
       removeEnded();
     }
   }
@@ -314,7 +316,7 @@ public final class StoreCleanup {
         sessions.stream()
             .filter(trace -> trace.life() == Life.DEAD && !log.sessionsInUse.contains(trace.id()))
             .toList();
-    for (List<SessionInfo> group : Groups.of(store, unused, DELETED_AT_ONCE)) {
+    for (List<SessionInfo> group : current.groups(unused, DELETED_AT_ONCE)) {
       try {
         store.deleteSessions(group.stream().map(SessionInfo::id).toList());
         for (SessionInfo trace : group) {
@@ -335,7 +337,7 @@ public final class StoreCleanup {
    */
   private void removeTombstones() {
     try (StoreLock lock = store.lock(JournalFollower.REMOVAL, Duration.ZERO)) {
-      JournalStore view = BatchedStore.ofAll(store);
+      StoreView view = current.whole();
       Map<JournalName, Moment> removals = new LinkedHashMap<>();
       for (Space space : spaces) {
         findRemovals(view, SyncPointJournals.KIND, space, removals);
@@ -346,7 +348,7 @@ public final class StoreCleanup {
       List<SessionInfo> running =
           store.sessions().stream().filter(trace -> trace.life() != Life.DEAD).toList();
       removals.values().removeIf(at -> running.stream().anyMatch(trace -> beganBefore(trace, at)));
-      for (List<JournalName> group : Groups.of(store, removals.keySet(), DELETED_AT_ONCE)) {
+      for (List<JournalName> group : current.groups(removals.keySet(), DELETED_AT_ONCE)) {
         store.deleteTombstones(group);
         for (JournalName name : group) {
           log.removed(Kind.LEFTOVER, "tombstone " + name.id(), "no running process needs it");
@@ -361,13 +363,13 @@ public final class StoreCleanup {
   }
 
   private <R, S extends JournalState<R>> void findRemovals(
-      JournalStore view, JournalKind<R, S> kind, Space space, Map<JournalName, Moment> removals) {
-    Set<JournalName> current = Set.copyOf(view.list(space));
+      StoreView view, JournalKind<R, S> kind, Space space, Map<JournalName, Moment> removals) {
+    Set<JournalName> listed = Set.copyOf(view.list(space));
     for (JournalName name : view.tombstones(space)) {
       try {
         R head = kind.expectedHead(view, name);
         // After a rotation, and until the next record, only the tombstone has the state.
-        if (!kind.startingAt(head).known() || current.contains(name)) {
+        if (!kind.startingAt(head).known() || listed.contains(name)) {
           removals.put(name, kind.head(head).at().orElse(now));
         }
       } catch (StoreException e) {

@@ -3,8 +3,8 @@ package io.agentsync.internal.inspect;
 import io.agentsync.internal.diagnosis.RootCauses;
 import io.agentsync.internal.evidence.AgentFacts;
 import io.agentsync.internal.evidence.Subject;
-import io.agentsync.internal.follow.BatchedStore;
 import io.agentsync.internal.follow.JournalReader.Reading;
+import io.agentsync.internal.follow.StoreView;
 import io.agentsync.internal.follow.SyncPointReader;
 import io.agentsync.internal.inspect.Examination.Examined;
 import io.agentsync.internal.inspect.Examination.SpaceReader;
@@ -12,7 +12,6 @@ import io.agentsync.internal.inspect.SubjectReader.InSpace;
 import io.agentsync.internal.syncpoint.Generation;
 import io.agentsync.internal.syncpoint.SyncPoint;
 import io.agentsync.journal.JournalName;
-import io.agentsync.journal.JournalStore;
 import io.agentsync.journal.Space;
 import io.agentsync.model.AgentSyncException;
 import io.agentsync.model.GatherStatus;
@@ -44,14 +43,14 @@ import java.util.function.Function;
  */
 public final class StoreInspector {
 
-  private final JournalStore store;
+  private final StoreView store;
   private final SyncPointReader reader;
   private final JournalHistory history;
   private final TimeSource time;
   private final SubjectReader subjects;
   private final Audience audience;
 
-  public StoreInspector(JournalStore store, TimeSource time, Audience audience) {
+  public StoreInspector(StoreView store, TimeSource time, Audience audience) {
     this.store = store;
     this.reader = new SyncPointReader(store);
     this.history = new JournalHistory(store);
@@ -106,7 +105,7 @@ public final class StoreInspector {
   /** Returns the sync points of one ID in all runs, and in none. */
   public List<SyncStatus> everywhere(String kind, String id) {
     List<JournalName> names = store.spaces(kind).stream().map(space -> space.journal(id)).toList();
-    SyncPointReader batch = new SyncPointReader(BatchedStore.of(store, names));
+    SyncPointReader batch = new SyncPointReader(store.prefetch(names));
     return names.stream()
         .flatMap(name -> batch.read(name).flatMap(it -> Subject.of(name, it, time.now())).stream())
         .map(Subject::status)
@@ -119,7 +118,7 @@ public final class StoreInspector {
     SpaceReader ownLast =
         (view, spaces) -> {
           Optional<Reading<SyncPoint>> current =
-              new SyncPointReader(BatchedStore.of(view, List.of(point))).read(point);
+              new SyncPointReader(view.prefetch(List.of(point))).read(point);
           cleanedUp.set(current.isEmpty());
           List<Problem> damage = current.map(Reading::problems).orElse(List.of());
           Subject own = currentOrArchived(point, current).orElseThrow(() -> unknown(point, damage));
@@ -142,7 +141,7 @@ public final class StoreInspector {
       return newest;
     }
     String place = point.space().in(store.location());
-    JournalStore view = BatchedStore.ofAll(store);
+    StoreView view = store.whole();
     return new EarlierGeneration(view, time, point, generation, audience)
         .diagnose(subjects.read(view, point.space()))
         .orElseThrow(() -> new UnknownSyncPointException(point.id(), generation, place));
@@ -151,7 +150,7 @@ public final class StoreInspector {
   /** Returns the sync point at which each blocked agent is waiting, skipping unreadable ones. */
   public Map<String, String> waitingAgents(List<Space> spaces) {
     List<Subject> points = new ArrayList<>();
-    JournalStore view = BatchedStore.ofAll(store);
+    StoreView view = store.whole();
     subjects.read(view, spaces, false).forEach(read -> points.addAll(read.subjects()));
     return BlockedAgents.at(points, new AgentFacts(view, time));
   }
@@ -167,17 +166,17 @@ public final class StoreInspector {
   public Story story(JournalName point) {
     return history
         .read(point)
-        .story(point, time.now(), failures(BatchedStore.ofAll(store)))
+        .story(point, time.now(), failures(store.whole()))
         .orElseThrow(() -> unknown(point));
   }
 
   /** Returns a collector for the statistics of some spaces. */
   public StatisticsCollector statistics(List<Space> spaces) {
-    JournalStore view = BatchedStore.ofAllWithHistory(store);
+    StoreView view = store.wholeWithHistory();
     return new StatisticsCollector(view, spaces, failures(view));
   }
 
-  private FailureCollector failures(JournalStore view) {
+  private FailureCollector failures(StoreView view) {
     return new FailureCollector(view, time, space -> subjects.read(view, space));
   }
 

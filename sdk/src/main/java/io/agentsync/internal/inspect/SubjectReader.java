@@ -1,13 +1,12 @@
 package io.agentsync.internal.inspect;
 
 import io.agentsync.internal.evidence.Subject;
-import io.agentsync.internal.follow.BatchedStore;
 import io.agentsync.internal.follow.JournalReader.Reading;
+import io.agentsync.internal.follow.StoreView;
 import io.agentsync.internal.follow.SyncPointReader;
 import io.agentsync.internal.inspect.KnownSyncPoints.Update;
 import io.agentsync.internal.syncpoint.SyncPoint;
 import io.agentsync.journal.JournalName;
-import io.agentsync.journal.JournalStore;
 import io.agentsync.journal.Space;
 import io.agentsync.model.Problem;
 import io.agentsync.model.StoreException;
@@ -41,7 +40,7 @@ final class SubjectReader {
   }
 
   /** Reads the sync points of one space, in order to explain something else. */
-  List<Subject> read(JournalStore store, Space space) {
+  List<Subject> read(StoreView store, Space space) {
     return read(store, List.of(space), false).get(0).subjects();
   }
 
@@ -50,10 +49,9 @@ final class SubjectReader {
    *
    * @param whole whether the sync points are diagnosed themselves
    */
-  synchronized List<InSpace> read(JournalStore store, List<Space> spaces, boolean whole) {
+  synchronized List<InSpace> read(StoreView store, List<Space> spaces, boolean whole) {
     List<Update> updates = spaces.stream().map(it -> known.update(store, it, whole)).toList();
-    JournalStore batch =
-        BatchedStore.of(store, updates.stream().flatMap(it -> it.unread().stream()).toList());
+    StoreView batch = store.prefetch(updates.stream().flatMap(it -> it.unread().stream()).toList());
     List<InSpace> found = new ArrayList<>();
     for (Update update : updates) {
       List<Problem> problems = new ArrayList<>(update.strays());
@@ -67,9 +65,9 @@ final class SubjectReader {
     return found;
   }
 
-  private List<Result> readAll(JournalStore store, Space space, List<JournalName> names) {
+  private List<Result> readAll(StoreView store, Space space, List<JournalName> names) {
     SyncPointReader reader = new SyncPointReader(store);
-    if (names.size() < MANY || BatchedStore.paysOff(store)) {
+    if (names.size() < MANY || !store.isThreadSafe()) {
       return readEach(reader, names);
     }
     try {

@@ -4,6 +4,7 @@ import io.agentsync.internal.follow.AgentJournals;
 import io.agentsync.internal.follow.JournalReader;
 import io.agentsync.internal.follow.RecentlyUsed;
 import io.agentsync.internal.follow.SignsOfLifeReader;
+import io.agentsync.internal.follow.StoreView;
 import io.agentsync.internal.registry.AgentFailure;
 import io.agentsync.internal.registry.AgentLiveness;
 import io.agentsync.internal.registry.AgentRecord.Deregister;
@@ -65,7 +66,7 @@ final class AgentLives {
   record LastRegistration(Registration registration, Optional<Deregister> deregistered) {
 
     /** Returns empty if the agent was never registered. */
-    static Optional<LastRegistration> read(JournalStore store, JournalName agent) {
+    static Optional<LastRegistration> read(StoreView store, JournalName agent) {
       AgentState state =
           new JournalReader<>(AgentJournals.KIND, store)
               .read(agent)
@@ -256,7 +257,7 @@ final class AgentLives {
   }
 
   private Optional<LastRegistration> read(String agent) {
-    return LastRegistration.read(store, AgentJournals.of(agent));
+    return LastRegistration.read(StoreView.of(store), AgentJournals.of(agent));
   }
 
   private Observation observe(

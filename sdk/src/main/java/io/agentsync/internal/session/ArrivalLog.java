@@ -4,7 +4,7 @@ import io.agentsync.internal.codec.RejectionText;
 import io.agentsync.internal.follow.ActivityLog;
 import io.agentsync.internal.follow.AgentJournals;
 import io.agentsync.internal.follow.AgentReader;
-import io.agentsync.internal.follow.BatchedStore;
+import io.agentsync.internal.follow.StoreView;
 import io.agentsync.internal.registry.ActivityRecord;
 import io.agentsync.internal.registry.ActivityRecord.Arrived;
 import io.agentsync.internal.registry.ActivityRecord.Rejected;
@@ -170,7 +170,7 @@ public final class ArrivalLog {
     }
     try {
       List<JournalName> journal = List.of(AgentJournals.of(agent));
-      return new AgentReader(BatchedStore.fresh(store.withShortTimeout(), journal), time)
+      return new AgentReader(StoreView.of(store.withShortTimeout()).prefetch(journal), time)
           .registration(agent)
           .map(held -> log().append(agent, record.apply(held.since().wall())))
           .orElse(false);

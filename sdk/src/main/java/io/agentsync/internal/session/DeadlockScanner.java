@@ -2,9 +2,8 @@ package io.agentsync.internal.session;
 
 import io.agentsync.internal.deadlock.WaitGraphSnapshot;
 import io.agentsync.internal.deadlock.WaitingAgents;
-import io.agentsync.internal.follow.BatchedStore;
+import io.agentsync.internal.follow.StoreView;
 import io.agentsync.internal.follow.WaitingAgentsReader;
-import io.agentsync.internal.follow.WaitsAcrossRuns;
 import io.agentsync.internal.thread.Threads;
 import io.agentsync.journal.JournalStore;
 import io.agentsync.journal.Space;
@@ -20,8 +19,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -47,7 +44,7 @@ final class DeadlockScanner {
 
   private final Ticker ticker;
   private final WaitingAgentsReader reader;
-  private final @Nullable WaitsAcrossRuns remote;
+  private final StoreView view;
   private final TimeSource time;
   private final Map<Space, WaitGraphSnapshot> newest = new ConcurrentHashMap<>();
   final Set<Space> asked = ConcurrentHashMap.newKeySet();
@@ -56,8 +53,8 @@ final class DeadlockScanner {
   private final Set<Space> unreadable = ConcurrentHashMap.newKeySet();
 
   DeadlockScanner(JournalStore store, TimeSource time, Ticker ticker) {
-    this.reader = new WaitingAgentsReader(store);
-    this.remote = BatchedStore.paysOff(store) ? new WaitsAcrossRuns(store) : null;
+    this.view = StoreView.of(store);
+    this.reader = new WaitingAgentsReader(view);
     this.time = time;
     this.ticker = ticker;
     this.notBefore = ticker.nanos();
@@ -102,12 +99,7 @@ final class DeadlockScanner {
       Moment now = time.now();
       unreadable.retainAll(spaces);
       newest.values().removeIf(snapshot -> isOld(snapshot, now));
-      if (remote == null) {
-        spaces.forEach(one -> read(Set.of(one), () -> Map.of(one, reader.read(one))));
-      } else {
-        WaitsAcrossRuns together = remote;
-        read(spaces, () -> together.read(spaces));
-      }
+      view.groups(spaces, spaces.size()).forEach(group -> read(Set.copyOf(group)));
     } finally {
       long took = ticker.nanos() - start;
       notBefore = ticker.nanos() + Math.max(PAUSE_NANOS, REST * took);
@@ -115,10 +107,10 @@ final class DeadlockScanner {
     }
   }
 
-  private void read(Set<Space> spaces, Supplier<Map<Space, List<WaitingAgents>>> reading) {
+  private void read(Set<Space> spaces) {
     try {
       Moment began = time.now();
-      Map<Space, List<WaitingAgents>> found = reading.get();
+      Map<Space, List<WaitingAgents>> found = reader.read(spaces);
       Moment ended = time.now();
       found.forEach((its, groups) -> newest.put(its, new WaitGraphSnapshot(began, ended, groups)));
       unreadable.removeAll(spaces);

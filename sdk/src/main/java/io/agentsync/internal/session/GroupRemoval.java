@@ -1,7 +1,6 @@
 package io.agentsync.internal.session;
 
 import io.agentsync.internal.follow.AgentJournals;
-import io.agentsync.internal.follow.BatchedStore;
 import io.agentsync.internal.follow.JournalFollower;
 import io.agentsync.internal.follow.JournalKind;
 import io.agentsync.internal.follow.RemovableJournal;
@@ -95,7 +94,7 @@ public final class GroupRemoval {
       Map<JournalName, T> seen,
       BiPredicate<T, S> same,
       Closing<R, S> closing) {
-    if (seen.isEmpty() || !BatchedStore.paysOff(store)) {
+    if (seen.isEmpty() || store.onOneMachine()) {
       return Set.of();
     }
     Map<JournalName, RemovableJournal<R, S>> opened = new LinkedHashMap<>();

@@ -1,8 +1,8 @@
 package io.agentsync.internal.session;
 
 import io.agentsync.internal.follow.AgentJournals;
-import io.agentsync.internal.follow.BatchedStore;
 import io.agentsync.internal.follow.SignsOfLifeReader;
+import io.agentsync.internal.follow.StoreView;
 import io.agentsync.internal.follow.VersionCache;
 import io.agentsync.internal.session.AgentLives.Finding;
 import io.agentsync.internal.session.AgentLives.LastRegistration;
@@ -68,9 +68,8 @@ final class WatchedAgents {
     this.time = time;
     this.ticker = ticker;
     this.lives = lives;
-    this.journals =
-        new VersionCache<>(names -> BatchedStore.fresh(store, names), LastRegistration::read);
-    this.active = BatchedStore.paysOff(store);
+    this.journals = new VersionCache<>(StoreView.of(store)::prefetch, LastRegistration::read);
+    this.active = !store.onOneMachine();
   }
 
   /** Returns false if the engine has no versions, and agents are therefore read one by one. */

@@ -3,6 +3,7 @@ package io.agentsync.internal.evidence;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.agentsync.AgentSynchronizer;
+import io.agentsync.internal.follow.StoreView;
 import io.agentsync.journal.Engines;
 import io.agentsync.journal.Space;
 import io.agentsync.model.Durability;
@@ -25,7 +26,8 @@ class SurroundingsTest {
         sync.meet("p", "a", Set.of("a"));
       }
       Surroundings known =
-          new Surroundings(Engines.open(location, Durability.PROCESS), new ManualTime());
+          new Surroundings(
+              StoreView.of(Engines.open(location, Durability.PROCESS)), new ManualTime());
       known.in(space);
       sync.meet("p", "a", Set.of("a"));
 

@@ -6,6 +6,7 @@ import io.agentsync.Agent;
 import io.agentsync.AgentSynchronizer;
 import io.agentsync.internal.follow.AgentReader;
 import io.agentsync.internal.follow.RemoteStore;
+import io.agentsync.internal.follow.StoreView;
 import io.agentsync.internal.machine.SystemTime;
 import io.agentsync.internal.session.ScriptedStore;
 import io.agentsync.journal.JournalStore;
@@ -195,7 +196,8 @@ class ConfirmedCausesTest {
   private List<Cause> alarms(Read read) {
     boolean remote = read == Read.SURVEY_IN_BATCHES || read == Read.DIAGNOSE_IN_BATCHES;
     JournalStore seen = remote ? new RemoteStore(store.scripted()).store() : store.scripted();
-    StoreInspector inspector = new StoreInspector(seen, SystemTime.INSTANCE, Audience.ANYONE);
+    StoreInspector inspector =
+        new StoreInspector(StoreView.of(seen), SystemTime.INSTANCE, Audience.ANYONE);
     List<Cause> causes =
         switch (read) {
           case SURVEY, SURVEY_IN_BATCHES ->

@@ -3,6 +3,7 @@ package io.agentsync.internal.inspect;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.agentsync.AgentSynchronizer;
+import io.agentsync.internal.follow.StoreView;
 import io.agentsync.internal.session.ManualClock;
 import io.agentsync.journal.Engines;
 import io.agentsync.journal.Journal;
@@ -75,6 +76,6 @@ class RunsInUseTest {
   }
 
   private boolean inUse(Space space) {
-    return new RunsInUse(store, QUIET, time.now()).contains(space);
+    return new RunsInUse(StoreView.of(store), QUIET, time.now()).contains(space);
   }
 }

@@ -18,7 +18,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** A view answers like its store, with fewer requests. */
-class BatchedStoreTest {
+class StoreViewTest {
 
   private static final byte[] RECORD = "{}".getBytes(UTF_8);
 
@@ -27,14 +27,28 @@ class BatchedStoreTest {
   private final JournalStore store = remote.store();
 
   @Test
-  void aStoreOnOneMachineIsReadDirectly() {
-    assertThat(BatchedStore.ofAll(script.plain())).isSameAs(script.plain());
+  void aStoreOnOneMachineIsReadOnlyAsFarAsNeeded() {
+    List<JournalName> names = write(3, RECORD);
+
+    read(StoreView.of(script.scripted()).whole().prefetch(names), names.get(0));
+
+    assertThat(script.calls("open")).isOne();
+  }
+
+  @Test
+  void aSharedViewKeepsNothingOfThePassesThatItStarts() {
+    List<JournalName> names = write(1, RECORD);
+    StoreView shared = StoreView.of(store);
+    read(shared.prefetch(names), names.get(0));
+    write(1, RECORD);
+
+    assertThat(read(shared, names.get(0))).hasSize(2);
   }
 
   @Test
   void announcedNamesOfAllRunsAreFetchedTogether() {
     List<JournalName> names = write(100, RECORD);
-    JournalStore view = BatchedStore.of(store, names);
+    StoreView view = StoreView.of(store).prefetch(names);
 
     assertThat(names).allMatch(name -> read(view, name).size() == 1);
     assertThat(remote.batches()).isOne();
@@ -43,7 +57,7 @@ class BatchedStoreTest {
   @Test
   void otherNamesAreFetchedWithTheirNeighbors() {
     List<JournalName> names = write(200, RECORD);
-    JournalStore view = BatchedStore.ofAll(store);
+    StoreView view = StoreView.of(store).whole();
 
     assertThat(names).allMatch(name -> read(view, name).size() == 1);
     assertThat(remote.batches()).isEqualTo(2);
@@ -53,26 +67,26 @@ class BatchedStoreTest {
   void aNameThatIsNotListedCostsNoRequest() {
     JournalName other = write(1, RECORD).get(0).space().journal("other");
 
-    assertThat(BatchedStore.ofAll(store).open(other)).isEmpty();
+    assertThat(StoreView.of(store).whole().open(other)).isEmpty();
     assertThat(script.calls("open")).isZero();
   }
 
   @Test
   void sp22_aFreshViewSeesWhatWasWrittenSinceAnEarlierRead() {
     List<JournalName> names = write(1, RECORD);
-    JournalStore view = BatchedStore.of(store, names);
+    StoreView view = StoreView.of(store).prefetch(names);
     read(view, names.get(0));
     write(1, RECORD);
 
-    assertThat(read(BatchedStore.fresh(view, names), names.get(0))).hasSize(2);
+    assertThat(read(view.fresh().prefetch(names), names.get(0))).hasSize(2);
   }
 
   @Test
   void anUnreadableJournalFailsOnlyItsOwnRead() {
     List<JournalName> names = write(3, RECORD);
     // The second journal fails in its batch, as the first name of the next one, and alone.
-    IntStream.of(2, 3, 4).forEach(call -> script.before("open", call, BatchedStoreTest::fail));
-    JournalStore view = BatchedStore.of(store, names);
+    IntStream.of(2, 3, 4).forEach(call -> script.before("open", call, StoreViewTest::fail));
+    StoreView view = StoreView.of(store).prefetch(names);
 
     assertThat(read(view, names.get(0))).hasSize(1);
     assertThatThrownBy(() -> read(view, names.get(1))).isInstanceOf(StoreException.class);
@@ -87,7 +101,7 @@ class BatchedStoreTest {
         () -> {
           throw new StoreUnreachableException("memory", "does not answer", null);
         });
-    JournalStore view = BatchedStore.of(store, names);
+    StoreView view = StoreView.of(store).prefetch(names);
 
     for (JournalName name : names) {
       assertThatThrownBy(() -> view.open(name)).isInstanceOf(StoreUnreachableException.class);
@@ -98,7 +112,7 @@ class BatchedStoreTest {
   @Test
   void memoryIsBounded() {
     List<JournalName> names = write(100, "x".repeat(512 * 1024).getBytes(UTF_8));
-    JournalStore view = BatchedStore.of(store, names);
+    StoreView view = StoreView.of(store).prefetch(names);
 
     read(view, names.get(0));
     assertThat(script.calls("open")).as("the first batch").isEqualTo(16);
@@ -126,7 +140,7 @@ class BatchedStoreTest {
     return names;
   }
 
-  private static List<Entry> read(JournalStore from, JournalName name) {
+  private static List<Entry> read(StoreView from, JournalName name) {
     try (Journal journal = from.open(name).orElseThrow()) {
       return journal.read();
     }

@@ -2,10 +2,11 @@ package io.agentsync.internal.follow;
 
 import io.agentsync.internal.follow.FetchedJournals.Fetched;
 import io.agentsync.internal.follow.ReadAhead.Interest;
-import io.agentsync.journal.Contents;
 import io.agentsync.journal.Journal;
 import io.agentsync.journal.JournalName;
 import io.agentsync.journal.JournalStore;
+import io.agentsync.journal.JournalStore.Life;
+import io.agentsync.journal.JournalStore.SessionInfo;
 import io.agentsync.journal.Listing;
 import io.agentsync.journal.Space;
 import io.agentsync.model.Problem;
@@ -15,7 +16,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -23,85 +23,52 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A read-only view of a remote store for one pass of reading. Readers ask it for one name at a
- * time, and it fetches many names with each request. An unreadable name fails only its own read.
+ * One pass of reading from a server. Readers ask it for one name at a time, and it fetches many
+ * names with each request. An unreadable name fails only its own read. Every answer was true at
+ * some time after the view was created or {@linkplain #refresh refreshed}.
  *
- * <p>Every answer was true at some time after the view was created or {@linkplain #refresh
- * refreshed}. A read that has to confirm an earlier one (SP-22) therefore needs a {@linkplain
- * #fresh fresh} view.
- *
- * <p>A store on one machine gains nothing from batches, so the factory methods return it unchanged.
- * This class is not thread-safe.
+ * <p>A {@linkplain #whole whole} view lists all runs and all sessions with one request each, and
+ * fetches names that were not announced together with their neighbors.
  */
-public final class BatchedStore extends ReadOnlyView {
+final class BatchedView extends ServerView {
 
   private final boolean listsAll;
   private final boolean withHistory;
   private ReadAhead ahead;
   private @Nullable Map<String, SessionInfo> sessions;
 
-  private BatchedStore(JournalStore store, boolean listsAll, boolean withHistory) {
-    super(source(store));
+  BatchedView(JournalStore store, boolean listsAll, boolean withHistory) {
+    super(store);
     this.listsAll = listsAll;
     this.withHistory = withHistory;
-    this.ahead = new ReadAhead(this.store, listsAll, withHistory);
+    this.ahead = new ReadAhead(store, listsAll, withHistory);
   }
 
-  /** Returns whether reading a store in batches saves time. */
-  public static boolean paysOff(JournalStore store) {
-    return !store.onOneMachine();
+  @Override
+  public StoreView fresh() {
+    return new ServerView(store);
   }
 
-  /**
-   * Returns a view that fetches the given names together when the first of them is read. If the
-   * store is such a view already, announces the names to it and returns it.
-   */
-  public static JournalStore of(JournalStore store, Collection<JournalName> names) {
-    return store instanceof BatchedStore view ? view.expecting(names) : fresh(store, names);
+  @Override
+  public void refresh() {
+    ahead = new ReadAhead(store, listsAll, withHistory);
+    sessions = null;
   }
 
-  /** Like {@link #of}, but never answers from what an existing view has fetched. */
-  public static JournalStore fresh(JournalStore store, Collection<JournalName> names) {
-    return paysOff(store) ? new BatchedStore(store, false, false).expecting(names) : store;
-  }
-
-  /** Like {@link #fresh}, for a caller that also reads all archived journals of the names. */
-  public static JournalStore withHistory(JournalStore store, Collection<JournalName> names) {
-    return paysOff(store) ? new BatchedStore(store, false, true).expecting(names) : store;
-  }
-
-  /**
-   * Returns a view for reading much of a store. It lists all runs and all sessions with one request
-   * each, and fetches names that were not announced together with their neighbors. If the store is
-   * such a view already, returns it.
-   */
-  public static JournalStore ofAll(JournalStore store) {
-    return !paysOff(store) || (store instanceof BatchedStore view && view.listsAll)
-        ? store
-        : new BatchedStore(store, true, false);
-  }
-
-  /** Like {@link #ofAll}, but always a new view, which also fetches the archived journals. */
-  public static JournalStore ofAllWithHistory(JournalStore store) {
-    return paysOff(store) ? new BatchedStore(store, true, true) : store;
-  }
-
-  /** Makes a view forget what it has fetched. Does nothing to any other store. */
-  public static void refresh(JournalStore store) {
-    if (store instanceof BatchedStore view) {
-      view.ahead = new ReadAhead(view.store, view.listsAll, view.withHistory);
-      view.sessions = null;
-    }
-  }
-
-  /** Returns the store behind a view, or the given store if it is not a view. */
-  public static JournalStore source(JournalStore store) {
-    return store instanceof BatchedStore view ? view.store : store;
-  }
-
-  private BatchedStore expecting(Collection<JournalName> names) {
+  @Override
+  public StoreView prefetch(Collection<JournalName> names) {
     ahead.expect(names);
     return this;
+  }
+
+  @Override
+  public StoreView whole() {
+    return listsAll ? this : super.whole();
+  }
+
+  @Override
+  public boolean isThreadSafe() {
+    return false;
   }
 
   @Override
@@ -120,9 +87,12 @@ public final class BatchedStore extends ReadOnlyView {
   public Map<JournalName, byte[]> readTombstones(Space space, List<JournalName> names) {
     Catalog catalog = ahead.catalog(space.kind()).orElse(null);
     // One request reads the tombstones of one space, without the journals beside them.
-    return catalog == null || catalog.hasOneSpace()
-        ? store.readTombstones(space, names)
-        : super.readTombstones(space, names);
+    if (catalog == null || catalog.hasOneSpace()) {
+      return store.readTombstones(space, names);
+    }
+    Map<JournalName, byte[]> found = new HashMap<>();
+    names.forEach(name -> tombstone(name).ifPresent(bytes -> found.put(name, bytes)));
+    return found;
   }
 
   @Override
@@ -143,17 +113,6 @@ public final class BatchedStore extends ReadOnlyView {
 
   private static void passOn(List<JournalCopy> history, Consumer<Journal> reader) {
     history.forEach(journal -> reader.accept(journal.open(false)));
-  }
-
-  @Override
-  public void readAll(List<JournalName> names, boolean history, Consumer<Contents> reader) {
-    ahead.expect(names);
-    super.readAll(names, history, reader);
-  }
-
-  @Override
-  public Optional<List<Listing>> listAll(String kind) {
-    return listsAll ? ahead.catalog(kind).map(Catalog::all) : store.listAll(kind);
   }
 
   @Override
@@ -217,11 +176,6 @@ public final class BatchedStore extends ReadOnlyView {
       versions.put(name, catalog.get().version(name));
     }
     return versions;
-  }
-
-  @Override
-  public OptionalLong version(String kind) {
-    return store.version(kind);
   }
 
   @Override

@@ -18,11 +18,11 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 /** The part of a view of a store that passes questions on unchanged, and refuses to write. */
-abstract class ReadOnlyView implements JournalStore {
+abstract class ReadOnlyStore implements JournalStore {
 
   final JournalStore store;
 
-  ReadOnlyView(JournalStore store) {
+  ReadOnlyStore(JournalStore store) {
     this.store = store;
   }
 
