@@ -17,11 +17,11 @@ import io.agentsync.model.Durations;
 import io.agentsync.model.StoreException;
 import io.agentsync.model.StoreUnreachableException;
 import io.agentsync.model.SyncResult;
+import io.agentsync.model.text.Phrases;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.IdentityHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
@@ -275,9 +275,9 @@ final class CallLimits {
     String what =
         history
             ? "reading the history that this call needs (%s read so far)"
-                .formatted(size(past.bytesRead()))
+                .formatted(Phrases.size(past.bytesRead()))
             : "waiting for the server to transfer the journal (%s read so far)"
-                .formatted(size(journal.bytesSoFar()));
+                .formatted(Phrases.size(journal.bytesSoFar()));
     String effect =
         limit.arrival() != null
             ? " The outcome of the generation is unknown."
@@ -288,11 +288,5 @@ final class CallLimits {
             .formatted(
                 Durations.format(limit.age(now).truncatedTo(ChronoUnit.SECONDS)), what, effect),
         new TimeoutException("the time limit of the call has passed"));
-  }
-
-  private static String size(long bytes) {
-    return bytes < 1 << 20
-        ? (bytes >> 10) + " KiB"
-        : String.format(Locale.ROOT, "%.1f MiB", bytes / (double) (1 << 20));
   }
 }
