@@ -22,6 +22,12 @@ final class OngoingWork {
 
   private static final Logger LOG = LoggerFactory.getLogger(OngoingWork.class);
 
+  /** An owner of work that may be a view of another owner. */
+  interface Owner {
+    /** Returns this owner, unless it is a view. */
+    Owner root();
+  }
+
   /** Work that can be withdrawn. */
   interface Withdrawable {
 
@@ -123,7 +129,7 @@ final class OngoingWork {
 
   /** A view ends with its root, and shares the root's grace period. */
   private static Object root(Object owner) {
-    return owner instanceof StoreHandle handle ? handle.root : owner;
+    return owner instanceof Owner view ? view.root() : owner;
   }
 
   /** Waits until a grace period is over; returns false if all owners that had one have left. */

@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  * <p>A {@linkplain #view view} is a handle that borrows the session of another one, its root. It
  * owns only its waits and agents, and its root does not refer to it.
  */
-public final class StoreHandle {
+public final class StoreHandle implements OngoingWork.Owner {
 
   private static final Map<String, SharedSession> BY_STORE = new HashMap<>();
 
@@ -53,7 +53,7 @@ public final class StoreHandle {
   }
 
   /** The handle that holds the session: this one, unless it is a view. */
-  final StoreHandle root;
+  private final StoreHandle root;
 
   private final JournalStore store;
   private final TimeSource time;
@@ -117,6 +117,11 @@ public final class StoreHandle {
   /** Returns a handle for a run that can be closed separately, and is closed with the root. */
   public StoreHandle view(String run) {
     return new StoreHandle(root, run);
+  }
+
+  @Override
+  public StoreHandle root() {
+    return root;
   }
 
   /** Names the run that this handle is for, before it is used. */
