@@ -4,7 +4,10 @@ import io.agentsync.model.Cause;
 import io.agentsync.model.Severity;
 import io.agentsync.model.report.HealthProblem;
 import java.time.Instant;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * The result of a health check in the plugin format of Nagios and compatible systems.
@@ -20,7 +23,6 @@ public record NagiosLine(int code, String text) {
   public static NagiosLine of(List<HealthProblem> unhealthy, List<Cause> causes, Instant now) {
     boolean critical = unhealthy.stream().anyMatch(each -> each.severity() == Severity.ERROR);
     int code = unhealthy.isEmpty() ? 0 : critical ? 2 : 1;
-    int waiting = causes.stream().filter(cause -> !cause.over()).mapToInt(Cause::waiting).sum();
     String worst =
         unhealthy.stream()
             .filter(each -> !critical || each.severity() == Severity.ERROR)
@@ -31,12 +33,26 @@ public record NagiosLine(int code, String text) {
     return line(
         code,
         "%s%s | problems=%d waiting=%d"
-            .formatted(worst.replace('|', '/'), more, unhealthy.size(), waiting));
+            .formatted(worst.replace('|', '/'), more, unhealthy.size(), waiting(causes)));
   }
 
   /** Returns the result if the store cannot be read. */
   public static NagiosLine unknown(String reason) {
     return line(3, reason.replace('|', '/'));
+  }
+
+  /** Counts each waiting agent once, even if several causes hold it up. */
+  private static int waiting(List<Cause> causes) {
+    Set<List<?>> waiting = new HashSet<>();
+    for (Cause cause : causes) {
+      if (!cause.over()) {
+        Stream.concat(
+                cause.blocked().stream(),
+                cause.circular() ? cause.agents().stream() : Stream.empty())
+            .forEach(agent -> waiting.add(List.of(cause.run(), agent)));
+      }
+    }
+    return waiting.size();
   }
 
   private static NagiosLine line(int code, String text) {

@@ -89,12 +89,18 @@ record TimelineEntry(int index, GenerationTimes times, List<Cause> causes, Insta
         result(),
         TimeText.date(from()),
         index,
-        Html.each(causes, cause -> Html.of("<p class='note'>%s</p>", cause.evidence())),
+        Html.each(causes, this::note),
         times.syncId(),
         waits(),
         times.missing().isEmpty()
             ? Html.NONE
             : Html.of("<p><b>Missing:</b> %s</p>", Phrases.list(times.missing())));
+  }
+
+  /** The heading names only the first cause, so the evidence for any other has to name its own. */
+  private Html note(Cause cause) {
+    String subject = cause.equals(causes.get(0)) ? "" : cause.message() + ": ";
+    return Html.of("<p class='note'>%s%s</p>", subject, cause.evidence());
   }
 
   private Html waits() {

@@ -242,4 +242,13 @@ class MissingAgentsTest {
 
     assertThat(meet("b")).contains("p#2").doesNotContain("You are late");
   }
+
+  @Test
+  void aTimeoutThatMoreTimeWouldHaveAvoidedRecommendsALongerOne() {
+    arrived("b", "a", Duration.ofMinutes(5), Duration.ofMinutes(1));
+    arrived("a", "b", Duration.ofMinutes(3), Duration.ofMinutes(1));
+
+    assertThat(client.ask("meet", Map.of("sync_point", "p", "agent", "a", "after", 1)))
+        .contains("TIMED_OUT", "pass a longer `timeout`");
+  }
 }
