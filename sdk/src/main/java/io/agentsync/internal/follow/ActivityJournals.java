@@ -47,6 +47,10 @@ public final class ActivityJournals {
   }
 
   /** Returns an agent's valid records, oldest first. */
+  public static List<ActivityRecord> read(JournalStore store, String agent) {
+    return read(StoreView.of(store), agent);
+  }
+
   public static List<ActivityRecord> read(StoreView store, String agent) {
     JournalName name = SPACE.journal(agent);
     List<byte[]> lines = List.of();
