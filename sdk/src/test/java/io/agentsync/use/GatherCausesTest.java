@@ -353,6 +353,21 @@ class GatherCausesTest {
   }
 
   @Test
+  void aWorkerOfAnotherGatherHoldsTheNameOutsideRuns() throws Exception {
+    sync.agent("w")
+        .deliver(
+            "earlier",
+            me -> {
+              startLead(lead().from("w"));
+
+              assertThat(sync.diagnoseSyncIssues("g").causes())
+                  .extracting(Cause::message)
+                  .containsExactly("w is still registered by another job");
+              return "done";
+            });
+  }
+
+  @Test
   void g11_aLostWorkerHasItsLastAction() throws Exception {
     start("w1");
     sync.registry().updateAgentStatus("w1", AgentStatus.ACTIVE, "asking the model");

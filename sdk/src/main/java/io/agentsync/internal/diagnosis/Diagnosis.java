@@ -88,14 +88,25 @@ public final class Diagnosis {
   private static List<Finding> merged(List<Finding> ofCauses, List<Finding> others) {
     Map<String, Finding> byCode = new LinkedHashMap<>();
     for (Finding next : ofCauses) {
-      byCode.merge(next.code(), next, (first, any) -> joined(first, next, agentsOf(first, next)));
+      byCode.merge(
+          next.code(),
+          next,
+          (first, any) -> joined(first, next, bothRemedies(first, next), agentsOf(first, next)));
     }
     for (Finding next : others) {
-      byCode.merge(next.code(), next, (first, any) -> joined(first, next, next.agents()));
+      byCode.merge(
+          next.code(), next, (first, any) -> joined(first, next, first.remedy(), next.agents()));
     }
     return byCode.values().stream()
         .sorted(Comparator.comparing(Finding::severity).reversed())
         .toList();
+  }
+
+  /** The wait cannot complete unless every agent with an error is dealt with. */
+  private static String bothRemedies(Finding first, Finding next) {
+    return next.severity() == Severity.ERROR
+        ? Phrases.each(List.of(first, next), Finding::remedy)
+        : first.remedy();
   }
 
   private static Set<String> agentsOf(Finding one, Finding other) {
@@ -103,14 +114,14 @@ public final class Diagnosis {
   }
 
   /** Merges two findings, because programs expect each code to occur only once. */
-  private static Finding joined(Finding first, Finding next, Set<String> agents) {
+  private static Finding joined(Finding first, Finding next, String remedy, Set<String> agents) {
     List<Finding> both = List.of(first, next);
     return new Finding(
         first.code(),
         Collections.max(List.of(first.severity(), next.severity())),
         Phrases.each(both, Finding::message),
         Phrases.each(both, Finding::evidence),
-        first.remedy(),
+        remedy,
         agents);
   }
 

@@ -276,7 +276,9 @@ public final class StoredReasons {
 
     @Override
     public CauseFacts visit(NameInUse it) {
-      return sign(it).with(Fact.RUN, it.run());
+      // Older versions need the name for the text of DUPLICATE_AGENT.
+      Optional<String> name = bare.agents().stream().findFirst().filter(any -> !it.otherRun());
+      return sign(it).with(Fact.NAME, name).with(Fact.RUN, it.run());
     }
 
     @Override
@@ -475,8 +477,7 @@ public final class StoredReasons {
                 length(Fact.USUAL).orElseThrow(),
                 length(Fact.TIMEOUT).orElseThrow(),
                 work().withSign(sign().withPoint(Optional.empty())));
-        case NEVER_STARTED ->
-            has(Fact.BEGAN) ? new NameInUse(sign(), facts.get(Fact.RUN), false) : unstarted();
+        case NEVER_STARTED -> unstarted();
         case OTHER_RUN ->
             has(Fact.BEGAN)
                 ? new NameInUse(sign(), facts.get(Fact.RUN), true)
@@ -490,7 +491,10 @@ public final class StoredReasons {
             has(Fact.GATHER) && !has(Fact.TEAM)
                 ? new MisspeltGather(text(Fact.POINT), text(Fact.NAME))
                 : new MisspeltSyncPoint(text(Fact.POINT), text(Fact.NAME), split(text(Fact.TEAM)));
-        case DUPLICATE_AGENT -> new DuplicateAgent(text(Fact.NAME), names(Fact.PROCESS));
+        case DUPLICATE_AGENT ->
+            has(Fact.BEGAN)
+                ? new NameInUse(sign(), facts.get(Fact.RUN), false)
+                : new DuplicateAgent(text(Fact.NAME), names(Fact.PROCESS));
         case DIFFERENT_SETS -> refusal();
         case GONE_ON -> earlierWait();
         case RUN_USED_AGAIN -> new RunReused(text(Fact.POINT), time(Fact.SINCE));

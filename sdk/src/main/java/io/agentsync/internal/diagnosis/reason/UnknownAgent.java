@@ -90,7 +90,7 @@ public sealed interface UnknownAgent extends Reason {
     @Override
     public Traits traits() {
       return Traits.of(
-          otherRun ? CauseKind.OTHER_RUN : CauseKind.NEVER_STARTED, Repairs.CONTINUE_WITHOUT);
+          otherRun ? CauseKind.OTHER_RUN : CauseKind.DUPLICATE_AGENT, Repairs.CONTINUE_WITHOUT);
     }
 
     @Override
