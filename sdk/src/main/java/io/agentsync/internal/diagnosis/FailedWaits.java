@@ -9,7 +9,6 @@ import io.agentsync.internal.diagnosis.reason.NameList;
 import io.agentsync.internal.diagnosis.reason.RootCause;
 import io.agentsync.internal.diagnosis.reason.RunningAgent.Busy;
 import io.agentsync.internal.diagnosis.reason.WaitProblem.Outage;
-import io.agentsync.internal.syncpoint.CauseFacts.Wait;
 import io.agentsync.internal.syncpoint.End;
 import io.agentsync.internal.syncpoint.Gather;
 import io.agentsync.internal.syncpoint.Generation;
@@ -92,10 +91,7 @@ public final class FailedWaits {
 
     /** Returns the root cause with a chain of waits that includes this one. */
     public RootCause withItsWait() {
-      if (root.waits().stream().anyMatch(it -> it.syncId().equals(point.syncId()))) {
-        return root;
-      }
-      return root.leadingTo(new Wait(point.syncId(), point.arrived(), root.agents()));
+      return root.through(point.syncId(), point.arrived());
     }
 
     /** Returns the words that follow "exited with code 1" for a command that was waiting here. */

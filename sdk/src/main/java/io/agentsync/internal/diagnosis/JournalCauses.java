@@ -76,9 +76,10 @@ public final class JournalCauses {
   /** Returns the cause of a wait's end, if it lies with agents and so can explain a later wait. */
   static Optional<RootCause> passedOn(String syncId, Generation ended) {
     Optional<RootCause> cause = of(syncId, ended);
-    return ended instanceof Gather
-        ? cause.map(it -> it.inGather(syncId))
-        : cause.filter(it -> !it.agents().isEmpty());
+    return (ended instanceof Gather
+            ? cause.map(it -> it.inGather(syncId))
+            : cause.filter(it -> !it.agents().isEmpty()))
+        .map(it -> it.through(syncId, ended.waiting()));
   }
 
   /** Returns whether a gather cannot succeed unless a failed or lost worker delivers after all. */

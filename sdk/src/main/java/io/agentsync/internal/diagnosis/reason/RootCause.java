@@ -103,6 +103,14 @@ public record RootCause(
     return about(agents, Stream.concat(waits.stream(), Stream.of(next)).toList());
   }
 
+  /** Adds the wait that ended with this cause to the chain, unless it is there already. */
+  public RootCause through(String syncId, Set<String> waiting) {
+    Set<String> blocked = new HashSet<>(waiting);
+    blocked.removeAll(agents);
+    boolean known = waits.stream().anyMatch(it -> it.syncId().equals(syncId));
+    return known || blocked.isEmpty() ? this : leadingTo(new Wait(syncId, blocked, agents));
+  }
+
   /** Marks the agents as those of a gather, unless the cause comes from another wait. */
   public RootCause inGather(String id) {
     return waits.isEmpty() && gather.isEmpty()
