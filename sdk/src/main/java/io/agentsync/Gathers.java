@@ -171,7 +171,7 @@ public final class Gathers {
         .journal(Names.require("gather ID", gatherId));
   }
 
-  private Courier courier(String gatherId, String worker) {
+  Courier courier(String gatherId, String worker) {
     Courier.Route route =
         new Courier.Route(shared.store, shared.time, handle, shared.arrivals, name(gatherId));
     return new Courier(route, worker, note -> LOG.warn("{}", note));

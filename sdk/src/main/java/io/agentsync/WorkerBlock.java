@@ -1,8 +1,11 @@
 package io.agentsync;
 
+import io.agentsync.admin.Courier;
+import io.agentsync.internal.registry.AgentFailure;
 import io.agentsync.model.Delivery;
 import io.agentsync.model.InvalidRequestException;
 import io.agentsync.model.WorkerFailure;
+import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -37,8 +40,10 @@ record WorkerBlock(Gathers gathers, String gatherId, JoinedAgent joined) {
   }
 
   private void deliverFailure(Agent worker, Throwable thrown) {
-    Failures.inSpiteOf(
-        thrown, () -> logged(gathers.fail(gatherId, worker.name(), WorkerFailure.threw(thrown))));
+    Courier courier = gathers.courier(gatherId, worker.name());
+    Optional<String> failedWait = joined.failure(thrown).flatMap(AgentFailure::passedOn);
+    Failures.inSpiteOf(thrown, () -> failedWait.ifPresent(courier::passOn));
+    Failures.inSpiteOf(thrown, () -> logged(courier.fail(WorkerFailure.threw(thrown))));
   }
 
   /** Warns about a delivery that does not count, since few callers check their receipt. */

@@ -1,6 +1,7 @@
 package io.agentsync.admin;
 
 import io.agentsync.internal.codec.GatherRecordCodec;
+import io.agentsync.internal.diagnosis.FailedBlockRules;
 import io.agentsync.internal.diagnosis.FailedWaits.Failure;
 import io.agentsync.internal.diagnosis.GatherWarnings;
 import io.agentsync.internal.diagnosis.reason.StoredReasons;
@@ -128,38 +129,47 @@ public final class Courier {
         .attempt(id, worker, () -> send(GatherRecordCodec.content(worker, value)));
   }
 
-  /** Delivers a failure, with its root if it comes from a failed wait of the worker's own. */
+  /** Delivers a failure. That of a command also names a wait of its own that had just failed. */
   public Delivery fail(WorkerFailure failure) {
-    WorkerFailure explained = recordRoot(failure);
+    WorkerFailure explained =
+        failure
+            .exitCode()
+            .flatMap(code -> afterFailedWait(code, failure.message()))
+            .orElse(failure);
     return route.arrivals().attempt(id, worker, () -> send(Content.of(explained)));
   }
 
-  /**
-   * Returns the failure to deliver. An exception already names the root, but an exit code does not.
-   */
-  private WorkerFailure recordRoot(WorkerFailure failure) {
+  /** Records the cause of the worker's failed wait as the root of the failure that follows. */
+  public void passOn(String syncId) {
     try {
-      Failure wait =
-          new PassedOnFailures(route.store(), route.time())
-              .waitBehind(route.gather(), worker, failure)
-              .orElse(null);
-      if (wait == null) {
-        return failure;
-      }
-      route
-          .handle()
-          .session()
-          .run(
-              route.gather(),
-              new EvidenceOperation(worker, StoredReasons.write(wait.withItsWait())));
-      return failure
-          .exitCode()
-          .map(code -> WorkerFailure.exited(code, failure.message() + wait.afterExit()))
-          .orElse(failure);
+      ownWaits().at(syncId).ifPresent(this::recordRoot);
+    } catch (StoreException e) {
+      // The exception that is delivered names the cause too.
+    }
+  }
+
+  private Optional<WorkerFailure> afterFailedWait(int code, String message) {
+    try {
+      Optional<Failure> wait = ownWaits().beforeExit(code);
+      // With another code, the command may have handled the failure, and had an error of its own.
+      wait.filter(any -> code == FailedBlockRules.FAILED_WAIT).ifPresent(this::recordRoot);
+      return wait.map(it -> WorkerFailure.exited(code, message + it.afterExit()));
     } catch (StoreException e) {
       // Delivering the failure matters more than explaining it.
-      return failure;
+      return Optional.empty();
     }
+  }
+
+  private PassedOnFailures ownWaits() {
+    return new PassedOnFailures(route.store(), route.time(), route.gather().space(), worker);
+  }
+
+  private void recordRoot(Failure wait) {
+    route
+        .handle()
+        .session()
+        .run(
+            route.gather(), new EvidenceOperation(worker, StoredReasons.write(wait.withItsWait())));
   }
 
   /** Runs a step that has to come before the delivery, and retries it within the same time. */

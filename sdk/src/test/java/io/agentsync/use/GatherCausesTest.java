@@ -38,6 +38,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Why a lead is waiting, and why each of its workers has no result. */
 @Timeout(40)
@@ -340,12 +342,13 @@ class GatherCausesTest {
             "lead waited at g for command");
   }
 
-  @Test
-  void g11_aKilledCommandIsNotExcusedByItsFailedWait() throws Exception {
+  @ParameterizedTest
+  @ValueSource(ints = {42, 137})
+  void g11_aCommandWithAnotherExitCodeIsNotExcusedByItsFailedWait(int code) throws Exception {
     sync.gathers().fail("inner", "leaf", WorkerFailure.reported("no index"));
     start("command");
     sync.gathers().gather("inner", "command", String.class).from("leaf").awaitOutcome();
-    sync.gathers().fail("g", "command", WorkerFailure.exited(137, "exited with code 137"));
+    sync.gathers().fail("g", "command", WorkerFailure.exited(code, "exited with code " + code));
 
     Cause cause = lead().from("command").awaitOutcome().result().cause().orElseThrow();
 
@@ -353,18 +356,31 @@ class GatherCausesTest {
   }
 
   @Test
-  void aWorkerOfAnotherGatherHoldsTheNameOutsideRuns() throws Exception {
+  void aWorkerOfAnEndedGatherHoldsTheNameOutsideRuns() throws Exception {
     sync.agent("w")
         .deliver(
             "earlier",
             me -> {
+              sync.abortSync("earlier", "canceled");
               startLead(lead().from("w"));
 
               assertThat(sync.diagnoseSyncIssues("g").causes())
                   .extracting(Cause::message)
-                  .containsExactly("w is still registered by another job");
+                  .containsExactly("w is still registered for a gather that has ended");
               return "done";
             });
+  }
+
+  @Test
+  void theNoteOnOtherWorkersNamesTheOneThatPassedAFailureOn() throws Exception {
+    sync.gathers().fail("inner", "leaf", WorkerFailure.reported("no index"));
+    sync.gathers().gather("inner", "middle", String.class).from("leaf").awaitOutcome();
+    sync.gathers().fail("g", "a", WorkerFailure.reported("disk full"));
+    sync.gathers().fail("g", "middle", WorkerFailure.exited(1, "exited with code 1"));
+
+    Cause cause = lead().from("a", "middle").awaitOutcome().result().cause().orElseThrow();
+
+    assertThat(cause.evidence()).endsWith("middle (held up by leaf: failed: no index)");
   }
 
   @Test

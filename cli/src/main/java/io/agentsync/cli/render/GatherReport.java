@@ -116,7 +116,10 @@ public record GatherReport(
             (worker, failure) ->
                 byReason
                     .computeIfAbsent(
-                        WorkerFailure.of(failure.kind(), failure.message()),
+                        // The evidence in a cause is about one worker.
+                        failure.cause().isPresent()
+                            ? failure
+                            : WorkerFailure.of(failure.kind(), failure.message()),
                         any -> new ArrayList<>())
                     .add(worker));
     List<String> lines = new ArrayList<>();

@@ -39,7 +39,7 @@ final class AbsentAgents {
           GatherRules::underAnotherId,
           GatherRules::inAnotherRun,
           GatherRules::endedInAnotherRun,
-          UnknownAgentRules::nameInUse,
+
           // Something is known to be wrong with the agent.
           FailedBlockRules::passedOn,
           FailedBlockRules::exitedAfterItsWait,
@@ -47,6 +47,7 @@ final class AbsentAgents {
           EndedAgentRules::died,
           RunningAgentRules::suspended,
           RunningAgentRules::needsPerson,
+          UnknownAgentRules::nameInUse,
           RunningAgentRules::stuck,
           RunningAgentRules::silent,
           EndedAgentRules::diedElsewhere,

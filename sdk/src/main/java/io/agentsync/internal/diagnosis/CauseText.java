@@ -17,6 +17,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /**
  * Puts a cause into words. Each {@link Reason} has a method in the text class for its topic, and
@@ -103,6 +104,11 @@ record CauseText(
 
   /** Returns one sentence for each wait that the cause leads to. */
   List<String> waits() {
+    return waits(any -> false);
+  }
+
+  /** Returns the same for an open wait, whose chain may begin with waits that have ended. */
+  List<String> waits(Predicate<Wait> ended) {
     List<String> sentences = new ArrayList<>();
     for (Wait wait : cause.waits()) {
       Optional<ForeignWaits> foreign = cause.foreign().filter(it -> sentences.size() < it.count());
@@ -110,7 +116,9 @@ record CauseText(
           "%s %s at %s%s for %s"
               .formatted(
                   Phrases.some(wait.arrived()),
-                  over() ? "waited" : wait.arrived().size() == 1 ? "is waiting" : "are waiting",
+                  over() || (foreign.isEmpty() && ended.test(wait))
+                      ? "waited"
+                      : wait.arrived().size() == 1 ? "is waiting" : "are waiting",
                   wait.syncId(),
                   foreign.map(it -> " " + place(it.run())).orElse(""),
                   wait.missing().isEmpty() ? "more workers" : Phrases.some(wait.missing())));

@@ -4,7 +4,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /** Explains the exit codes by which a shell or the JDK reports that a signal ended a process. */
-final class ExitCodes {
+public final class ExitCodes {
 
   private static final int SIGNAL_BASE = 128;
   private static final int LAST_SIGNAL = 31;
@@ -31,7 +31,7 @@ final class ExitCodes {
   private ExitCodes() {}
 
   /** Returns a phrase such as {@code killed by SIGTERM}; empty for an ordinary exit code. */
-  static Optional<String> signal(long code) {
+  public static Optional<String> signal(long code) {
     long signal = code - SIGNAL_BASE;
     if (signal < 1 || signal > LAST_SIGNAL) {
       return Optional.empty();

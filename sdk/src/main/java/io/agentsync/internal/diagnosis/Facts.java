@@ -11,6 +11,7 @@ import io.agentsync.internal.syncpoint.SyncRecord.Mismatch;
 import io.agentsync.internal.syncpoint.SyncStatuses;
 import io.agentsync.model.AgentActivity;
 import io.agentsync.model.AgentInfo;
+import io.agentsync.model.AgentStatus;
 import io.agentsync.model.Liveness;
 import io.agentsync.model.Participant;
 import io.agentsync.model.Problem;
@@ -189,6 +190,14 @@ public record Facts(
   /** Returns whether an agent is proven dead. */
   boolean dead(String agent) {
     return registry.agent(agent).filter(it -> it.liveness() == Liveness.DEAD).isPresent();
+  }
+
+  /** Returns whether an agent has died, failed or left. */
+  boolean hasEnded(String agent) {
+    return registry
+        .agent(agent)
+        .map(known -> known.liveness() == Liveness.DEAD || known.status() == AgentStatus.ERROR)
+        .orElseGet(() -> registry.end(agent).departed().isPresent());
   }
 
   /** Returns whether an agent without a registration is suspicious: the others have one. */

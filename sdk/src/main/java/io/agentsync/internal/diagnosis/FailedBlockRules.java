@@ -19,6 +19,9 @@ import java.util.Set;
  */
 public final class FailedBlockRules {
 
+  /** The exit code of {@code sync-diag} after a failed wait, and of most uncaught exceptions. */
+  public static final int FAILED_WAIT = 1;
+
   private FailedBlockRules() {}
 
   /**
@@ -63,20 +66,22 @@ public final class FailedBlockRules {
     }
     return agent
         .lastWait()
-        .filter(seen -> !seen.syncId().equals(agent.here().syncId()) && isPassedOn(exited, seen))
+        .filter(
+            seen ->
+                !seen.syncId().equals(agent.here().syncId())
+                    && exited.code() == FAILED_WAIT
+                    && follows(exited.sign(), seen))
         .flatMap(seen -> lastingCause(agent, seen))
         .map(Absence::error);
   }
 
-  /** Returns whether a command has ended by itself, soon after a wait of its own had failed. */
-  public static boolean isPassedOn(Exited exit, Sighting wait) {
+  /** Returns whether a command has ended soon after a wait of its own had failed. */
+  public static boolean follows(LastSign exit, Sighting wait) {
     End end = wait.endBy(Instant.MAX).orElse(null);
     return end != null
         && !end.outcome().success()
-        && ExitCodes.signal(exit.code()).isEmpty()
-        && exit.sign().began().filter(wait.at()::isBefore).isEmpty()
-        && exit.sign()
-            .at()
+        && exit.began().filter(wait.at()::isBefore).isEmpty()
+        && exit.at()
             .filter(
                 at -> !at.isBefore(end.due()) && at.isBefore(end.due().plus(MissingAgent.REACTION)))
             .isPresent();

@@ -5,6 +5,7 @@ import io.agentsync.internal.diagnosis.reason.LastSign;
 import io.agentsync.internal.diagnosis.reason.Reason;
 import io.agentsync.internal.diagnosis.reason.RootCause;
 import io.agentsync.internal.diagnosis.reason.StoredReasons;
+import io.agentsync.internal.diagnosis.reason.Traits.Trait;
 import io.agentsync.internal.diagnosis.reason.WaitProblem.Aborted;
 import io.agentsync.internal.syncpoint.Barrier;
 import io.agentsync.internal.syncpoint.CauseFacts.Wait;
@@ -64,7 +65,13 @@ public final class JournalCauses {
     if (allAccountedFor
         || (point.outcome().equals(Optional.of(SyncOutcome.TIMED_OUT)) && isDoomed(status))) {
       List<RootCause> causes = new ArrayList<>(failedWorkers(gather, any -> true));
-      stored.ifPresent(causes::add);
+      List<RootCause> missing =
+          status.failures().entrySet().stream()
+              .filter(it -> it.getValue().kind() == Kind.MISSING)
+              .flatMap(it -> evidence(gather, it.getKey()).stream())
+              .sorted(Comparator.comparing(it -> it.is(Trait.SECONDARY)))
+              .toList();
+      causes.addAll(missing.isEmpty() ? stored.stream().toList() : RootCause.grouped(missing));
       return OtherAgentsText.firstOf(causes);
     }
     boolean aborted = point.outcome().equals(Optional.of(SyncOutcome.ABORTED));

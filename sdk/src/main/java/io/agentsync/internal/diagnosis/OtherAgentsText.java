@@ -67,6 +67,10 @@ final class OtherAgentsText {
   private static String entry(RootCause cause, int room) {
     String what = inBrief(cause.reason()).orElseThrow();
     String agents = Phrases.some(cause.agents(), cause.more());
+    if (!agents.isEmpty() && !cause.heldUp().isEmpty()) {
+      what = "held up by %s: %s".formatted(agents, what);
+      agents = Phrases.some(cause.heldUp());
+    }
     int left = Math.max(LEAST_BYTES, room - CauseFacts.bytes(agents + " ()"));
     return agents.isEmpty()
         ? what

@@ -18,6 +18,7 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -57,7 +58,29 @@ final class Remedies {
         remedies.add(next);
       }
     }
+    remedies.addAll(forEndedAgents(cause, where));
     return remedies;
+  }
+
+  /** Fixing the root does not bring back the agents that have ended because of it. */
+  private List<Advice> forEndedAgents(CauseText cause, WaitRoot where) {
+    Facts point = points.apply(where.syncId());
+    Set<String> ended = new TreeSet<>(cause.cause().heldUp());
+    ended.removeIf(agent -> !point.hasEnded(agent));
+    if (ended.isEmpty()) {
+      return List.of();
+    }
+    List<Advice> steps =
+        new ArrayList<>(
+            List.of(
+                Advice.manual(
+                    "Also restart %s, which ended after a failed wait.".formatted(some(ended)))));
+    if (!point.overdue()) {
+      steps.addAll(
+          without(
+              new WaitRoot(where.kind(), ended, where.blocked(), where.syncIds(), where.syncId())));
+    }
+    return steps;
   }
 
   /** Returns the advice with its command, if an open generation would keep it from working. */

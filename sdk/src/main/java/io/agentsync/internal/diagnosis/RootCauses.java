@@ -11,10 +11,8 @@ import io.agentsync.internal.diagnosis.reason.Traits.Trait;
 import io.agentsync.internal.diagnosis.reason.UnknownAgent.UnnamedWorkers;
 import io.agentsync.internal.diagnosis.reason.WaitProblem.Deadlock;
 import io.agentsync.internal.syncpoint.CauseFacts.Wait;
-import io.agentsync.model.AgentStatus;
 import io.agentsync.model.Cause;
 import io.agentsync.model.CauseKind;
-import io.agentsync.model.Liveness;
 import io.agentsync.model.Severity;
 import io.agentsync.model.SyncStatus;
 import io.agentsync.model.report.Explanation;
@@ -286,17 +284,10 @@ public final class RootCauses {
       wait.missing().stream()
           .filter(
               agent ->
-                  waiting.contains(agent) ? absent.waitsNowhere(agent, at) : hasEnded(agent, at))
+                  waiting.contains(agent) ? absent.waitsNowhere(agent, at) : at.hasEnded(agent))
           .forEach(gone::add);
     }
     return new WaitAnalysis(waits, gone);
-  }
-
-  private static boolean hasEnded(String agent, Facts at) {
-    return at.registry()
-        .agent(agent)
-        .map(known -> known.liveness() == Liveness.DEAD || known.status() == AgentStatus.ERROR)
-        .orElseGet(() -> at.registry().end(agent).departed().isPresent());
   }
 
   private static List<WaitRoot> eachMissing(SyncStatus point) {
@@ -408,7 +399,7 @@ public final class RootCauses {
             first.status().run(),
             first.now(),
             CauseText.Occasion.OPEN_WAIT);
-    List<String> waits = new ArrayList<>(text.waits());
+    List<String> waits = new ArrayList<>(text.waits(wait -> !points.containsKey(wait.syncId())));
     if (waits.size() == MOST_WAITS && where.syncIds().size() > MOST_WAITS) {
       waits.add(
           "and so on, at " + Phrases.count(where.syncIds().size() - MOST_WAITS, "more sync point"));

@@ -14,11 +14,11 @@ import io.agentsync.internal.diagnosis.reason.UnknownAgent.SpellingOfWaiter;
 import io.agentsync.internal.diagnosis.reason.UnknownAgent.Unstarted;
 import io.agentsync.internal.diagnosis.reason.WaitProblem.Aborted;
 import io.agentsync.internal.registry.Assignment;
+import io.agentsync.internal.syncpoint.Gather;
 import io.agentsync.internal.syncpoint.SyncRecord.Mismatch;
 import io.agentsync.model.AgentInfo;
-import io.agentsync.model.AgentStatus;
-import io.agentsync.model.Liveness;
 import io.agentsync.model.NearNames;
+import io.agentsync.model.Severity;
 import io.agentsync.model.SyncStatus;
 import java.util.List;
 import java.util.Optional;
@@ -84,38 +84,43 @@ final class UnknownAgentRules {
   }
 
   /**
-   * Applies if a running process has registered the name for another job, and has not taken part in
-   * this one. Its samples say nothing about this wait. That is no alarm, as jobs may be queued.
+   * Applies if a running process holds the name for another job. Its samples say nothing about this
+   * wait. Jobs may be queued, so this is an alarm only if that process appears to be stuck.
    */
   static Optional<Absence> nameInUse(MissingAgent agent) {
     AgentInfo holder = agent.registered().orElse(null);
-    if (holder == null
-        || holder.liveness() == Liveness.DEAD
-        || holder.status() == AgentStatus.ERROR) {
+    Assignment work =
+        holder == null ? null : agent.at().registry().assignment(agent.id()).orElse(null);
+    if (holder == null || work == null) {
       return Optional.empty();
     }
-    Assignment work = agent.at().registry().assignment(agent.id()).orElse(null);
-    if (work == null) {
-      return Optional.empty();
-    }
-    SyncStatus here = agent.here();
-    boolean otherRun =
-        GatherRules.workInAnotherRun(agent).isPresent()
-            && agent.lastSighting().filter(seen -> !agent.startedAfter(seen.at())).isEmpty();
-    // Without runs, only the IDs of their gathers tell two jobs apart.
-    boolean otherGather =
-        here.run().isEmpty()
-            && work.run().isEmpty()
+    Optional<Sighting> inThisRun =
+        agent.lastSighting().filter(seen -> !agent.startedAfter(seen.at()));
+    boolean otherRun = inThisRun.isEmpty() && GatherRules.workInAnotherRun(agent).isPresent();
+    // Without runs, a worker is known to be left over only once its own gather has ended.
+    boolean leftOver =
+        agent.here().run().isEmpty()
             && GatherRules.hasNotStarted(agent)
-            && !work.covers(here.run(), here.syncId());
+            && inThisRun
+                .filter(seen -> work.gather().equals(Optional.of(seen.syncId())))
+                .flatMap(Sighting::workerOf)
+                .flatMap(Gather::end)
+                .filter(end -> !end.due().isAfter(agent.waitBegan()))
+                .isPresent();
+    if (!otherRun && !leftOver) {
+      return Optional.empty();
+    }
     LastSign sign =
         LastSign.of(holder)
             .withStart(holder.registeredAt())
             .withPoint(work.gather())
             .withAction(Optional.empty());
-    return otherRun || otherGather
-        ? Optional.of(agent.info(new NameInUse(sign, work.run(), otherRun)))
-        : Optional.empty();
+    Severity severity =
+        RunningAgentRules.stuck(agent)
+            .or(() -> RunningAgentRules.silent(agent))
+            .map(Absence::severity)
+            .orElse(Severity.INFO);
+    return Optional.of(agent.because(new NameInUse(sign, work.run(), otherRun), severity));
   }
 
   private static boolean awaits(Sighting seen, SyncStatus here) {

@@ -70,7 +70,7 @@ record UnknownAgentText(CauseText text) implements UnknownAgent.Visitor<Wording>
 
   @Override
   public Wording visit(NameInUse reason) {
-    String job = reason.otherRun() ? text.place(reason.run()) : "by another job";
+    String job = reason.otherRun() ? text.place(reason.run()) : "for a gather that has ended";
     return new Wording(
         text.headline("%s still registered %s".formatted(text.be(), job)),
         "a process%s took the name%s%s, and no other process can register under it until that one ends"

@@ -1,71 +1,73 @@
 package io.agentsync.internal.evidence;
 
+import io.agentsync.internal.diagnosis.ExitCodes;
 import io.agentsync.internal.diagnosis.FailedBlockRules;
 import io.agentsync.internal.diagnosis.FailedWaits.Failure;
+import io.agentsync.internal.diagnosis.JournalCauses;
 import io.agentsync.internal.diagnosis.Sightings.Sighting;
-import io.agentsync.internal.diagnosis.TrackRecord;
-import io.agentsync.internal.diagnosis.reason.EndedAgent.Exited;
 import io.agentsync.internal.diagnosis.reason.LastSign;
 import io.agentsync.internal.follow.CombinedStore;
 import io.agentsync.internal.follow.StoreView;
 import io.agentsync.internal.follow.SyncSpaces;
-import io.agentsync.journal.JournalName;
+import io.agentsync.internal.syncpoint.Generation;
 import io.agentsync.journal.JournalStore;
+import io.agentsync.journal.Space;
 import io.agentsync.model.AgentInfo;
-import io.agentsync.model.GatherFailedException;
-import io.agentsync.model.Moment;
-import io.agentsync.model.SyncFailedException;
 import io.agentsync.model.TimeSource;
-import io.agentsync.model.WorkerFailure;
 import java.time.Instant;
 import java.util.Comparator;
-import java.util.List;
-import java.util.Objects;
+import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 
 /** Follows a worker's failure to the failed wait of its own that has caused it (G-11). */
-public record PassedOnFailures(JournalStore store, TimeSource time) {
+public final class PassedOnFailures {
 
-  private static final Set<String> OF_WAITS =
-      Set.of(SyncFailedException.class.getName(), GatherFailedException.class.getName());
+  private final StoreView view;
+  private final TimeSource time;
+  private final Space run;
+  private final String worker;
 
-  /**
-   * Returns the worker's last wait, if that has only just failed and the failure may come from it.
-   */
-  public Optional<Failure> waitBehind(JournalName gather, String worker, WorkerFailure failure) {
-    int code = failure.exitCode().orElse(0);
-    return code != 0 || failure.exception().filter(OF_WAITS::contains).isPresent()
-        ? failedWait(SyncSpaces.syncPoint(gather), worker, code)
-        : Optional.empty();
+  public PassedOnFailures(JournalStore store, TimeSource time, Space run, String worker) {
+    this.view = StoreView.of(new CombinedStore(store.withShortTimeout()));
+    this.time = time;
+    this.run = SyncSpaces.syncPoints(run);
+    this.worker = worker;
   }
 
-  private Optional<Failure> failedWait(JournalName gather, String worker, int code) {
-    StoreView view = StoreView.of(new CombinedStore(store.withShortTimeout()));
-    AgentFacts agents = new AgentFacts(view, time);
-    List<Subject> points = new Surroundings(view, time).in(gather.space());
-    Subject last =
-        points.stream()
-            .filter(
-                it -> it.seen().containsKey(worker) && seen(it, worker).generation().isPresent())
-            .max(Comparator.comparing(it -> seen(it, worker).at()))
-            .orElse(null);
-    if (last == null) {
+  /** Returns the failed wait that an exception names. This reads only that wait. */
+  public Optional<Failure> at(String syncId) {
+    Surroundings store = new Surroundings(view, time);
+    store.readUnlessFitting(Map.of(run.journal(syncId), any -> true));
+    return store.subject(run.journal(syncId)).flatMap(this::waitAt).flatMap(this::failure);
+  }
+
+  /** Searches for the last wait of a command, and returns it if it has only just failed. */
+  public Optional<Failure> beforeExit(int code) {
+    if (code == 0 || ExitCodes.signal(code).isPresent()) {
       return Optional.empty();
     }
-    Sighting wait = seen(last, worker);
-    Moment now = time.now();
-    LastSign sign =
-        LastSign.NONE
-            .withTime(now.wall())
-            .withStart(agents.agent(worker).map(AgentInfo::registeredAt).orElse(Instant.MIN));
-    return FailedBlockRules.isPassedOn(new Exited(code, sign, Optional.empty()), wait)
-        ? new Diagnoser(points, agents, id -> List.of(), now)
-            .failure(last.name(), wait.generation().orElseThrow(), TrackRecord.NONE)
-        : Optional.empty();
+    return new Surroundings(view, time)
+        .in(run).stream()
+            .flatMap(point -> waitAt(point).stream())
+            .max(Comparator.comparing(Sighting::at))
+            .filter(wait -> FailedBlockRules.follows(exit(), wait))
+            .flatMap(this::failure);
   }
 
-  private static Sighting seen(Subject point, String agent) {
-    return Objects.requireNonNull(point.seen().get(agent));
+  private LastSign exit() {
+    Instant began =
+        new AgentFacts(view, time).agent(worker).map(AgentInfo::registeredAt).orElse(Instant.MIN);
+    return LastSign.NONE.withStart(began).withTime(time.now().wall());
+  }
+
+  private Optional<Sighting> waitAt(Subject point) {
+    return Optional.ofNullable(point.seen().get(worker)).filter(it -> it.generation().isPresent());
+  }
+
+  private Optional<Failure> failure(Sighting wait) {
+    Generation ended = wait.generation().orElseThrow();
+    return JournalCauses.of(wait.syncId(), ended)
+        .filter(any -> !ended.completed())
+        .map(root -> Failure.of(wait.syncId(), run.run(), ended, root));
   }
 }

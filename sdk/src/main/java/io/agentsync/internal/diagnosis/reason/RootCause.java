@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -68,9 +69,37 @@ public record RootCause(
     for (List<RootCause> same : groups.values()) {
       Set<String> agents = new HashSet<>();
       same.forEach(each -> agents.addAll(each.agents));
-      merged.add(same.get(0).about(agents, same.get(0).waits));
+      merged.add(
+          same.get(0).about(agents, same.size() == 1 ? same.get(0).waits : waitsOfAll(same)));
     }
     return merged;
+  }
+
+  /** Returns the chain of the first cause, with every agent that any of them misses at its end. */
+  private static List<Wait> waitsOfAll(List<RootCause> causes) {
+    List<Wait> chain = new ArrayList<>(causes.get(0).waits);
+    if (!chain.isEmpty()) {
+      Wait last = chain.remove(chain.size() - 1);
+      Set<String> missing =
+          causes.stream()
+              .flatMap(it -> it.waits.stream())
+              .filter(it -> it.syncId().equals(last.syncId()))
+              .flatMap(it -> it.missing().stream())
+              .collect(Collectors.toSet());
+      chain.add(new Wait(last.syncId(), last.arrived(), missing));
+    }
+    return chain;
+  }
+
+  /** Returns the agents that are missing from the last wait only because of the earlier waits. */
+  public Set<String> heldUp() {
+    Set<String> found = new TreeSet<>();
+    for (int i = 0; i < waits.size() - 1; i++) {
+      found.addAll(waits.get(i).arrived());
+    }
+    found.removeIf(
+        it -> agents.contains(it) || !waits.get(waits.size() - 1).missing().contains(it));
+    return found;
   }
 
   public CauseKind kind() {
