@@ -8,6 +8,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.File;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.io.SequenceInputStream;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -17,6 +18,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -99,8 +102,33 @@ record Tool(
 
   /** Runs the server of coding agents, until it has answered this message. */
   Ran serve(String message) {
-    ByteArrayOutputStream out = new ByteArrayOutputStream();
-    InputStream in = new ByteArrayInputStream((message + "\n").getBytes(StandardCharsets.UTF_8));
+    CompletableFuture<Integer> endOfInput = new CompletableFuture<>();
+    ByteArrayOutputStream out =
+        new ByteArrayOutputStream() {
+          @Override
+          public void flush() {
+            if (size() > 0) {
+              endOfInput.complete(-1);
+            }
+          }
+        };
+    // The server cancels its calls soon after the end of its input.
+    InputStream untilAnswered =
+        new InputStream() {
+          @Override
+          public int read() {
+            return endOfInput.orTimeout(1, TimeUnit.MINUTES).join();
+          }
+
+          @Override
+          public int read(byte[] buffer, int offset, int length) {
+            return read();
+          }
+        };
+    InputStream in =
+        new SequenceInputStream(
+            new ByteArrayInputStream((message + "\n").getBytes(StandardCharsets.UTF_8)),
+            untilAnswered);
     return run(in, out, new String[] {"mcp"}, out);
   }
 
