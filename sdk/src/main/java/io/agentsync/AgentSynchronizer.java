@@ -1,7 +1,6 @@
 package io.agentsync;
 
 import io.agentsync.admin.StoreAdmin;
-import io.agentsync.internal.follow.SyncSpaces;
 import io.agentsync.internal.session.ArrivalLog.Call;
 import io.agentsync.internal.session.StoreHandle;
 import io.agentsync.internal.session.StoreSession;
@@ -9,6 +8,7 @@ import io.agentsync.internal.syncpoint.DeclareOperation;
 import io.agentsync.internal.syncpoint.Gather;
 import io.agentsync.internal.syncpoint.Spec;
 import io.agentsync.internal.syncpoint.WithdrawOperation;
+import io.agentsync.internal.view.SyncSpaces;
 import io.agentsync.journal.JournalName;
 import io.agentsync.journal.JournalStore;
 import io.agentsync.journal.Space;

@@ -2,9 +2,9 @@ package io.agentsync;
 
 import io.agentsync.admin.Courier;
 import io.agentsync.internal.diagnosis.GatherOutcomes;
-import io.agentsync.internal.follow.SyncSpaces;
 import io.agentsync.internal.registry.Assignment;
 import io.agentsync.internal.session.StoreHandle;
+import io.agentsync.internal.view.SyncSpaces;
 import io.agentsync.journal.JournalName;
 import io.agentsync.journal.Space;
 import io.agentsync.model.Arguments;

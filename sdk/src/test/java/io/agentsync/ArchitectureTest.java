@@ -12,6 +12,7 @@ import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.sli
 import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaAccess;
 import com.tngtech.archunit.core.domain.JavaClass;
+import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
@@ -20,6 +21,7 @@ import io.agentsync.internal.syncpoint.CauseFacts;
 import io.agentsync.model.text.ShellWord;
 import java.io.File;
 import java.nio.file.Files;
+import java.util.Arrays;
 import java.util.Random;
 import java.util.SplittableRandom;
 import java.util.Timer;
@@ -37,6 +39,8 @@ class ArchitectureTest {
   private static final String REGISTRY = ROOT + "registry..";
   private static final String DEADLOCK = ROOT + "deadlock..";
   private static final String DIAGNOSIS = ROOT + "diagnosis..";
+  private static final String HISTORY = ROOT + "history..";
+  private static final String VIEW = ROOT + "view..";
   private static final String CODEC = ROOT + "codec..";
   private static final String FOLLOW = ROOT + "follow..";
   private static final String EVIDENCE = ROOT + "evidence..";
@@ -47,7 +51,9 @@ class ArchitectureTest {
   private static final String THREAD = ROOT + "thread..";
   private static final String ENGINE = ROOT + "engine..";
   private static final String MACHINE = ROOT + "machine..";
-  private static final String[] PURE = {MODEL, STATE, SYNCPOINT, REGISTRY, DEADLOCK, DIAGNOSIS};
+  private static final String[] PURE = {
+    MODEL, STATE, SYNCPOINT, REGISTRY, DEADLOCK, DIAGNOSIS, HISTORY
+  };
   private static final String[] VALUES = {
     "java.lang..",
     "java.util",
@@ -70,6 +76,42 @@ class ArchitectureTest {
   static final ArchRule deadlockDependsOnSyncPoints = pure(DEADLOCK, SYNCPOINT, STATE, MODEL);
 
   @ArchTest static final ArchRule diagnosisDependsOnPurePackages = pure(DIAGNOSIS, PURE);
+
+  @ArchTest static final ArchRule historyDependsOnPurePackages = pure(HISTORY, PURE);
+
+  @ArchTest
+  static void theDiagnosisHasLayers(JavaClasses all) {
+    checkLayers(
+        all,
+        "diagnosis.reason",
+        "diagnosis.facts",
+        "diagnosis.text",
+        "diagnosis.rules",
+        "diagnosis");
+  }
+
+  @ArchTest
+  static void aSessionHasLayers(JavaClasses all) {
+    checkLayers(
+        all,
+        "view",
+        "follow",
+        "session.context",
+        "session.agents",
+        "session.watch",
+        "session.worker",
+        "session");
+  }
+
+  @ArchTest
+  static final ArchRule aSessionHasOneTicker =
+      noClasses()
+          .that()
+          .resideInAPackage(SESSION)
+          .and()
+          .doNotHaveSimpleName("Ticker")
+          .should()
+          .accessTargetWhere(reads("nanoTime", "java.lang"));
 
   @ArchTest
   static final ArchRule purePackagesHaveNoClockThreadOrRandomness =
@@ -176,7 +218,7 @@ class ArchitectureTest {
   static final ArchRule readersOfJournalsDependOnNeither =
       noClasses()
           .that()
-          .resideInAnyPackage(FOLLOW, EVIDENCE)
+          .resideInAnyPackage(VIEW, FOLLOW, EVIDENCE)
           .should()
           .dependOnClassesThat()
           .resideInAnyPackage(SESSION, INSPECT);
@@ -185,10 +227,10 @@ class ArchitectureTest {
   static final ArchRule readersOfJournalsDoNotDiagnose =
       noClasses()
           .that()
-          .resideInAPackage(FOLLOW)
+          .resideInAnyPackage(VIEW, FOLLOW)
           .should()
           .dependOnClassesThat()
-          .resideInAnyPackage(EVIDENCE, DIAGNOSIS);
+          .resideInAnyPackage(EVIDENCE, DIAGNOSIS, HISTORY);
 
   @ArchTest
   static final ArchRule onlyTheDirectoryEngineTouchesFiles =
@@ -230,6 +272,19 @@ class ArchitectureTest {
           .doNotHaveSimpleName("DirectoryEngine")
           .should()
           .notBePublic();
+
+  /** Checks that each package uses none of the packages after it. */
+  private static void checkLayers(JavaClasses all, String... names) {
+    String[] layers = Stream.of(names).map(ROOT::concat).toArray(String[]::new);
+    for (int i = 1; i < layers.length; i++) {
+      noClasses()
+          .that()
+          .resideInAnyPackage(Arrays.copyOf(layers, i))
+          .should()
+          .dependOnClassesThat(in(layers[i]))
+          .check(all);
+    }
+  }
 
   private static ArchRule pure(String checked, String... known) {
     String[] allowed = Stream.concat(Stream.of(checked), Stream.of(known)).toArray(String[]::new);

@@ -1,7 +1,7 @@
 package io.agentsync.cli;
 
-import io.agentsync.cli.command.CommandException;
-import io.agentsync.cli.command.TypedArguments;
+import io.agentsync.cli.invocation.CommandException;
+import io.agentsync.cli.invocation.TypedArguments;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

@@ -1,13 +1,13 @@
 package io.agentsync.cli;
 
-import io.agentsync.cli.command.CommandException;
-import io.agentsync.cli.command.Console;
-import io.agentsync.cli.command.ExitCode;
-import io.agentsync.cli.command.GlobalOptions;
-import io.agentsync.cli.command.OutputException;
-import io.agentsync.cli.render.NagiosLine;
-import io.agentsync.cli.render.StoreOption;
-import io.agentsync.cli.render.TextEscaper;
+import io.agentsync.cli.invocation.CommandException;
+import io.agentsync.cli.invocation.Console;
+import io.agentsync.cli.invocation.ExitCode;
+import io.agentsync.cli.invocation.GlobalOptions;
+import io.agentsync.cli.invocation.OutputException;
+import io.agentsync.cli.stats.NagiosLine;
+import io.agentsync.cli.text.StoreOption;
+import io.agentsync.cli.text.TextEscaper;
 import io.agentsync.model.AgentSyncException;
 import io.agentsync.model.InvalidRequestException;
 import io.agentsync.model.NotRequiredException;

@@ -1,6 +1,6 @@
 package io.agentsync.cli;
 
-import io.agentsync.cli.command.CommandException;
+import io.agentsync.cli.invocation.CommandException;
 import io.agentsync.cli.live.UserEnvironment;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,12 +1,12 @@
 package io.agentsync.cli;
 
-import io.agentsync.cli.command.CommandException;
 import io.agentsync.cli.command.CommandTree;
-import io.agentsync.cli.command.Console;
-import io.agentsync.cli.command.ExitCode;
-import io.agentsync.cli.command.Format;
-import io.agentsync.cli.command.GlobalOptions;
-import io.agentsync.cli.command.OutputException;
+import io.agentsync.cli.invocation.CommandException;
+import io.agentsync.cli.invocation.Console;
+import io.agentsync.cli.invocation.ExitCode;
+import io.agentsync.cli.invocation.Format;
+import io.agentsync.cli.invocation.GlobalOptions;
+import io.agentsync.cli.invocation.OutputException;
 import io.agentsync.internal.machine.UserShell;
 import io.agentsync.model.Names;
 import java.io.File;
@@ -55,7 +55,7 @@ public final class Main {
   /** Runs the tool and exits the JVM. */
   public static void main(String[] args) {
     // The tool prints causes itself. Java agents that use this jar as their library log them.
-    for (String logger : List.of("session.WaitCauses", "evidence.PauseLog")) {
+    for (String logger : List.of("session.watch.WaitCauses", "evidence.PauseLog")) {
       System.getProperties().putIfAbsent(INTERNAL_LOG_LEVEL + logger, "off");
     }
     System.getProperties().putIfAbsent("org.slf4j.simpleLogger.log.io.agentsync.Gathering", "off");

@@ -2,7 +2,7 @@ package io.agentsync.cli;
 
 import io.agentsync.admin.SurvivedErrors;
 import io.agentsync.cli.command.CommandTree;
-import io.agentsync.cli.command.ExitCode;
+import io.agentsync.cli.invocation.ExitCode;
 import java.util.Collections;
 import java.util.List;
 import java.util.function.IntConsumer;

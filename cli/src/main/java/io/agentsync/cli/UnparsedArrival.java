@@ -1,7 +1,7 @@
 package io.agentsync.cli;
 
-import io.agentsync.cli.command.Console;
-import io.agentsync.cli.command.RejectedArrivals;
+import io.agentsync.cli.command.agent.RejectedArrivals;
+import io.agentsync.cli.invocation.Console;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;

@@ -1,8 +1,8 @@
 package io.agentsync.cli;
 
-import io.agentsync.cli.command.CommandException;
-import io.agentsync.cli.command.ExitCode;
-import io.agentsync.cli.command.SuggestedCommand;
+import io.agentsync.cli.invocation.CommandException;
+import io.agentsync.cli.invocation.ExitCode;
+import io.agentsync.cli.invocation.SuggestedCommand;
 import io.agentsync.model.Names;
 import java.util.List;
 import java.util.Optional;

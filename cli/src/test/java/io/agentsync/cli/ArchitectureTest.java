@@ -10,15 +10,18 @@ import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.sli
 
 import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaClass;
+import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ImportOption.DoNotIncludeTests;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
-import io.agentsync.cli.render.JsonText;
+import io.agentsync.cli.text.JsonText;
 import io.agentsync.journal.DatabaseUrl;
 import io.agentsync.journal.Location;
 import java.time.Clock;
 import java.time.Instant;
+import java.util.Arrays;
+import java.util.stream.Stream;
 
 /** The boundaries between the packages of the tool. */
 @AnalyzeClasses(packages = "io.agentsync", importOptions = DoNotIncludeTests.class)
@@ -28,28 +31,66 @@ class ArchitectureTest {
       resideInAPackage("io.agentsync..")
           .and(DescribedPredicate.not(resideInAPackage("io.agentsync.cli..")));
 
+  /** The packages that turn values into output. */
+  private static final DescribedPredicate<JavaClass> RENDERING =
+      resideInAnyPackage(
+          "io.agentsync.cli.text",
+          "io.agentsync.cli.render",
+          "io.agentsync.cli.stats",
+          "io.agentsync.cli.html",
+          "io.agentsync.cli.mcp.answer");
+
+  @ArchTest
+  static void eachPackageUsesOnlyTheOnesBeforeIt(JavaClasses all) {
+    String[] layers =
+        Stream.of(
+                "text",
+                "render",
+                "stats",
+                "html",
+                "mcp.answer",
+                "monitor",
+                "live",
+                "setup",
+                "mcp",
+                "invocation",
+                "help",
+                "command.agent",
+                "command")
+            .map("io.agentsync.cli."::concat)
+            .toArray(String[]::new);
+    for (int i = 1; i < layers.length; i++) {
+      noClasses()
+          .that()
+          .resideInAnyPackage(Arrays.copyOf(layers, i))
+          .should()
+          .dependOnClassesThat()
+          .resideInAPackage(layers[i])
+          .check(all);
+    }
+  }
+
   @ArchTest
   static final ArchRule RENDER_SEES_VALUES_ONLY =
       classes()
-          .that()
-          .resideInAPackage("io.agentsync.cli.render")
+          .that(RENDERING)
           .should(
               onlyDependOnClassesThat(
                   resideInAnyPackage(
-                      "io.agentsync.cli.render",
-                      "io.agentsync.model..",
-                      "java.lang..",
-                      "java.math",
-                      "java.time",
-                      "java.time.format",
-                      "java.time.temporal",
-                      "java.util",
-                      "java.util.function",
-                      "java.util.regex",
-                      "java.util.stream",
-                      "org.jline.utils",
-                      "org.jspecify.annotations",
-                      "tools.jackson..")));
+                          "io.agentsync.model..",
+                          "java.lang..",
+                          "java.math",
+                          "java.time",
+                          "java.time.format",
+                          "java.time.temporal",
+                          "java.util",
+                          "java.util.function",
+                          "java.util.regex",
+                          "java.util.stream",
+                          "org.jline.utils",
+                          "org.jspecify.annotations",
+                          "tools.jackson..")
+                      .or(RENDERING)));
 
   @ArchTest
   static final ArchRule THE_LIVE_VIEW_IS_MADE_OF_VALUES =
@@ -59,16 +100,16 @@ class ArchitectureTest {
           .should(
               onlyDependOnClassesThat(
                   resideInAnyPackage(
-                      "io.agentsync.cli.monitor",
-                      "io.agentsync.cli.render",
-                      "io.agentsync.model..",
-                      "java.lang..",
-                      "java.time..",
-                      "java.util",
-                      "java.util.function",
-                      "java.util.stream",
-                      "org.jline.utils",
-                      "org.jspecify.annotations")));
+                          "io.agentsync.cli.monitor",
+                          "io.agentsync.model..",
+                          "java.lang..",
+                          "java.time..",
+                          "java.util",
+                          "java.util.function",
+                          "java.util.stream",
+                          "org.jline.utils",
+                          "org.jspecify.annotations")
+                      .or(RENDERING)));
 
   @ArchTest
   static final ArchRule ONLY_THE_FULL_SCREEN_KNOWS_THE_TERMINAL_LIBRARY =
@@ -77,7 +118,7 @@ class ArchitectureTest {
           .resideInAPackage("io.agentsync.cli..")
           .and()
           .haveNameNotMatching(
-              ".*\\.(live\\.(TerminalScreen|Keyboard|SignalHandlers)|render\\.TextWidth)")
+              ".*\\.(live\\.(TerminalScreen|Keyboard|SignalHandlers)|text\\.TextWidth)")
           .should()
           .dependOnClassesThat()
           .resideInAPackage("org.jline..");
@@ -85,12 +126,10 @@ class ArchitectureTest {
   @ArchTest
   static final ArchRule ONLY_COMMANDS_KNOW_THE_OPTION_LIBRARY =
       noClasses()
-          .that()
+          .that(RENDERING)
+          .or()
           .resideInAnyPackage(
-              "io.agentsync.cli.render",
-              "io.agentsync.cli.monitor",
-              "io.agentsync.cli.live",
-              "io.agentsync.cli.mcp")
+              "io.agentsync.cli.monitor", "io.agentsync.cli.live", "io.agentsync.cli.mcp")
           .should()
           .dependOnClassesThat()
           .resideInAPackage("picocli..");
@@ -98,8 +137,9 @@ class ArchitectureTest {
   @ArchTest
   static final ArchRule RENDER_HAS_NO_CLOCK =
       noClasses()
-          .that()
-          .resideInAnyPackage("io.agentsync.cli.render", "io.agentsync.cli.monitor")
+          .that(RENDERING)
+          .or()
+          .resideInAnyPackage("io.agentsync.cli.monitor")
           .should()
           .callMethod(Instant.class, "now")
           .orShould()

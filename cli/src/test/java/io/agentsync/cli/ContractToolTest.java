@@ -3,8 +3,8 @@ package io.agentsync.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.agentsync.cli.Contract.Row;
-import io.agentsync.cli.command.ExitCode;
-import io.agentsync.cli.command.Format;
+import io.agentsync.cli.invocation.ExitCode;
+import io.agentsync.cli.invocation.Format;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

@@ -3,7 +3,7 @@ package io.agentsync.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.agentsync.AgentSynchronizer;
-import io.agentsync.cli.render.JsonText;
+import io.agentsync.cli.text.JsonText;
 import io.agentsync.model.SyncOptions;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -11,7 +11,7 @@ import io.agentsync.cli.monitor.ScreenSize;
 import io.agentsync.cli.monitor.StoreChange;
 import io.agentsync.cli.monitor.ViewControls;
 import io.agentsync.cli.render.ProgressMark;
-import io.agentsync.cli.render.TextStyle;
+import io.agentsync.cli.text.TextStyle;
 import io.agentsync.model.report.Survey;
 import java.io.IOException;
 import java.nio.file.Files;

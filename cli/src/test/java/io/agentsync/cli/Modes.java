@@ -1,8 +1,8 @@
 package io.agentsync.cli;
 
 import io.agentsync.cli.command.CommandTree;
-import io.agentsync.cli.command.Console;
-import io.agentsync.cli.command.GlobalOptions;
+import io.agentsync.cli.invocation.Console;
+import io.agentsync.cli.invocation.GlobalOptions;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 
 import io.agentsync.cli.command.CommandTree;
-import io.agentsync.cli.command.Console;
-import io.agentsync.cli.command.Format;
-import io.agentsync.cli.command.GlobalOptions;
+import io.agentsync.cli.invocation.Console;
+import io.agentsync.cli.invocation.Format;
+import io.agentsync.cli.invocation.GlobalOptions;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;

@@ -15,7 +15,7 @@ import io.agentsync.cli.render.ProgressMark;
 import io.agentsync.cli.render.RegistryReport;
 import io.agentsync.cli.render.Report;
 import io.agentsync.cli.render.SyncPointOrder;
-import io.agentsync.cli.render.TextStyle;
+import io.agentsync.cli.text.TextStyle;
 import io.agentsync.model.AgentInfo;
 import io.agentsync.model.report.Diagnoses;
 import io.agentsync.model.report.Survey;

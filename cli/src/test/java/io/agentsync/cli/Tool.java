@@ -1,6 +1,6 @@
 package io.agentsync.cli;
 
-import io.agentsync.cli.command.Console;
+import io.agentsync.cli.invocation.Console;
 import io.agentsync.model.Moment;
 import io.agentsync.model.TimeSource;
 import java.io.ByteArrayInputStream;

@@ -3,7 +3,7 @@ package io.agentsync.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.agentsync.cli.Tool.Ran;
-import io.agentsync.cli.command.ExitCode;
+import io.agentsync.cli.invocation.ExitCode;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;

@@ -3,7 +3,7 @@ package io.agentsync.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.agentsync.cli.Tool.Ran;
-import io.agentsync.cli.command.Format;
+import io.agentsync.cli.invocation.Format;
 import io.agentsync.model.AgentStatus;
 import java.nio.file.Path;
 import java.util.ArrayList;

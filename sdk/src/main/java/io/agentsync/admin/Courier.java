@@ -1,10 +1,10 @@
 package io.agentsync.admin;
 
 import io.agentsync.internal.codec.GatherRecordCodec;
-import io.agentsync.internal.diagnosis.FailedBlockRules;
 import io.agentsync.internal.diagnosis.FailedWaits.Failure;
-import io.agentsync.internal.diagnosis.GatherWarnings;
 import io.agentsync.internal.diagnosis.reason.StoredReasons;
+import io.agentsync.internal.diagnosis.rules.FailedBlockRules;
+import io.agentsync.internal.diagnosis.text.GatherWarnings;
 import io.agentsync.internal.evidence.PassedOnFailures;
 import io.agentsync.internal.inspect.GatherReader;
 import io.agentsync.internal.session.ArrivalLog;

@@ -1,6 +1,11 @@
 package io.agentsync.cli.command;
 
 import io.agentsync.AgentSynchronizer;
+import io.agentsync.cli.invocation.CommandException;
+import io.agentsync.cli.invocation.DurationConverter;
+import io.agentsync.cli.invocation.ExitCode;
+import io.agentsync.cli.invocation.Invocation;
+import io.agentsync.cli.invocation.Subcommand;
 import io.agentsync.cli.render.CleanupSummary;
 import io.agentsync.model.CleanupOptions;
 import io.agentsync.model.CleanupReport;

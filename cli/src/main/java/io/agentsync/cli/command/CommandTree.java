@@ -1,5 +1,18 @@
 package io.agentsync.cli.command;
 
+import io.agentsync.cli.command.agent.ArriveCommand;
+import io.agentsync.cli.command.agent.DeliverCommand;
+import io.agentsync.cli.command.agent.ExecCommand;
+import io.agentsync.cli.command.agent.GatherCommand;
+import io.agentsync.cli.command.agent.RegistrationCommand;
+import io.agentsync.cli.command.agent.SyncCommand;
+import io.agentsync.cli.command.agent.WaitCommand;
+import io.agentsync.cli.command.agent.WithdrawCommand;
+import io.agentsync.cli.help.HelpText;
+import io.agentsync.cli.invocation.Console;
+import io.agentsync.cli.invocation.GlobalOptions;
+import io.agentsync.cli.invocation.Invocation;
+import io.agentsync.cli.invocation.OptionValues;
 import java.util.ArrayList;
 import java.util.List;
 import picocli.CommandLine;

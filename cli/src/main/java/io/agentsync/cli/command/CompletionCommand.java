@@ -1,6 +1,13 @@
 package io.agentsync.cli.command;
 
 import io.agentsync.AgentSynchronizer;
+import io.agentsync.cli.help.CompletionScript;
+import io.agentsync.cli.help.FishCompletion;
+import io.agentsync.cli.help.ManPage;
+import io.agentsync.cli.help.ZshCompletion;
+import io.agentsync.cli.invocation.ExitCode;
+import io.agentsync.cli.invocation.Invocation;
+import io.agentsync.cli.invocation.Subcommand;
 import java.util.Optional;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;

@@ -1,6 +1,12 @@
 package io.agentsync.cli.command;
 
 import io.agentsync.AgentSynchronizer;
+import io.agentsync.cli.invocation.CommandException;
+import io.agentsync.cli.invocation.ExitCode;
+import io.agentsync.cli.invocation.GenerationId;
+import io.agentsync.cli.invocation.GlobalOptions;
+import io.agentsync.cli.invocation.Invocation;
+import io.agentsync.cli.invocation.Subcommand;
 import io.agentsync.cli.live.ProgressReader;
 import io.agentsync.cli.render.DiagnosesReport;
 import io.agentsync.cli.render.DiagnosisReport;

@@ -1,10 +1,16 @@
 package io.agentsync.cli.command;
 
 import io.agentsync.AgentSynchronizer;
+import io.agentsync.cli.html.TimelinePage;
+import io.agentsync.cli.invocation.CommandException;
+import io.agentsync.cli.invocation.ExitCode;
+import io.agentsync.cli.invocation.Format;
+import io.agentsync.cli.invocation.GenerationId;
+import io.agentsync.cli.invocation.Invocation;
+import io.agentsync.cli.invocation.Subcommand;
 import io.agentsync.cli.live.ProgressReader;
 import io.agentsync.cli.render.ProgressMark;
 import io.agentsync.cli.render.StoryReport;
-import io.agentsync.cli.render.TimelinePage;
 import io.agentsync.model.AgentInfo;
 import io.agentsync.model.Cause;
 import io.agentsync.model.GatherStatus;

@@ -1,5 +1,9 @@
 package io.agentsync.cli.command;
 
+import io.agentsync.cli.help.HelpText;
+import io.agentsync.cli.invocation.ExitCode;
+import io.agentsync.cli.invocation.Invocation;
+import io.agentsync.cli.invocation.Subcommand;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;

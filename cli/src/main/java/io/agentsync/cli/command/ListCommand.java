@@ -1,6 +1,10 @@
 package io.agentsync.cli.command;
 
 import io.agentsync.AgentSynchronizer;
+import io.agentsync.cli.invocation.CommandException;
+import io.agentsync.cli.invocation.ExitCode;
+import io.agentsync.cli.invocation.Invocation;
+import io.agentsync.cli.invocation.Subcommand;
 import io.agentsync.cli.render.BusyStore;
 import io.agentsync.cli.render.ListReport;
 import io.agentsync.cli.render.SyncPointOrder;

@@ -1,5 +1,7 @@
 package io.agentsync.cli.command;
 
+import io.agentsync.cli.invocation.ExitCode;
+import io.agentsync.cli.invocation.Invocation;
 import io.agentsync.cli.render.BusyStore;
 import io.agentsync.cli.render.ListReport;
 import io.agentsync.model.Cause;

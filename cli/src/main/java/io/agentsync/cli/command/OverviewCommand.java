@@ -1,12 +1,17 @@
 package io.agentsync.cli.command;
 
 import io.agentsync.AgentSynchronizer;
+import io.agentsync.cli.help.ToolVersion;
+import io.agentsync.cli.invocation.ExitCode;
+import io.agentsync.cli.invocation.GlobalOptions;
+import io.agentsync.cli.invocation.Invocation;
+import io.agentsync.cli.invocation.Subcommand;
 import io.agentsync.cli.live.ProgressReader;
 import io.agentsync.cli.render.ListReport;
-import io.agentsync.cli.render.OverviewReport;
 import io.agentsync.cli.render.ProgressMark;
-import io.agentsync.cli.render.StatsReport;
 import io.agentsync.cli.render.SyncPointOrder;
+import io.agentsync.cli.stats.OverviewReport;
+import io.agentsync.cli.stats.StatsReport;
 import io.agentsync.model.report.Survey;
 import io.agentsync.model.report.WaitStatus;
 import java.time.Instant;

@@ -1,7 +1,11 @@
 package io.agentsync.cli.command;
 
 import io.agentsync.admin.KnownProblems.Known;
-import io.agentsync.cli.render.JsonText;
+import io.agentsync.cli.invocation.CommandException;
+import io.agentsync.cli.invocation.ExitCode;
+import io.agentsync.cli.invocation.Invocation;
+import io.agentsync.cli.invocation.OutputFile;
+import io.agentsync.cli.text.JsonText;
 import io.agentsync.internal.machine.PathSyntax;
 import java.io.IOException;
 import java.nio.channels.FileChannel;

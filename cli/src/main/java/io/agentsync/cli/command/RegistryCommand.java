@@ -2,6 +2,10 @@ package io.agentsync.cli.command;
 
 import io.agentsync.AgentSynchronizer;
 import io.agentsync.admin.HealthCheck;
+import io.agentsync.cli.invocation.DurationConverter;
+import io.agentsync.cli.invocation.ExitCode;
+import io.agentsync.cli.invocation.Invocation;
+import io.agentsync.cli.invocation.Subcommand;
 import io.agentsync.cli.live.ProgressReader;
 import io.agentsync.cli.render.ProgressMark;
 import io.agentsync.cli.render.RegistryReport;

@@ -2,6 +2,11 @@ package io.agentsync.cli.command;
 
 import io.agentsync.AgentSynchronizer;
 import io.agentsync.admin.Reports;
+import io.agentsync.cli.invocation.DurationConverter;
+import io.agentsync.cli.invocation.ExitCode;
+import io.agentsync.cli.invocation.GenerationId;
+import io.agentsync.cli.invocation.Invocation;
+import io.agentsync.cli.invocation.Subcommand;
 import io.agentsync.cli.render.RepairSummary;
 import io.agentsync.model.RepairReport;
 import io.agentsync.model.SyncRepair;

@@ -1,6 +1,11 @@
 package io.agentsync.cli.command;
 
 import io.agentsync.StoreLocation;
+import io.agentsync.cli.invocation.CommandException;
+import io.agentsync.cli.invocation.ExitCode;
+import io.agentsync.cli.invocation.Invocation;
+import io.agentsync.cli.invocation.Subcommand;
+import io.agentsync.cli.invocation.TypedArguments;
 import io.agentsync.cli.live.UserEnvironment;
 import io.agentsync.cli.setup.Client;
 import io.agentsync.cli.setup.ClientFiles;

@@ -7,7 +7,7 @@
  * generated from that parser, so they cannot disagree with it.
  *
  * <p>Subcommands get their streams, clock and environment from a {@link
- * io.agentsync.cli.command.Console}, which lets tests run them without starting a process.
+ * io.agentsync.cli.invocation.Console}, which lets tests run them without starting a process.
  */
 @NullMarked
 package io.agentsync.cli.command;

@@ -2,9 +2,9 @@ package io.agentsync.cli.mcp;
 
 import io.agentsync.AgentSynchronizer;
 import io.agentsync.Gathering;
-import io.agentsync.cli.render.GatherAnswer;
-import io.agentsync.cli.render.OpenGather;
-import io.agentsync.cli.render.ResultPage;
+import io.agentsync.cli.mcp.answer.GatherAnswer;
+import io.agentsync.cli.mcp.answer.OpenGather;
+import io.agentsync.cli.mcp.answer.ResultPage;
 import io.agentsync.model.GatherStatus;
 import io.agentsync.model.Gathered;
 import io.agentsync.model.InvalidRequestException;

@@ -1,6 +1,6 @@
 package io.agentsync.cli.mcp;
 
-import io.agentsync.cli.render.JsonFields;
+import io.agentsync.cli.text.JsonFields;
 import java.util.List;
 import java.util.Optional;
 

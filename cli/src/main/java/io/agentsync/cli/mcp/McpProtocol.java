@@ -1,7 +1,7 @@
 package io.agentsync.cli.mcp;
 
-import io.agentsync.cli.render.JsonFields;
-import io.agentsync.cli.render.JsonText;
+import io.agentsync.cli.text.JsonFields;
+import io.agentsync.cli.text.JsonText;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;

@@ -2,8 +2,8 @@ package io.agentsync.cli.mcp;
 
 import io.agentsync.AgentSynchronizer;
 import io.agentsync.admin.SurvivedErrors;
-import io.agentsync.cli.render.JsonFields;
-import io.agentsync.cli.render.JsonText;
+import io.agentsync.cli.text.JsonFields;
+import io.agentsync.cli.text.JsonText;
 import io.agentsync.model.TimeSource;
 import java.io.BufferedReader;
 import java.io.IOException;

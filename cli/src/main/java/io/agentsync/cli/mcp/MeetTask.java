@@ -1,6 +1,6 @@
 package io.agentsync.cli.mcp;
 
-import io.agentsync.cli.render.JsonFields;
+import io.agentsync.cli.text.JsonFields;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.Set;

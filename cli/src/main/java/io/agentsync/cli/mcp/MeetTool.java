@@ -2,7 +2,7 @@ package io.agentsync.cli.mcp;
 
 import io.agentsync.AgentSynchronizer;
 import io.agentsync.cli.mcp.MeetTask.State;
-import io.agentsync.cli.render.MeetAnswer;
+import io.agentsync.cli.mcp.answer.MeetAnswer;
 import io.agentsync.model.Cause;
 import io.agentsync.model.InvalidRequestException;
 import io.agentsync.model.StoreException;

@@ -1,7 +1,7 @@
 package io.agentsync.cli.mcp;
 
 import io.agentsync.AgentSynchronizer;
-import io.agentsync.cli.render.JsonFields;
+import io.agentsync.cli.text.JsonFields;
 import io.agentsync.model.Proposal;
 import io.agentsync.model.SyncRepair;
 import io.agentsync.model.SyncStatus;

@@ -2,9 +2,9 @@ package io.agentsync.cli.monitor;
 
 import io.agentsync.cli.render.LivenessMark;
 import io.agentsync.cli.render.ProgressMark;
-import io.agentsync.cli.render.TextStyle;
-import io.agentsync.cli.render.TimeText;
-import io.agentsync.cli.render.Tone;
+import io.agentsync.cli.text.TextStyle;
+import io.agentsync.cli.text.TimeText;
+import io.agentsync.cli.text.Tone;
 import io.agentsync.model.AgentInfo;
 import io.agentsync.model.AgentStatus;
 import io.agentsync.model.Liveness;

@@ -4,7 +4,7 @@ import io.agentsync.cli.monitor.StoreChange.Kind;
 import io.agentsync.cli.render.GatherPhrases;
 import io.agentsync.cli.render.ModelFields;
 import io.agentsync.cli.render.SyncPointMark;
-import io.agentsync.cli.render.TimeText;
+import io.agentsync.cli.text.TimeText;
 import io.agentsync.model.AgentInfo;
 import io.agentsync.model.GatherStatus;
 import io.agentsync.model.Liveness;

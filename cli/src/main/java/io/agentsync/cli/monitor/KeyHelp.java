@@ -1,8 +1,8 @@
 package io.agentsync.cli.monitor;
 
-import io.agentsync.cli.render.TextStyle;
-import io.agentsync.cli.render.TextWrapper;
-import io.agentsync.cli.render.Tone;
+import io.agentsync.cli.text.TextStyle;
+import io.agentsync.cli.text.TextWrapper;
+import io.agentsync.cli.text.Tone;
 import java.util.List;
 
 /** The help for keys: the last row of each page, and the help page. */

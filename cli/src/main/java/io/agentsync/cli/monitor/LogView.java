@@ -1,7 +1,7 @@
 package io.agentsync.cli.monitor;
 
-import io.agentsync.cli.render.TextStyle;
-import io.agentsync.cli.render.Tone;
+import io.agentsync.cli.text.TextStyle;
+import io.agentsync.cli.text.Tone;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -1,11 +1,11 @@
 package io.agentsync.cli.monitor;
 
-import io.agentsync.cli.render.JsonFields;
-import io.agentsync.cli.render.PlainLine;
 import io.agentsync.cli.render.Report;
 import io.agentsync.cli.render.StateCounts;
-import io.agentsync.cli.render.TextStyle;
-import io.agentsync.cli.render.Tone;
+import io.agentsync.cli.text.JsonFields;
+import io.agentsync.cli.text.PlainLine;
+import io.agentsync.cli.text.TextStyle;
+import io.agentsync.cli.text.Tone;
 import io.agentsync.model.SyncState;
 import java.time.Instant;
 import java.util.List;

@@ -1,8 +1,8 @@
 package io.agentsync.cli.monitor;
 
-import io.agentsync.cli.render.TextStyle;
-import io.agentsync.cli.render.TextWidth;
-import io.agentsync.cli.render.Tone;
+import io.agentsync.cli.text.TextStyle;
+import io.agentsync.cli.text.TextWidth;
+import io.agentsync.cli.text.Tone;
 
 /** Builds one row of the screen, never wider than the screen. */
 final class ScreenRow {

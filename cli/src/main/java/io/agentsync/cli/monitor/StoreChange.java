@@ -1,12 +1,12 @@
 package io.agentsync.cli.monitor;
 
-import io.agentsync.cli.render.JsonFields;
 import io.agentsync.cli.render.ModelFields;
-import io.agentsync.cli.render.PlainLine;
 import io.agentsync.cli.render.Report;
 import io.agentsync.cli.render.SyncPointMark;
-import io.agentsync.cli.render.TextStyle;
-import io.agentsync.cli.render.Tone;
+import io.agentsync.cli.text.JsonFields;
+import io.agentsync.cli.text.PlainLine;
+import io.agentsync.cli.text.TextStyle;
+import io.agentsync.cli.text.Tone;
 import io.agentsync.model.AgentInfo;
 import io.agentsync.model.GatherStatus;
 import io.agentsync.model.Problem;

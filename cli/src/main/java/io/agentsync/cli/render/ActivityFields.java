@@ -1,5 +1,6 @@
 package io.agentsync.cli.render;
 
+import io.agentsync.cli.text.JsonFields;
 import io.agentsync.model.AgentActivity;
 import io.agentsync.model.ProcessEvidence;
 import io.agentsync.model.ThreadEvidence;

@@ -1,5 +1,8 @@
 package io.agentsync.cli.render;
 
+import io.agentsync.cli.text.JsonFields;
+import io.agentsync.cli.text.PlainLine;
+import io.agentsync.cli.text.TextStyle;
 import io.agentsync.model.AgentActivity;
 import io.agentsync.model.AgentInfo;
 import java.util.List;

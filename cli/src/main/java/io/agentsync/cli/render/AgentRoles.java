@@ -34,7 +34,7 @@ public record AgentRoles(Map<String, String> byAgent) {
    * Returns a label such as {@code researcher (40 agents)} for each agent that shares its role with
    * another agent of the same table.
    */
-  Map<String, String> labels(Collection<String> table) {
+  public Map<String, String> labels(Collection<String> table) {
     Map<String, String> labels = new HashMap<>(byAgent);
     labels.keySet().retainAll(Set.copyOf(table));
     Map<String, Integer> sizes = new HashMap<>();
@@ -45,7 +45,7 @@ public record AgentRoles(Map<String, String> byAgent) {
   }
 
   /** Adds up the stragglers that share a role, and returns the costliest first. */
-  List<Straggler> group(List<Straggler> stragglers) {
+  public List<Straggler> group(List<Straggler> stragglers) {
     Map<String, String> labels = labels(stragglers.stream().map(Straggler::agent).toList());
     Map<String, Straggler> groups = new LinkedHashMap<>();
     for (Straggler each : stragglers) {

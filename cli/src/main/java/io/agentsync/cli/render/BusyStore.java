@@ -18,7 +18,7 @@ public final class BusyStore {
   static final int MOST_LISTED = 50;
 
   /** How many finished things a summary still shows individually. */
-  static final int EXAMPLES = 5;
+  public static final int EXAMPLES = 5;
 
   private final boolean busy;
 

@@ -1,5 +1,11 @@
 package io.agentsync.cli.render;
 
+import io.agentsync.cli.text.AdviceLines;
+import io.agentsync.cli.text.JsonFields;
+import io.agentsync.cli.text.PlainLine;
+import io.agentsync.cli.text.TextStyle;
+import io.agentsync.cli.text.TimeText;
+import io.agentsync.cli.text.Tone;
 import io.agentsync.model.Blocker;
 import io.agentsync.model.Cause;
 import io.agentsync.model.Remedy;
@@ -65,7 +71,7 @@ public final class CauseLines {
     return diagnosis.causes().stream().filter(Cause::urgent).findFirst();
   }
 
-  static String effect(Cause cause, Instant now) {
+  public static String effect(Cause cause, Instant now) {
     if (cause.over()) {
       return cause.since().map(end -> ", " + TimeText.ago(end, now)).orElse("");
     }
@@ -108,7 +114,7 @@ public final class CauseLines {
     return (bad ? SyncPointMark.ERROR : SyncPointMark.SYNCING).symbol(style);
   }
 
-  static List<String> plain(List<Cause> causes) {
+  public static List<String> plain(List<Cause> causes) {
     List<String> lines = new ArrayList<>();
     for (Blocker each : Blocker.among(causes)) {
       lines.add(
@@ -139,7 +145,7 @@ public final class CauseLines {
     return lines;
   }
 
-  static List<JsonFields> blockersJson(List<Cause> causes) {
+  public static List<JsonFields> blockersJson(List<Cause> causes) {
     return Blocker.among(causes).stream()
         .map(
             each ->
@@ -154,7 +160,7 @@ public final class CauseLines {
   }
 
   /** Returns the causes, each with the current activities of its agents. */
-  static List<JsonFields> json(List<Cause> causes, ProgressMark progress) {
+  public static List<JsonFields> json(List<Cause> causes, ProgressMark progress) {
     return causes.stream()
         .map(cause -> json(cause).put("activities", activities(cause, progress)))
         .toList();

@@ -1,5 +1,10 @@
 package io.agentsync.cli.render;
 
+import io.agentsync.cli.text.JsonFields;
+import io.agentsync.cli.text.PlainLine;
+import io.agentsync.cli.text.Table;
+import io.agentsync.cli.text.TextStyle;
+import io.agentsync.cli.text.Tone;
 import io.agentsync.model.CleanupReport;
 import io.agentsync.model.CleanupReport.Item;
 import io.agentsync.model.CleanupReport.Kind;

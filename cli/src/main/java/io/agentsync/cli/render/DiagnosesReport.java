@@ -1,5 +1,9 @@
 package io.agentsync.cli.render;
 
+import io.agentsync.cli.text.AdviceLines;
+import io.agentsync.cli.text.JsonFields;
+import io.agentsync.cli.text.TextStyle;
+import io.agentsync.cli.text.Tone;
 import io.agentsync.model.Cause;
 import io.agentsync.model.Problem;
 import io.agentsync.model.report.WaitDiagnosis;

@@ -1,5 +1,10 @@
 package io.agentsync.cli.render;
 
+import io.agentsync.cli.text.AdviceLines;
+import io.agentsync.cli.text.Table;
+import io.agentsync.cli.text.TextStyle;
+import io.agentsync.cli.text.TimeText;
+import io.agentsync.cli.text.Tone;
 import io.agentsync.model.AgentInfo;
 import io.agentsync.model.Cause;
 import io.agentsync.model.Finding;

@@ -1,5 +1,6 @@
 package io.agentsync.cli.render;
 
+import io.agentsync.cli.text.JsonFields;
 import io.agentsync.model.GatherStatus;
 import io.agentsync.model.Gathered;
 import io.agentsync.model.WorkerFailure;

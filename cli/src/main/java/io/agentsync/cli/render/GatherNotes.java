@@ -1,5 +1,9 @@
 package io.agentsync.cli.render;
 
+import io.agentsync.cli.text.AdviceLines;
+import io.agentsync.cli.text.TextStyle;
+import io.agentsync.cli.text.TimeText;
+import io.agentsync.cli.text.Tone;
 import io.agentsync.model.GatherStatus;
 import io.agentsync.model.SyncStatus;
 import io.agentsync.model.text.Phrases;

@@ -1,5 +1,8 @@
 package io.agentsync.cli.render;
 
+import io.agentsync.cli.text.Table;
+import io.agentsync.cli.text.TextWidth;
+import io.agentsync.cli.text.Tone;
 import io.agentsync.model.GatherStatus;
 import io.agentsync.model.SyncStatus;
 import io.agentsync.model.WorkerFailure;
@@ -70,7 +73,7 @@ public record GatherPhrases(GatherStatus gather) {
   }
 
   /** Returns whether workers have delivered something that no lead has or is waiting for. */
-  boolean uncollected() {
+  public boolean uncollected() {
     return !gather.collected()
         && !gather.point().arrived().isEmpty()
         && (!gather.point().open() || gather.leads().isEmpty());
@@ -107,7 +110,7 @@ public record GatherPhrases(GatherStatus gather) {
   }
 
   /** Counts the gathers that are {@link #uncollected}. */
-  static long countUncollected(List<GatherStatus> gathers) {
+  public static long countUncollected(List<GatherStatus> gathers) {
     return gathers.stream().filter(it -> new GatherPhrases(it).uncollected()).count();
   }
 }

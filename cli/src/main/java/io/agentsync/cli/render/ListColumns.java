@@ -1,6 +1,10 @@
 package io.agentsync.cli.render;
 
-import io.agentsync.cli.render.Table.Column;
+import io.agentsync.cli.text.Table;
+import io.agentsync.cli.text.Table.Column;
+import io.agentsync.cli.text.TextStyle;
+import io.agentsync.cli.text.TimeText;
+import io.agentsync.cli.text.Tone;
 import io.agentsync.model.SyncStatus;
 import io.agentsync.model.report.WaitStatus;
 import io.agentsync.model.text.WaitKind;

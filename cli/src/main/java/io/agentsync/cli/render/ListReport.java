@@ -1,5 +1,11 @@
 package io.agentsync.cli.render;
 
+import io.agentsync.cli.text.JsonFields;
+import io.agentsync.cli.text.PlainLine;
+import io.agentsync.cli.text.Table;
+import io.agentsync.cli.text.TextStyle;
+import io.agentsync.cli.text.TextWidth;
+import io.agentsync.cli.text.Tone;
 import io.agentsync.model.Cause;
 import io.agentsync.model.Problem;
 import io.agentsync.model.SyncState;
@@ -161,7 +167,7 @@ public record ListReport(
     return new Metrics(store, run).ofSyncPoints(points, problems, now);
   }
 
-  JsonFields addTo(JsonFields answer) {
+  public JsonFields addTo(JsonFields answer) {
     answer.buffer.text.ensureCapacity(300 * points.size());
     return answer
         // One after the other, as there may be very many.

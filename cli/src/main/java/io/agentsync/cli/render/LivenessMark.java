@@ -1,5 +1,8 @@
 package io.agentsync.cli.render;
 
+import io.agentsync.cli.text.Table;
+import io.agentsync.cli.text.TextStyle;
+import io.agentsync.cli.text.Tone;
 import io.agentsync.model.Liveness;
 
 /** How the liveness of an agent is shown: symbol, word and color. The order is the urgency. */

@@ -1,5 +1,7 @@
 package io.agentsync.cli.render;
 
+import io.agentsync.cli.text.JsonFields;
+import io.agentsync.cli.text.TextEscaper;
 import io.agentsync.model.AgentInfo;
 import io.agentsync.model.AgentStatus;
 import io.agentsync.model.Cause;
@@ -41,7 +43,7 @@ public final class Metrics {
   /** The labels of all samples, since one directory may collect the files of several stores. */
   private final Map<String, String> origin = new LinkedHashMap<>();
 
-  Metrics(String store, Optional<String> run) {
+  public Metrics(String store, Optional<String> run) {
     origin.put("store", store);
     run.ifPresent(name -> origin.put("run", name));
   }
@@ -90,7 +92,7 @@ public final class Metrics {
   }
 
   /** Adds the number of uncollected gathers, if the store has any gathers. */
-  Metrics withGathers(List<GatherStatus> gathers) {
+  public Metrics withGathers(List<GatherStatus> gathers) {
     if (!gathers.isEmpty()) {
       gauge("uncollected_gathers", "Number of gathers with deliveries that no lead has collected.")
           .sample(GatherPhrases.countUncollected(gathers));
@@ -99,7 +101,7 @@ public final class Metrics {
   }
 
   /** Returns the metrics of the whole store. */
-  Metrics ofStore(
+  public Metrics ofStore(
       SyncStatistics generations,
       RegistryStats agents,
       List<Cause> causes,
@@ -126,7 +128,7 @@ public final class Metrics {
   }
 
   /** Adds the time of last progress. Agents that have a reason to pause must not trigger alerts. */
-  Metrics withProgress(List<AgentInfo> agents, ProgressMark progress) {
+  public Metrics withProgress(List<AgentInfo> agents, ProgressMark progress) {
     Family times =
         gauge(
             "last_progress_timestamp_seconds",

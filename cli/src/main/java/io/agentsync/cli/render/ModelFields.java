@@ -1,5 +1,6 @@
 package io.agentsync.cli.render;
 
+import io.agentsync.cli.text.JsonFields;
 import io.agentsync.model.AgentInfo;
 import io.agentsync.model.Problem;
 import io.agentsync.model.Proposal;
@@ -125,7 +126,7 @@ public final class ModelFields {
     return new JsonFields().put("path", problem.path()).put("reason", problem.reason());
   }
 
-  static List<JsonFields> json(List<Problem> problems) {
+  public static List<JsonFields> json(List<Problem> problems) {
     return problems.stream().map(ModelFields::json).toList();
   }
 

@@ -1,5 +1,8 @@
 package io.agentsync.cli.render;
 
+import io.agentsync.cli.text.Table;
+import io.agentsync.cli.text.TimeText;
+import io.agentsync.cli.text.Tone;
 import io.agentsync.model.AgentActivity;
 import io.agentsync.model.AgentInfo;
 import io.agentsync.model.AgentStatus;
@@ -29,7 +32,7 @@ public record ProgressMark(
   /** A shorter pause is ordinary, and may end before the agent has even been sampled. */
   private static final Duration STALLED_AFTER = Duration.ofSeconds(10);
 
-  Optional<AgentActivity> of(String agentId) {
+  public Optional<AgentActivity> of(String agentId) {
     return Optional.ofNullable(activities.get(agentId));
   }
 
@@ -67,7 +70,7 @@ public record ProgressMark(
   }
 
   /** Returns whether an agent should be making progress, because nothing else explains a pause. */
-  boolean expectsProgress(AgentInfo agent) {
+  public boolean expectsProgress(AgentInfo agent) {
     return agent.liveness() != Liveness.DEAD
         && agent.status() != AgentStatus.INACTIVE
         && agent.status() != AgentStatus.ERROR

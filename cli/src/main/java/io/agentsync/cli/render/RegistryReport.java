@@ -1,6 +1,12 @@
 package io.agentsync.cli.render;
 
-import io.agentsync.cli.render.Table.Column;
+import io.agentsync.cli.text.JsonFields;
+import io.agentsync.cli.text.PlainLine;
+import io.agentsync.cli.text.Table;
+import io.agentsync.cli.text.Table.Column;
+import io.agentsync.cli.text.TextStyle;
+import io.agentsync.cli.text.TimeText;
+import io.agentsync.cli.text.Tone;
 import io.agentsync.model.AgentInfo;
 import io.agentsync.model.AgentStatus;
 import io.agentsync.model.Liveness;

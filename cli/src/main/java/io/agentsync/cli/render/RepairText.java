@@ -1,5 +1,6 @@
 package io.agentsync.cli.render;
 
+import io.agentsync.cli.text.TimeText;
 import io.agentsync.model.SyncOutcome;
 import io.agentsync.model.SyncRepair;
 import io.agentsync.model.SyncState;

@@ -1,5 +1,7 @@
 package io.agentsync.cli.render;
 
+import io.agentsync.cli.text.JsonFields;
+import io.agentsync.cli.text.TextStyle;
 import java.util.List;
 import java.util.Optional;
 

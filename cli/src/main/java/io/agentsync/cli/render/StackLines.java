@@ -1,5 +1,8 @@
 package io.agentsync.cli.render;
 
+import io.agentsync.cli.text.TextStyle;
+import io.agentsync.cli.text.TextWidth;
+import io.agentsync.cli.text.Tone;
 import io.agentsync.model.AgentActivity;
 import io.agentsync.model.Cause;
 import io.agentsync.model.ThreadEvidence;
@@ -14,7 +17,7 @@ import java.util.stream.IntStream;
  *
  * @param verbose whether to show every sampled frame of every agent
  */
-record StackLines(ProgressMark progress, boolean verbose) {
+public record StackLines(ProgressMark progress, boolean verbose) {
 
   /** Enough for both sides of a deadlock, without pushing the advice off the screen. */
   private static final int MOST_AGENTS = 2;
@@ -38,7 +41,7 @@ record StackLines(ProgressMark progress, boolean verbose) {
   }
 
   /** Returns whether a thread is blocked. */
-  static boolean isBlocked(ThreadEvidence thread) {
+  public static boolean isBlocked(ThreadEvidence thread) {
     return !thread.frames().isEmpty()
         && !thread.state().isProgress()
         && thread.state() != State.AT_SYNC_POINT

@@ -1,5 +1,12 @@
 package io.agentsync.cli.render;
 
+import io.agentsync.cli.text.AdviceLines;
+import io.agentsync.cli.text.JsonFields;
+import io.agentsync.cli.text.PlainLine;
+import io.agentsync.cli.text.Table;
+import io.agentsync.cli.text.TextStyle;
+import io.agentsync.cli.text.TimeText;
+import io.agentsync.cli.text.Tone;
 import io.agentsync.model.FailedGeneration;
 import io.agentsync.model.GatherStatus;
 import io.agentsync.model.Problem;

@@ -1,5 +1,11 @@
 package io.agentsync.cli.render;
 
+import io.agentsync.cli.text.JsonFields;
+import io.agentsync.cli.text.JsonText;
+import io.agentsync.cli.text.PlainLine;
+import io.agentsync.cli.text.TextStyle;
+import io.agentsync.cli.text.TimeText;
+import io.agentsync.cli.text.Tone;
 import io.agentsync.model.Cause;
 import io.agentsync.model.SyncDiagnosis;
 import io.agentsync.model.SyncOutcome;

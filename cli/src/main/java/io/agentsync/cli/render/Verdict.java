@@ -1,5 +1,6 @@
 package io.agentsync.cli.render;
 
+import io.agentsync.cli.text.Tone;
 import io.agentsync.model.Cause;
 import io.agentsync.model.Finding;
 import io.agentsync.model.Severity;

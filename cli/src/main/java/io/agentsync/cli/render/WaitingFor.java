@@ -1,5 +1,8 @@
 package io.agentsync.cli.render;
 
+import io.agentsync.cli.text.Table;
+import io.agentsync.cli.text.TextWidth;
+import io.agentsync.cli.text.Tone;
 import io.agentsync.model.Cause;
 import io.agentsync.model.CauseKind;
 import io.agentsync.model.Severity;

@@ -1,5 +1,8 @@
 package io.agentsync.cli.render;
 
+import io.agentsync.cli.text.Table;
+import io.agentsync.cli.text.TextStyle;
+import io.agentsync.cli.text.Tone;
 import io.agentsync.model.GatherStatus;
 import io.agentsync.model.WorkerFailure;
 import io.agentsync.model.WorkerFailure.Kind;

@@ -1,13 +1,13 @@
 /**
- * Formats the output of {@code sync-diag}: tables and sentences for people, the HTML report, and
- * the plain, JSON, Prometheus and Nagios formats for programs.
+ * Formats the output of {@code sync-diag}: tables and sentences for people, and the plain, JSON and
+ * Prometheus formats for programs.
  *
  * <p>A subcommand reads the store and builds a {@link io.agentsync.cli.render.Report}, which can
  * render itself in each format. The classes here use no clock, stream, file or environment
  * variable, so a test can check any screen at any width without a terminal.
  *
  * <p>Any program may have written to the store, so all text from it passes through {@link
- * io.agentsync.cli.render.TextEscaper} before it is printed.
+ * io.agentsync.cli.text.TextEscaper} before it is printed.
  */
 @NullMarked
 package io.agentsync.cli.render;

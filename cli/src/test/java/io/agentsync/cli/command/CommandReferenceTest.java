@@ -2,6 +2,9 @@ package io.agentsync.cli.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.agentsync.cli.help.SubcommandHelp;
+import io.agentsync.cli.invocation.Console;
+import io.agentsync.cli.invocation.GlobalOptions;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -9,7 +9,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.agentsync.cli.monitor.MonitorEnd;
 import io.agentsync.cli.monitor.PollResult;
 import io.agentsync.cli.monitor.Snapshots;
-import io.agentsync.cli.render.TextStyle;
+import io.agentsync.cli.text.TextStyle;
 import io.agentsync.model.Moment;
 import io.agentsync.model.Problem;
 import io.agentsync.model.SyncOutcome;

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.agentsync.cli.render.ListReport;
 import io.agentsync.cli.render.ProgressMark;
 import io.agentsync.cli.render.RegistryReport;
-import io.agentsync.cli.render.TextStyle;
+import io.agentsync.cli.text.TextStyle;
 import io.agentsync.model.AgentInfo;
 import io.agentsync.model.AgentStatus;
 import io.agentsync.model.Liveness;

@@ -2,6 +2,15 @@ package io.agentsync.cli.render;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.agentsync.cli.text.ColorPolicy;
+import io.agentsync.cli.text.JsonText;
+import io.agentsync.cli.text.PlainLine;
+import io.agentsync.cli.text.StoreOption;
+import io.agentsync.cli.text.Table;
+import io.agentsync.cli.text.TextEscaper;
+import io.agentsync.cli.text.TextStyle;
+import io.agentsync.cli.text.TextWrapper;
+import io.agentsync.cli.text.TimeText;
 import io.agentsync.model.SyncState;
 import io.agentsync.model.SyncStatus;
 import io.agentsync.model.report.WaitStatus;

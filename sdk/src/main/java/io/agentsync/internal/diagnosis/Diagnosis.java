@@ -5,6 +5,8 @@ import static io.agentsync.model.text.Phrases.others;
 import static io.agentsync.model.text.Phrases.some;
 import static io.agentsync.model.text.Phrases.time;
 
+import io.agentsync.internal.diagnosis.facts.Facts;
+import io.agentsync.internal.diagnosis.rules.MissedGenerations;
 import io.agentsync.model.Cause;
 import io.agentsync.model.CauseKind;
 import io.agentsync.model.Finding;

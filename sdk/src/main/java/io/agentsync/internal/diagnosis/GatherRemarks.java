@@ -1,7 +1,10 @@
 package io.agentsync.internal.diagnosis;
 
+import io.agentsync.internal.diagnosis.facts.Facts;
 import io.agentsync.internal.diagnosis.reason.EndedAgent.ResultTooLarge;
 import io.agentsync.internal.diagnosis.reason.StoredReasons;
+import io.agentsync.internal.diagnosis.rules.JournalCauses;
+import io.agentsync.internal.diagnosis.text.EndedAgentText;
 import io.agentsync.internal.syncpoint.Gather;
 import io.agentsync.internal.syncpoint.GatherPlan;
 import io.agentsync.internal.syncpoint.GatherSnapshot;

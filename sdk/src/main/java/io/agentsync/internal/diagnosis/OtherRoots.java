@@ -1,10 +1,12 @@
 package io.agentsync.internal.diagnosis;
 
 import io.agentsync.internal.diagnosis.RootCauses.Root;
+import io.agentsync.internal.diagnosis.facts.Facts;
 import io.agentsync.internal.diagnosis.reason.EndedAgent.DiedWaiting;
 import io.agentsync.internal.diagnosis.reason.NameList;
 import io.agentsync.internal.diagnosis.reason.RootCause;
 import io.agentsync.internal.diagnosis.reason.WaitProblem.Damaged;
+import io.agentsync.internal.diagnosis.rules.JournalCauses;
 import io.agentsync.internal.syncpoint.Gather;
 import io.agentsync.internal.syncpoint.GatherSnapshot;
 import io.agentsync.model.CauseKind;

@@ -5,6 +5,8 @@ import static io.agentsync.model.text.Phrases.list;
 import static io.agentsync.model.text.Phrases.reason;
 import static io.agentsync.model.text.Phrases.time;
 
+import io.agentsync.internal.diagnosis.facts.Facts;
+import io.agentsync.internal.diagnosis.text.Remedies;
 import io.agentsync.internal.syncpoint.SyncRecord.Excuse;
 import io.agentsync.internal.syncpoint.SyncRecord.Extend;
 import io.agentsync.internal.syncpoint.SyncRecord.Mismatch;

@@ -1,13 +1,13 @@
 package io.agentsync.internal.evidence;
 
-import io.agentsync.internal.diagnosis.AgentExit;
+import io.agentsync.internal.diagnosis.facts.AgentExit;
 import io.agentsync.internal.diagnosis.reason.StoredReasons;
-import io.agentsync.internal.follow.StoreView;
 import io.agentsync.internal.machine.ProcessTable;
 import io.agentsync.internal.registry.AgentProcess;
 import io.agentsync.internal.registry.AgentState.Change;
 import io.agentsync.internal.registry.Registration;
 import io.agentsync.internal.registry.SignsOfLife.ProcessLife;
+import io.agentsync.internal.view.StoreView;
 import io.agentsync.journal.JournalStore.SessionInfo;
 import io.agentsync.model.AgentStatus;
 import io.agentsync.model.Moment;

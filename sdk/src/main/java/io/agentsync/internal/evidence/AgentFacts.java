@@ -1,18 +1,18 @@
 package io.agentsync.internal.evidence;
 
-import io.agentsync.internal.diagnosis.AgentExit;
-import io.agentsync.internal.diagnosis.Facts;
-import io.agentsync.internal.diagnosis.Facts.AgentEnd;
+import io.agentsync.internal.diagnosis.facts.AgentExit;
+import io.agentsync.internal.diagnosis.facts.Facts;
+import io.agentsync.internal.diagnosis.facts.Facts.AgentEnd;
 import io.agentsync.internal.follow.ActivityReader;
 import io.agentsync.internal.follow.AgentJournals;
 import io.agentsync.internal.follow.AgentReader;
 import io.agentsync.internal.follow.SignsOfLifeReader;
-import io.agentsync.internal.follow.StoreView;
 import io.agentsync.internal.machine.ProcessTable;
 import io.agentsync.internal.registry.Assignment;
 import io.agentsync.internal.registry.Registration;
 import io.agentsync.internal.syncpoint.Generation;
 import io.agentsync.internal.syncpoint.SyncRecord.Arrive;
+import io.agentsync.internal.view.StoreView;
 import io.agentsync.journal.JournalName;
 import io.agentsync.model.AgentActivity;
 import io.agentsync.model.AgentInfo;

@@ -1,9 +1,8 @@
 package io.agentsync.internal.evidence;
 
-import io.agentsync.internal.diagnosis.Facts.AgentEnd;
+import io.agentsync.internal.diagnosis.facts.Facts.AgentEnd;
 import io.agentsync.internal.follow.AgentJournals;
 import io.agentsync.internal.follow.JournalReader;
-import io.agentsync.internal.follow.StoreView;
 import io.agentsync.internal.registry.AgentFailure;
 import io.agentsync.internal.registry.AgentLiveness;
 import io.agentsync.internal.registry.AgentProcess;
@@ -11,6 +10,7 @@ import io.agentsync.internal.registry.AgentState;
 import io.agentsync.internal.registry.Assignment;
 import io.agentsync.internal.registry.Registration;
 import io.agentsync.internal.registry.Registration.Need;
+import io.agentsync.internal.view.StoreView;
 import io.agentsync.model.AgentInfo;
 import io.agentsync.model.AgentStatus;
 import io.agentsync.model.Liveness;

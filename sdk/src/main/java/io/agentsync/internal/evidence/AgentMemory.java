@@ -1,9 +1,9 @@
 package io.agentsync.internal.evidence;
 
 import io.agentsync.internal.follow.AgentReader;
-import io.agentsync.internal.follow.StoreView;
-import io.agentsync.internal.follow.VersionCache;
 import io.agentsync.internal.registry.Registration;
+import io.agentsync.internal.view.StoreView;
+import io.agentsync.internal.view.VersionCache;
 import io.agentsync.model.TimeSource;
 import java.util.Optional;
 

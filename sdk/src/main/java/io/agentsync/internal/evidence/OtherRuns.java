@@ -1,9 +1,9 @@
 package io.agentsync.internal.evidence;
 
-import io.agentsync.internal.diagnosis.JournalCauses;
-import io.agentsync.internal.diagnosis.Sightings.Sighting;
-import io.agentsync.internal.diagnosis.WaitInOtherRun;
 import io.agentsync.internal.diagnosis.reason.RootCause;
+import io.agentsync.internal.diagnosis.rules.JournalCauses;
+import io.agentsync.internal.diagnosis.rules.Sightings.Sighting;
+import io.agentsync.internal.diagnosis.rules.WaitInOtherRun;
 import io.agentsync.internal.syncpoint.Generation;
 import io.agentsync.journal.JournalName;
 import io.agentsync.model.AgentInfo;

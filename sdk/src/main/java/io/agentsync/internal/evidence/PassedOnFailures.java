@@ -1,15 +1,15 @@
 package io.agentsync.internal.evidence;
 
-import io.agentsync.internal.diagnosis.ExitCodes;
-import io.agentsync.internal.diagnosis.FailedBlockRules;
 import io.agentsync.internal.diagnosis.FailedWaits.Failure;
-import io.agentsync.internal.diagnosis.JournalCauses;
-import io.agentsync.internal.diagnosis.Sightings.Sighting;
 import io.agentsync.internal.diagnosis.reason.LastSign;
-import io.agentsync.internal.follow.CombinedStore;
-import io.agentsync.internal.follow.StoreView;
-import io.agentsync.internal.follow.SyncSpaces;
+import io.agentsync.internal.diagnosis.rules.FailedBlockRules;
+import io.agentsync.internal.diagnosis.rules.JournalCauses;
+import io.agentsync.internal.diagnosis.rules.Sightings.Sighting;
+import io.agentsync.internal.diagnosis.text.ExitCodes;
 import io.agentsync.internal.syncpoint.Generation;
+import io.agentsync.internal.view.CombinedStore;
+import io.agentsync.internal.view.StoreView;
+import io.agentsync.internal.view.SyncSpaces;
 import io.agentsync.journal.JournalStore;
 import io.agentsync.journal.Space;
 import io.agentsync.model.AgentInfo;

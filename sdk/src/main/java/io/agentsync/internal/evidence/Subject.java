@@ -1,8 +1,8 @@
 package io.agentsync.internal.evidence;
 
 import io.agentsync.internal.diagnosis.GatherOutcomes;
-import io.agentsync.internal.diagnosis.Sightings.Sighting;
-import io.agentsync.internal.diagnosis.TrackRecord;
+import io.agentsync.internal.diagnosis.facts.TrackRecord;
+import io.agentsync.internal.diagnosis.rules.Sightings.Sighting;
 import io.agentsync.internal.follow.JournalReader.Reading;
 import io.agentsync.internal.syncpoint.Gather;
 import io.agentsync.internal.syncpoint.GatherSnapshot;

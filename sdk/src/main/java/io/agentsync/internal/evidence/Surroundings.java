@@ -1,9 +1,9 @@
 package io.agentsync.internal.evidence;
 
 import io.agentsync.internal.follow.JournalReader.Reading;
-import io.agentsync.internal.follow.StoreView;
 import io.agentsync.internal.follow.SyncPointReader;
 import io.agentsync.internal.syncpoint.SyncPoint;
+import io.agentsync.internal.view.StoreView;
 import io.agentsync.journal.JournalName;
 import io.agentsync.journal.Space;
 import io.agentsync.model.StoreException;

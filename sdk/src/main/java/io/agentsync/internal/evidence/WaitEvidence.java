@@ -1,12 +1,12 @@
 package io.agentsync.internal.evidence;
 
 import io.agentsync.internal.follow.JournalReader;
-import io.agentsync.internal.follow.StoreView;
 import io.agentsync.internal.follow.SyncPointJournals;
 import io.agentsync.internal.syncpoint.Generation;
 import io.agentsync.internal.syncpoint.SyncPoint;
 import io.agentsync.internal.syncpoint.SyncRecord;
 import io.agentsync.internal.syncpoint.SyncRecord.Arrive;
+import io.agentsync.internal.view.StoreView;
 import io.agentsync.journal.JournalName;
 import io.agentsync.journal.Space;
 import io.agentsync.model.Cause;

@@ -1,14 +1,14 @@
 package io.agentsync.internal.evidence;
 
-import io.agentsync.internal.diagnosis.Facts;
 import io.agentsync.internal.diagnosis.FailedWaits.Failure;
-import io.agentsync.internal.diagnosis.JournalCauses;
 import io.agentsync.internal.diagnosis.RootCauses;
+import io.agentsync.internal.diagnosis.facts.Facts;
 import io.agentsync.internal.diagnosis.reason.RootCause;
 import io.agentsync.internal.diagnosis.reason.Traits.Trait;
-import io.agentsync.internal.follow.StoreView;
+import io.agentsync.internal.diagnosis.rules.JournalCauses;
 import io.agentsync.internal.syncpoint.Generation;
 import io.agentsync.internal.thread.Threads;
+import io.agentsync.internal.view.StoreView;
 import io.agentsync.journal.JournalName;
 import io.agentsync.journal.JournalStore;
 import io.agentsync.journal.Space;

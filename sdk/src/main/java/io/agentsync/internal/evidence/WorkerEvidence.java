@@ -1,18 +1,18 @@
 package io.agentsync.internal.evidence;
 
 import io.agentsync.internal.diagnosis.RootCauses;
-import io.agentsync.internal.diagnosis.TrackRecord;
+import io.agentsync.internal.diagnosis.facts.TrackRecord;
 import io.agentsync.internal.diagnosis.reason.RootCause;
 import io.agentsync.internal.diagnosis.reason.StoredReasons;
 import io.agentsync.internal.diagnosis.reason.Traits.Trait;
 import io.agentsync.internal.diagnosis.reason.WaitProblem.Outage;
-import io.agentsync.internal.follow.CombinedStore;
-import io.agentsync.internal.follow.StoreView;
-import io.agentsync.internal.follow.SyncSpaces;
 import io.agentsync.internal.syncpoint.CauseFacts;
 import io.agentsync.internal.syncpoint.Gather;
 import io.agentsync.internal.syncpoint.GatherSnapshot;
 import io.agentsync.internal.syncpoint.Generation;
+import io.agentsync.internal.view.CombinedStore;
+import io.agentsync.internal.view.StoreView;
+import io.agentsync.internal.view.SyncSpaces;
 import io.agentsync.journal.JournalName;
 import io.agentsync.journal.JournalStore;
 import io.agentsync.journal.Space;

@@ -3,6 +3,7 @@ package io.agentsync.internal.follow;
 import io.agentsync.internal.codec.ActivityRecordCodec;
 import io.agentsync.internal.codec.DamagedRecordException;
 import io.agentsync.internal.registry.ActivityRecord;
+import io.agentsync.internal.view.StoreView;
 import io.agentsync.journal.Entry;
 import io.agentsync.journal.Journal;
 import io.agentsync.journal.JournalName;

@@ -4,6 +4,7 @@ import io.agentsync.internal.codec.ActivityRecordCodec;
 import io.agentsync.internal.registry.ActivityRecord;
 import io.agentsync.internal.registry.ActivityRecord.Sampled;
 import io.agentsync.internal.registry.ActivitySample;
+import io.agentsync.internal.view.StoreView;
 import io.agentsync.journal.Journal;
 import io.agentsync.journal.JournalName;
 import io.agentsync.journal.JournalStore;

@@ -4,6 +4,7 @@ import io.agentsync.internal.machine.ProcessTable;
 import io.agentsync.internal.registry.ActivityRecord;
 import io.agentsync.internal.registry.RecordedActivity;
 import io.agentsync.internal.registry.Registration;
+import io.agentsync.internal.view.StoreView;
 import io.agentsync.journal.JournalStore;
 import io.agentsync.model.AgentActivity;
 import io.agentsync.model.AgentInfo;

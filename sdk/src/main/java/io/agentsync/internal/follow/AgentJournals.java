@@ -6,6 +6,7 @@ import io.agentsync.internal.codec.UnknownFormatException;
 import io.agentsync.internal.registry.AgentRecord;
 import io.agentsync.internal.registry.AgentRecord.Head;
 import io.agentsync.internal.registry.AgentState;
+import io.agentsync.internal.view.StoreView;
 import io.agentsync.journal.JournalName;
 import io.agentsync.journal.Space;
 import io.agentsync.model.Problem;

@@ -8,6 +8,7 @@ import io.agentsync.internal.registry.Registration;
 import io.agentsync.internal.registry.SignsOfLife;
 import io.agentsync.internal.registry.SignsOfLife.ProcessLife;
 import io.agentsync.internal.thread.Threads;
+import io.agentsync.internal.view.StoreView;
 import io.agentsync.journal.JournalName;
 import io.agentsync.journal.JournalStore;
 import io.agentsync.model.AgentInfo;

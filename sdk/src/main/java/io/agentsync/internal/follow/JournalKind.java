@@ -4,6 +4,7 @@ import io.agentsync.internal.codec.DamagedRecordException;
 import io.agentsync.internal.codec.UnknownFormatException;
 import io.agentsync.internal.state.JournalState;
 import io.agentsync.internal.state.JournalState.JournalHead;
+import io.agentsync.internal.view.StoreView;
 import io.agentsync.journal.JournalName;
 import io.agentsync.journal.JournalStore;
 import io.agentsync.model.StoreException;

@@ -1,6 +1,7 @@
 package io.agentsync.internal.follow;
 
 import io.agentsync.internal.state.JournalState;
+import io.agentsync.internal.view.StoreView;
 import io.agentsync.journal.Journal;
 import io.agentsync.journal.JournalName;
 import io.agentsync.journal.JournalStore;

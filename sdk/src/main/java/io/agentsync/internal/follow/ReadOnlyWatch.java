@@ -8,6 +8,7 @@ import io.agentsync.internal.syncpoint.RemovedGenerations;
 import io.agentsync.internal.syncpoint.SyncPoint;
 import io.agentsync.internal.syncpoint.SyncRecord.Head;
 import io.agentsync.internal.syncpoint.WatchOperation;
+import io.agentsync.internal.view.BoundedRead;
 import io.agentsync.journal.JournalName;
 import io.agentsync.journal.JournalStore;
 import io.agentsync.model.Moment;

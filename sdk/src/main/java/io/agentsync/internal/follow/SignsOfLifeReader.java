@@ -7,6 +7,7 @@ import io.agentsync.internal.registry.SignsOfLife;
 import io.agentsync.internal.registry.SignsOfLife.CellHeartbeat;
 import io.agentsync.internal.registry.SignsOfLife.ProcessLife;
 import io.agentsync.internal.registry.SignsOfLife.SessionLife;
+import io.agentsync.internal.view.StoreView;
 import io.agentsync.journal.JournalStore;
 import io.agentsync.journal.JournalStore.Life;
 import io.agentsync.journal.JournalStore.SessionInfo;

@@ -5,6 +5,7 @@ import io.agentsync.internal.codec.UnknownFormatException;
 import io.agentsync.internal.syncpoint.SyncPoint;
 import io.agentsync.internal.syncpoint.SyncRecord;
 import io.agentsync.internal.syncpoint.SyncRecord.Head;
+import io.agentsync.internal.view.StoreView;
 import io.agentsync.journal.JournalName;
 import io.agentsync.journal.JournalStore;
 import io.agentsync.journal.Space;

@@ -1,6 +1,8 @@
 package io.agentsync.internal.follow;
 
 import io.agentsync.internal.deadlock.WaitingAgents;
+import io.agentsync.internal.view.StoreView;
+import io.agentsync.internal.view.VersionCache;
 import io.agentsync.journal.JournalName;
 import io.agentsync.journal.Space;
 import io.agentsync.model.StoreException;

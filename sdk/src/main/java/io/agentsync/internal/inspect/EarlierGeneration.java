@@ -1,15 +1,15 @@
 package io.agentsync.internal.inspect;
 
-import io.agentsync.internal.diagnosis.TrackRecord;
+import io.agentsync.internal.diagnosis.facts.TrackRecord;
 import io.agentsync.internal.evidence.AgentFacts;
 import io.agentsync.internal.evidence.Diagnoser;
 import io.agentsync.internal.evidence.Subject;
 import io.agentsync.internal.evidence.Surroundings;
 import io.agentsync.internal.follow.JournalReader.Reading;
-import io.agentsync.internal.follow.StoreView;
 import io.agentsync.internal.syncpoint.Generation;
 import io.agentsync.internal.syncpoint.SyncPoint;
 import io.agentsync.internal.syncpoint.SyncStatuses;
+import io.agentsync.internal.view.StoreView;
 import io.agentsync.journal.JournalName;
 import io.agentsync.model.Moment;
 import io.agentsync.model.TimeSource;

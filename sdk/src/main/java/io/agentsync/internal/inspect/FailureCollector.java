@@ -1,16 +1,16 @@
 package io.agentsync.internal.inspect;
 
 import io.agentsync.internal.diagnosis.FailedWaits.Failure;
-import io.agentsync.internal.diagnosis.JournalCauses;
-import io.agentsync.internal.diagnosis.TrackRecord;
+import io.agentsync.internal.diagnosis.facts.TrackRecord;
+import io.agentsync.internal.diagnosis.rules.JournalCauses;
 import io.agentsync.internal.evidence.AgentFacts;
 import io.agentsync.internal.evidence.Diagnoser;
 import io.agentsync.internal.evidence.Subject;
 import io.agentsync.internal.evidence.Surroundings;
 import io.agentsync.internal.follow.JournalReader.Reading;
-import io.agentsync.internal.follow.StoreView;
 import io.agentsync.internal.syncpoint.Generation;
 import io.agentsync.internal.syncpoint.SyncPoint;
+import io.agentsync.internal.view.StoreView;
 import io.agentsync.journal.JournalName;
 import io.agentsync.journal.Space;
 import io.agentsync.model.FailedGeneration;

@@ -1,18 +1,18 @@
 package io.agentsync.internal.inspect;
 
-import io.agentsync.internal.diagnosis.JournalExplainer;
-import io.agentsync.internal.diagnosis.JournalExplainer.JournalTranscript;
-import io.agentsync.internal.diagnosis.JournalExplainer.JournalTranscript.Damaged;
-import io.agentsync.internal.diagnosis.JournalExplainer.JournalTranscript.Line;
-import io.agentsync.internal.diagnosis.JournalExplainer.JournalTranscript.Written;
 import io.agentsync.internal.follow.FoldedJournal;
 import io.agentsync.internal.follow.JournalReader.Reading;
-import io.agentsync.internal.follow.StoreView;
 import io.agentsync.internal.follow.SyncPointJournals;
+import io.agentsync.internal.history.JournalExplainer;
+import io.agentsync.internal.history.JournalExplainer.JournalTranscript;
+import io.agentsync.internal.history.JournalExplainer.JournalTranscript.Damaged;
+import io.agentsync.internal.history.JournalExplainer.JournalTranscript.Line;
+import io.agentsync.internal.history.JournalExplainer.JournalTranscript.Written;
 import io.agentsync.internal.syncpoint.End;
 import io.agentsync.internal.syncpoint.Generation;
 import io.agentsync.internal.syncpoint.SyncPoint;
 import io.agentsync.internal.syncpoint.SyncRecord;
+import io.agentsync.internal.view.StoreView;
 import io.agentsync.journal.Entry;
 import io.agentsync.journal.Journal;
 import io.agentsync.journal.JournalName;

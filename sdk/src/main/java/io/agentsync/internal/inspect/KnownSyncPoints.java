@@ -1,8 +1,8 @@
 package io.agentsync.internal.inspect;
 
 import io.agentsync.internal.evidence.Subject;
-import io.agentsync.internal.follow.StoreView;
 import io.agentsync.internal.follow.SyncPointReader;
+import io.agentsync.internal.view.StoreView;
 import io.agentsync.journal.JournalName;
 import io.agentsync.journal.Space;
 import io.agentsync.model.Moment;

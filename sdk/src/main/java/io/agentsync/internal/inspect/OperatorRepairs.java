@@ -1,11 +1,9 @@
 package io.agentsync.internal.inspect;
 
-import io.agentsync.internal.follow.CombinedStore;
 import io.agentsync.internal.follow.JournalReader.Reading;
 import io.agentsync.internal.follow.SyncPointReader;
-import io.agentsync.internal.follow.SyncSpaces;
-import io.agentsync.internal.session.EarlierBoots;
 import io.agentsync.internal.session.StoreHandle;
+import io.agentsync.internal.session.watch.EarlierBoots;
 import io.agentsync.internal.syncpoint.DeadlineClock;
 import io.agentsync.internal.syncpoint.Generation;
 import io.agentsync.internal.syncpoint.Operation.Step;
@@ -13,6 +11,8 @@ import io.agentsync.internal.syncpoint.RepairOperation;
 import io.agentsync.internal.syncpoint.SyncPoint;
 import io.agentsync.internal.syncpoint.SyncRecord;
 import io.agentsync.internal.syncpoint.SyncStatuses;
+import io.agentsync.internal.view.CombinedStore;
+import io.agentsync.internal.view.SyncSpaces;
 import io.agentsync.journal.JournalName;
 import io.agentsync.journal.JournalStore;
 import io.agentsync.model.Moment;

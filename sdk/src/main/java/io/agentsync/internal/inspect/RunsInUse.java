@@ -1,10 +1,10 @@
 package io.agentsync.internal.inspect;
 
-import io.agentsync.internal.follow.StoreView;
 import io.agentsync.internal.follow.SyncPointJournals;
 import io.agentsync.internal.follow.SyncPointReader;
-import io.agentsync.internal.follow.SyncSpaces;
 import io.agentsync.internal.syncpoint.Generation;
+import io.agentsync.internal.view.StoreView;
+import io.agentsync.internal.view.SyncSpaces;
 import io.agentsync.journal.JournalName;
 import io.agentsync.journal.Space;
 import io.agentsync.model.Moment;

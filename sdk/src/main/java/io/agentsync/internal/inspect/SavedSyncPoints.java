@@ -2,8 +2,8 @@ package io.agentsync.internal.inspect;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.agentsync.internal.diagnosis.Sightings.Sighting;
-import io.agentsync.internal.diagnosis.TrackRecord;
+import io.agentsync.internal.diagnosis.facts.TrackRecord;
+import io.agentsync.internal.diagnosis.rules.Sightings.Sighting;
 import io.agentsync.internal.evidence.Subject;
 import io.agentsync.internal.inspect.KnownSyncPoints.Known;
 import io.agentsync.internal.syncpoint.Generation;

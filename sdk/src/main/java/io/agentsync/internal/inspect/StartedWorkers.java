@@ -1,9 +1,9 @@
 package io.agentsync.internal.inspect;
 
-import io.agentsync.internal.follow.StoreView;
 import io.agentsync.internal.follow.SyncPointReader;
-import io.agentsync.internal.follow.SyncSpaces;
 import io.agentsync.internal.syncpoint.Gather;
+import io.agentsync.internal.view.StoreView;
+import io.agentsync.internal.view.SyncSpaces;
 import io.agentsync.journal.JournalName;
 import io.agentsync.model.StoreException;
 import java.util.HashMap;

@@ -1,15 +1,15 @@
 package io.agentsync.internal.inspect;
 
-import io.agentsync.internal.diagnosis.Statistics;
 import io.agentsync.internal.follow.JournalReader.Reading;
-import io.agentsync.internal.follow.StoreView;
 import io.agentsync.internal.follow.SyncPointReader;
+import io.agentsync.internal.history.Statistics;
 import io.agentsync.internal.syncpoint.End;
 import io.agentsync.internal.syncpoint.Gather;
 import io.agentsync.internal.syncpoint.Generation;
 import io.agentsync.internal.syncpoint.SyncPoint;
 import io.agentsync.internal.syncpoint.SyncRecord.Arrive;
 import io.agentsync.internal.syncpoint.SyncStatuses;
+import io.agentsync.internal.view.StoreView;
 import io.agentsync.journal.JournalName;
 import io.agentsync.journal.JournalStore.Life;
 import io.agentsync.journal.Space;

@@ -1,12 +1,12 @@
 package io.agentsync.internal.inspect;
 
 import io.agentsync.internal.clock.StoreClock;
-import io.agentsync.internal.follow.StoreView;
 import io.agentsync.internal.follow.SyncPointJournals;
-import io.agentsync.internal.follow.SyncSpaces;
 import io.agentsync.internal.machine.PlatformLimits;
 import io.agentsync.internal.machine.SystemTime;
 import io.agentsync.internal.syncpoint.SyncPoint;
+import io.agentsync.internal.view.StoreView;
+import io.agentsync.internal.view.SyncSpaces;
 import io.agentsync.journal.JournalName;
 import io.agentsync.journal.JournalStore;
 import io.agentsync.journal.JournalStore.Life;

@@ -2,10 +2,10 @@ package io.agentsync.internal.inspect;
 
 import io.agentsync.internal.evidence.Subject;
 import io.agentsync.internal.follow.JournalReader.Reading;
-import io.agentsync.internal.follow.StoreView;
 import io.agentsync.internal.follow.SyncPointReader;
 import io.agentsync.internal.inspect.KnownSyncPoints.Update;
 import io.agentsync.internal.syncpoint.SyncPoint;
+import io.agentsync.internal.view.StoreView;
 import io.agentsync.journal.JournalName;
 import io.agentsync.journal.Space;
 import io.agentsync.model.Problem;

@@ -3,6 +3,7 @@ package io.agentsync.internal.session;
 import io.agentsync.internal.registry.AgentFailure;
 import io.agentsync.internal.registry.Profile;
 import io.agentsync.internal.session.OngoingWork.Withdrawable;
+import io.agentsync.internal.session.agents.RegisteredAgents;
 import io.agentsync.model.AgentStatus;
 import io.agentsync.model.AgentSyncException;
 import io.agentsync.model.StoreUnreachableException;

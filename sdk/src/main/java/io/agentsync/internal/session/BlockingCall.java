@@ -1,6 +1,9 @@
 package io.agentsync.internal.session;
 
 import io.agentsync.internal.session.OngoingWork.Withdrawable;
+import io.agentsync.internal.session.worker.Notifications;
+import io.agentsync.internal.session.worker.PendingOperation;
+import io.agentsync.internal.session.worker.SyncPointWorker;
 import io.agentsync.internal.syncpoint.Operation;
 import io.agentsync.model.AgentSyncException;
 import java.time.Duration;

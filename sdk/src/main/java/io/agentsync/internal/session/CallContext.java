@@ -1,5 +1,7 @@
 package io.agentsync.internal.session;
 
+import io.agentsync.internal.session.agents.RegisteredAgents;
+import io.agentsync.internal.session.worker.Notifications;
 import io.agentsync.model.TimeSource;
 import java.util.concurrent.Executor;
 

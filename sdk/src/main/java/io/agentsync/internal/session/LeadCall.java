@@ -1,5 +1,6 @@
 package io.agentsync.internal.session;
 
+import io.agentsync.internal.session.worker.SyncPointWorker;
 import io.agentsync.internal.syncpoint.LeadOperation;
 import io.agentsync.internal.syncpoint.LeadOperation.Answer;
 import java.time.Duration;

@@ -1,5 +1,6 @@
 package io.agentsync.internal.session;
 
+import io.agentsync.internal.session.context.Ticker;
 import io.agentsync.model.Durations;
 import java.time.Duration;
 import java.util.Collections;

@@ -1,6 +1,7 @@
 package io.agentsync.internal.session;
 
 import io.agentsync.internal.clock.StoreClock;
+import io.agentsync.internal.session.watch.ToldCauses;
 import io.agentsync.journal.JournalName;
 import io.agentsync.journal.JournalStore;
 import io.agentsync.model.AgentSyncException;

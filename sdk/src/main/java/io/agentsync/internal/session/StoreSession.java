@@ -4,8 +4,21 @@ import io.agentsync.internal.clock.StoreClock;
 import io.agentsync.internal.codec.SyncRecordCodec;
 import io.agentsync.internal.evidence.WaitExplainer;
 import io.agentsync.internal.follow.ActivityLog;
-import io.agentsync.internal.follow.CombinedStore;
 import io.agentsync.internal.registry.Profile;
+import io.agentsync.internal.session.agents.RegisteredAgents;
+import io.agentsync.internal.session.context.ClockInquiries;
+import io.agentsync.internal.session.context.SessionClock;
+import io.agentsync.internal.session.context.SessionContext;
+import io.agentsync.internal.session.context.SessionLimits;
+import io.agentsync.internal.session.context.Ticker;
+import io.agentsync.internal.session.watch.AgentLives;
+import io.agentsync.internal.session.watch.CauseListeners;
+import io.agentsync.internal.session.watch.DeadlockScanner;
+import io.agentsync.internal.session.watch.Monitors;
+import io.agentsync.internal.session.worker.Notifications;
+import io.agentsync.internal.session.worker.StoreMode;
+import io.agentsync.internal.session.worker.SyncPointWorker;
+import io.agentsync.internal.session.worker.SyncPointWorkers;
 import io.agentsync.internal.syncpoint.AfterGeneration;
 import io.agentsync.internal.syncpoint.ArriveOperation;
 import io.agentsync.internal.syncpoint.Generation;
@@ -19,6 +32,7 @@ import io.agentsync.internal.syncpoint.RepairOperation;
 import io.agentsync.internal.syncpoint.Spec;
 import io.agentsync.internal.thread.BestEffort;
 import io.agentsync.internal.thread.Threads;
+import io.agentsync.internal.view.CombinedStore;
 import io.agentsync.journal.JournalName;
 import io.agentsync.journal.JournalStore;
 import io.agentsync.journal.JournalStore.Session;
@@ -55,10 +69,10 @@ import org.jspecify.annotations.Nullable;
 public final class StoreSession {
 
   // Tests drive these parts by hand.
-  final SessionContext context;
+  public final SessionContext context;
   final DeliveredOutcomes delivered;
-  final Notifications notifications;
-  final SyncPointWorkers workers;
+  public final Notifications notifications;
+  public final SyncPointWorkers workers;
 
   private final OngoingWork work;
   private final RegisteredAgents agents;
@@ -223,7 +237,7 @@ public final class StoreSession {
 
   /**
    * As {@link #join}, but waits for the result. Every blocking arrival goes through here: its
-   * thread can share an append with other agents ({@link GroupCommit}) and receive notifications
+   * thread can share an append with other agents ({@code GroupCommit}) and receive notifications
    * itself ({@link Notifications}). An interrupt withdraws the arrival.
    *
    * @param begun receives the future before the thread blocks, so that others can cancel it

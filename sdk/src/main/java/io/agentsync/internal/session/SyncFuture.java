@@ -1,6 +1,9 @@
 package io.agentsync.internal.session;
 
 import io.agentsync.internal.session.OngoingWork.Withdrawable;
+import io.agentsync.internal.session.worker.Notifications;
+import io.agentsync.internal.session.worker.PendingOperation;
+import io.agentsync.internal.session.worker.SyncPointWorker;
 import io.agentsync.internal.syncpoint.JoinOperation.FindGeneration;
 import io.agentsync.internal.syncpoint.JoinRequest;
 import io.agentsync.model.AgentSyncException;
@@ -91,7 +94,7 @@ public final class SyncFuture extends AwaitedFuture<SyncResult>
    * Lets the agent arrive. The arrival of a blocking call is written by {@link #await}, any other
    * immediately.
    */
-  void arrive() {
+  public void arrive() {
     context.work().begin(this, owner);
     context.notifications().beginWaiting();
     try {

@@ -3,7 +3,10 @@ package io.agentsync.internal.diagnosis;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.agentsync.internal.deadlock.WaitingAgents;
-import io.agentsync.internal.diagnosis.Facts.Registry;
+import io.agentsync.internal.diagnosis.facts.Facts;
+import io.agentsync.internal.diagnosis.facts.Facts.Registry;
+import io.agentsync.internal.diagnosis.facts.TrackRecord;
+import io.agentsync.internal.diagnosis.rules.Sightings;
 import io.agentsync.internal.syncpoint.SyncRecord.Excuse;
 import io.agentsync.internal.syncpoint.SyncRecord.Extend;
 import io.agentsync.internal.syncpoint.SyncRecord.Mismatch;

@@ -3,9 +3,13 @@ package io.agentsync.internal.diagnosis;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.agentsync.internal.deadlock.WaitingAgents;
-import io.agentsync.internal.diagnosis.Facts.AgentEnd;
-import io.agentsync.internal.diagnosis.Sightings.Sighting;
+import io.agentsync.internal.diagnosis.facts.Facts;
+import io.agentsync.internal.diagnosis.facts.Facts.AgentEnd;
+import io.agentsync.internal.diagnosis.facts.TrackRecord;
 import io.agentsync.internal.diagnosis.reason.StoredReasons;
+import io.agentsync.internal.diagnosis.rules.Sightings;
+import io.agentsync.internal.diagnosis.rules.Sightings.Sighting;
+import io.agentsync.internal.diagnosis.text.CauseText;
 import io.agentsync.internal.syncpoint.CauseFacts;
 import io.agentsync.internal.syncpoint.CauseFacts.Fact;
 import io.agentsync.model.AgentActivity;

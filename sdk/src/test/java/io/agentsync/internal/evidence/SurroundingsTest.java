@@ -3,7 +3,7 @@ package io.agentsync.internal.evidence;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.agentsync.AgentSynchronizer;
-import io.agentsync.internal.follow.StoreView;
+import io.agentsync.internal.view.StoreView;
 import io.agentsync.journal.Engines;
 import io.agentsync.journal.Space;
 import io.agentsync.model.Durability;

@@ -11,6 +11,7 @@ import io.agentsync.internal.session.TestProcess;
 import io.agentsync.internal.syncpoint.Generation;
 import io.agentsync.internal.syncpoint.SyncPoint;
 import io.agentsync.internal.syncpoint.SyncRecord.Head;
+import io.agentsync.internal.view.StoreView;
 import io.agentsync.journal.Space;
 import io.agentsync.model.StoreException;
 import java.time.Duration;

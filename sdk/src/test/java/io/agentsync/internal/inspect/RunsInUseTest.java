@@ -3,8 +3,8 @@ package io.agentsync.internal.inspect;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.agentsync.AgentSynchronizer;
-import io.agentsync.internal.follow.StoreView;
 import io.agentsync.internal.session.ManualClock;
+import io.agentsync.internal.view.StoreView;
 import io.agentsync.journal.Engines;
 import io.agentsync.journal.Journal;
 import io.agentsync.journal.JournalStore;

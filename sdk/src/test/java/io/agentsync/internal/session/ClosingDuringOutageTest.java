@@ -3,6 +3,7 @@ package io.agentsync.internal.session;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.agentsync.internal.registry.Profile;
+import io.agentsync.internal.session.context.Ticker;
 import io.agentsync.model.ManualTime;
 import java.util.Map;
 import java.util.Set;

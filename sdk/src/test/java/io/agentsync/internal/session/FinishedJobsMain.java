@@ -4,6 +4,7 @@ import io.agentsync.Agent;
 import io.agentsync.AgentSynchronizer;
 import io.agentsync.SyncListener;
 import io.agentsync.internal.machine.SystemTime;
+import io.agentsync.internal.session.worker.SyncPointWorkers;
 import io.agentsync.journal.Engines;
 import io.agentsync.model.Cause;
 import io.agentsync.model.Durability;

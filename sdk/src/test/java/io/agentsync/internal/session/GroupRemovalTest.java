@@ -3,11 +3,11 @@ package io.agentsync.internal.session;
 import static io.agentsync.internal.session.TestProcess.POINT;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.agentsync.internal.follow.RemoteStore;
 import io.agentsync.internal.follow.SyncPointReader;
 import io.agentsync.internal.syncpoint.Generation;
 import io.agentsync.internal.syncpoint.SyncRecord.Head;
 import io.agentsync.internal.syncpoint.SyncRecord.Removed;
+import io.agentsync.internal.view.RemoteStore;
 import io.agentsync.journal.JournalName;
 import java.util.Map;
 import java.util.Optional;

@@ -2,6 +2,7 @@ package io.agentsync.internal.session;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.agentsync.internal.session.worker.Notifications;
 import io.agentsync.journal.JournalName;
 import java.time.Duration;
 import java.util.Set;

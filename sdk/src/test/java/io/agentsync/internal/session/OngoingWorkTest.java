@@ -2,6 +2,7 @@ package io.agentsync.internal.session;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.agentsync.internal.session.context.Ticker;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

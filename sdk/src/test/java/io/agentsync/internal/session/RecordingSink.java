@@ -1,5 +1,6 @@
 package io.agentsync.internal.session;
 
+import io.agentsync.internal.session.worker.PendingOperation;
 import io.agentsync.model.AgentSyncException;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -11,7 +12,7 @@ public final class RecordingSink<T> implements PendingOperation.Sink<T> {
   private @Nullable T result;
   private @Nullable AgentSyncException failure;
 
-  RecordingSink(Consumer<T> also) {
+  public RecordingSink(Consumer<T> also) {
     this.also = also;
   }
 
@@ -46,7 +47,7 @@ public final class RecordingSink<T> implements PendingOperation.Sink<T> {
     return result;
   }
 
-  AgentSyncException failure() {
+  public AgentSyncException failure() {
     if (failure == null) {
       throw new AssertionError("has not failed, but returned " + result);
     }

@@ -82,17 +82,17 @@ public final class ScriptedStore {
   }
 
   /** Lets the next such call fail without effect. */
-  ScriptedStore failBefore(String call) {
+  public ScriptedStore failBefore(String call) {
     return before(call, () -> fail(call));
   }
 
   /** Lets the next such call fail after its effect. */
-  ScriptedStore failAfter(String call) {
+  public ScriptedStore failAfter(String call) {
     return after(call, () -> fail(call));
   }
 
   /** Lets all such calls fail. */
-  void breakDown(String... which) {
+  public void breakDown(String... which) {
     broken.addAll(List.of(which));
   }
 
@@ -102,28 +102,28 @@ public final class ScriptedStore {
   }
 
   /** Makes the store unreachable. */
-  void cutOff() {
+  public void cutOff() {
     cutOff = true;
   }
 
   /** Loses the answer of the next such call. */
-  ScriptedStore loseAnswer(String call) {
+  public ScriptedStore loseAnswer(String call) {
     return after(call, ScriptedStore::unreachable);
   }
 
   /** Lets all calls succeed again. */
-  void heal() {
+  public void heal() {
     broken.clear();
     cutOff = false;
   }
 
   /** Changes all records before they are appended. */
-  void onTheWay(UnaryOperator<List<byte[]>> change) {
+  public void onTheWay(UnaryOperator<List<byte[]>> change) {
     way = change;
   }
 
   /** Damages the last record of the next append. */
-  void damageNext() {
+  public void damageNext() {
     onTheWay(
         records -> {
           onTheWay(UnaryOperator.identity());
@@ -139,7 +139,7 @@ public final class ScriptedStore {
   }
 
   /** Returns how many archived journals were read. */
-  int archivedRead() {
+  public int archivedRead() {
     return archivedRead;
   }
 

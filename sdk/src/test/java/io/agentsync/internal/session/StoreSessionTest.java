@@ -3,6 +3,7 @@ package io.agentsync.internal.session;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.agentsync.internal.evidence.WaitExplainer;
+import io.agentsync.internal.session.context.SessionLimits;
 import io.agentsync.internal.syncpoint.CompletionRule;
 import io.agentsync.internal.syncpoint.IsOpenOperation;
 import io.agentsync.internal.syncpoint.Spec;

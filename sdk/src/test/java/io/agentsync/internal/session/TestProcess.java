@@ -2,6 +2,10 @@ package io.agentsync.internal.session;
 
 import io.agentsync.internal.codec.SyncRecordCodec;
 import io.agentsync.internal.evidence.WaitExplainer;
+import io.agentsync.internal.session.context.SessionLimits;
+import io.agentsync.internal.session.context.Ticker;
+import io.agentsync.internal.session.worker.PendingOperation;
+import io.agentsync.internal.session.worker.SyncPointWorker;
 import io.agentsync.internal.syncpoint.CompletionRule;
 import io.agentsync.internal.syncpoint.DeclareOperation;
 import io.agentsync.internal.syncpoint.JoinOperation.FindGeneration;
@@ -45,9 +49,9 @@ public final class TestProcess {
   private static final long LONG = 4L * 1024 * 1024;
 
   private final String session;
-  final StoreSession real;
-  final WaitExplainer explainer;
-  final ScriptedNotifier notifier = new ScriptedNotifier();
+  public final StoreSession real;
+  public final WaitExplainer explainer;
+  public final ScriptedNotifier notifier = new ScriptedNotifier();
   private final SyncPointWorker worker;
   private @Nullable PendingOperation<?> newestCall;
 
@@ -112,12 +116,13 @@ public final class TestProcess {
   }
 
   /** Queues the arrival of an agent for the next turn. */
-  RecordingSink<SyncResult> enqueue(String agent, String... others) {
+  public RecordingSink<SyncResult> enqueue(String agent, String... others) {
     return enqueue(request(agent, view(agent, others), Optional.empty(), Optional.empty()));
   }
 
   /** As {@link #enqueue}, with a payload. */
-  RecordingSink<SyncResult> enqueueWithPayload(Object payload, String agent, String... others) {
+  public RecordingSink<SyncResult> enqueueWithPayload(
+      Object payload, String agent, String... others) {
     return enqueue(
         request(
             agent, view(agent, others), Optional.empty(), SyncRecordCodec.payload(agent, payload)));
@@ -131,12 +136,12 @@ public final class TestProcess {
     return recorded;
   }
 
-  void cancelNewestCall() {
+  public void cancelNewestCall() {
     worker.cancel(Objects.requireNonNull(newestCall));
   }
 
   /** Forces the generation; the result is whether this call ended it. */
-  RecordingSink<Boolean> force() {
+  public RecordingSink<Boolean> force() {
     RecordingSink<Boolean> recorded = new RecordingSink<>(effective -> {});
     PendingOperation.Sink<RepairReport> sink =
         new PendingOperation.Sink<>() {
@@ -173,7 +178,7 @@ public final class TestProcess {
   }
 
   /** Reads after a notification. */
-  void receiveNotification() {
+  public void receiveNotification() {
     worker.notified();
   }
 
@@ -182,17 +187,17 @@ public final class TestProcess {
     return worker.remove(newest -> true, Duration.ZERO);
   }
 
-  SyncPointWorker worker() {
+  public SyncPointWorker worker() {
     return worker;
   }
 
   /** Returns the sessions that were notified. */
-  Set<String> notified() {
+  public Set<String> notified() {
     return Set.copyOf(notifier.notified);
   }
 
   /** Returns the future of an agent that has not arrived yet. */
-  SyncFuture future(String agent, String... others) {
+  public SyncFuture future(String agent, String... others) {
     StoreHandle owner =
         new StoreHandle(real.context.store(), real.time(), Duration.ZERO, Optional.empty());
     return real.newFuture(
@@ -206,7 +211,7 @@ public final class TestProcess {
   }
 
   /** As {@link #call}, with a timeout. */
-  RecordingSink<SyncResult> callFor(Duration timeout, String agent, String... others) {
+  public RecordingSink<SyncResult> callFor(Duration timeout, String agent, String... others) {
     RecordingSink<SyncResult> recorded =
         enqueue(request(agent, view(agent, others), Optional.of(timeout), Optional.empty()));
     worker.runQueued();
@@ -269,10 +274,10 @@ public final class TestProcess {
   }
 
   /** Notes which sessions are notified, and does something when a thread begins to listen. */
-  static final class ScriptedNotifier implements Notifier {
+  public static final class ScriptedNotifier implements Notifier {
     final List<String> notified = new CopyOnWriteArrayList<>();
     Supplier<Set<JournalName>> answer = Set::of;
-    Supplier<?> awaited = List::of;
+    public Supplier<?> awaited = List::of;
 
     @Override
     public void notifySessions(Set<String> sessions, JournalName journal) {

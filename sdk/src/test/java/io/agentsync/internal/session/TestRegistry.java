@@ -3,6 +3,11 @@ package io.agentsync.internal.session;
 import io.agentsync.internal.follow.ActivityLog;
 import io.agentsync.internal.registry.Profile;
 import io.agentsync.internal.registry.Registration;
+import io.agentsync.internal.session.agents.RegisteredAgents;
+import io.agentsync.internal.session.context.Peers;
+import io.agentsync.internal.session.context.SessionContext;
+import io.agentsync.internal.session.context.SessionLimits;
+import io.agentsync.internal.session.context.Ticker;
 import io.agentsync.journal.JournalName;
 import io.agentsync.journal.JournalStore;
 import io.agentsync.journal.JournalStore.Session;
@@ -14,16 +19,16 @@ import java.util.Set;
 import java.util.function.Consumer;
 
 /** The registry as one process uses it: with a session of its own, without notifications. */
-final class TestRegistry implements AutoCloseable {
+public final class TestRegistry implements AutoCloseable {
 
   private static final Profile PROFILE = new Profile("role", Set.of("x"), Map.of());
 
   final Session session;
-  final RegisteredAgents agents;
+  public final RegisteredAgents agents;
   final ScriptedPeers peers = new ScriptedPeers();
   private final TimeSource time;
 
-  TestRegistry(JournalStore store, TimeSource time) {
+  public TestRegistry(JournalStore store, TimeSource time) {
     this.time = time;
     this.session = store.openSession(time.now());
     SessionContext context =
@@ -50,7 +55,7 @@ final class TestRegistry implements AutoCloseable {
     }
   }
 
-  Registration register(String agent) {
+  public Registration register(String agent) {
     return agents.register(agent, PROFILE);
   }
 

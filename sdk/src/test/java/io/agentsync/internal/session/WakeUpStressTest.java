@@ -37,8 +37,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Lets threads race through {@link Notifications} and {@link GroupCommit}. The poll once a second
- * would hide a lost wake-up, so it is turned off here, and a lost wake-up leaves an agent blocked.
+ * Lets threads race through {@link io.agentsync.internal.session.worker.Notifications} and {@code
+ * GroupCommit}. The poll once a second would hide a lost wake-up, so it is turned off here, and a
+ * lost wake-up leaves an agent blocked.
  */
 class WakeUpStressTest {
 

@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.agentsync.internal.codec.SyncRecordCodec;
-import io.agentsync.internal.diagnosis.JournalCauses;
 import io.agentsync.internal.diagnosis.reason.RootCause;
+import io.agentsync.internal.diagnosis.rules.JournalCauses;
 import io.agentsync.internal.syncpoint.GatherRecord.Collect;
 import io.agentsync.internal.syncpoint.GatherRecord.Deliver;
 import io.agentsync.internal.syncpoint.GatherRecord.Discard;

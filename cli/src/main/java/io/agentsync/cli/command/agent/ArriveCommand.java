@@ -1,0 +1,142 @@
+package io.agentsync.cli.command.agent;
+
+import io.agentsync.AgentSynchronizer;
+import io.agentsync.cli.invocation.CommandException;
+import io.agentsync.cli.invocation.ExitCode;
+import io.agentsync.cli.invocation.GenerationId;
+import io.agentsync.cli.invocation.Invocation;
+import io.agentsync.cli.invocation.Subcommand;
+import io.agentsync.cli.render.CauseLines;
+import io.agentsync.cli.render.SyncReport;
+import io.agentsync.cli.text.TimeText;
+import io.agentsync.model.SyncOptions;
+import io.agentsync.model.SyncStatus;
+import io.agentsync.model.WhichGenerationException;
+import io.agentsync.model.text.ShellWord;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Arrives at a sync point without waiting for the others. */
+@Command(
+    name = "arrive",
+    addMethodSubcommands = false,
+    aliases = "--arrive",
+    description = "Arrive at a sync point without waiting for the other agents.",
+    footer =
+        """
+        Use `arrive` for an agent that runs as a series of short commands. The arrival remains in
+        effect after the command exits, and the exit code is 0 even if other agents are still
+        missing. Use `wait` to get the outcome, or `withdraw` to cancel the arrival.
+
+        The output shows which value of --after to use next. The same value always refers to the
+        same generation, so you can safely retry a call whose output was lost.
+        """)
+public final class ArriveCommand extends Subcommand<ExitCode> {
+
+  /** Limits how long it may take to read an outcome that has already been recorded. */
+  private static final Duration TIME_TO_READ = Duration.ofSeconds(30);
+
+  @Parameters(paramLabel = "ID", description = "Sync point to arrive at.")
+  String id = "";
+
+  @Mixin ArrivalOptions arrival = new ArrivalOptions();
+
+  @Option(
+      names = "--after",
+      paramLabel = "N",
+      description =
+          "Last generation whose outcome this agent has seen, or 0 if it has seen none."
+              + " Needed once a generation has completed.")
+  Optional<Long> after = Optional.empty();
+
+  public ArriveCommand(Invocation call) {
+    super(call);
+  }
+
+  @Override
+  public ExitCode call() {
+    String agent = call.agent(arrival.agent);
+    SyncOptions options = arrival.recordingRejection(call, id, this::options);
+    long began = System.nanoTime();
+    Duration timeout = options.timeout().orElse(AgentSynchronizer.DEFAULT_TIMEOUT);
+    Supplier<Duration> rest = () -> timeout.minusNanos(System.nanoTime() - began);
+    try (AgentSynchronizer synchronizer = call.openOrCreate()) {
+      SyncStatus status =
+          call.arrive(
+              synchronizer, id, () -> synchronizer.arrive(id, agent, arrival.others, options));
+      if (status.open()) {
+        return printOpen(
+            synchronizer, SyncReport.arrived(synchronizer.location(), agent, status), rest);
+      }
+      ExitCode code = printOutcome(synchronizer, agent, new GenerationId(id, status.generation()));
+      arrival.noteIfAlone(call, agent, status.required());
+      return code;
+    } catch (WhichGenerationException e) {
+      throw CommandException.usage(question(agent, e));
+    }
+  }
+
+  private SyncOptions options() {
+    SyncOptions.Builder options = arrival.checked(call);
+    after.ifPresent(options::after);
+    return options.build();
+  }
+
+  private ExitCode printOpen(
+      AgentSynchronizer synchronizer, SyncReport arrived, Supplier<Duration> rest) {
+    call.print(arrived, false);
+    if (call.forPeople() && !call.quiet()) {
+      List<String> lines = new ArrayList<>();
+      new TimelyRead(synchronizer, rest)
+          .of(() -> synchronizer.diagnoseSyncIssues(id))
+          .flatMap(CauseLines::urgent)
+          .map(cause -> cause.summary().get(0))
+          .ifPresent(why -> lines.add("Reason: " + why));
+      arrived
+          .deadline()
+          .ifPresent(time -> lines.add("Deadline: " + TimeText.until(time, call.now())));
+      String run = arrived.run().map(name -> " --run " + name).orElse("");
+      lines.add(
+          "To get the outcome: sync-diag wait %s%s"
+              .formatted(ShellWord.of(id + "#" + arrived.generation()), run));
+      lines.add("To retry this call, use --after " + arrived.after());
+      lines.forEach(line -> call.printLine(call.inCommands(line)));
+    }
+    return ExitCode.DONE;
+  }
+
+  private ExitCode printOutcome(AgentSynchronizer synchronizer, String agent, GenerationId ended) {
+    SyncReport outcome =
+        SyncReport.of(
+            synchronizer.location(),
+            synchronizer.run(),
+            Optional.of(agent),
+            WaitCommand.await(synchronizer, ended, TIME_TO_READ)
+                .orElseThrow(() -> WaitCommand.interrupted(ended)));
+    ExitCode code = call.printOutcome(outcome);
+    if (call.forPeople() && !call.quiet()) {
+      call.printLine("To arrive at the next generation, use --after " + outcome.after());
+    }
+    return code;
+  }
+
+  private String question(String agent, WhichGenerationException which) {
+    GenerationId completed = new GenerationId(id, which.completed());
+    return "no arrival was recorded for %s, because %s has already completed %s %s. Retry with --after %d to arrive at the next generation, or with --after %d to get the outcome of %s."
+        .formatted(
+            agent,
+            completed,
+            which.tookPart() ? "with" : "without",
+            agent,
+            which.newest(),
+            which.completed() - 1,
+            completed);
+  }
+}

@@ -1,0 +1,142 @@
+package io.agentsync.cli.command.agent;
+
+import io.agentsync.AgentSynchronizer;
+import io.agentsync.admin.Courier;
+import io.agentsync.cli.invocation.CommandException;
+import io.agentsync.cli.invocation.ExitCode;
+import io.agentsync.cli.invocation.Invocation;
+import io.agentsync.cli.invocation.Subcommand;
+import io.agentsync.cli.render.DeliveryReport;
+import io.agentsync.model.Delivery;
+import io.agentsync.model.StoreBusyException;
+import io.agentsync.model.StoreException;
+import io.agentsync.model.WorkerFailure;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** Hands in a worker's result or failure from a shell. */
+@Command(
+    name = "deliver",
+    aliases = "--deliver",
+    description = "Hand in a worker's result to a gather, without waiting.",
+    footer =
+        """
+        A worker may deliver before or after the lead has started `gather`. Its first result is
+        final, and replaces any failure that it has delivered before.
+
+        Exits with 0 if the delivery counts, even if it is a failure. Exits with 1 if the gather has
+        already ended or has no room left, and with 3 if the lead did not ask for this worker.
+        """)
+public final class DeliverCommand extends Subcommand<ExitCode> {
+
+  @Spec CommandSpec spec = CommandSpec.create();
+
+  @Parameters(paramLabel = "ID", description = "Gather to deliver to.")
+  String id = "";
+
+  @Option(
+      names = "--agent",
+      paramLabel = "AGENT",
+      description = "Name of the worker (default: $$AGENT_SYNC_AGENT).")
+  Optional<String> agent = Optional.empty();
+
+  @Option(
+      names = "--payload",
+      paramLabel = "JSON",
+      description =
+          "Result for the lead. Use @FILE to read it from a file, or - to read it from stdin."
+              + " Without it, the worker succeeds without a result.")
+  Optional<String> payload = Optional.empty();
+
+  @Option(
+      names = "--fail",
+      paramLabel = "REASON",
+      description = "Deliver a failure, so that the lead stops waiting for this worker.")
+  Optional<String> failure = Optional.empty();
+
+  public DeliverCommand(Invocation call) {
+    super(call);
+  }
+
+  @Override
+  public ExitCode call() {
+    String worker = call.agent(agent);
+    if (payload.isPresent() && failure.isPresent()) {
+      throw CommandException.usage(
+          "--payload conflicts with --fail, because a failure has no result; use only one of them");
+    }
+    Optional<Object> result = payload.map(this::read);
+    try (AgentSynchronizer synchronizer = call.openOrCreate()) {
+      synchronizer.admin().recordArrivalsOf(worker);
+      Delivery delivery =
+          deliver(synchronizer.admin().courier(id, worker, call::printError), worker, result);
+      if (delivery.counts() || !call.forPeople()) {
+        call.print(
+            new DeliveryReport(
+                synchronizer.location(), synchronizer.run(), delivery, failure.isPresent()),
+            false);
+      }
+      if (!delivery.counts()) {
+        call.printError(delivery.message());
+      }
+      return codeOf(delivery);
+    }
+  }
+
+  private Delivery deliver(Courier courier, String worker, Optional<Object> result) {
+    Runnable interrupted =
+        () ->
+            call.printError(
+                "interrupted before the delivery was confirmed. " + redelivery(worker, result));
+    try (ExitNotice unused = new ExitNotice(interrupted)) {
+      return failure.isPresent()
+          ? courier.fail(WorkerFailure.reported(failure.get()))
+          : courier.deliver(result.orElse(null));
+    } catch (StoreException e) {
+      throw new CommandException(
+          e instanceof StoreBusyException ? ExitCode.BUSY : ExitCode.STORE,
+          "%s. %s".formatted(e.getMessage(), redelivery(worker, result)));
+    }
+  }
+
+  private String redelivery(String worker, Optional<Object> result) {
+    Redelivery again = new Redelivery(call, id, worker);
+    if (result.isEmpty()) {
+      return failure.map(again::ofFailure).orElseGet(again::withoutResult);
+    }
+    String given = payload.orElseThrow();
+    if (given.startsWith("@") && !given.equals("@-")) {
+      Path file = call.directory().resolve(given.substring(1));
+      // A name such as /dev/stdin means something else in the next process.
+      if (Files.isRegularFile(file) && !file.startsWith("/dev")) {
+        return again.ofFile(file);
+      }
+    }
+    return again.ofUnsaved(result.get());
+  }
+
+  /** Reads the payload. If it is invalid, a lead that waits for this worker learns why. */
+  private Object read(String given) {
+    PayloadSource source = new PayloadSource(call, given);
+    try {
+      return source.readWithHint(spec);
+    } catch (CommandException e) {
+      RejectedArrivals.record(call, id, agent, source.rejection());
+      throw e;
+    }
+  }
+
+  static ExitCode codeOf(Delivery delivery) {
+    return switch (delivery.status()) {
+      case RECORDED, ALREADY_DELIVERED -> ExitCode.DONE;
+      case LATE, TOO_LARGE -> ExitCode.FINDINGS;
+      case UNEXPECTED -> ExitCode.UNKNOWN;
+    };
+  }
+}

@@ -1,0 +1,224 @@
+package io.agentsync.cli.command.agent;
+
+import io.agentsync.AgentSynchronizer;
+import io.agentsync.SynchronizedAgentRegistry;
+import io.agentsync.cli.invocation.CommandException;
+import io.agentsync.cli.invocation.Invocation;
+import io.agentsync.cli.invocation.Subcommand;
+import io.agentsync.cli.invocation.SuggestedCommand;
+import io.agentsync.cli.invocation.TypedArguments;
+import io.agentsync.cli.live.SignalHandlers;
+import io.agentsync.internal.machine.InheritedDescriptors;
+import io.agentsync.model.AgentConflictException;
+import io.agentsync.model.AgentInfo;
+import io.agentsync.model.AgentStatus;
+import io.agentsync.model.AgentSyncException;
+import io.agentsync.model.Liveness;
+import io.agentsync.model.Names;
+import java.io.File;
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** Runs a command, and keeps it registered as an agent until it exits. */
+@Command(
+    name = "exec",
+    aliases = "--exec",
+    description = "Run a command as an agent.",
+    footer =
+        """
+        The agent is registered for as long as the command runs, so the other agents find out if
+        the command dies. If the command succeeds, the agent is deregistered. If the command
+        fails, the agent's status becomes ERROR. On Linux, if the command succeeds but leaves a
+        process running, the agent stays registered until that process ends.
+
+        While the command runs, exec records whether it is working or what it is blocked on, so
+        that the agents that wait for it can report that. To turn this off, set
+        AGENT_SYNC_SAMPLING=off.
+
+        The command receives $$AGENT_SYNC_AGENT, $$AGENT_SYNC_STORE and, in a run,
+        $$AGENT_SYNC_RUN, so it can call `sync` without naming the agent or the store.
+
+        Exits with the command's exit code, or with 126 or 127 if the command cannot be started.
+
+        With --deliver-to, the command is a worker of a gather. When it has ended, exec delivers the
+        file of --payload. It delivers a failure instead if the exit code is not 0, or if the file
+        is missing, invalid, too large or left over from before the command. If the command
+        succeeds but its result does not count, exec exits as deliver does. The command is not run
+        if the gather already has a result from this agent.
+        """)
+public final class ExecCommand extends Subcommand<Integer> {
+
+  /** Short enough to keep the agent from being considered late, which happens after 30 seconds. */
+  private static final long HEARTBEAT_SECONDS = 20;
+
+  private static final int CANNOT_RUN = 126;
+  private static final int NOT_FOUND = 127;
+
+  @Spec CommandSpec spec = CommandSpec.create();
+
+  @Parameters(index = "0", paramLabel = "AGENT", description = "Name of the agent.")
+  String agent = "";
+
+  @Parameters(
+      index = "1..*",
+      arity = "1..*",
+      paramLabel = "COMMAND",
+      description =
+          "Program to run, and its arguments. Any options after the program are passed to" + " it.")
+  List<String> command = List.of();
+
+  @Option(
+      names = "--role",
+      paramLabel = "TEXT",
+      description = "Free-text description of the agent's role.")
+  String role = "";
+
+  @Option(
+      names = "--deliver-to",
+      paramLabel = "ID",
+      description = "Deliver the command's result or failure to this gather.")
+  Optional<String> gatherId = Optional.empty();
+
+  @Option(
+      names = "--payload",
+      paramLabel = "@FILE",
+      description =
+          "JSON file to which the command writes its result. Without it, exit code 0 is a success"
+              + " without a result. Requires --deliver-to.")
+  Optional<String> payload = Optional.empty();
+
+  public ExecCommand(Invocation call) {
+    super(call);
+  }
+
+  @Override
+  public Integer call() throws InterruptedException {
+    Optional<ResultFile> file = payload.map(this::resultFile);
+    gatherId.ifPresent(id -> Names.require("gather ID", id));
+    CompletableFuture<Process> started = new CompletableFuture<>();
+    try (AgentSynchronizer synchronizer = call.openOrCreate();
+        SignalHandlers unused = SignalHandlers.forwardingTo(started)) {
+      SynchronizedAgentRegistry registry = synchronizer.registry();
+      Optional<ExecWorker> worker =
+          gatherId.map(id -> new ExecWorker(call, synchronizer, id, agent, file));
+      Process process =
+          worker.isPresent()
+              ? worker.get().start(role, builder())
+              : registry.startAgent(agent, role, builder());
+      started.complete(process);
+      Optional<AgentInfo> first = registration(registry);
+      while (!process.waitFor(HEARTBEAT_SECONDS, TimeUnit.SECONDS)) {
+        sendHeartbeat(registry, first);
+      }
+      // The delivery comes first, so that a lead never finds the worker gone without it.
+      int code = worker.map(it -> it.deliver(process.exitValue())).orElse(process.exitValue());
+      recordEnd(registry, first, process);
+      if (process.exitValue() == NOT_FOUND) {
+        explainShellSyntax();
+      }
+      return code;
+    } catch (IOException e) {
+      call.printError("cannot start the command: " + e.getMessage());
+      return CANNOT_RUN;
+    }
+  }
+
+  private ResultFile resultFile(String given) {
+    if (gatherId.isEmpty()) {
+      throw CommandException.usage(
+          "--payload needs --deliver-to ID, which names the gather that receives the result");
+    }
+    if (!given.startsWith("@") || given.equals("@") || given.equals("@-")) {
+      throw CommandException.usage(
+          "--payload must name the file that the command writes, as in @result.json, but is \"%s\""
+              .formatted(SuggestedCommand.shown(given)));
+    }
+    return new ResultFile(call, given.substring(1));
+  }
+
+  /** Suggests another command if the program looks like a whole command line. */
+  private void explainShellSyntax() {
+    String program = command.get(0);
+    if (command.size() == 1 && program.contains(" ") && !new File(program).exists()) {
+      List<String> words = SuggestedCommand.typed(spec);
+      words.addAll(words.size() - 1, List.of("sh", "-c"));
+      call.printError(
+          "exec expects a program and its arguments, not a shell command in one string"
+              + SuggestedCommand.question(words));
+    }
+  }
+
+  private ProcessBuilder builder() {
+    List<String> words =
+        InheritedDescriptors.passedTo(TypedArguments.starting(command), call::printError);
+    ProcessBuilder builder = new ProcessBuilder(words).inheritIO();
+    call.prepareEnvironment(builder.environment(), agent);
+    return builder;
+  }
+
+  /** Sends a heartbeat, unless the command has taken over the registration and sends its own. */
+  private void sendHeartbeat(SynchronizedAgentRegistry registry, Optional<AgentInfo> first) {
+    try {
+      if (registration(registry).filter(info -> isOwn(info, first)).isPresent()) {
+        registry.heartbeat(agent);
+      }
+    } catch (AgentSyncException e) {
+      // The command does not depend on the store. The next heartbeat may succeed.
+    }
+  }
+
+  private Optional<AgentInfo> registration(SynchronizedAgentRegistry registry) {
+    try {
+      return registry.getAgent(agent);
+    } catch (AgentSyncException e) {
+      // The command is already running, so a store failure must not stop the wait for it.
+      return Optional.empty();
+    }
+  }
+
+  private void recordEnd(
+      SynchronizedAgentRegistry registry, Optional<AgentInfo> first, Process process) {
+    int code = process.exitValue();
+    try {
+      Optional<AgentInfo> left = registry.getAgent(agent).filter(info -> isOver(info, first));
+      if (left.isEmpty()) {
+        return;
+      }
+      if (code != 0 && left.get().status() != AgentStatus.ERROR) {
+        registry.updateAgentStatus(agent, AgentStatus.ERROR, "exit code " + code);
+      }
+      if (!registry.handOver(process) && code == 0) {
+        registry.deregisterAgent(agent);
+      }
+    } catch (AgentConflictException e) {
+      // A process that the command started has just registered the agent itself.
+    } catch (AgentSyncException e) {
+      call.printError("cannot record that %s has exited: %s".formatted(agent, e.getMessage()));
+    }
+  }
+
+  /** Returns false if another process, such as a daemon, has since taken over the agent ID. */
+  private boolean isOver(AgentInfo info, Optional<AgentInfo> first) {
+    return info.liveness() == Liveness.DEAD || isOwn(info, first);
+  }
+
+  /** A command that updates its worker's profile registers it again, but exec still holds it. */
+  private boolean isOwn(AgentInfo info, Optional<AgentInfo> first) {
+    return first
+        .filter(
+            it ->
+                it.registeredAt().equals(info.registeredAt())
+                    || (gatherId.isPresent()
+                        && it.process().isPresent()
+                        && it.process().equals(info.process())))
+        .isPresent();
+  }
+}

@@ -1,0 +1,197 @@
+package io.agentsync.cli.command.agent;
+
+import io.agentsync.AgentSynchronizer;
+import io.agentsync.Gathers;
+import io.agentsync.admin.Courier;
+import io.agentsync.cli.invocation.CommandException;
+import io.agentsync.cli.invocation.ExitCode;
+import io.agentsync.cli.invocation.Invocation;
+import io.agentsync.cli.live.SignalHandlers;
+import io.agentsync.model.AgentSyncException;
+import io.agentsync.model.Delivery;
+import io.agentsync.model.InvalidRequestException;
+import io.agentsync.model.WorkerFailure;
+import java.io.IOException;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+
+/** Speaks for a command that {@code exec --deliver-to} runs as a worker of a gather (G-6). */
+final class ExecWorker {
+
+  /** The JDK, like a shell, reports a death by a signal as this plus the signal's number. */
+  private static final int SIGNAL_BASE = 128;
+
+  private static final int LAST_SIGNAL = 31;
+
+  private static final String NO_RESULT = "exited with code 0 but has no result: ";
+
+  private final Invocation call;
+  private final AgentSynchronizer synchronizer;
+  private final Gathers gathers;
+  private final String id;
+  private final String agent;
+  private final Optional<ResultFile> file;
+  private final Courier courier;
+  private Optional<SignalHandlers> signals = Optional.empty();
+  private boolean startedLate;
+
+  ExecWorker(
+      Invocation call,
+      AgentSynchronizer synchronizer,
+      String id,
+      String agent,
+      Optional<ResultFile> file) {
+    this.call = call;
+    this.synchronizer = synchronizer;
+    this.gathers = synchronizer.gathers();
+    this.id = id;
+    this.agent = agent;
+    this.file = file;
+    this.courier = synchronizer.admin().courier(id, agent, call::printError);
+  }
+
+  /**
+   * Registers the worker, records its start, and starts its command.
+   *
+   * @throws CommandException if the command was not started because its result already counts
+   */
+  Process start(String role, ProcessBuilder command) throws IOException, InterruptedException {
+    if (file.isPresent()) {
+      file.get().beforeCommand();
+    }
+    try {
+      Process process = gathers.supervise(id, agent, role, command, this::started);
+      signals =
+          Optional.of(
+              SignalHandlers.forwardingTo(
+                  CompletableFuture.completedFuture(process), courier::stop));
+      return process;
+    } catch (CommandException | InvalidRequestException e) {
+      deregister();
+      throw e;
+    } catch (IOException e) {
+      fail(WorkerFailure.reported("its command could not be started: " + e.getMessage()));
+      deregister();
+      throw e;
+    }
+  }
+
+  private void started(Delivery start) {
+    if (start.status() == Delivery.Status.ALREADY_DELIVERED) {
+      throw new CommandException(
+          ExitCode.DONE,
+          start.message()
+              + " The command was not run."
+              + courier.describeEarlierResult().map(" "::concat).orElse(""));
+    }
+    startedLate = start.status() == Delivery.Status.LATE;
+    if (!start.counts()) {
+      // The result is still recorded (G-7, G-8), but the user may prefer to stop a long command.
+      call.printError(start.message() + " The command is run anyway.");
+    }
+  }
+
+  /** Delivers for the command that has ended, unless it did so itself. Returns exec's exit code. */
+  int deliver(int exitCode) {
+    ExitCode delivered;
+    try {
+      delivered =
+          courier
+              .retrying(() -> ownReceipt().map(this::judgeOwn))
+              .orElseGet(() -> handIn(exitCode));
+    } catch (AgentSyncException e) {
+      call.printError(
+          "cannot deliver for %s to %s: %s. %s"
+              .formatted(agent, id, e.getMessage(), redelivery(exitCode)));
+      delivered = ExitCode.STORE;
+    } finally {
+      signals.ifPresent(SignalHandlers::close);
+    }
+    return exitCode == 0 ? delivered.code() : exitCode;
+  }
+
+  /** After a cleanup, a start is not recorded, so the last receipt may be an earlier attempt's. */
+  private Optional<Delivery> ownReceipt() {
+    return gathers
+        .receipt(id, agent)
+        .filter(it -> !startedLate || it.status() == Delivery.Status.LATE);
+  }
+
+  /** Never suggests delivering a file that exec itself would refuse, such as a leftover. */
+  private String redelivery(int exitCode) {
+    Redelivery again = new Redelivery(call, id, agent);
+    if (exitCode != 0) {
+      return again.ofFailure(describe(exitCode));
+    }
+    try {
+      file.ifPresent(ResultFile::read);
+      return file.map(ResultFile::path).map(again::ofFile).orElseGet(again::withoutResult);
+    } catch (CommandException e) {
+      return again.ofFailure(NO_RESULT + e.getMessage());
+    }
+  }
+
+  /** Judges what the command has delivered itself, for which it has had its own receipt. */
+  private ExitCode judgeOwn(Delivery own) {
+    if (own.counts() && gathers.status(id).filter(it -> it.succeeded().contains(agent)).isEmpty()) {
+      call.printError("%s has delivered a failure to \"%s\".".formatted(agent, id));
+      return ExitCode.FINDINGS;
+    }
+    return judge(own);
+  }
+
+  private ExitCode handIn(int exitCode) {
+    if (exitCode != 0) {
+      return judge(courier.fail(WorkerFailure.exited(exitCode, describe(exitCode))));
+    }
+    try {
+      return judge(courier.deliver(file.map(ResultFile::read).orElse(null)));
+    } catch (CommandException | InvalidRequestException e) {
+      String reason = NO_RESULT + e.getMessage();
+      call.printError(agent + " " + reason);
+      judge(courier.fail(WorkerFailure.exited(0, reason)));
+      return ExitCode.FINDINGS;
+    }
+  }
+
+  private ExitCode judge(Delivery delivery) {
+    if (delivery.counts()) {
+      return ExitCode.DONE;
+    }
+    call.printError(delivery.message());
+    return DeliverCommand.codeOf(delivery);
+  }
+
+  private static String describe(int exitCode) {
+    int signal = exitCode - SIGNAL_BASE;
+    return "exited with code "
+        + exitCode
+        + switch (exitCode) {
+          case 126 -> " (the command could not be run)";
+          case 127 -> " (command not found)";
+          case 130 -> " (killed by SIGINT)";
+          case 137 -> " (killed by SIGKILL, possibly for lack of memory)";
+          case 143 -> " (killed by SIGTERM)";
+          default ->
+              signal > 0 && signal <= LAST_SIGNAL ? " (killed by signal " + signal + ")" : "";
+        };
+  }
+
+  private void fail(WorkerFailure failure) {
+    // No work was done, so this is not worth waiting for the store.
+    courier.stop();
+    try {
+      courier.fail(failure);
+    } catch (AgentSyncException e) {
+      call.printError("cannot deliver for %s to %s: %s".formatted(agent, id, e.getMessage()));
+    }
+  }
+
+  private void deregister() {
+    try {
+      synchronizer.registry().deregisterAgent(agent);
+    } catch (AgentSyncException e) {
+      // The agent ends with this process anyway, and the caller reports the first error.
+    }
+  }
+}

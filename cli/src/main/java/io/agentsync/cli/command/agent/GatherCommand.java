@@ -1,0 +1,151 @@
+package io.agentsync.cli.command.agent;
+
+import io.agentsync.AgentSynchronizer;
+import io.agentsync.Gathering;
+import io.agentsync.cli.command.agent.SyncCommand.LossGrace;
+import io.agentsync.cli.invocation.CommandException;
+import io.agentsync.cli.invocation.DurationConverter;
+import io.agentsync.cli.invocation.ExitCode;
+import io.agentsync.cli.invocation.Invocation;
+import io.agentsync.cli.invocation.Subcommand;
+import io.agentsync.cli.render.GatherReport;
+import io.agentsync.model.Gathered;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.Set;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** Waits for the results of workers from a shell, as their lead. */
+@Command(
+    name = "gather",
+    aliases = "--gather",
+    description = "Wait for the results of workers, as their lead.",
+    footer =
+        """
+        Workers hand in their results with `deliver` or `exec --deliver-to`. The gather ends when
+        every worker has delivered, failed or been lost, or at the deadline. Whatever the outcome,
+        it prints the results that came, and the reason for each other worker.
+
+        Exits with 0 if the outcome is COMPLETED or FORCED, and with 1 otherwise. Interrupting the
+        command leaves the gather open.
+
+        An ID is used once, so give each job its own run (--run or $$AGENT_SYNC_RUN). To print the
+        results again, use `wait`.
+        """)
+public final class GatherCommand extends Subcommand<ExitCode> {
+
+  private static final Duration FOREVER = Duration.ofDays(3650);
+
+  @Spec CommandSpec spec = CommandSpec.create();
+
+  @Parameters(paramLabel = "ID", description = "Gather that the workers deliver to.")
+  String id = "";
+
+  @Option(
+      names = "--agent",
+      paramLabel = "AGENT",
+      description = "Name of the lead (default: $$AGENT_SYNC_AGENT).")
+  Optional<String> agent = Optional.empty();
+
+  @Option(
+      names = "--from",
+      split = ",",
+      paramLabel = "AGENT",
+      description = "Comma-separated list of the workers.")
+  Set<String> workers = Set.of();
+
+  @Option(
+      names = "--expect",
+      paramLabel = "N",
+      description =
+          "Number of workers, instead of their names. The workers are then the first N that"
+              + " deliver, fail or are lost.")
+  Optional<Integer> expected = Optional.empty();
+
+  @Option(
+      names = "--at-least",
+      paramLabel = "N",
+      description =
+          "Succeed with FORCED if at least N workers have succeeded. The gather still waits for"
+              + " the other workers until the deadline.")
+  Optional<Integer> atLeast = Optional.empty();
+
+  @Option(
+      names = "--timeout",
+      paramLabel = "DURATION",
+      converter = DurationConverter.class,
+      description = "How long the workers have, from the first lead's call (default: 30s).")
+  Optional<Duration> timeout = Optional.empty();
+
+  @Option(
+      names = "--loss-grace",
+      paramLabel = "DURATION",
+      converter = LossGrace.Converter.class,
+      description =
+          "How long to wait for a worker to restart after it dies (default: 15s). After that,"
+              + " the worker is lost. Use `off` to wait until the deadline.")
+  Optional<LossGrace> lossGrace = Optional.empty();
+
+  public GatherCommand(Invocation call) {
+    super(call);
+  }
+
+  @Override
+  public ExitCode call() {
+    String lead = call.agent(agent);
+    workers.forEach(name -> ArrivalOptions.checkListed(spec, "--from", name));
+    if (workers.isEmpty() == expected.isEmpty()) {
+      throw CommandException.usage(
+          expected.isEmpty()
+              ? "no workers were specified; name them with --from A,B,C or give their number with --expect N"
+              : "--from conflicts with --expect; either name the workers or give their number");
+    }
+    try (AgentSynchronizer synchronizer = call.openOrCreate();
+        ExitDelay unused = new ExitDelay()) {
+      synchronizer.admin().recordArrivalsOf(lead);
+      Gathering<Object> gathering = prepare(synchronizer.gathers().gather(id, lead, Object.class));
+      Gathered<Object> gathered =
+          call.tellingCauses(synchronizer, id, () -> await(synchronizer, gathering)).orElse(null);
+      if (gathered == null) {
+        // Printed here, because the process may be gone as soon as the ExitDelay is closed.
+        call.printError(
+            "interrupted; the gather %s stays open. %s"
+                .formatted(id, GatherOutput.howToGetResults(call, id)));
+        return ExitCode.INTERRUPTED;
+      }
+      return GatherOutput.print(
+          call,
+          GatherReport.of(
+              synchronizer.location(),
+              synchronizer.run(),
+              Optional.of(lead),
+              gathered,
+              call.time().now().wall()));
+    }
+  }
+
+  private Gathering<Object> prepare(Gathering<Object> gathering) {
+    expected.ifPresentOrElse(gathering::expect, () -> gathering.from(workers));
+    atLeast.ifPresent(gathering::atLeast);
+    timeout.ifPresent(gathering::within);
+    lossGrace.ifPresent(
+        grace -> grace.time().ifPresentOrElse(gathering::lossGrace, gathering::waitForLost));
+    return gathering;
+  }
+
+  /** Returns the outcome, or nothing if the process is exiting. */
+  private Optional<Gathered<Object>> await(
+      AgentSynchronizer synchronizer, Gathering<Object> gathering) {
+    try (WaitingNotice unused = WaitingNotice.start(call, synchronizer, id)) {
+      return gathering.poll(FOREVER);
+    } catch (InterruptedException e) {
+      // Only a test that runs the tool within its process interrupts this thread.
+      Thread.currentThread().interrupt();
+      return Optional.empty();
+    }
+  }
+}

@@ -1,0 +1,205 @@
+package io.agentsync.cli.command.agent;
+
+import io.agentsync.cli.invocation.CommandException;
+import io.agentsync.cli.invocation.Invocation;
+import io.agentsync.cli.invocation.SuggestedCommand;
+import io.agentsync.cli.text.JsonText;
+import java.io.BufferedInputStream;
+import java.io.File;
+import java.io.FileInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.ByteBuffer;
+import java.nio.CharBuffer;
+import java.nio.charset.Charset;
+import java.nio.charset.CoderResult;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.InvalidPathException;
+import picocli.CommandLine.Model.CommandSpec;
+
+/** Reads the value of {@code --payload}: JSON, {@code @FILE}, or {@code -} for standard input. */
+final class PayloadSource {
+
+  private static final int LONGEST_PAYLOAD = 256 * 1024;
+
+  /** Well above the payload limit, because a file may be indented or encoded in UTF-16. */
+  private static final int LONGEST = 1024 * 1024;
+
+  private static final char BYTE_ORDER_MARK = '\ufeff';
+
+  private final Invocation call;
+
+  /** The value as it was given, which names the source in errors. */
+  private final String given;
+
+  /** The text that has been read, whether or not it is JSON. */
+  private String raw = "";
+
+  /** Why the payload was rejected. Unlike the error message, it quotes nothing. */
+  private String rejection = "its payload is not valid JSON";
+
+  PayloadSource(Invocation call, String given) {
+    this.call = call;
+    this.given = given;
+  }
+
+  /**
+   * Returns the payload as a value of the JDK.
+   *
+   * @throws CommandException if it cannot be read, is not JSON, or is null
+   */
+  Object read() {
+    Object payload = parse();
+    if (payload == null) {
+      rejection = "its payload is null";
+      throw refusal(
+          "the other agents could not distinguish null from no payload; omit --payload, or wrap null in an object, as in {\"result\":null}");
+    }
+    return payload;
+  }
+
+  /** Like {@link #read}. A file name without {@code @}, or text without quotes, gets a hint. */
+  Object readWithHint(CommandSpec spec) {
+    try {
+      return read();
+    } catch (CommandException e) {
+      boolean file =
+          given.matches("(?i)[^@{\\[\"].*\\.json")
+              || (!given.startsWith("@")
+                  && new File(call.directory().toAbsolutePath().toFile(), given).isFile())
+              || (given.startsWith("/") && new File(given).isFile());
+      if (!file && (given.equals("null") || !given.matches("\\p{L}.*"))) {
+        throw e;
+      }
+      String meant = file ? "@" + given : JsonText.write(given);
+      throw CommandException.usage(
+          "--payload must be JSON or @FILE, but \"%s\" is neither%s"
+              .formatted(
+                  SuggestedCommand.shown(given),
+                  SuggestedCommand.question(
+                      SuggestedCommand.withValue(spec, "--payload", any -> meant))));
+    }
+  }
+
+  /**
+   * Returns the payload for a FAILED arrival. The failure must be reported no matter what, so input
+   * that is not usable JSON is sent as text.
+   */
+  Object readForFailure() {
+    try {
+      return read();
+    } catch (CommandException e) {
+      boolean hasText = !raw.isBlank();
+      call.printError(
+          "%s. Reporting the failure with %s instead."
+              .formatted(e.getMessage(), hasText ? "the payload as text" : "this message"));
+      return hasText ? raw : String.valueOf(e.getMessage());
+    }
+  }
+
+  /** Returns why {@link #read} failed, in words that may be stored. */
+  String rejection() {
+    return rejection;
+  }
+
+  private Object parse() {
+    if (given.equals("-") || given.equals("@-")) {
+      if (call.inputIsTerminal()) {
+        throw unreadable("stdin is a terminal; pipe the payload in, or use --payload @FILE");
+      }
+      return read(call.input());
+    }
+    if (given.startsWith("@")) {
+      return readFile(given.substring(1));
+    }
+    raw = given;
+    try {
+      return JsonText.read(given);
+    } catch (JsonText.InvalidJson e) {
+      throw CommandException.usage(
+          "--payload is not valid JSON: %s; use a value such as 5, \"text\" or {\"files\":3}, or @FILE"
+              .formatted(JsonSyntaxErrors.describe(e)));
+    }
+  }
+
+  private Object readFile(String name) {
+    if (name.isEmpty()) {
+      throw unreadable("the file name is missing after the @");
+    }
+    try (InputStream file =
+        new FileInputStream(call.directory().resolve(name).toAbsolutePath().toFile())) {
+      return read(file);
+    } catch (IOException | InvalidPathException e) {
+      throw unreadable("cannot read " + e.getMessage());
+    }
+  }
+
+  private Object read(InputStream source) {
+    byte[] bytes;
+    try {
+      // Unbuffered, a file stream fails in a pipe, since that has no position.
+      bytes = new BufferedInputStream(source).readNBytes(LONGEST + 1);
+    } catch (IOException e) {
+      throw unreadable("cannot read the input: " + e.getMessage());
+    }
+    raw = new String(bytes, charset(bytes));
+    if (bytes.length > LONGEST) {
+      rejection = "its payload is too large (over 1 MiB; the whole arrival must fit in 256 KiB)";
+      throw refusal(
+          "the input is larger than 1 MiB, but a payload must be smaller than 256 KiB; send a path or a URL instead of the data");
+    }
+    String text = decode(bytes);
+    if (text.isBlank()) {
+      rejection = "its payload is empty";
+      throw refusal("the input is empty; omit --payload if there is no data to send");
+    }
+    // Parsing so many values could fill the heap of exec, and they cannot fit into a payload.
+    if (text.chars().filter(c -> "[]{},:\"".indexOf(c) >= 0).count() > LONGEST_PAYLOAD) {
+      rejection = "its payload is too large (the whole arrival must fit in 256 KiB)";
+      throw refusal(
+          "a payload must be smaller than 256 KiB, and the input is larger; send a path or a URL instead of the data");
+    }
+    try {
+      return JsonText.read(text);
+    } catch (JsonText.InvalidJson e) {
+      throw refusal("the input is not valid JSON: " + JsonSyntaxErrors.describe(e));
+    }
+  }
+
+  /** Decodes a text as editors and shells save it, with or without a byte-order mark. */
+  private String decode(byte[] bytes) {
+    Charset charset = charset(bytes);
+    ByteBuffer rest = ByteBuffer.wrap(bytes);
+    CharBuffer text = CharBuffer.allocate(bytes.length);
+    CoderResult result = charset.newDecoder().decode(rest, text, true);
+    text.flip();
+    if (result.isError()) {
+      long line = text.chars().filter(c -> c == '\n').count() + 1;
+      throw refusal(
+          "line %d is not valid %s; if the input uses another encoding, such as windows-1252, convert it to UTF-8"
+              .formatted(line, charset));
+    }
+    boolean marked = !text.isEmpty() && text.charAt(0) == BYTE_ORDER_MARK;
+    return text.subSequence(marked ? 1 : 0, text.length()).toString();
+  }
+
+  /** Returns the encoding. JSON begins with an ASCII character, so a zero beside it is UTF-16. */
+  private static Charset charset(byte[] bytes) {
+    int first = bytes.length < 2 ? 1 : bytes[0];
+    int second = bytes.length < 2 ? 1 : bytes[1];
+    if (first == 0 || (first == (byte) 0xfe && second == (byte) 0xff)) {
+      return StandardCharsets.UTF_16BE;
+    }
+    boolean little = second == 0 || (first == (byte) 0xff && second == (byte) 0xfe);
+    return little ? StandardCharsets.UTF_16LE : StandardCharsets.UTF_8;
+  }
+
+  private CommandException unreadable(String reason) {
+    rejection = "its payload could not be read";
+    return refusal(reason);
+  }
+
+  private CommandException refusal(String reason) {
+    return CommandException.usage("--payload %s: %s".formatted(given, reason));
+  }
+}

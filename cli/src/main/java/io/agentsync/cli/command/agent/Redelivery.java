@@ -1,0 +1,50 @@
+package io.agentsync.cli.command.agent;
+
+import io.agentsync.cli.invocation.Invocation;
+import io.agentsync.cli.text.JsonText;
+import io.agentsync.model.text.ShellWord;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+
+/** Gives the command that makes up for a delivery that has failed. */
+record Redelivery(Invocation call, String id, String worker) {
+
+  String withoutResult() {
+    return command("");
+  }
+
+  String ofFailure(String reason) {
+    return command(" --fail=" + ShellWord.of(reason));
+  }
+
+  String ofFile(Path file) {
+    return command(" --payload " + ShellWord.of("@" + file.toAbsolutePath()));
+  }
+
+  /** Saves a result that is in no file, because a pipe cannot be read a second time. */
+  String ofUnsaved(Object result) {
+    String json = JsonText.write(result);
+    try {
+      Path folder =
+          Path.of(
+              call.variable("TMPDIR")
+                  .filter(it -> !it.isEmpty())
+                  .orElse(System.getProperty("java.io.tmpdir")));
+      return ofFile(
+          Files.writeString(Files.createTempFile(folder, "agent-sync-result-", ".json"), json));
+    } catch (IOException e) {
+      return command(" --payload=" + ShellWord.of(json));
+    }
+  }
+
+  private String command(String content) {
+    return call.inCommands("To deliver it later, run: sync-diag deliver ")
+        + "%s --agent %s%s%s"
+            .formatted(
+                ShellWord.of(id),
+                ShellWord.of(worker),
+                call.run().map(name -> " --run " + ShellWord.of(name)).orElse(""),
+                content);
+  }
+}

@@ -1,0 +1,98 @@
+package io.agentsync.cli.command.agent;
+
+import io.agentsync.cli.invocation.CommandException;
+import io.agentsync.cli.invocation.Invocation;
+import io.agentsync.cli.invocation.OutputFile;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+
+/**
+ * The file to which the command of {@code exec} writes its result. A file from before the command
+ * is recognized by its attributes, so it is neither changed nor compared with any clock.
+ */
+final class ResultFile {
+
+  /** Longer than a tick of the kernel's clock, with which it stamps files. */
+  private static final long FINE_TICK_MILLIS = 25;
+
+  /** File systems that store no fractions of a second count in steps of up to two seconds. */
+  private static final long COARSE_TICK_MILLIS = 2_100;
+
+  private final Invocation call;
+  private final String name;
+  private final Path path;
+  private Map<String, Object> before = Map.of();
+
+  ResultFile(Invocation call, String name) {
+    this.call = call;
+    this.name = name;
+    this.path = call.directory().resolve(name);
+  }
+
+  Path path() {
+    return path;
+  }
+
+  /** Notes the state of the file, and waits until any write would give it another timestamp. */
+  void beforeCommand() throws InterruptedException {
+    try {
+      before = attributes();
+    } catch (IOException e) {
+      // Usually there is no file yet. Any other problem is reported when the result is read.
+      return;
+    }
+    boolean coarse =
+        before.get("ctime") instanceof FileTime at
+            && at.to(TimeUnit.NANOSECONDS) % 1_000_000_000 == 0;
+    Thread.sleep(coarse ? COARSE_TICK_MILLIS : FINE_TICK_MILLIS);
+  }
+
+  /**
+   * Returns the result that the command has written.
+   *
+   * @throws CommandException if there is none; the message says why
+   */
+  Object read() {
+    Map<String, Object> after;
+    try {
+      after = attributes();
+    } catch (NoSuchFileException e) {
+      throw CommandException.usage("the command did not write " + name);
+    } catch (IOException e) {
+      throw CommandException.usage("cannot read %s: %s".formatted(name, OutputFile.reason(e)));
+    }
+    if (!Objects.equals(after.get("isRegularFile"), true)) {
+      // Reading a pipe would block forever, now that its writer has ended.
+      throw CommandException.usage(name + " is not a regular file");
+    }
+    if (isLeftOver(after)) {
+      throw CommandException.usage(
+          "%s is left over from before the command, which did not write it".formatted(name));
+    }
+    return new PayloadSource(call, "@" + name).read();
+  }
+
+  /** Only ctime reveals a copy that preserves times, but chmod, chown and ln change it too. */
+  private boolean isLeftOver(Map<String, Object> after) {
+    return same(after, "fileKey", "size", "lastModifiedTime")
+        && (same(after, "ctime") || !same(after, "mode", "uid", "gid", "nlink"));
+  }
+
+  private boolean same(Map<String, Object> after, String... attributes) {
+    return Stream.of(attributes).allMatch(it -> Objects.equals(before.get(it), after.get(it)));
+  }
+
+  private Map<String, Object> attributes() throws IOException {
+    boolean unix = path.getFileSystem().supportedFileAttributeViews().contains("unix");
+    return Files.readAttributes(
+        path,
+        unix ? "unix:fileKey,size,lastModifiedTime,isRegularFile,ctime,mode,uid,gid,nlink" : "*");
+  }
+}

@@ -1,0 +1,219 @@
+package io.agentsync.cli.command.agent;
+
+import io.agentsync.AgentSynchronizer;
+import io.agentsync.cli.invocation.CommandException;
+import io.agentsync.cli.invocation.DurationConverter;
+import io.agentsync.cli.invocation.ExitCode;
+import io.agentsync.cli.invocation.GenerationId;
+import io.agentsync.cli.invocation.Invocation;
+import io.agentsync.cli.invocation.Subcommand;
+import io.agentsync.cli.render.GatherReport;
+import io.agentsync.cli.render.SyncReport;
+import io.agentsync.model.GatherStatus;
+import io.agentsync.model.ReadOnlyStoreException;
+import io.agentsync.model.SyncDiagnosis;
+import io.agentsync.model.SyncResult;
+import io.agentsync.model.SyncStatus;
+import io.agentsync.model.UnknownSyncPointException;
+import io.agentsync.model.text.ShellWord;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Supplier;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Waits for the outcome of a sync point without participating. */
+@Command(
+    name = "wait",
+    aliases = "--wait",
+    description = "Wait for the outcome of a sync point or gather without arriving.",
+    footer =
+        """
+        Exits with 0 if the outcome is COMPLETED or FORCED, and with 1 for any other outcome.
+        Exits with 6 if the generation is still open when the timeout expires; you can then wait
+        again. Interrupting the command does not affect the agents.
+
+        For a gather, prints the same results and failures as `gather`, even after a cleanup.
+        """)
+public final class WaitCommand extends Subcommand<ExitCode> {
+
+  private static final Duration FOREVER = Duration.ofDays(3650);
+  private static final Duration PAUSE = Duration.ofSeconds(1);
+
+  @Parameters(
+      paramLabel = "ID",
+      converter = GenerationId.Converter.class,
+      description =
+          "Sync point whose latest generation to wait for. Use ID#N for a specific generation,"
+              + " even one that has already ended.")
+  GenerationId id = new GenerationId("", 0);
+
+  @Option(
+      names = "--timeout",
+      paramLabel = "DURATION",
+      converter = DurationConverter.class,
+      description =
+          "Give up after DURATION (default: no limit). With a timeout, `wait` also waits"
+              + " for a sync point that does not exist yet.")
+  Optional<Duration> timeout = Optional.empty();
+
+  /** The gather's state when it was first read; empty if the ID names a sync point. */
+  private Optional<GatherStatus> gather = Optional.empty();
+
+  public WaitCommand(Invocation call) {
+    super(call);
+  }
+
+  @Override
+  public ExitCode call() {
+    long began = System.nanoTime();
+    Duration maxWait = timeout.orElse(FOREVER);
+    Supplier<Duration> rest = () -> maxWait.minusNanos(System.nanoTime() - began);
+    try (AgentSynchronizer synchronizer = call.open();
+        ExitDelay unused = new ExitDelay()) {
+      TimelyRead reads = new TimelyRead(synchronizer, rest);
+      SyncStatus first =
+          call.ask(synchronizer, id.syncId(), () -> awaitFirstArrival(synchronizer, reads, rest));
+      gather = reads.of(() -> synchronizer.gathers().status(id.syncId())).flatMap(found -> found);
+      Optional<SyncResult> result;
+      try {
+        result =
+            call.ask(
+                synchronizer, id.syncId(), () -> awaitOutcome(synchronizer, first, rest.get()));
+      } catch (ReadOnlyStoreException overdue) {
+        call.printError(overdue.reason() + ".");
+        return reportOpen(synchronizer, reads, first, maxWait.minus(rest.get()));
+      }
+      Duration waited = maxWait.minus(rest.get());
+      if (result.isPresent()) {
+        return print(
+            synchronizer,
+            SyncReport.of(
+                synchronizer.location(), synchronizer.run(), Optional.empty(), result.get()));
+      }
+      if (waited.compareTo(maxWait) < 0) {
+        throw interrupted(id);
+      }
+      return reportOpen(synchronizer, reads, first, waited);
+    }
+  }
+
+  /** Reports an open generation. If there is no time for a diagnosis, it is as it was at first. */
+  private ExitCode reportOpen(
+      AgentSynchronizer synchronizer, TimelyRead reads, SyncStatus first, Duration waited) {
+    SyncDiagnosis diagnosis =
+        reads
+            .of(() -> synchronizer.diagnoseSyncIssues(id.syncId()))
+            .orElseGet(() -> new SyncDiagnosis(first, List.of(), List.of(), List.of()));
+    return print(
+        synchronizer,
+        id.named() && id.generation() > diagnosis.status().generation()
+            ? SyncReport.notBegun(
+                synchronizer.location(), diagnosis.status(), id.generation(), waited)
+            : SyncReport.stillOpen(synchronizer.location(), diagnosis, waited));
+  }
+
+  /** Prints the report of a sync point, or the same as {@code gather} does for a gather. */
+  private ExitCode print(AgentSynchronizer synchronizer, SyncReport report) {
+    if (gather.isEmpty() || report.generation() != gather.get().point().generation()) {
+      return call.printOutcome(report);
+    }
+    Instant now = call.time().now().wall();
+    GatherReport gathered =
+        synchronizer
+            .gathers()
+            .result(id.syncId(), Object.class)
+            .map(
+                ended ->
+                    GatherReport.of(report.store(), report.run(), Optional.empty(), ended, now))
+            .orElseGet(
+                () ->
+                    new GatherReport(
+                        report,
+                        synchronizer.gathers().status(id.syncId()).orElse(gather.get()),
+                        List.of(),
+                        now));
+    return GatherOutput.print(call, gathered);
+  }
+
+  /** Returns the latest generation. With {@code --timeout}, waits for the sync point to exist. */
+  private SyncStatus awaitFirstArrival(
+      AgentSynchronizer synchronizer, TimelyRead reads, Supplier<Duration> rest) {
+    while (true) {
+      try {
+        return reads
+            .of(() -> newest(synchronizer))
+            .orElseThrow(
+                () ->
+                    Thread.currentThread().isInterrupted()
+                        ? interrupted(id)
+                        : reads.tooSlow(id.syncId()));
+      } catch (UnknownSyncPointException e) {
+        if (timeout.isEmpty()
+            || rest.get().isNegative()
+            || Thread.currentThread().isInterrupted()) {
+          throw e;
+        }
+        LockSupport.parkNanos(Collections.min(List.of(PAUSE, rest.get())).toNanos());
+      }
+    }
+  }
+
+  private SyncStatus newest(AgentSynchronizer synchronizer) {
+    try {
+      return synchronizer.getSyncStatus(id.syncId());
+    } catch (UnknownSyncPointException e) {
+      // Only the diagnosis knows sync points that were cleaned up.
+      return synchronizer.diagnoseSyncIssues(id.syncId()).status();
+    }
+  }
+
+  private Optional<SyncResult> awaitOutcome(
+      AgentSynchronizer synchronizer, SyncStatus newest, Duration rest) {
+    GenerationId meant = id.named() ? id : new GenerationId(id.syncId(), newest.generation());
+    if (meant.generation() == newest.generation() && newest.open() && !newest.missing().isEmpty()) {
+      call.printProgress(
+          "Waiting at %s for %s".formatted(id, WaitingNotice.names(newest.missing())));
+      call.variable(Invocation.AGENT_VARIABLE)
+          .filter(agent -> gather.isEmpty() && newest.missing().contains(agent))
+          .ifPresent(this::warnOfWaitingForItself);
+    }
+    Duration time =
+        timeout
+            .filter(Duration::isZero)
+            .orElse(Duration.ofMillis(Math.max(0, rest.toMillis()) + 1));
+    return call.tellingCauses(synchronizer, id.syncId(), () -> await(synchronizer, meant, time));
+  }
+
+  /** Another process of the same agent may still arrive, so this is not an error. */
+  private void warnOfWaitingForItself(String agent) {
+    String point = ShellWord.of(id.syncId());
+    call.printError(
+        call.inCommands(
+            ("%s is waiting for %s, and you are %s (from %s), but `wait` does not arrive. To arrive,"
+                    + " use `sync-diag sync %s` or `sync-diag arrive %s`.")
+                .formatted(id.syncId(), agent, agent, Invocation.AGENT_VARIABLE, point, point)));
+  }
+
+  /** Waits for an outcome; returns empty if there was none in time, or after an interrupt. */
+  static Optional<SyncResult> await(
+      AgentSynchronizer synchronizer, GenerationId id, Duration timeout) {
+    try {
+      return id.named()
+          ? synchronizer.awaitSyncPoint(id.syncId(), id.generation(), timeout)
+          : synchronizer.awaitSyncPoint(id.syncId(), timeout);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      return Optional.empty();
+    }
+  }
+
+  static CommandException interrupted(GenerationId id) {
+    return new CommandException(ExitCode.INTERRUPTED, "interrupted while waiting at " + id);
+  }
+}

@@ -1,0 +1,104 @@
+package io.agentsync.cli.help;
+
+import io.agentsync.cli.invocation.ExitCode;
+import java.util.Map;
+import picocli.CommandLine;
+
+/** Formats the help for the tool or one subcommand, for a terminal that is 80 columns wide. */
+public final class HelpText {
+
+  private static final int WIDTH = 80;
+  private static final int LONGEST_TERM = 24;
+
+  private final StringBuilder text = new StringBuilder();
+
+  private HelpText() {}
+
+  public static String of(CommandLine subcommand) {
+    SubcommandHelp help = SubcommandHelp.of(subcommand);
+    HelpText text = new HelpText();
+    text.paragraph(help.description()).line("").line("Usage: " + help.synopsis());
+    if (subcommand.getParent() == null) {
+      // One line for each example, so that this screen fits in 24 rows.
+      int column = longest(help.examples()) + 4;
+      text.line("").line("Examples:");
+      help.examples().forEach((command, meaning) -> text.entry(command, meaning, column));
+      text.line("");
+      text.line("--list is the subcommand list, and so on. For help: sync-diag help SUBCOMMAND");
+      text.line("For all subcommands, global options and exit codes, run: sync-diag help --all");
+    } else {
+      text.line("").line(help.examples().size() == 1 ? "Example:" : "Examples:");
+      help.examples()
+          .forEach((command, meaning) -> text.line("  # " + meaning).line("  " + command));
+      text.section("Arguments:", help.arguments());
+      text.section("Options:", help.options());
+      help.notes().forEach(note -> text.line("").paragraph(note));
+      text.line("").line("For global options and exit codes, run: sync-diag help --all");
+    }
+    return text.text.toString();
+  }
+
+  /** Returns all subcommands, the global options and the exit codes. */
+  public static String ofAll(CommandLine tool) {
+    SubcommandHelp help = SubcommandHelp.of(tool);
+    HelpText text = new HelpText();
+    text.line("Usage: " + help.synopsis());
+    text.section("Subcommands:", SubcommandHelp.subcommands(tool));
+    text.line("").paragraph(SubcommandHelp.FLAG_SPELLING);
+    text.section("Global options (before or after the subcommand):", help.options());
+    text.section("Exit codes:", ExitCode.table());
+    return text.line("")
+        .line("For help on a subcommand, run: sync-diag help SUBCOMMAND")
+        .text
+        .toString();
+  }
+
+  private HelpText section(String title, Map<String, String> entries) {
+    if (!entries.isEmpty()) {
+      line("").line(title);
+      int column = Math.min(longest(entries), LONGEST_TERM) + 4;
+      entries.forEach((term, meaning) -> entry(term, meaning, column));
+    }
+    return this;
+  }
+
+  private void entry(String term, String meaning, int column) {
+    String start = "  " + term;
+    if (start.length() + 2 > column) {
+      line(start);
+      start = "";
+    }
+    wrap(start + " ".repeat(column - start.length()), " ".repeat(column), meaning);
+  }
+
+  private HelpText paragraph(String words) {
+    wrap("", "", words);
+    return this;
+  }
+
+  /** Breaks lines only at spaces, so that paths and options stay whole. */
+  private void wrap(String first, String next, String words) {
+    StringBuilder line = new StringBuilder(first);
+    boolean empty = true;
+    for (String word : words.split(" ", -1)) {
+      if (!empty && line.length() + 1 + word.length() > WIDTH) {
+        line(line.toString());
+        line.setLength(0);
+        line.append(next);
+        empty = true;
+      }
+      line.append(empty ? "" : " ").append(word);
+      empty = false;
+    }
+    line(line.toString());
+  }
+
+  private HelpText line(String line) {
+    text.append(line).append('\n');
+    return this;
+  }
+
+  private static int longest(Map<String, String> entries) {
+    return entries.keySet().stream().mapToInt(String::length).max().orElse(0);
+  }
+}

@@ -1,0 +1,97 @@
+package io.agentsync.cli.html;
+
+import io.agentsync.cli.render.GatherPhrases;
+import io.agentsync.cli.render.SyncPointMark;
+import io.agentsync.model.GatherStatus;
+import io.agentsync.model.SyncStatus;
+import io.agentsync.model.WorkerFailure;
+import io.agentsync.model.text.Phrases;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+
+/** The gathers on the page that are open or have something to report, the latest first. */
+record TimelineGathers(List<GatherStatus> gathers, Instant now) {
+
+  private static final int SHOWN = 4;
+
+  /** Keeps the page small enough to email. */
+  private static final int MOST = 50;
+
+  Html html() {
+    List<GatherStatus> notable =
+        gathers.stream()
+            .filter(TimelineGathers::notable)
+            .sorted(Comparator.comparing(GatherStatus::changedAt).reversed())
+            .toList();
+    return Html.section(
+        "Gathers",
+        "On the timeline, only the lead of a gather waits. Gathers that went well are not listed here."
+            + (notable.size() > MOST
+                ? " These are the latest %d of %d.".formatted(MOST, notable.size())
+                : ""),
+        Html.folded(notable.stream().limit(MOST).toList(), SHOWN, "gather", this::card));
+  }
+
+  private static boolean notable(GatherStatus gather) {
+    return !gather.collected()
+        || !gather.failures().isEmpty()
+        || !gather.unexpected().isEmpty()
+        || !gather.late().isEmpty()
+        || gather.unnamed() > 0;
+  }
+
+  private Html card(GatherStatus gather) {
+    SyncStatus point = gather.point();
+    GatherPhrases text = new GatherPhrases(gather);
+    boolean awaits = point.open() && (!point.missing().isEmpty() || gather.unnamed() > 0);
+    return Html.of(
+        "<article class='%s'><h3>%s</h3><dl>%s%s%s%s%s</dl></article>",
+        point
+            .outcome()
+            .map(it -> it.success() ? TimelineEntry.Style.GOOD : TimelineEntry.Style.FAILED)
+            .orElse(TimelineEntry.Style.OPEN),
+        Phrases.inRun(point.syncId(), point.run()) + ": " + text.summary(),
+        item(
+            "State",
+            SyncPointMark.of(point, now).word(point)
+                + (text.uncollected() ? "; no lead has collected the deliveries" : "")),
+        awaits ? item("Awaited", GatherPhrases.missing(gather, point, SHOWN)) : Html.NONE,
+        failures(gather),
+        names("Unexpected", gather.unexpected()),
+        names("Late", gather.late()));
+  }
+
+  private static Html failures(GatherStatus gather) {
+    int others = gather.failures().size() - MOST;
+    List<Html> each =
+        WorkerFailure.worstFirst(gather.failures()).entrySet().stream()
+            .limit(MOST)
+            .map(
+                it ->
+                    Html.of(
+                        "<p><b>%s</b> (%s): %s</p>",
+                        it.getKey(),
+                        it.getValue().kind().name().toLowerCase(Locale.ROOT),
+                        GatherPhrases.brief(it.getValue())))
+            .toList();
+    return each.isEmpty()
+        ? Html.NONE
+        : item(
+            "No result",
+            Html.of(
+                "%s%s",
+                Html.folded(each, SHOWN, "worker", html -> html),
+                others > 0 ? Html.of("<p class='note'>and %d not listed</p>", others) : Html.NONE));
+  }
+
+  private static Html names(String term, Set<String> workers) {
+    return workers.isEmpty() ? Html.NONE : item(term, Phrases.first(workers, SHOWN));
+  }
+
+  private static Html item(String term, Object content) {
+    return Html.of("<dt>%s</dt><dd>%s</dd>", term, content);
+  }
+}

@@ -1,0 +1,164 @@
+package io.agentsync.cli.html;
+
+import io.agentsync.cli.render.AgentRoles;
+import io.agentsync.cli.render.ProgressMark;
+import io.agentsync.cli.text.JsonFields;
+import io.agentsync.cli.text.TimeText;
+import io.agentsync.model.AgentInfo;
+import io.agentsync.model.Cause;
+import io.agentsync.model.FailedGeneration;
+import io.agentsync.model.GatherStatus;
+import io.agentsync.model.GenerationTimes;
+import io.agentsync.model.StoreTimeline;
+import io.agentsync.model.SyncState;
+import io.agentsync.model.SyncStatistics;
+import io.agentsync.model.text.Phrases;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/**
+ * The HTML report: the causes of waits, followed by sync points and agents on one time axis. The
+ * page is self-contained, and stays readable where scripts are disabled, as in an email.
+ *
+ * @param template the page, with names in braces instead of the contents
+ * @param title the sync point, or the store
+ * @param open the causes of open waits, the worst first
+ * @param agents the registered agents that the page concerns
+ * @param roles the roles by which the agents that arrived last are grouped
+ * @param gathers the gathers that the page concerns
+ */
+public record TimelinePage(
+    String template,
+    String title,
+    Instant now,
+    StoreTimeline timeline,
+    List<Cause> open,
+    List<AgentInfo> agents,
+    AgentRoles roles,
+    ProgressMark progress,
+    List<GatherStatus> gathers) {
+
+  private static final int PROBLEMS_SHOWN = 3;
+
+  /** Returns the page. */
+  public String text() {
+    List<TimelineEntry> entries = new ArrayList<>();
+    for (GenerationTimes times : timeline.generations()) {
+      entries.add(new TimelineEntry(entries.size(), times, causes(times), now));
+    }
+    Map<String, Html> parts =
+        Map.of(
+            "{title}",
+            Html.of("%s", title),
+            "{verdict}",
+            Html.of("%s", verdict()),
+            "{urgency}",
+            new Html(open.stream().anyMatch(Cause::urgent) ? "STUCK" : ""),
+            "{range}",
+            range(entries),
+            "{numbers}",
+            numbers(),
+            "{problems}",
+            problems(),
+            "{causes}",
+            new TimelineCauses(open, timeline.statistics(), roles, entries).html(),
+            "{gathers}",
+            new TimelineGathers(gathers, now).html(),
+            "{agents}",
+            new TimelineAgents(agents, progress, now).html(),
+            "{chart}",
+            entries.isEmpty() ? Html.NONE : new TimelineChart(entries).html());
+    StringBuilder page = new StringBuilder();
+    // A name in braces may also be part of what is filled in, such as a path.
+    for (String piece : template.split("(?=\\{[a-z]+})", -1)) {
+      String name = piece.substring(0, piece.indexOf('}') + 1);
+      page.append(parts.getOrDefault(name, new Html(name)).markup())
+          .append(piece, name.length(), piece.length());
+    }
+    return page.toString();
+  }
+
+  private List<Cause> causes(GenerationTimes times) {
+    Stream<Cause> candidates =
+        times.outcome().isEmpty()
+            ? open.stream()
+            : timeline.statistics().failures().stream()
+                .filter(failure -> failure.number() == times.number())
+                .map(FailedGeneration::cause)
+                .filter(cause -> cause.since().equals(times.endedAt()));
+    return candidates
+        .filter(
+            cause -> cause.run().equals(times.run()) && cause.syncIds().contains(times.syncId()))
+        .toList();
+  }
+
+  private String verdict() {
+    SyncStatistics all = timeline.statistics();
+    long urgent = open.stream().filter(Cause::urgent).count();
+    List<String> parts = new ArrayList<>();
+    if (urgent > 0) {
+      parts.add(urgent + (urgent == 1 ? " problem needs" : " problems need") + " attention now");
+    }
+    if (all.in(SyncState.ERROR) > 0) {
+      parts.add(
+          all.in(SyncState.ERROR) + " of " + Phrases.count(all.total(), "generation") + " failed");
+    }
+    if (parts.isEmpty()) {
+      return all.problems().isEmpty() ? "No wait has failed" : "Some records cannot be read";
+    }
+    return String.join("; ", parts);
+  }
+
+  private Html range(List<TimelineEntry> entries) {
+    if (timeline.statistics().total() == timeline.statistics().in(SyncState.READY)) {
+      return Html.of("No agent has arrived yet.");
+    }
+    return Html.of(
+        "As of %s %s; all times are UTC.%s",
+        JsonFields.iso(now).substring(0, 10),
+        JsonFields.iso(now).substring(11, 19),
+        entries.size() < timeline.statistics().total()
+            ? " The timeline shows %d of %s; the totals and causes cover all of them."
+                .formatted(
+                    entries.size(), Phrases.count(timeline.statistics().total(), "generation"))
+            : "");
+  }
+
+  private Html numbers() {
+    SyncStatistics all = timeline.statistics();
+    Map<String, Object> numbers = new LinkedHashMap<>();
+    numbers.put(all.total() == 1 ? "generation" : "generations", all.total());
+    numbers.put("completed", all.in(SyncState.COMPLETED));
+    numbers.put("failed", all.in(SyncState.ERROR));
+    numbers.put("waiting", all.in(SyncState.SYNCING));
+    all.waits()
+        .ifPresent(
+            waits -> {
+              numbers.put("median wait", TimeText.exact(waits.median()));
+              numbers.put("longest wait", TimeText.exact(waits.longest()));
+            });
+    all.failures().stream()
+        .map(FailedGeneration::cost)
+        .reduce(Duration::plus)
+        .ifPresent(cost -> numbers.put("lost in failed waits", TimeText.exact(cost)));
+    return Html.each(
+        numbers.entrySet(),
+        number -> Html.of("<div><b>%s</b>%s</div>", number.getValue(), number.getKey()));
+  }
+
+  private Html problems() {
+    return Html.section(
+        "Unreadable data",
+        "Some generations may be missing from this report.",
+        Html.folded(
+            timeline.statistics().problems(),
+            PROBLEMS_SHOWN,
+            "problem",
+            problem -> Html.of("<p>%s: %s</p>", problem.path(), problem.reason())));
+  }
+}

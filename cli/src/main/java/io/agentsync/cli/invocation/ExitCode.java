@@ -1,0 +1,39 @@
+package io.agentsync.cli.invocation;
+
+import java.util.LinkedHashMap;
+import java.util.Map;
+
+/** Exit codes of the tool. */
+public enum ExitCode {
+  DONE(0, "Success, or everything is healthy."),
+  FINDINGS(1, "A problem was found, or the wait or repair did not succeed."),
+  USAGE(2, "The command line is invalid."),
+  UNKNOWN(3, "The sync point or agent was not found."),
+  STORE(
+      4,
+      "Some or all of the store could not be read or written, the output could not be written, or sync-diag ran out of memory."),
+  BUSY(5, "Another process holds a lock that sync-diag needs."),
+  OPEN(6, "The generation was still open when the timeout expired."),
+  INTERRUPTED(130, "Interrupted by Ctrl-C (SIGINT)."),
+  TERMINATED(143, "Terminated by SIGTERM.");
+
+  private final int code;
+  private final String meaning;
+
+  ExitCode(int code, String meaning) {
+    this.code = code;
+    this.meaning = meaning;
+  }
+
+  public int code() {
+    return code;
+  }
+
+  public static Map<String, String> table() {
+    Map<String, String> table = new LinkedHashMap<>();
+    for (ExitCode each : values()) {
+      table.put(Integer.toString(each.code), each.meaning);
+    }
+    return table;
+  }
+}

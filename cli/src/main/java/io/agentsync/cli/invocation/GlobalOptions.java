@@ -1,0 +1,123 @@
+package io.agentsync.cli.invocation;
+
+import io.agentsync.StoreLocation;
+import io.agentsync.cli.text.ColorPolicy;
+import io.agentsync.cli.text.StoreOption;
+import io.agentsync.journal.DatabaseUrl;
+import io.agentsync.model.text.Passwords;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ScopeType;
+
+/** The options that every subcommand accepts, either before or after its name. */
+public final class GlobalOptions {
+
+  @Option(
+      names = "--store",
+      paramLabel = "LOCATION",
+      scope = ScopeType.INHERIT,
+      description =
+          "Directory or URI of the store, which holds the agents' shared state. The default"
+              + " is $AGENT_SYNC_STORE, then the current Git repository's store if it has one,"
+              + " then ~/.local/state/agent-sync.")
+  public Optional<String> store = Optional.empty();
+
+  @Option(
+      names = "--run",
+      paramLabel = "NAME",
+      scope = ScopeType.INHERIT,
+      description =
+          "Run that the sync points belong to, such as one CI job (default:"
+              + " $AGENT_SYNC_RUN). Without a run, `list` shows all runs.")
+  Optional<String> run = Optional.empty();
+
+  @Option(
+      names = {"-o", "--output"},
+      paramLabel = "FORMAT",
+      scope = ScopeType.INHERIT,
+      description =
+          "Output format: table (default), plain or json. Some subcommands also support"
+              + " jsonl, prometheus, nagios or html.")
+  Optional<Format> output = Optional.empty();
+
+  @Option(names = "--json", scope = ScopeType.INHERIT, description = "Same as -o json.")
+  boolean json;
+
+  @Option(
+      names = "--outfile",
+      paramLabel = "FILE",
+      scope = ScopeType.INHERIT,
+      description = "Write the output to FILE, replacing it atomically.")
+  Optional<Path> outfile = Optional.empty();
+
+  @Option(
+      names = {"-q", "--quiet"},
+      scope = ScopeType.INHERIT,
+      description = "Print only errors and the data that you asked for.")
+  boolean quiet;
+
+  @Option(
+      names = {"-v", "--verbose"},
+      scope = ScopeType.INHERIT,
+      description = "Print details of what sync-diag is doing to stderr.")
+  boolean verbose;
+
+  @Option(
+      names = "--color",
+      paramLabel = "WHEN",
+      defaultValue = "auto",
+      scope = ScopeType.INHERIT,
+      description = "When to use color: auto (default), always or never.")
+  ColorPolicy color = ColorPolicy.AUTO;
+
+  @Option(
+      names = "--no-input",
+      scope = ScopeType.INHERIT,
+      description = "Never prompt or start a pager, even on a terminal.")
+  boolean noInput;
+
+  public boolean verbose() {
+    return verbose;
+  }
+
+  /**
+   * Returns the option that suggested commands use to name the store, or to repeat a typed word.
+   */
+  public StoreOption storeOption(Console console, List<String> typed) {
+    return new StoreOption(
+        () -> Stream.concat(Stream.of(location(console)), typed.stream()).toList());
+  }
+
+  /** Returns the absolute location of the store, without secrets. */
+  String location(Console console) {
+    return Passwords.mask(
+        StoreLocation.find(store, console.environment(), console.directory()).absolute());
+  }
+
+  Format format() {
+    return json ? Format.JSON : output.orElse(Format.TABLE);
+  }
+
+  /** Returns whether the output is meant for people rather than programs. */
+  boolean forPeople() {
+    return format() == Format.TABLE;
+  }
+
+  /** Returns whether {@code --json} and {@code -o} ask for different formats. */
+  public boolean contradictory() {
+    return json && output.filter(format -> format != Format.JSON).isPresent();
+  }
+
+  /** Returns whether {@code --store} has a password, which process listings would show. */
+  public boolean hasPasswordInStore() {
+    return store.filter(DatabaseUrl::hasPassword).isPresent();
+  }
+
+  /** Returns whether {@code --outfile} was given an empty value, as from an unset variable. */
+  public boolean hasEmptyOutfile() {
+    return outfile.filter(file -> file.toString().isEmpty()).isPresent();
+  }
+}

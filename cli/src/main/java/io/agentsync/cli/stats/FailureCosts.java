@@ -1,0 +1,113 @@
+package io.agentsync.cli.stats;
+
+import io.agentsync.cli.render.AgentRoles;
+import io.agentsync.cli.text.JsonFields;
+import io.agentsync.cli.text.PlainLine;
+import io.agentsync.cli.text.Table;
+import io.agentsync.cli.text.TextStyle;
+import io.agentsync.cli.text.TimeText;
+import io.agentsync.cli.text.Tone;
+import io.agentsync.model.FailedGeneration;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/** The time that agents lost in failed generations, by kind of cause and by agent. */
+final class FailureCosts {
+
+  private static final int SHOWN = 10;
+
+  private final Map<String, Sum> kinds = new TreeMap<>();
+  private final Map<String, Sum> agents = new TreeMap<>();
+  private final boolean grouped;
+
+  private record Sum(String name, long failures, Duration cost) {
+    Sum plus(Sum other) {
+      return new Sum(name, failures + other.failures, cost.plus(other.cost));
+    }
+  }
+
+  FailureCosts(List<FailedGeneration> failures, AgentRoles roles) {
+    Map<String, String> labels =
+        roles.labels(failures.stream().flatMap(it -> it.cause().agents().stream()).toList());
+    grouped = !labels.isEmpty();
+    for (FailedGeneration failure : failures) {
+      String kind = failure.cause().kind().name();
+      kinds.merge(kind, new Sum(kind, 1, failure.cost()), Sum::plus);
+      Set<String> counted = new HashSet<>();
+      for (String agent : failure.cause().agents()) {
+        Duration share = failure.cost().dividedBy(failure.cause().agents().size());
+        String label = labels.getOrDefault(agent, agent);
+        // A failure counts once for a role, however many of its agents caused it.
+        agents.merge(label, new Sum(label, counted.add(label) ? 1 : 0, share), Sum::plus);
+      }
+    }
+  }
+
+  /** Returns whether any agents share a row because of their role. */
+  boolean grouped() {
+    return grouped;
+  }
+
+  List<String> lines(TextStyle style) {
+    List<String> lines = table("CAUSE", kinds, style);
+    lines.addAll(table("CAUSED BY", agents, style));
+    return lines;
+  }
+
+  List<String> plain() {
+    return Stream.concat(plain("costliestCause", kinds), plain("costliestAgent", agents)).toList();
+  }
+
+  private static Stream<String> plain(String label, Map<String, Sum> sums) {
+    return costliestFirst(sums)
+        .map(
+            sum -> PlainLine.of(label, sum.name(), sum.failures(), JsonFields.decimal(sum.cost())));
+  }
+
+  JsonFields json() {
+    return new JsonFields()
+        .put("costliestCauses", json("kind", kinds))
+        .put("costliestAgents", json("agent", agents));
+  }
+
+  private static List<JsonFields> json(String field, Map<String, Sum> sums) {
+    return costliestFirst(sums)
+        .map(
+            sum ->
+                new JsonFields()
+                    .put(field, sum.name())
+                    .put("failures", sum.failures())
+                    .seconds("costSeconds", sum.cost()))
+        .toList();
+  }
+
+  private static List<String> table(String heading, Map<String, Sum> sums, TextStyle style) {
+    List<String> lines = new ArrayList<>();
+    if (!sums.isEmpty()) {
+      Table table = new Table(heading, "FAILURES", "TIME LOST");
+      for (Sum sum : costliestFirst(sums).limit(SHOWN).toList()) {
+        table.row(
+            Table.shortened(Tone.STRONG, sum.name()),
+            Table.cell(Long.toString(sum.failures())),
+            Table.cell(TimeText.exact(sum.cost())));
+      }
+      lines.add("");
+      lines.addAll(table.lines(style));
+    }
+    if (sums.size() > SHOWN) {
+      lines.add(style.paint(Tone.MUTED, "and %d more".formatted(sums.size() - SHOWN)));
+    }
+    return lines;
+  }
+
+  private static Stream<Sum> costliestFirst(Map<String, Sum> sums) {
+    return sums.values().stream().sorted(Comparator.comparing(Sum::cost).reversed());
+  }
+}

@@ -1,0 +1,144 @@
+package io.agentsync.cli.stats;
+
+import io.agentsync.cli.render.AgentRoles;
+import io.agentsync.cli.render.GatherPhrases;
+import io.agentsync.cli.render.Metrics;
+import io.agentsync.cli.render.ModelFields;
+import io.agentsync.cli.render.ProgressMark;
+import io.agentsync.cli.render.Report;
+import io.agentsync.cli.text.JsonFields;
+import io.agentsync.cli.text.Table;
+import io.agentsync.cli.text.TextStyle;
+import io.agentsync.cli.text.Tone;
+import io.agentsync.model.Cause;
+import io.agentsync.model.GatherStatus;
+import io.agentsync.model.Problem;
+import io.agentsync.model.RegistrySurvey;
+import io.agentsync.model.SyncStatistics;
+import io.agentsync.model.report.HealthProblem;
+import io.agentsync.model.text.Phrases;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Statistics of the whole store.
+ *
+ * @param roles the roles by which the tables group agents
+ * @param progress the progress of the agents, which only the metrics show
+ * @param causes why agents are waiting, or why their waits failed
+ * @param problems what could not be read
+ * @param unhealthy unhealthy sync points and agents; empty if health was not checked
+ * @param gathers the gathers that have not been cleaned up
+ */
+public record StatsReport(
+    String store,
+    Instant now,
+    SyncStatistics generations,
+    RegistrySurvey agents,
+    AgentRoles roles,
+    ProgressMark progress,
+    List<Cause> causes,
+    List<Problem> problems,
+    Optional<List<HealthProblem>> unhealthy,
+    List<GatherStatus> gathers)
+    implements Report {
+
+  @Override
+  public List<String> table(TextStyle style) {
+    List<String> lines = style.pageOf(store);
+    lines.addAll(body(style));
+    return lines;
+  }
+
+  /** Returns the statistics without the store's location. */
+  List<String> body(TextStyle style) {
+    List<String> lines =
+        new ArrayList<>(new GenerationNumbers(generations).lines(style, now, roles));
+    lines.add("");
+    lines.addAll(new AgentNumbers(agents.stats()).lines(style));
+    lines.add("");
+    if (!gathers.isEmpty()) {
+      lines.addAll(style.wrap(style.plain(gatherCounts())));
+      lines.add("");
+    }
+    lines.addAll(style.wrap(storeNumbers().lines(style)));
+    unhealthy.ifPresent(found -> lines.addAll(verdict(found, style)));
+    return lines;
+  }
+
+  @Override
+  public List<String> plain() {
+    List<String> lines = new ArrayList<>(new GenerationNumbers(generations).plain());
+    lines.addAll(new AgentNumbers(agents.stats()).plain());
+    lines.addAll(storeNumbers().plain());
+    unhealthy.ifPresent(found -> found.forEach(each -> lines.add(HealthRow.of(each, now).plain())));
+    return lines;
+  }
+
+  @Override
+  public JsonFields json() {
+    return JsonFields.ofStore(store).all(content());
+  }
+
+  @Override
+  public Metrics metrics(Optional<String> run) {
+    return new Metrics(store, run)
+        .ofStore(generations, agents.stats(), causes, problems, unhealthy.map(List::size), now)
+        .withProgress(agents.agents(), progress)
+        .withGathers(gathers);
+  }
+
+  JsonFields content() {
+    return new GenerationNumbers(generations)
+        .json()
+        .put("agents", new AgentNumbers(agents.stats()).json())
+        .put("storeHealth", storeNumbers().json())
+        .put("healthy", unhealthy.map(List::isEmpty))
+        .put(
+            "unhealthy",
+            unhealthy.map(
+                found -> found.stream().map(each -> HealthRow.of(each, now).json()).toList()))
+        .put("problems", ModelFields.json(problems));
+  }
+
+  private String gatherCounts() {
+    long open = gathers.stream().filter(gather -> gather.point().open()).count();
+    return "%s: %d open, %d with deliveries that no lead has collected"
+        .formatted(
+            Phrases.count(gathers.size(), "gather"), open, GatherPhrases.countUncollected(gathers));
+  }
+
+  private StoreNumbers storeNumbers() {
+    return new StoreNumbers(generations.store(), problems);
+  }
+
+  private List<String> verdict(List<HealthProblem> found, TextStyle style) {
+    List<String> lines = new ArrayList<>();
+    lines.add("");
+    if (found.isEmpty()) {
+      lines.add(style.paint(Tone.GOOD, "HEALTHY"));
+      return lines;
+    }
+    Table table = new Table("UNHEALTHY", "ID", "REASON");
+    HealthSummary summary = HealthSummary.of(found, Integer.MAX_VALUE, now);
+    for (HealthRow each : summary.rows()) {
+      table.row(
+          Table.cell(Tone.BAD, each.noun()),
+          Table.cell(Tone.STRONG, each.id()),
+          Table.cell(each.reason()));
+    }
+    lines.addAll(table.wrapped(style));
+    if (summary.rows().size() < found.size()) {
+      String note =
+          summary.hidden() == 0
+              ? "Use -o plain to see each problem."
+              : "and %d more (use -o plain to see each problem)".formatted(summary.hidden());
+      lines.addAll(style.wrap(style.paint(Tone.MUTED, note)));
+    }
+    lines.add("");
+    lines.add(style.paint(Tone.BAD, "UNHEALTHY: " + Phrases.count(found.size(), "problem")));
+    return lines;
+  }
+}

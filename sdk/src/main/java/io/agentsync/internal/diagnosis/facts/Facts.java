@@ -1,0 +1,235 @@
+package io.agentsync.internal.diagnosis.facts;
+
+import io.agentsync.internal.deadlock.WaitingAgents;
+import io.agentsync.internal.registry.AgentFailure;
+import io.agentsync.internal.registry.Assignment;
+import io.agentsync.internal.syncpoint.Gather;
+import io.agentsync.internal.syncpoint.Generation;
+import io.agentsync.internal.syncpoint.SyncRecord.Excuse;
+import io.agentsync.internal.syncpoint.SyncRecord.Extend;
+import io.agentsync.internal.syncpoint.SyncRecord.Mismatch;
+import io.agentsync.internal.syncpoint.SyncStatuses;
+import io.agentsync.model.AgentActivity;
+import io.agentsync.model.AgentInfo;
+import io.agentsync.model.AgentStatus;
+import io.agentsync.model.Liveness;
+import io.agentsync.model.Participant;
+import io.agentsync.model.Problem;
+import io.agentsync.model.SyncState;
+import io.agentsync.model.SyncStatus;
+import io.agentsync.model.text.WaitKind;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+
+/**
+ * All that is known of a sync point at one moment.
+ *
+ * @param status its newest generation; in a gather, the waiting leads stand for the arrived agents
+ * @param cleanedUp whether the sync point was removed, and its status comes from the history
+ * @param untilDeadline the time left, negative if the deadline has passed; empty if none runs
+ * @param arrivals the time when each agent arrived
+ * @param duplicates the running processes of each agent that arrived from more than one
+ * @param mismatches the arrivals that were refused because they expected other agents or another
+ *     quorum
+ * @param excuses the agents that operators have excused
+ * @param extensions the deadlines that operators have extended
+ * @param problems the records that cannot be read
+ * @param registry what is known of agents
+ * @param waiting the agents that wait there; empty if none does
+ * @param quorum whether a number of agents decides, and not all of them
+ * @param past what its earlier generations show
+ * @param died the agents that have arrived, and have died since
+ * @param now that moment
+ * @param gather the gather, if this is one
+ * @param torn what is left of failed writes
+ */
+public record Facts(
+    SyncStatus status,
+    boolean cleanedUp,
+    Optional<Duration> untilDeadline,
+    Map<String, Instant> arrivals,
+    Map<String, List<String>> duplicates,
+    List<Mismatch> mismatches,
+    List<Excuse> excuses,
+    List<Extend> extensions,
+    List<Problem> problems,
+    Registry registry,
+    Optional<WaitingAgents> waiting,
+    boolean quorum,
+    TrackRecord past,
+    Set<String> died,
+    Instant now,
+    Optional<Gather> gather,
+    List<Problem> torn) {
+
+  private static final int NEAR_PERCENT = 80;
+
+  /** How long an agent that no process has registered may take to start. */
+  public static final Duration STARTUP_GRACE = Duration.ofSeconds(30);
+
+  /** What the registry knows at one moment. */
+  public interface Registry {
+
+    Optional<AgentInfo> agent(String id);
+
+    /** Returns how an agent has ended that is dead, has failed, or is no longer registered. */
+    AgentEnd end(String id);
+
+    /** Returns the work for which an agent was last registered, if that is known. */
+    default Optional<Assignment> assignment(String id) {
+      return Optional.empty();
+    }
+
+    /**
+     * Returns whether an agent has left and registered again since the last registration of a
+     * departed agent began.
+     */
+    default boolean hasRejoinedSinceWorkingWith(String id, String departed) {
+      return false;
+    }
+
+    boolean isStopped(AgentInfo agent);
+
+    /** Returns the progress of a registered agent, and the evidence of what it is doing. */
+    default Optional<AgentActivity> activity(String id) {
+      return Optional.empty();
+    }
+
+    /** Returns the recorded crashes and exits of an agent, oldest first. */
+    default List<AgentExit> exits(String id) {
+      return List.of();
+    }
+
+    /** Returns the agents that arrived in a generation from processes that have died since. */
+    default Set<String> died(Generation generation) {
+      return Set.of();
+    }
+
+    /** Returns the IDs of all registered agents, and perhaps of earlier ones. */
+    Set<String> names();
+
+    List<AgentInfo> proposing();
+
+    /** Returns the parts that were needed so far, and cannot be read. */
+    List<Problem> problems();
+  }
+
+  /**
+   * How an agent has ended.
+   *
+   * @param departed when its registration ended
+   * @param failed when it reported an error
+   * @param action its last action before that
+   * @param thrown the exception of its block, if that ended the registration
+   */
+  public record AgentEnd(
+      Optional<Instant> departed,
+      Optional<Instant> failed,
+      Optional<String> action,
+      Optional<AgentFailure> thrown) {
+    public static final AgentEnd NONE =
+        new AgentEnd(Optional.empty(), Optional.empty(), Optional.empty());
+
+    /** Creates an end without an exception. */
+    public AgentEnd(Optional<Instant> departed, Optional<Instant> failed, Optional<String> action) {
+      this(departed, failed, action, Optional.empty());
+    }
+  }
+
+  public WaitKind kind() {
+    return gather.isPresent() ? WaitKind.GATHER : WaitKind.BARRIER;
+  }
+
+  /** Returns the status as users see it: in a gather, the workers that have delivered. */
+  public SyncStatus shown() {
+    return gather.map(it -> SyncStatuses.withWaiting(status, it.arrived())).orElse(status);
+  }
+
+  /** Returns how many workers a lead has asked for whose names are still unknown. */
+  public int unnamed() {
+    return gather
+        .flatMap(Gather::plan)
+        .map(plan -> Math.max(0, plan.size() - status.required().size()))
+        .orElse(0);
+  }
+
+  /** Returns whether agents are awaited here. A gather stays open without its lead (G-3). */
+  public boolean awaits() {
+    return waiting.isPresent() || (gather.isPresent() && status.state() == SyncState.SYNCING);
+  }
+
+  /** Returns whether the deadline has passed. */
+  public boolean overdue() {
+    return untilDeadline.filter(Duration::isNegative).isPresent();
+  }
+
+  /** Returns whether 80 % of the time from the first arrival to the deadline has passed. */
+  public boolean nearDeadline() {
+    Duration near = whole().multipliedBy(100 - NEAR_PERCENT).dividedBy(100);
+    return untilDeadline.filter(left -> left.compareTo(near) <= 0).isPresent();
+  }
+
+  /** Returns the time from the first arrival to the deadline that runs. */
+  public Duration whole() {
+    return untilDeadline.map(status.waited()::plus).orElse(status.timeout());
+  }
+
+  /** Returns the agents that are required or have arrived, sorted. */
+  public List<Participant> participants() {
+    TreeSet<String> agents = new TreeSet<>(status.required());
+    Set<String> arrived = shown().arrived();
+    agents.addAll(arrived);
+    return agents.stream().map(id -> participant(id, arrived.contains(id))).toList();
+  }
+
+  /** Returns whether an agent is proven dead. */
+  public boolean dead(String agent) {
+    return registry.agent(agent).filter(it -> it.liveness() == Liveness.DEAD).isPresent();
+  }
+
+  /** Returns whether an agent has died, failed or left. */
+  public boolean hasEnded(String agent) {
+    return registry
+        .agent(agent)
+        .map(known -> known.liveness() == Liveness.DEAD || known.status() == AgentStatus.ERROR)
+        .orElseGet(() -> registry.end(agent).departed().isPresent());
+  }
+
+  /** Returns whether an agent without a registration is suspicious: the others have one. */
+  public boolean shouldHaveStarted() {
+    return status.waited().compareTo(STARTUP_GRACE) >= 0
+        && status.arrived().stream().allMatch(agent -> registry.agent(agent).isPresent())
+        && registryIsComplete();
+  }
+
+  /** Returns whether the registry is in use, and can be read. */
+  public boolean registryIsComplete() {
+    return !registry.names().isEmpty() && registry.problems().isEmpty();
+  }
+
+  /** Returns the agents that have arrived in an open generation, and have died since. */
+  public Set<String> diedWaiting() {
+    if (!status.open()) {
+      return Set.of();
+    }
+    Set<String> all = new TreeSet<>(died);
+    status.arrived().stream().filter(this::dead).forEach(all::add);
+    return all;
+  }
+
+  private Participant participant(String id, boolean arrived) {
+    Optional<AgentInfo> registered = registry.agent(id);
+    Optional<Instant> departed =
+        registered.isEmpty() && status.missing().contains(id)
+            ? registry.end(id).departed()
+            : Optional.empty();
+    boolean never = registryIsComplete() && registered.isEmpty() && departed.isEmpty();
+    return new Participant(
+        id, arrived, Optional.ofNullable(arrivals.get(id)), registered, departed, never);
+  }
+}

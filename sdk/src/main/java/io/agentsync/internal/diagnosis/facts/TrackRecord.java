@@ -1,0 +1,129 @@
+package io.agentsync.internal.diagnosis.facts;
+
+import io.agentsync.internal.syncpoint.End;
+import io.agentsync.internal.syncpoint.Generation;
+import io.agentsync.internal.syncpoint.SyncPoint;
+import io.agentsync.model.SyncOutcome;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+
+/**
+ * What the earlier generations of a sync point suggest about the next one.
+ *
+ * @param failures how many generations have failed in a row without the same agents
+ * @param missing the agents that were missing in all of them, sorted; empty if there are none
+ * @param usual the median time from the first arrival to the end of the completed generations;
+ *     empty if there are fewer than three
+ * @param previous the last of them, unless all agents had arrived there and it was completed
+ * @param usage how the sync point has been used; known only while a generation is open
+ */
+public record TrackRecord(
+    int failures,
+    Set<String> missing,
+    Optional<Duration> usual,
+    Optional<Generation> previous,
+    Usage usage) {
+
+  /** A past of which nothing is known. */
+  public static final TrackRecord NONE =
+      new TrackRecord(0, Set.of(), Optional.empty(), Optional.empty(), Usage.NONE);
+
+  /** Fewer generations than this are not a pattern. */
+  private static final int ENOUGH = 3;
+
+  /** Bounds the work, and keeps the usual duration current. */
+  private static final int MOST = 200;
+
+  /**
+   * How a sync point has been used.
+   *
+   * @param passes the number of completed generations in which each agent had arrived
+   * @param since the first generation that was counted; earlier ones are archived
+   * @param declared whether a declaration binds its team
+   */
+  public record Usage(Map<String, Integer> passes, long since, boolean declared) {
+    public static final Usage NONE = new Usage(Map.of(), 1, false);
+
+    /** Returns about how often it has completed, archived generations included. */
+    public long rounds() {
+      return since - 1 + passes.values().stream().max(Integer::compare).orElse(0);
+    }
+  }
+
+  /** Judges the last of some ended generations, the oldest first. */
+  public static TrackRecord of(List<Generation> all) {
+    List<Generation> generations = all.subList(Math.max(0, all.size() - MOST), all.size());
+    int failures = 0;
+    Set<String> missing = new TreeSet<>();
+    for (int i = generations.size() - 1; i >= 0; i--) {
+      Generation generation = generations.get(i);
+      Set<String> common = new TreeSet<>(generation.missing());
+      if (failures > 0) {
+        common.retainAll(missing);
+      }
+      if (generation.completed() || common.isEmpty() || ended(generation, SyncOutcome.ABORTED)) {
+        break;
+      }
+      missing = common;
+      failures++;
+    }
+    Optional<Generation> previous =
+        generations.isEmpty()
+            ? Optional.empty()
+            : Optional.of(generations.get(generations.size() - 1));
+    return new TrackRecord(
+        failures,
+        missing,
+        usual(generations),
+        previous.filter(
+            last -> !last.completed() || !last.arrived().equals(last.spec().required())),
+        Usage.NONE);
+  }
+
+  /** Adds how a sync point has been used, if it is open. */
+  public TrackRecord withUsageOf(SyncPoint point) {
+    if (point.open().isEmpty()) {
+      return this;
+    }
+    Map<String, Integer> passes = new HashMap<>();
+    for (Generation generation : point.generations()) {
+      if (generation.completed()) {
+        generation.arrived().forEach(agent -> passes.merge(agent, 1, Integer::sum));
+      }
+    }
+    long since = point.generations().get(0).number();
+    return new TrackRecord(
+        failures,
+        missing,
+        usual,
+        previous,
+        new Usage(passes, since, point.boundSpec().isPresent()));
+  }
+
+  /** Returns whether an agent is missing repeatedly, counting {@code more} further failures. */
+  public boolean repeatedly(String agent, int more) {
+    return failures + more >= ENOUGH && missing.contains(agent);
+  }
+
+  private static boolean ended(Generation generation, SyncOutcome as) {
+    return generation.end().map(End::outcome).filter(as::equals).isPresent();
+  }
+
+  private static Optional<Duration> usual(List<Generation> generations) {
+    List<Duration> times = new ArrayList<>();
+    for (Generation generation : generations) {
+      if (ended(generation, SyncOutcome.COMPLETED) && generation.first().isPresent()) {
+        times.add(generation.first().get().at().elapsedUntil(generation.end().orElseThrow().at()));
+      }
+    }
+    return times.size() < ENOUGH
+        ? Optional.empty()
+        : Optional.of(times.stream().sorted().toList().get(times.size() / 2));
+  }
+}

@@ -1,0 +1,134 @@
+package io.agentsync.internal.diagnosis.rules;
+
+import io.agentsync.internal.diagnosis.facts.Facts;
+import io.agentsync.internal.diagnosis.reason.EarlierWait.GoneOn;
+import io.agentsync.internal.diagnosis.reason.EarlierWait.Refusal;
+import io.agentsync.internal.diagnosis.reason.EarlierWait.Withdrew;
+import io.agentsync.internal.diagnosis.reason.NameList;
+import io.agentsync.internal.diagnosis.reason.WaitProblem.Deadlock;
+import io.agentsync.internal.diagnosis.rules.Sightings.Sighting;
+import io.agentsync.internal.registry.AgentLiveness;
+import io.agentsync.internal.syncpoint.End;
+import io.agentsync.internal.syncpoint.Generation;
+import io.agentsync.internal.syncpoint.SyncRecord.Arrive;
+import io.agentsync.model.Moment;
+import io.agentsync.model.SyncStatus;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+
+/** Rules for an agent whose own wait, at this sync point or another one, explains its absence. */
+final class EarlierWaitRules {
+
+  private EarlierWaitRules() {}
+
+  /** Applies if the agent's arrival was refused because it expected another team or quorum. */
+  static Optional<Absence> refused(MissingAgent agent) {
+    return agent
+        .refusals()
+        .filter(each -> each.agent().equals(agent.id()) && !agent.startedAfter(each.at().wall()))
+        .findFirst()
+        .map(
+            each ->
+                agent.warning(
+                    Refusal.of(
+                        NameList.of(each.expected()), NameList.of(agent.here().required()))));
+  }
+
+  /** Applies if the agent was in the previous generation, which the waiting agents missed. */
+  static Optional<Absence> cameEarlier(MissingAgent agent) {
+    return agent
+        .at()
+        .past()
+        .previous()
+        .filter(before -> before.hasSeen(agent.id()) && agent.isOfThisJob(before))
+        .filter(before -> !diedWaiting(agent.id(), before, agent.at()))
+        .filter(before -> !before.completed() || before.spec().quorum().isEmpty())
+        .filter(
+            before ->
+                agent.here().arrived().stream()
+                    .anyMatch(
+                        late -> before.spec().required().contains(late) && !before.hasSeen(late)))
+        // In a run, a latecomer gets the completed outcome, and then comes for the next generation.
+        .filter(before -> !before.completed() || agent.here().run().isEmpty())
+        .map(before -> endOfItsWait(agent, agent.here().syncId(), before));
+  }
+
+  /** Applies if the agent has withdrawn its arrival from this generation. */
+  static Optional<Absence> withdrew(MissingAgent agent) {
+    return agent
+        .lastSighting()
+        .filter(seen -> seen.syncId().equals(agent.here().syncId()) && seen.openAt(agent.horizon()))
+        .filter(seen -> seen.isWithdrawalOf(agent.id()) && !agent.startedAfter(seen.at()))
+        .map(seen -> endOfItsWait(agent, seen.syncId(), seen.generation().orElseThrow()));
+  }
+
+  /** Applies if the agent's last wait failed, and none of the waiting agents was part of it. */
+  static Optional<Absence> failedElsewhere(MissingAgent agent) {
+    return agent
+        .lastFailure()
+        .filter(
+            seen ->
+                agent.here().arrived().stream().noneMatch(seen.generation().orElseThrow()::hasSeen))
+        .map(seen -> endOfItsWait(agent, seen.syncId(), seen.generation().orElseThrow()));
+  }
+
+  /**
+   * Returns why the agent's wait at another sync point failed during this wait. That does not apply
+   * if the agent has since had most of the time to arrive, or later ended for an unrelated reason.
+   */
+  static Optional<Absence> heldUpElsewhere(MissingAgent agent, Absence own) {
+    SyncStatus here = agent.here();
+    Optional<Instant> ended = own.endedAt();
+    Instant from =
+        agent.waitBegan().plus(agent.isAtWork() ? here.waited().dividedBy(2) : Duration.ZERO);
+    return agent
+        .lastFailure()
+        .filter(seen -> !seen.syncId().equals(here.syncId()) && seen.waitedUntil().isAfter(from))
+        .filter(
+            seen ->
+                ended.filter(seen.waitedUntil().plus(MissingAgent.REACTION)::isBefore).isEmpty())
+        .flatMap(Sighting::causeOfEnd)
+        // That an agent of this wait was missing there explains nothing, except in a deadlock.
+        .filter(
+            cause ->
+                cause.reason() instanceof Deadlock
+                    || Collections.disjoint(cause.agents(), here.arrived()))
+        .filter(cause -> refused(agent).or(() -> cameEarlier(agent)).isEmpty())
+        .map(Absence::error);
+  }
+
+  /** Returns whether an agent had died before its wait ended, and so cannot have continued. */
+  private static boolean diedWaiting(String agent, Generation before, Facts at) {
+    Instant heartbeatDue =
+        before.end().orElseThrow().due().minus(AgentLiveness.HEARTBEAT.plusSeconds(2));
+    return at.dead(agent)
+        && at.registry().agent(agent).filter(it -> it.lastSeen().isBefore(heartbeatDue)).isPresent()
+        && at.registry().died(before).contains(agent);
+  }
+
+  private static Absence endOfItsWait(MissingAgent agent, String syncId, Generation generation) {
+    if (!generation.waiting().contains(agent.id())) {
+      return agent.warning(
+          new Withdrew(syncId, generation.number(), generation.left(agent.id()).map(Moment::wall)));
+    }
+    for (Arrive failed : JournalCauses.failedArrivals(generation)) {
+      if (failed.agent().equals(agent.id())) {
+        return agent.error(JournalCauses.reason(failed, generation, Optional.of(syncId)));
+      }
+    }
+    End end = generation.end().orElseThrow();
+    Set<String> absent = new TreeSet<>(generation.spec().required());
+    absent.removeAll(generation.arrived());
+    return agent.warning(
+        new GoneOn(
+            syncId,
+            generation.number(),
+            end.outcome(),
+            Optional.of(end.due()),
+            Optional.of(NameList.of(absent))));
+  }
+}

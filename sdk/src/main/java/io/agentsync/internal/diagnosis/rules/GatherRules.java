@@ -1,0 +1,205 @@
+package io.agentsync.internal.diagnosis.rules;
+
+import io.agentsync.internal.diagnosis.facts.Facts;
+import io.agentsync.internal.diagnosis.reason.LastSign;
+import io.agentsync.internal.diagnosis.reason.NameList;
+import io.agentsync.internal.diagnosis.reason.Reason;
+import io.agentsync.internal.diagnosis.reason.UnknownAgent.AwaitsOwnResult;
+import io.agentsync.internal.diagnosis.reason.UnknownAgent.MisspeltAgent;
+import io.agentsync.internal.diagnosis.reason.UnknownAgent.MisspeltGather;
+import io.agentsync.internal.diagnosis.reason.UnknownAgent.NotStartedAgain;
+import io.agentsync.internal.diagnosis.reason.UnknownAgent.OtherRun;
+import io.agentsync.internal.diagnosis.reason.UnknownAgent.Queued;
+import io.agentsync.internal.diagnosis.reason.UnknownAgent.Unstarted;
+import io.agentsync.internal.diagnosis.rules.Sightings.Sighting;
+import io.agentsync.internal.registry.Assignment;
+import io.agentsync.internal.syncpoint.Gather;
+import io.agentsync.internal.syncpoint.GatherPlan;
+import io.agentsync.model.AgentInfo;
+import io.agentsync.model.AgentStatus;
+import io.agentsync.model.Liveness;
+import io.agentsync.model.NearNames;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.Optional;
+import java.util.Set;
+
+/** Rules for a worker that is missing from a gather. None of them applies at a sync point. */
+public final class GatherRules {
+
+  private GatherRules() {}
+
+  /** Applies if the worker is itself waiting as a lead. Another thread may still deliver for it. */
+  static Optional<Absence> awaitsItself(MissingAgent worker) {
+    return worker
+        .at()
+        .gather()
+        .filter(any -> worker.here().arrived().contains(worker.id()))
+        .map(any -> worker.info(new AwaitsOwnResult()));
+  }
+
+  /** Applies if a worker with a similar name has started or delivered instead (G-8). */
+  static Optional<Absence> underAnotherName(MissingAgent worker) {
+    if (!hasNotStarted(worker) || worker.isAtWork()) {
+      return Optional.empty();
+    }
+    return strangers(worker).known().stream()
+        .filter(other -> NearNames.sameSpelling(worker.id(), other))
+        .min(Comparator.naturalOrder())
+        .map(other -> worker.warning(new MisspeltAgent(other)));
+  }
+
+  /** Applies if the worker has used a similar ID, for which there is no lead. */
+  static Optional<Absence> underAnotherId(MissingAgent worker) {
+    String id = worker.here().syncId();
+    return worker
+        .lastSighting()
+        .filter(
+            seen ->
+                hasNotStarted(worker)
+                    && isAstray(seen, worker)
+                    && NearNames.sameSpelling(seen.syncId(), id))
+        .map(seen -> astray(worker, seen, new MisspeltGather(id, seen.syncId())));
+  }
+
+  /** Applies if the worker has used this ID in another run, where there is no lead. */
+  static Optional<Absence> inAnotherRun(MissingAgent worker) {
+    if (!hasNotStarted(worker)) {
+      return Optional.empty();
+    }
+    return worker
+        .sightings()
+        .inOtherRuns(worker.id(), worker.here().syncId(), Set.of())
+        .filter(seen -> isAstray(seen, worker))
+        .max(Comparator.comparing(Sighting::at))
+        .map(
+            seen ->
+                astray(
+                    worker, seen, new OtherRun(seen.syncId(), seen.run(), Optional.of(seen.at()))));
+  }
+
+  /** A delivery stays evidence until a lead collects it. A mere start may be an old job's. */
+  private static boolean isAstray(Sighting seen, MissingAgent worker) {
+    Gather there = seen.workerOf().orElse(null);
+    return there != null
+        && there.open()
+        && there.plan().isEmpty()
+        && (isRecent(seen, worker) || there.arrived().contains(worker.id()))
+        && !seen.at().isAfter(worker.horizon())
+        && !worker.startedAfter(seen.at());
+  }
+
+  /** An old delivery raises no alarm as long as the worker may still start on this gather. */
+  private static Absence astray(MissingAgent worker, Sighting seen, Reason reason) {
+    boolean overdue =
+        quietFrom(worker.at()).orElseThrow().isBefore(worker.at().now())
+            && worker.runningWorkers() == 0;
+    return isRecent(seen, worker) || overdue ? worker.warning(reason) : worker.info(reason);
+  }
+
+  private static boolean isRecent(Sighting seen, MissingAgent worker) {
+    return seen.at().isAfter(worker.waitBegan().minus(MissingAgent.SAME_JOB));
+  }
+
+  /**
+   * Applies if the worker has left, failed or died in another run, and may be queued for this one.
+   */
+  static Optional<Absence> endedInAnotherRun(MissingAgent worker) {
+    Optional<AgentInfo> held = worker.registered();
+    boolean running =
+        held.filter(it -> it.liveness() != Liveness.DEAD && it.status() != AgentStatus.ERROR)
+            .isPresent();
+    if (running || !hasNotStarted(worker)) {
+      return Optional.empty();
+    }
+    Optional<Assignment> other = workInAnotherRun(worker);
+    if (other.isEmpty()) {
+      return Optional.empty();
+    }
+    Optional<Instant> ended =
+        held.map(AgentInfo::lastSeen).or(worker.at().registry().end(worker.id())::departed);
+    return Optional.of(
+        afterEarlierWork(worker, LastSign.seen(ended, other.get().gather()), other.get().run()));
+  }
+
+  /** Returns a worker's last assignment, if that is known to belong to another run. */
+  static Optional<Assignment> workInAnotherRun(MissingAgent worker) {
+    return worker
+        .at()
+        .registry()
+        .assignment(worker.id())
+        .filter(work -> !work.run().equals(worker.here().run()))
+        // An agent with neither may have been about to enter this run, so its end is worth
+        // reporting.
+        .filter(work -> work.run().isPresent() || work.gather().isPresent());
+  }
+
+  /** Applies if the worker has left before this wait, or after working for another gather. */
+  static Optional<Absence> notStartedAgain(MissingAgent worker) {
+    if (!hasNotStarted(worker) || worker.registered().isPresent()) {
+      return Optional.empty();
+    }
+    Optional<Sighting> elsewhere =
+        worker.lastSighting().filter(seen -> seen.workerOf().isPresent());
+
+    return worker
+        .at()
+        .registry()
+        .end(worker.id())
+        .departed()
+        .filter(left -> worker.lastSighting().filter(seen -> seen.at().isAfter(left)).isEmpty())
+        .filter(left -> !left.isAfter(worker.waitBegan()) || elsewhere.isPresent())
+        .map(
+            left ->
+                afterEarlierWork(
+                    worker,
+                    LastSign.seen(Optional.of(left), elsewhere.map(Sighting::syncId)),
+                    Optional.empty()));
+  }
+
+  private static Absence afterEarlierWork(
+      MissingAgent worker, LastSign sign, Optional<String> run) {
+    return UnknownAgentRules.unstarted(worker, new NotStartedAgain(sign, run, strangers(worker)));
+  }
+
+  /** Applies if the worker has not started while others are running, and no typo is in sight. */
+  static Optional<Absence> queued(MissingAgent worker, Absence own) {
+    if (own.reason() instanceof Unstarted reason
+        && reason.strangers().isEmpty()
+        && hasNotStarted(worker)
+        && worker.runningWorkers() > 0) {
+      return Optional.of(worker.info(new Queued(reason, worker.runningWorkers())));
+    }
+    return Optional.empty();
+  }
+
+  /** Returns whether an agent is missing from a gather that has no record of it. */
+  static boolean hasNotStarted(MissingAgent agent) {
+    return agent.at().gather().filter(it -> it.startOf(agent.id()).isEmpty()).isPresent();
+  }
+
+  /** Returns when a gather will have been unchanged for long enough to doubt its workers. */
+  public static Optional<Instant> quietFrom(Facts at) {
+    return at.gather().map(it -> it.changedAt().wall().plus(MissingAgent.REACTION));
+  }
+
+  /** Returns the workers that have started or delivered although the lead named others. */
+  static NameList strangers(MissingAgent worker) {
+    Optional<Gather> gather = worker.at().gather();
+    Set<String> named = gather.flatMap(Gather::plan).map(GatherPlan::workers).orElse(Set.of());
+    return named.isEmpty()
+        ? NameList.EMPTY
+        : NameList.of(
+            gather.orElseThrow().workersSeen().keySet().stream()
+                .filter(other -> !named.contains(other))
+                .sorted()
+                .toList());
+  }
+
+  /** Marks the cause that lies with a missing worker itself, so that it gets a gather's words. */
+  static Absence labeled(MissingAgent agent, Absence found) {
+    return agent.at().gather().isPresent() && found.cause().agents().equals(Set.of(agent.id()))
+        ? new Absence(found.cause().inGather(agent.here().syncId()), found.severity())
+        : found;
+  }
+}

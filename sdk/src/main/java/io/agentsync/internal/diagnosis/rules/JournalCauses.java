@@ -1,0 +1,195 @@
+package io.agentsync.internal.diagnosis.rules;
+
+import io.agentsync.internal.diagnosis.reason.EndedAgent.ArrivedFailed;
+import io.agentsync.internal.diagnosis.reason.LastSign;
+import io.agentsync.internal.diagnosis.reason.Reason;
+import io.agentsync.internal.diagnosis.reason.RootCause;
+import io.agentsync.internal.diagnosis.reason.StoredReasons;
+import io.agentsync.internal.diagnosis.reason.Traits.Trait;
+import io.agentsync.internal.diagnosis.reason.WaitProblem.Aborted;
+import io.agentsync.internal.diagnosis.text.OtherAgentsText;
+import io.agentsync.internal.syncpoint.Barrier;
+import io.agentsync.internal.syncpoint.CauseFacts.Wait;
+import io.agentsync.internal.syncpoint.End;
+import io.agentsync.internal.syncpoint.Gather;
+import io.agentsync.internal.syncpoint.GatherSnapshot;
+import io.agentsync.internal.syncpoint.Generation;
+import io.agentsync.internal.syncpoint.SyncRecord.Arrive;
+import io.agentsync.model.ArrivalStatus;
+import io.agentsync.model.GatherStatus;
+import io.agentsync.model.SyncOutcome;
+import io.agentsync.model.SyncStatus;
+import io.agentsync.model.WorkerFailure;
+import io.agentsync.model.WorkerFailure.Kind;
+import io.agentsync.model.text.StoredPayload;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+
+/** Finds the cause of a wait's end in its own journal: stored there, or derived from it (SP-21). */
+public final class JournalCauses {
+
+  private JournalCauses() {}
+
+  /** Returns the cause that was stored with the end. */
+  static Optional<RootCause> stored(Generation ended) {
+    return ended.end().flatMap(End::cause).map(StoredReasons::read);
+  }
+
+  /** Returns the cause of a generation's end; empty if it is open, or its journal shows none. */
+  public static Optional<RootCause> of(String syncId, Generation generation) {
+    End end = generation.end().orElse(null);
+    if (end == null || end.outcome() == SyncOutcome.COMPLETED) {
+      return Optional.empty();
+    }
+    if (generation instanceof Gather gather) {
+      return of(GatherSnapshot.of(syncId, Optional.empty(), gather, end.at()));
+    }
+    return stored(generation).or(() -> ofBarrier((Barrier) generation, end));
+  }
+
+  /** Returns the cause of a gather's end. The workers that made success impossible come first. */
+  public static Optional<RootCause> of(GatherSnapshot gather) {
+    GatherStatus status = gather.status();
+    SyncStatus point = status.point();
+    Optional<RootCause> stored = gather.cause().map(StoredReasons::read);
+    boolean allAccountedFor =
+        status
+            .expected()
+            .equals(
+                Optional.of(
+                    status.succeeded().size()
+                        + count(status, Kind.FAILED, Kind.LOST, Kind.EXCUSED)));
+    if (allAccountedFor
+        || (point.outcome().equals(Optional.of(SyncOutcome.TIMED_OUT)) && isDoomed(status))) {
+      List<RootCause> causes = new ArrayList<>(failedWorkers(gather, any -> true));
+      List<RootCause> missing =
+          status.failures().entrySet().stream()
+              .filter(it -> it.getValue().kind() == Kind.MISSING)
+              .flatMap(it -> evidence(gather, it.getKey()).stream())
+              .sorted(Comparator.comparing(it -> it.is(Trait.SECONDARY)))
+              .toList();
+      causes.addAll(missing.isEmpty() ? stored.stream().toList() : RootCause.grouped(missing));
+      return OtherAgentsText.firstOf(causes);
+    }
+    boolean aborted = point.outcome().equals(Optional.of(SyncOutcome.ABORTED));
+    return stored.isEmpty() && aborted
+        ? abort(point.actor(), point.reason(), status.leads())
+        : stored;
+  }
+
+  /** Returns the cause of a wait's end, if it lies with agents and so can explain a later wait. */
+  static Optional<RootCause> passedOn(String syncId, Generation ended) {
+    Optional<RootCause> cause = of(syncId, ended);
+    return (ended instanceof Gather
+            ? cause.map(it -> it.inGather(syncId))
+            : cause.filter(it -> !it.agents().isEmpty()))
+        .map(it -> it.through(syncId, ended.waiting()));
+  }
+
+  /** Returns whether a gather cannot succeed unless a failed or lost worker delivers after all. */
+  public static boolean isDoomed(GatherStatus gather) {
+    int size = gather.expected().orElse(0);
+    int failed = count(gather, Kind.FAILED, Kind.LOST);
+    return size > 0
+        && failed > 0
+        && size - failed - count(gather, Kind.EXCUSED) < gather.atLeast().orElse(size);
+  }
+
+  /** Returns one cause for each reason why workers have failed or were lost, the failures first. */
+  public static List<RootCause> failedWorkers(GatherSnapshot gather, Predicate<String> wanted) {
+    List<RootCause> failed = new ArrayList<>();
+    List<RootCause> lost = new ArrayList<>();
+    gather
+        .status()
+        .failures()
+        .forEach(
+            (worker, failure) -> {
+              if (failure.kind() == Kind.FAILED && wanted.test(worker)) {
+                failed.add(ofFailure(gather, worker, failure));
+              } else if (failure.kind() == Kind.LOST) {
+                lost.add(
+                    evidence(gather, worker)
+                        .orElseGet(
+                            () ->
+                                RootCause.of(
+                                    StoredReasons.ofLoss(failure.message()), Set.of(worker))));
+              }
+            });
+    failed.addAll(lost);
+    return RootCause.grouped(failed);
+  }
+
+  /** A block or command that has only passed a failure on leaves its root as evidence (G-11). */
+  private static RootCause ofFailure(GatherSnapshot gather, String worker, WorkerFailure failure) {
+    RootCause root = evidence(gather, worker).orElse(null);
+    boolean reported = failure.exitCode().isEmpty() && failure.exception().isEmpty();
+    if (root == null || reported || root.agents().isEmpty() || root.agents().contains(worker)) {
+      return RootCause.of(StoredReasons.ofDelivery(failure.message()), Set.of(worker));
+    }
+    GatherStatus status = gather.status();
+    return status.leads().isEmpty()
+        ? root
+        : root.leadingTo(new Wait(status.point().syncId(), status.leads(), Set.of(worker)));
+  }
+
+  public static Optional<RootCause> evidence(GatherSnapshot gather, String worker) {
+    return Optional.ofNullable(gather.evidence().get(worker)).map(StoredReasons::read);
+  }
+
+  private static int count(GatherStatus gather, Kind... kinds) {
+    Set<Kind> counted = Set.of(kinds);
+    return (int)
+        gather.failures().values().stream().filter(it -> counted.contains(it.kind())).count();
+  }
+
+  private static Optional<RootCause> ofBarrier(Barrier ended, End end) {
+    List<RootCause> causes = new ArrayList<>();
+    for (String agent : ended.lostAgents()) {
+      causes.add(RootCause.of(StoredReasons.ofLoss(agent, end.reason().orElse("")), Set.of(agent)));
+    }
+    for (Arrive failed : failedArrivals(ended)) {
+      causes.add(RootCause.of(reason(failed, ended, Optional.empty()), Set.of(failed.agent())));
+    }
+    return causes.isEmpty() && end.outcome() == SyncOutcome.ABORTED
+        ? abort(end.actor(), end.reason(), ended.waiting())
+        : merged(causes);
+  }
+
+  /** Returns one cause for several agents: the first reason, with a note on the others. */
+  public static Optional<RootCause> merged(List<RootCause> causes) {
+    return OtherAgentsText.firstOf(RootCause.grouped(causes));
+  }
+
+  /** Returns the arrivals with the status FAILED, if they are what ended the generation. */
+  static List<Arrive> failedArrivals(Generation ended) {
+    End end = ended.end().orElseThrow();
+    if (end.outcome() != SyncOutcome.ABORTED
+        || end.actor().isPresent()
+        || end.cause().isPresent()) {
+      return List.of();
+    }
+    return ended.claims().stream()
+        .filter(it -> it.status() == ArrivalStatus.FAILED)
+        .sorted(Comparator.comparing(Arrive::agent))
+        .toList();
+  }
+
+  static Reason reason(Arrive failed, Generation generation, Optional<String> syncId) {
+    return new ArrivedFailed(
+        generation.number(),
+        failed.payload().map(StoredPayload::parse).map(Object::toString),
+        LastSign.seen(Optional.of(failed.at().wall()), syncId));
+  }
+
+  /** If all agents have withdrawn, there is no failed wait to explain. */
+  private static Optional<RootCause> abort(
+      Optional<String> actor, Optional<String> note, Set<String> waiting) {
+    return actor.isEmpty() && waiting.isEmpty()
+        ? Optional.empty()
+        : Optional.of(RootCause.of(new Aborted(actor, note), Set.of()));
+  }
+}

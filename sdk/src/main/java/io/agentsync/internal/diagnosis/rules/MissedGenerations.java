@@ -1,0 +1,47 @@
+package io.agentsync.internal.diagnosis.rules;
+
+import io.agentsync.internal.diagnosis.facts.Facts;
+import io.agentsync.internal.syncpoint.End;
+import io.agentsync.internal.syncpoint.Generation;
+import io.agentsync.model.SyncStatus;
+import io.agentsync.model.report.MissedGeneration;
+import java.util.HashSet;
+import java.util.Optional;
+import java.util.Set;
+
+/** Finds out whether agents are waiting for others that had already waited for them. */
+public final class MissedGenerations {
+
+  private MissedGenerations() {}
+
+  public static Optional<MissedGeneration> before(Facts facts) {
+    SyncStatus open = facts.status();
+    Generation before = facts.past().previous().orElse(null);
+    if (!open.open() || before == null) {
+      return Optional.empty();
+    }
+    End end = before.end().orElseThrow();
+    Set<String> late = new HashSet<>(open.arrived());
+    late.removeAll(before.arrived());
+    if (!end.due().plus(MissingAgent.SAME_JOB).isAfter(open.startedAt().orElse(facts.now()))) {
+      // An agent that was already at work then is late, however long it took.
+      late.removeIf(
+          agent -> facts.registry().agent(agent).isEmpty() || startedAfter(end, agent, facts));
+    }
+    Set<String> gone = new HashSet<>(before.arrived());
+    gone.retainAll(open.missing());
+    // An agent that has been restarted since may be on its way.
+    gone.removeIf(agent -> startedAfter(end, agent, facts));
+    return late.isEmpty() || gone.isEmpty()
+        ? Optional.empty()
+        : Optional.of(new MissedGeneration(before.number(), end.outcome(), end.due(), late, gone));
+  }
+
+  private static boolean startedAfter(End end, String agent, Facts facts) {
+    return facts
+        .registry()
+        .agent(agent)
+        .filter(it -> it.registeredAt().isAfter(end.due()))
+        .isPresent();
+  }
+}

@@ -1,0 +1,119 @@
+package io.agentsync.internal.diagnosis.rules;
+
+import io.agentsync.internal.diagnosis.facts.Facts;
+import io.agentsync.internal.diagnosis.reason.Reason;
+import io.agentsync.internal.diagnosis.reason.RootCause;
+import io.agentsync.internal.diagnosis.rules.Sightings.Sighting;
+import io.agentsync.internal.syncpoint.Generation;
+import io.agentsync.internal.syncpoint.SyncRecord.Mismatch;
+import io.agentsync.model.AgentInfo;
+import io.agentsync.model.Severity;
+import io.agentsync.model.SyncStatus;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * One agent that is missing from one sync point, with the questions that several rules ask about
+ * it.
+ *
+ * @param at the sync point
+ * @param points all open sync points, by ID
+ * @param horizon the time after which nothing counts
+ * @param running caches {@link #runningWorkers} by gather, so that a large team is counted once
+ */
+record MissingAgent(
+    String id,
+    Facts at,
+    Map<String, Facts> points,
+    Sightings sightings,
+    Instant horizon,
+    Map<String, Long> running) {
+
+  /** A generation that ended longer before a wait began belongs to another job. */
+  static final Duration SAME_JOB = Duration.ofMinutes(10);
+
+  /** The time that an agent may take to start, to retry, or to exit after a failed wait. */
+  static final Duration REACTION = Facts.STARTUP_GRACE;
+
+  /** Returns another agent, as seen from the same sync point. */
+  MissingAgent other(String agent) {
+    return new MissingAgent(agent, at, points, sightings, horizon, running);
+  }
+
+  /** Returns the sync point from which the agent is missing. */
+  SyncStatus here() {
+    return at.status();
+  }
+
+  Instant waitBegan() {
+    return here().startedAt().orElse(at.now());
+  }
+
+  Optional<AgentInfo> registered() {
+    return at.registry().agent(id);
+  }
+
+  boolean isAtWork() {
+    return registered().filter(AgentInfo::active).isPresent();
+  }
+
+  boolean startedAfter(Instant time) {
+    return registered().filter(it -> it.registeredAt().isAfter(time)).isPresent();
+  }
+
+  Optional<Sighting> lastSighting() {
+    return sightings.last(id, horizon);
+  }
+
+  Optional<Sighting> lastWait() {
+    return sightings.lastWait(id, horizon);
+  }
+
+  /** Returns the agent's last wait, if that failed during this job. */
+  Optional<Sighting> lastFailure() {
+    return lastWait()
+        .filter(seen -> seen.endBy(horizon).filter(end -> !end.outcome().success()).isPresent())
+        .filter(seen -> isOfThisJob(seen.generation().orElseThrow()));
+  }
+
+  boolean isOfThisJob(Generation ended) {
+    Instant end = ended.end().orElseThrow().due();
+    return end.isAfter(waitBegan().minus(SAME_JOB)) && !startedAfter(end);
+  }
+
+  /** Returns the refused arrivals of all agents at the sync point. */
+  Stream<Mismatch> refusals() {
+    return at.mismatches().stream().filter(each -> !each.at().wall().isAfter(horizon));
+  }
+
+  /** Returns how many missing workers have started on this gather and are still running. */
+  long runningWorkers() {
+    return running.computeIfAbsent(
+        here().syncId(),
+        any ->
+            here().missing().stream()
+                .filter(it -> !GatherRules.hasNotStarted(other(it)) && other(it).isAtWork())
+                .count());
+  }
+
+  /** Returns an absence whose cause lies with this agent. */
+  Absence because(Reason reason, Severity severity) {
+    return new Absence(RootCause.of(reason, Set.of(id)), severity);
+  }
+
+  Absence error(Reason reason) {
+    return because(reason, Severity.ERROR);
+  }
+
+  Absence warning(Reason reason) {
+    return because(reason, Severity.WARNING);
+  }
+
+  Absence info(Reason reason) {
+    return because(reason, Severity.INFO);
+  }
+}

@@ -1,0 +1,92 @@
+package io.agentsync.internal.diagnosis.rules;
+
+import io.agentsync.internal.diagnosis.reason.Activity;
+import io.agentsync.internal.diagnosis.reason.Alarm;
+import io.agentsync.internal.diagnosis.reason.LastSign;
+import io.agentsync.internal.diagnosis.reason.RunningAgent.Busy;
+import io.agentsync.internal.diagnosis.reason.RunningAgent.NeedsPerson;
+import io.agentsync.internal.diagnosis.reason.RunningAgent.NoHeartbeat;
+import io.agentsync.internal.diagnosis.reason.RunningAgent.Stuck;
+import io.agentsync.internal.diagnosis.reason.StoredReasons;
+import io.agentsync.internal.diagnosis.reason.Timing;
+import io.agentsync.internal.diagnosis.reason.Work;
+import io.agentsync.model.AgentInfo;
+import io.agentsync.model.Liveness;
+import io.agentsync.model.Severity;
+import java.util.Optional;
+
+/** Rules for an agent that is running, or may be, but has not arrived. */
+final class RunningAgentRules {
+
+  private RunningAgentRules() {}
+
+  /** Applies if the agent's process is suspended, for example by Ctrl-Z. */
+  static Optional<Absence> suspended(MissingAgent agent) {
+    return agent
+        .registered()
+        .filter(agent.at().registry()::isStopped)
+        .map(info -> agent.error(StoredReasons.suspended(LastSign.of(info))));
+  }
+
+  /** Applies if the agent has asked a person for a permission or an answer. */
+  static Optional<Absence> needsPerson(MissingAgent agent) {
+    return agent
+        .registered()
+        .filter(info -> info.needs().isPresent())
+        .map(
+            info ->
+                agent.because(
+                    new NeedsPerson(
+                        info.needs(),
+                        LastSign.of(info).withTime(info.needsSince().orElse(info.lastSeen()))),
+                    agent.here().arrived().isEmpty() ? Severity.INFO : Severity.ERROR));
+  }
+
+  /** Applies if there is a reason for an {@link Alarm} about the agent's progress. */
+  static Optional<Absence> stuck(MissingAgent agent) {
+    return Progress.of(agent)
+        // If nothing but the pause is known, the missing heartbeats say more.
+        .filter(it -> it.agent().liveness() != Liveness.SUSPECT || it.known().thread().isPresent())
+        .flatMap(Progress::alarm)
+        .map(alarm -> agent.because(new Stuck(alarm, work(agent)), alarm.severity()));
+  }
+
+  /** Applies if the agent has sent no heartbeat for so long that it is suspect. */
+  static Optional<Absence> silent(MissingAgent agent) {
+    return agent
+        .registered()
+        .filter(info -> info.liveness() == Liveness.SUSPECT)
+        .map(info -> agent.warning(new NoHeartbeat(work(agent))));
+  }
+
+  /** Applies if the agent has missed a few heartbeats, which is no reason for an alarm yet. */
+  static Optional<Absence> heartbeatIsLate(MissingAgent agent) {
+    return agent
+        .registered()
+        .filter(info -> info.liveness() == Liveness.LATE)
+        .map(info -> agent.info(new NoHeartbeat(work(agent))));
+  }
+
+  /** Applies to any other registered agent. */
+  static Optional<Absence> running(MissingAgent agent) {
+    return agent.registered().map(info -> agent.info(new Busy(Timing.IN_TIME, work(agent))));
+  }
+
+  /** Applies if the agent is not registered, but has used a sync point. */
+  static Optional<Absence> seenElsewhere(MissingAgent agent) {
+    return agent
+        .lastWait()
+        .map(
+            seen -> {
+              Activity activity =
+                  Progress.isRecent(seen.at(), agent.at()) ? Activity.ADVANCING : Activity.UNKNOWN;
+              return agent.info(new Busy(Timing.IN_TIME, Work.of(seen.sign(), activity)));
+            });
+  }
+
+  private static Work work(MissingAgent agent) {
+    AgentInfo info = agent.registered().orElseThrow();
+    LastSign sign = LastSign.of(info).withStart(info.registeredAt());
+    return Progress.of(agent).map(it -> it.work(sign)).orElse(Work.of(sign, Activity.UNKNOWN));
+  }
+}

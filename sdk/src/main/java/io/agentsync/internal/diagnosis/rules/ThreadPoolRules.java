@@ -1,0 +1,112 @@
+package io.agentsync.internal.diagnosis.rules;
+
+import io.agentsync.internal.diagnosis.reason.RootCause;
+import io.agentsync.internal.diagnosis.reason.UnknownAgent.Unstarted;
+import io.agentsync.internal.diagnosis.rules.Sightings.Sighting;
+import io.agentsync.internal.syncpoint.Generation;
+import io.agentsync.internal.syncpoint.SyncRecord.Arrive;
+import io.agentsync.model.AgentActivity;
+import io.agentsync.model.AgentInfo;
+import io.agentsync.model.ThreadEvidence;
+import io.agentsync.model.ThreadEvidence.State;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Rules for an agent that may be queued behind the agents that are waiting for it. A pool's queue
+ * cannot be seen, so these rules add a hint and never raise an alarm.
+ */
+final class ThreadPoolRules {
+
+  /** Bounds the samples that are read for a large team. Its agents usually share one pool. */
+  private static final int MOST_WAITERS = 10;
+
+  /** A queued task starts, and registers its agent, within this time of getting a thread. */
+  private static final Duration MOMENT = Duration.ofSeconds(1);
+
+  /** The calls in which a thread waits for the tasks that it has submitted. */
+  private static final Pattern AWAITS_TASKS =
+      Pattern.compile(".*\\.(get|join|take|await|awaitTermination|invokeAll|invokeAny|close)");
+
+  private ThreadPoolRules() {}
+
+  /**
+   * Applies if waiting agents occupy threads of a pool, and the agent has either not been seen, or
+   * was registered in their process and has not run.
+   */
+  static Optional<Absence> mayBeQueued(MissingAgent agent, Absence own) {
+    Optional<AgentInfo> registered = agent.registered();
+    boolean hasNotRun =
+        registered
+            .map(info -> info.active() && hasNotRun(agent, info))
+            .orElse(own.reason() instanceof Unstarted);
+    if (!hasNotRun) {
+      return Optional.empty();
+    }
+    return agent.here().arrived().stream()
+        .limit(MOST_WAITERS)
+        .map(agent::other)
+        .filter(waiter -> registered.isEmpty() || isInProcessOf(waiter, registered.get()))
+        .flatMap(waiter -> thread(waiter).stream())
+        .filter(thread -> thread.state() == State.AT_SYNC_POINT)
+        .flatMap(thread -> thread.pool().stream())
+        .findFirst()
+        .map(pool -> new Absence(own.cause().inPool(Optional.of(pool)), own.severity()));
+  }
+
+  /**
+   * Returns the pool in which latecomers were queued, if they started the moment that the agents of
+   * the previous generation gave up, in the same process. The name is empty if it is unknown.
+   */
+  static Optional<String> heldUpLatecomers(MissingAgent agent, Generation before) {
+    Instant end = before.end().orElseThrow().at().wall();
+    Optional<String> sampled = JournalCauses.stored(before).flatMap(RootCause::pool);
+    MissingAgent late = agent.other(agent.here().arrived().iterator().next());
+    Set<String> sessions = sessions(before).collect(Collectors.toSet());
+    boolean sameProcess =
+        late.lastSighting().flatMap(Sighting::generation).stream()
+            .flatMap(ThreadPoolRules::sessions)
+            .anyMatch(sessions::contains);
+    boolean startedThen =
+        late.registered()
+            .map(AgentInfo::registeredAt)
+            .filter(start -> start.isAfter(end) && start.isBefore(end.plus(MOMENT)))
+            .isPresent();
+    if (before.completed() || !sameProcess) {
+      return Optional.empty();
+    }
+    return sampled.or(() -> startedThen ? Optional.of("") : Optional.empty());
+  }
+
+  private static Stream<String> sessions(Generation generation) {
+    return generation.claims().stream().map(Arrive::session).flatMap(Optional::stream);
+  }
+
+  private static boolean isInProcessOf(MissingAgent waiter, AgentInfo missing) {
+    return missing.process().isPresent()
+        && waiter.registered().flatMap(AgentInfo::process).equals(missing.process());
+  }
+
+  /** The thread of such an agent is still the one that registered it and submitted its task. */
+  private static boolean hasNotRun(MissingAgent agent, AgentInfo info) {
+    return info.lastAction().isEmpty()
+        && agent.lastSighting().filter(seen -> !agent.startedAfter(seen.at())).isEmpty()
+        && thread(agent).filter(ThreadPoolRules::hasHandedOver).isPresent();
+  }
+
+  private static boolean hasHandedOver(ThreadEvidence thread) {
+    return thread.state() == State.ENDED
+        || (thread.state() == State.WAITING
+            && thread.pool().isEmpty()
+            && thread.call().filter(AWAITS_TASKS.asMatchPredicate()).isPresent());
+  }
+
+  private static Optional<ThreadEvidence> thread(MissingAgent agent) {
+    return agent.at().registry().activity(agent.id()).flatMap(AgentActivity::thread);
+  }
+}

@@ -1,0 +1,178 @@
+package io.agentsync.internal.diagnosis.rules;
+
+import io.agentsync.internal.diagnosis.reason.LastSign;
+import io.agentsync.internal.diagnosis.reason.NameList;
+import io.agentsync.internal.diagnosis.reason.RootCause;
+import io.agentsync.internal.diagnosis.reason.UnknownAgent.DuplicateAgent;
+import io.agentsync.internal.diagnosis.reason.UnknownAgent.MisspeltAgent;
+import io.agentsync.internal.diagnosis.reason.UnknownAgent.MisspeltSyncPoint;
+import io.agentsync.internal.diagnosis.reason.UnknownAgent.NameInUse;
+import io.agentsync.internal.diagnosis.reason.UnknownAgent.NeverSeen;
+import io.agentsync.internal.diagnosis.reason.UnknownAgent.OtherRun;
+import io.agentsync.internal.diagnosis.reason.UnknownAgent.SpellingOfWaiter;
+import io.agentsync.internal.diagnosis.reason.UnknownAgent.Unstarted;
+import io.agentsync.internal.diagnosis.reason.WaitProblem.Aborted;
+import io.agentsync.internal.diagnosis.rules.Sightings.Sighting;
+import io.agentsync.internal.registry.Assignment;
+import io.agentsync.internal.syncpoint.Gather;
+import io.agentsync.internal.syncpoint.SyncRecord.Mismatch;
+import io.agentsync.model.AgentInfo;
+import io.agentsync.model.NearNames;
+import io.agentsync.model.Severity;
+import io.agentsync.model.SyncStatus;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/** Rules for an agent that is unknown here, usually because of a wrong name or a wrong run. */
+public final class UnknownAgentRules {
+
+  private UnknownAgentRules() {}
+
+  /** Applies if the agent's wait for the same team failed under a similar sync point ID. */
+  static Optional<Absence> atOtherSpelling(MissingAgent agent) {
+    SyncStatus here = agent.here();
+    return agent
+        .lastFailure()
+        // An operator that has aborted it has called the agent back.
+        .filter(
+            seen ->
+                seen.generation()
+                    .flatMap(it -> JournalCauses.of(seen.syncId(), it))
+                    .filter(it -> it.reason() instanceof Aborted)
+                    .isEmpty())
+        .filter(seen -> NearNames.sameSpelling(seen.syncId(), here.syncId()))
+        .filter(
+            seen ->
+                seen.generation().orElseThrow().spec().required().equals(here.required())
+                    && awaits(seen, here))
+        .map(
+            seen -> {
+              Set<String> both = new TreeSet<>(here.arrived());
+              both.addAll(seen.generation().orElseThrow().waiting());
+              return Absence.error(misspelt(both, here, seen.syncId()));
+            });
+  }
+
+  public static RootCause misspelt(Set<String> agents, SyncStatus point, String otherId) {
+    List<String> ids = Stream.of(point.syncId(), otherId).sorted().toList();
+    return RootCause.of(
+        new MisspeltSyncPoint(ids.get(0), ids.get(1), NameList.of(point.required())), agents);
+  }
+
+  /** Applies if the agent is unknown in this run, but is waiting for these agents in another. */
+  static Optional<Absence> inOtherRun(MissingAgent agent) {
+    SyncStatus here = agent.here();
+    Optional<Sighting> last = agent.lastSighting();
+    if (here.arrived().isEmpty() || (last.isPresent() && here.run().isPresent())) {
+      return Optional.empty();
+    }
+    return agent
+        .sightings()
+        .inOtherRuns(agent.id(), here.syncId(), here.arrived())
+        .filter(
+            seen ->
+                !seen.at().isAfter(agent.horizon())
+                    && last.filter(it -> it.at().isAfter(seen.at())).isEmpty())
+        .filter(seen -> awaits(seen, here) && seen.waitedUntil().isAfter(agent.waitBegan()))
+        .filter(seen -> seen.generation().orElseThrow().waiting().contains(agent.id()))
+        .findFirst()
+        .map(seen -> agent.error(new OtherRun(seen.syncId(), seen.run(), Optional.of(seen.at()))));
+  }
+
+  /**
+   * Applies if a running process holds the name for another job. Its samples say nothing about this
+   * wait. Jobs may be queued, so this is an alarm only if that process appears to be stuck.
+   */
+  static Optional<Absence> nameInUse(MissingAgent agent) {
+    AgentInfo holder = agent.registered().orElse(null);
+    Assignment work =
+        holder == null ? null : agent.at().registry().assignment(agent.id()).orElse(null);
+    if (holder == null || work == null) {
+      return Optional.empty();
+    }
+    Optional<Sighting> inThisRun =
+        agent.lastSighting().filter(seen -> !agent.startedAfter(seen.at()));
+    boolean otherRun = inThisRun.isEmpty() && GatherRules.workInAnotherRun(agent).isPresent();
+    // Without runs, a worker is known to be left over only once its own gather has ended.
+    boolean leftOver =
+        agent.here().run().isEmpty()
+            && GatherRules.hasNotStarted(agent)
+            && inThisRun
+                .filter(seen -> work.gather().equals(Optional.of(seen.syncId())))
+                .flatMap(Sighting::workerOf)
+                .flatMap(Gather::end)
+                .filter(end -> !end.due().isAfter(agent.waitBegan()))
+                .isPresent();
+    if (!otherRun && !leftOver) {
+      return Optional.empty();
+    }
+    LastSign sign =
+        LastSign.of(holder)
+            .withStart(holder.registeredAt())
+            .withPoint(work.gather())
+            .withAction(Optional.empty());
+    Severity severity =
+        RunningAgentRules.stuck(agent)
+            .or(() -> RunningAgentRules.silent(agent))
+            .map(Absence::severity)
+            .orElse(Severity.INFO);
+    return Optional.of(agent.because(new NameInUse(sign, work.run(), otherRun), severity));
+  }
+
+  private static boolean awaits(Sighting seen, SyncStatus here) {
+    return seen.generation()
+        .filter(there -> there.missing().containsAll(here.arrived()))
+        .isPresent();
+  }
+
+  /** Applies if the agent's name is another spelling of the name of a waiting agent. */
+  static Optional<Absence> spellingOfAWaiter(MissingAgent agent) {
+    return agent.here().arrived().stream()
+        .filter(
+            other ->
+                NearNames.sameSpelling(agent.id(), other)
+                    && NearNames.spelling(agent.id()).equals(NearNames.spelling(other)))
+        .findFirst()
+        .map(other -> agent.error(new SpellingOfWaiter(other)));
+  }
+
+  /** Applies if an agent outside the team has a similar name, or was refused in its place. */
+  static Optional<Absence> typo(MissingAgent agent) {
+    SyncStatus here = agent.here();
+    Predicate<String> stranger = other -> !here.required().contains(other);
+    Predicate<String> known =
+        other ->
+            agent.other(other).registered().isPresent()
+                || agent.other(other).lastSighting().isPresent();
+    return agent
+        .refusals()
+        .map(Mismatch::agent)
+        .filter(stranger)
+        .filter(other -> NearNames.sameSpelling(agent.id(), other) || here.missing().size() == 1)
+        .findFirst()
+        .or(() -> agent.sightings().similar(agent.id(), agent.at().registry(), stranger.and(known)))
+        .map(meant -> agent.warning(new MisspeltAgent(meant)));
+  }
+
+  /** Applies if several processes have arrived under one name, so one may be the missing agent. */
+  static Optional<Absence> startedUnderAnotherName(MissingAgent agent) {
+    return agent.at().duplicates().entrySet().stream()
+        .findFirst()
+        .map(
+            copies ->
+                agent.warning(new DuplicateAgent(copies.getKey(), NameList.of(copies.getValue()))));
+  }
+
+  /** Applies if no other rule does. */
+  static Absence neverSeen(MissingAgent agent) {
+    return unstarted(agent, new NeverSeen(GatherRules.strangers(agent)));
+  }
+
+  static Absence unstarted(MissingAgent agent, Unstarted reason) {
+    return agent.at().shouldHaveStarted() ? agent.warning(reason) : agent.info(reason);
+  }
+}

@@ -1,0 +1,277 @@
+package io.agentsync.internal.diagnosis.text;
+
+import io.agentsync.internal.diagnosis.reason.EndedAgent.ArrivedFailed;
+import io.agentsync.internal.diagnosis.reason.NameList;
+import io.agentsync.internal.diagnosis.reason.Reason;
+import io.agentsync.internal.diagnosis.reason.RootCause;
+import io.agentsync.internal.diagnosis.reason.RootCause.ForeignWaits;
+import io.agentsync.internal.diagnosis.reason.WaitProblem.Paused;
+import io.agentsync.internal.syncpoint.CauseFacts;
+import io.agentsync.internal.syncpoint.CauseFacts.Wait;
+import io.agentsync.model.Severity;
+import io.agentsync.model.report.Advice;
+import io.agentsync.model.text.Phrases;
+import io.agentsync.model.text.WaitKind;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+
+/**
+ * Puts a cause into words. Each {@link Reason} has a method in the text class for its topic, and
+ * this class supplies the grammar. A cause may name several agents, so verbs and pronouns have to
+ * agree with their number, but the evidence describes only the first agent.
+ *
+ * @param run the run of the waiting agents
+ * @param now the current time, or the end of the wait if it is over, so that the text for a failed
+ *     wait never changes
+ * @param ownPause how long the reader's own process did not run while the deadline passed
+ */
+public record CauseText(
+    RootCause cause,
+    Severity severity,
+    Optional<String> run,
+    Instant now,
+    Occasion occasion,
+    Optional<Duration> ownPause) {
+
+  /** Takes the place of "then retry" (G-7). */
+  private static final String SPENT =
+      "A gather ID is used only once, so repeat the job in a new run or with a new ID.";
+
+  private static final int FIRST_OF_MANY = 5;
+  private static final int SHORT_LIST = 3;
+
+  /** What the text is for. */
+  public enum Occasion {
+    OPEN_WAIT,
+    ENDED_BARRIER,
+    ENDED_GATHER,
+    /** The entry for one worker of a gather that has ended. It follows the worker's name. */
+    WORKER_ENTRY
+  }
+
+  public CauseText(
+      RootCause cause, Severity severity, Optional<String> run, Instant now, Occasion occasion) {
+    this(cause, severity, run, now, occasion, Optional.empty());
+  }
+
+  private Wording wording() {
+    Wording usual =
+        cause
+            .reason()
+            .accept(
+                new Reason.Visitors<>(
+                    new EndedAgentText(this),
+                    new RunningAgentText(this),
+                    new UnknownAgentText(this),
+                    new EarlierWaitText(this),
+                    new WaitProblemText(this)));
+    return ThreadPoolText.addTo(usual, this);
+  }
+
+  /** Returns what is wrong. */
+  public String message() {
+    return wording().message();
+  }
+
+  /** Returns the facts that support the message. */
+  public String evidence() {
+    // An agent that has arrived with a failure is not missing.
+    String also =
+        cause.reason() instanceof ArrivedFailed
+            ? "; also: "
+            : inGather() ? "; also without a result: " : "; also missing: ";
+    return wording().evidence()
+        + cause.others().map(also::concat).orElse("")
+        + say(
+            "; also, this process did not run for %s, during which the deadline passed",
+            ownPause.filter(any -> !isOwnPause()).map(Phrases::time));
+  }
+
+  /** Returns the next step as a sentence, or without a text if only a command can help. */
+  public Advice advice() {
+    Advice advice = wording().advice();
+    String step = advice.text();
+    if (spent() && severity == Severity.ERROR) {
+      return new Advice((step.isEmpty() ? "" : step + ". ") + SPENT, advice.action());
+    }
+    String end = over() && severity == Severity.ERROR ? ", then retry." : ".";
+    return step.isEmpty() ? advice : new Advice(step + end, advice.action());
+  }
+
+  /** Returns one sentence for each wait that the cause leads to. */
+  public List<String> waits() {
+    return waits(any -> false);
+  }
+
+  /** Returns the same for an open wait, whose chain may begin with waits that have ended. */
+  public List<String> waits(Predicate<Wait> ended) {
+    List<String> sentences = new ArrayList<>();
+    for (Wait wait : cause.waits()) {
+      Optional<ForeignWaits> foreign = cause.foreign().filter(it -> sentences.size() < it.count());
+      sentences.add(
+          "%s %s at %s%s for %s"
+              .formatted(
+                  Phrases.some(wait.arrived()),
+                  over() || (foreign.isEmpty() && ended.test(wait))
+                      ? "waited"
+                      : wait.arrived().size() == 1 ? "is waiting" : "are waiting",
+                  wait.syncId(),
+                  foreign.map(it -> " " + place(it.run())).orElse(""),
+                  wait.missing().isEmpty() ? "more workers" : Phrases.some(wait.missing())));
+    }
+    return sentences;
+  }
+
+  boolean over() {
+    return occasion != Occasion.OPEN_WAIT;
+  }
+
+  /** Returns whether the wait that has ended was a gather, which cannot be retried (G-7). */
+  boolean spent() {
+    return over() && occasion != Occasion.ENDED_BARRIER;
+  }
+
+  /** Returns whether the cause is the pause of the reader's own process. */
+  boolean isOwnPause() {
+    return cause.reason() instanceof Paused paused
+        && ownPause.filter(own -> own.toSeconds() == paused.length().toSeconds()).isPresent();
+  }
+
+  /** Returns whether the agents of the cause are workers or leads. */
+  boolean inGather() {
+    return cause.gather().isPresent();
+  }
+
+  WaitKind kind() {
+    return inGather() ? WaitKind.GATHER : WaitKind.BARRIER;
+  }
+
+  private boolean followsName() {
+    return occasion == Occasion.WORKER_ENTRY;
+  }
+
+  /** Returns a message with the agents as its subject, unless it follows their name. */
+  String headline(String predicate) {
+    return followsName() ? predicate : agents() + " " + predicate;
+  }
+
+  String agents() {
+    return followsName() ? "it" : Phrases.some(cause.agents(), cause.more());
+  }
+
+  /** Returns the agents for a text that has named them before, without repeating a long list. */
+  String again() {
+    return cause.agents().size() + cause.more() > SHORT_LIST ? "them" : agents();
+  }
+
+  String first() {
+    return followsName() ? "it" : firstName();
+  }
+
+  String firstName() {
+    return cause.agents().stream().findFirst().orElse("an agent");
+  }
+
+  /** Returns a phrase such as {@code b (pid 42 on host)}. */
+  String firstLocated() {
+    return followsName() && !pid().isEmpty() ? process() : first() + pid();
+  }
+
+  /** Returns the agents, with the process if there is only one agent. */
+  String located() {
+    return agents() + agree(pid(), "");
+  }
+
+  /** Returns a phrase such as {@code the b process (pid 42 on host)}. */
+  String process() {
+    String whose = cause.agents().isEmpty() ? "the" : "the " + first();
+    return (followsName() ? "its" : whose) + " process" + pid();
+  }
+
+  String pid() {
+    return say(" (%s)", cause.reason().sign().process());
+  }
+
+  String lastAction() {
+    return say("; last action: %s", cause.reason().sign().action());
+  }
+
+  boolean one() {
+    return cause.agents().size() + cause.more() == 1;
+  }
+
+  /** Picks the form that agrees with the number of agents. */
+  String agree(String singular, String plural) {
+    return one() ? singular : plural;
+  }
+
+  String them() {
+    return agree("it", "them");
+  }
+
+  String are() {
+    return agree("is", "are");
+  }
+
+  String have() {
+    return agree("has", "have");
+  }
+
+  String were() {
+    return agree("was", "were");
+  }
+
+  /** Returns the form of "to be" that agrees with the agents and the tense. */
+  String be() {
+    return over() ? were() : are();
+  }
+
+  String isOrWas() {
+    return over() ? "was" : "is";
+  }
+
+  /** Inserts the beginning of a value into a phrase, or returns an empty string without a value. */
+  String say(String words, Optional<String> value) {
+    return value
+        .filter(text -> !text.isEmpty())
+        .map(text -> words.replace("%s", CauseFacts.line(text)))
+        .orElse("");
+  }
+
+  /** Returns a phrase such as {@code " 5s ago"}, or an empty string if the time is unknown. */
+  String when(Optional<Instant> time) {
+    return when(time, "this wait ended");
+  }
+
+  String when(Optional<Instant> time, String end) {
+    return time.filter(then -> !over() || then.isBefore(now))
+        .map(then -> " " + Phrases.since(then, now) + (over() ? " before " + end : " ago"))
+        .orElse("");
+  }
+
+  /** An agent that is running may have been seen just as the wait ended. */
+  String lastSeen() {
+    String seen = when(cause.reason().sign().at());
+    return seen.isEmpty() && over() ? " when this wait ended" : seen;
+  }
+
+  String place(Optional<String> someRun) {
+    return someRun.map("in run "::concat).orElse("outside any run");
+  }
+
+  /** Returns {@code a, b and c}, shortened if the list is long. */
+  String some(NameList names) {
+    return names.cut()
+        ? Phrases.list(names.known().stream().limit(FIRST_OF_MANY).toList()) + " and others"
+        : Phrases.some(names.known());
+  }
+
+  /** Returns {@code a, b, c}, as far as a journal would keep it. */
+  String all(NameList names) {
+    return CauseFacts.line(names.joined());
+  }
+}

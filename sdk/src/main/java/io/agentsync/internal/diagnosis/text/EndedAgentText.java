@@ -1,0 +1,197 @@
+package io.agentsync.internal.diagnosis.text;
+
+import io.agentsync.internal.diagnosis.reason.EndedAgent;
+import io.agentsync.internal.diagnosis.reason.EndedAgent.ArrivedFailed;
+import io.agentsync.internal.diagnosis.reason.EndedAgent.CrashLoop;
+import io.agentsync.internal.diagnosis.reason.EndedAgent.Death;
+import io.agentsync.internal.diagnosis.reason.EndedAgent.Died;
+import io.agentsync.internal.diagnosis.reason.EndedAgent.DiedWaiting;
+import io.agentsync.internal.diagnosis.reason.EndedAgent.ExitLoop;
+import io.agentsync.internal.diagnosis.reason.EndedAgent.Exited;
+import io.agentsync.internal.diagnosis.reason.EndedAgent.Failed;
+import io.agentsync.internal.diagnosis.reason.EndedAgent.Left;
+import io.agentsync.internal.diagnosis.reason.EndedAgent.PassedOn;
+import io.agentsync.internal.diagnosis.reason.EndedAgent.ReportedError;
+import io.agentsync.internal.diagnosis.reason.EndedAgent.ResultTooLarge;
+import io.agentsync.internal.diagnosis.reason.LastSign;
+import io.agentsync.model.text.Phrases;
+import java.time.Instant;
+import java.util.Optional;
+
+/** Words the reasons of an {@link EndedAgent}. */
+public record EndedAgentText(CauseText text) implements EndedAgent.Visitor<Wording> {
+
+  public static final String DELIVER_A_PATH =
+      "have the workers deliver a path or URL instead of the data";
+
+  @Override
+  public Wording visit(Exited reason) {
+    return died(reason);
+  }
+
+  @Override
+  public Wording visit(Died reason) {
+    return died(reason);
+  }
+
+  @Override
+  public Wording visit(CrashLoop reason) {
+    return new Wording(
+        text.headline(keeps() + " crashing"),
+        "%s %s %d times during this wait; its last process%s%s"
+            .formatted(
+                text.first(),
+                text.over() ? "crashed" : "has crashed",
+                reason.crashes(),
+                death(reason.last(), reason.restarted().isPresent()),
+                restarted(reason.restarted())),
+        "Restarting has not helped. Check the %s of %s and fix the crash"
+            .formatted(
+                mayLackMemory(reason.last()) ? "log and the memory use" : "log", text.agents()));
+  }
+
+  @Override
+  public Wording visit(Failed reason) {
+    return failed(reason, "an error", fixTheError());
+  }
+
+  @Override
+  public Wording visit(PassedOn reason) {
+    return failed(reason, "an error", fixTheError());
+  }
+
+  @Override
+  public Wording visit(ArrivedFailed reason) {
+    return failed(reason, "status FAILED", fixTheError());
+  }
+
+  @Override
+  public Wording visit(ResultTooLarge reason) {
+    return failed(reason, "an error", "To stay within the limit, " + DELIVER_A_PATH);
+  }
+
+  @Override
+  public Wording visit(Left reason) {
+    String arrives = text.kind().arrive() + text.agree("s", "");
+    return new Wording(
+        text.headline("left without " + text.kind().arriving()),
+        text.first() + " was deregistered" + text.when(reason.sign().at()) + text.lastAction(),
+        isTooLateToRestart()
+            ? "Make sure that %s %s before exiting".formatted(text.agents(), arrives)
+            : "Restart %s and make sure that %s %s before exiting"
+                .formatted(text.agents(), text.agree("it", "they"), arrives));
+  }
+
+  @Override
+  public Wording visit(ExitLoop reason) {
+    return new Wording(
+        text.headline(keeps() + " exiting without " + text.kind().arriving()),
+        "%s %s %d times during this wait, most recently%s%s%s"
+            .formatted(
+                text.first(),
+                text.over() ? "started and exited" : "has started and exited",
+                reason.exits(),
+                text.lastSeen(),
+                text.lastAction(),
+                restarted(reason.restarted())),
+        "Restarting has not helped. Check the log of %s for a crash or an early exit"
+            .formatted(text.agents()));
+  }
+
+  @Override
+  public Wording visit(DiedWaiting reason) {
+    String where = text.say(" at %s", Optional.of(text.some(reason.syncIds())));
+    if (text.inGather()) {
+      return new Wording(
+          text.headline("died while waiting" + where),
+          "its process is no longer running, but no result is lost, and workers can still deliver",
+          "Restart %s to collect the results".formatted(text.agents()));
+    }
+    return new Wording(
+        text.headline("died after arriving" + where),
+        text.agree(
+            "its process is no longer running, but its arrival still counts",
+            "their processes are no longer running, but their arrivals still count"),
+        "Restart %s; the others will continue either way".formatted(text.agents()));
+  }
+
+  private Wording died(Death death) {
+    String advice = "Restart " + text.agents();
+    if (isTooLateToRestart()) {
+      advice =
+          "Check the log of %s to find out why %s died"
+              .formatted(text.agents(), text.agree("it", "they"));
+    } else if (death.leftRunning().isPresent()) {
+      advice =
+          "Stop the processes that %s left running before you restart %s"
+              .formatted(text.agents(), text.them());
+    } else if (mayLackMemory(death)) {
+      advice += " and check whether %s ran out of memory".formatted(text.agree("it", "they"));
+    }
+    return new Wording(text.headline("died"), text.process() + death(death, false), advice);
+  }
+
+  /** Returns what follows "the process". */
+  private String death(Death death, boolean restarted) {
+    String end = death instanceof Exited exited ? exit(exited) : vanished((Died) death, restarted);
+    return end + text.lastAction() + text.say("; %s", death.leftRunning());
+  }
+
+  private String exit(Exited exited) {
+    LastSign sign = exited.sign();
+    String when = text.when(sign.at());
+    Optional<String> uptime =
+        sign.began().flatMap(start -> sign.at().map(end -> Phrases.since(start, end)));
+    return " ended with exit code "
+        + exited.code()
+        + text.say(" (%s)", ExitCodes.signal(exited.code()))
+        + (when.isEmpty() ? "" : "," + when)
+        + text.say(", after running for %s", uptime);
+  }
+
+  private String vanished(Died died, boolean restarted) {
+    String seen =
+        died.sign().at().isPresent()
+            ? "; last seen" + text.say(" at %s", died.sign().point()) + text.lastSeen()
+            : "";
+    return (restarted ? " ended without recording an exit code" : " is no longer running" + seen)
+        + text.say("; error: %s", died.error());
+  }
+
+  private static boolean mayLackMemory(Death death) {
+    return death instanceof Exited exited && ExitCodes.mayMeanOutOfMemory(exited.code());
+  }
+
+  private Wording failed(ReportedError reason, String what, String advice) {
+    // Without details of the first agent, there is no need to name it again.
+    String who = reason.sign().equals(LastSign.NONE) ? text.agree("it", "each") : text.first();
+    return new Wording(
+        text.headline(text.have() + " failed" + text.say(" (%s)", reason.error())),
+        "%s reported %s%s%s%s"
+            .formatted(
+                who,
+                what,
+                text.say(" at %s", reason.sign().point()),
+                text.when(reason.sign().at()),
+                text.lastAction()),
+        advice);
+  }
+
+  private String fixTheError() {
+    return (isTooLateToRestart() ? "Fix the error in " : "Fix the error and restart ")
+        + text.agents();
+  }
+
+  /** After the end of its gather, a restarted worker could only deliver late. */
+  private boolean isTooLateToRestart() {
+    return text.inGather() && text.over();
+  }
+
+  private String keeps() {
+    return text.over() ? "kept" : text.agree("keeps", "keep");
+  }
+
+  private String restarted(Optional<Instant> time) {
+    return time.isPresent() ? "; it was restarted" + text.when(time, "the end") : "";
+  }
+}

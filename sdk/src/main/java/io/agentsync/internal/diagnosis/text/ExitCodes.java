@@ -1,0 +1,49 @@
+package io.agentsync.internal.diagnosis.text;
+
+import java.util.Map;
+import java.util.Optional;
+
+/** Explains the exit codes by which a shell or the JDK reports that a signal ended a process. */
+public final class ExitCodes {
+
+  private static final int SIGNAL_BASE = 128;
+  private static final int LAST_SIGNAL = 31;
+  private static final int SIGKILL = 9;
+
+  /** Only the signals that have the same number on Linux and macOS. */
+  private static final Map<Long, String> NAMES =
+      Map.ofEntries(
+          Map.entry(1L, "SIGHUP"),
+          Map.entry(2L, "SIGINT"),
+          Map.entry(3L, "SIGQUIT"),
+          Map.entry(4L, "SIGILL"),
+          Map.entry(5L, "SIGTRAP"),
+          Map.entry(6L, "SIGABRT"),
+          Map.entry(8L, "SIGFPE"),
+          Map.entry(9L, "SIGKILL"),
+          Map.entry(11L, "SIGSEGV"),
+          Map.entry(13L, "SIGPIPE"),
+          Map.entry(14L, "SIGALRM"),
+          Map.entry(15L, "SIGTERM"),
+          Map.entry(24L, "SIGXCPU"),
+          Map.entry(25L, "SIGXFSZ"));
+
+  private ExitCodes() {}
+
+  /** Returns a phrase such as {@code killed by SIGTERM}; empty for an ordinary exit code. */
+  public static Optional<String> signal(long code) {
+    long signal = code - SIGNAL_BASE;
+    if (signal < 1 || signal > LAST_SIGNAL) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        "killed by "
+            + NAMES.getOrDefault(signal, "signal " + signal)
+            + (mayMeanOutOfMemory(code) ? ", possibly for lack of memory" : ""));
+  }
+
+  /** The kernel and container runtimes use SIGKILL when memory runs out. */
+  static boolean mayMeanOutOfMemory(long code) {
+    return code == SIGNAL_BASE + SIGKILL;
+  }
+}

@@ -1,0 +1,60 @@
+package io.agentsync.internal.diagnosis.text;
+
+import io.agentsync.internal.diagnosis.reason.EarlierWait.GoneOn;
+import io.agentsync.internal.diagnosis.reason.EarlierWait.Latecomer;
+import io.agentsync.model.SyncOutcome;
+import io.agentsync.model.report.Advice;
+import io.agentsync.model.text.Phrases;
+import java.time.Instant;
+
+/** Words a wait for which the waiting agents came too late. */
+record LatecomerText(CauseText text, Latecomer reason) {
+
+  private static final String USE_A_RUN =
+      "the job a run name (AGENT_SYNC_RUN or --run), so that a latecomer receives the outcome that it missed";
+
+  Wording wording() {
+    GoneOn missed = reason.missed();
+    String late = text.some(reason.late());
+    return missed.outcome().success() ? afterSuccess(missed, late) : afterFailure(missed, late);
+  }
+
+  private Wording afterFailure(GoneOn missed, String late) {
+    boolean timedOut = missed.outcome() == SyncOutcome.TIMED_OUT;
+    Advice advice;
+    if (!text.over()) {
+      advice = Advice.manual("Have %s retry".formatted(text.agents()));
+    } else if (timedOut) {
+      advice = Wording.longerTimeout("Start %s earlier or use a longer timeout".formatted(late));
+    } else {
+      advice = Advice.manual("Restart %s sooner or use a longer loss grace period".formatted(late));
+    }
+    return new Wording(
+        "%s arrived %s generation %s had %s"
+            .formatted(late, after(), missed.generation(), timedOut ? "timed out" : "ended"),
+        "%s had been waiting at %s, but stopped%s"
+            .formatted(text.agents(), missed.syncId(), text.when(missed.ended())),
+        advice);
+  }
+
+  private Wording afterSuccess(GoneOn missed, String late) {
+    return new Wording(
+        text.headline("completed generation %s without %s".formatted(missed.generation(), late)),
+        "that generation of %s ended with %s%s, and %s arrived %s that"
+            .formatted(missed.syncId(), missed.outcome(), text.when(missed.ended()), late, after()),
+        text.over()
+            ? "Give " + USE_A_RUN
+            : "Unless %s %s going to arrive again, stop %s. Next time, give %s"
+                .formatted(text.agents(), text.be(), late, USE_A_RUN));
+  }
+
+  /** Returns a phrase such as {@code 3s after}. */
+  private String after() {
+    Instant end = reason.missed().ended().orElse(Instant.MAX);
+    return reason
+        .arrived()
+        .filter(end::isBefore)
+        .map(arrival -> Phrases.since(end, arrival) + " after")
+        .orElse("just after");
+  }
+}

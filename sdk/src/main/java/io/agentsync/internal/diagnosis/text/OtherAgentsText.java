@@ -1,0 +1,112 @@
+package io.agentsync.internal.diagnosis.text;
+
+import io.agentsync.internal.diagnosis.reason.EndedAgent;
+import io.agentsync.internal.diagnosis.reason.EndedAgent.CrashLoop;
+import io.agentsync.internal.diagnosis.reason.EndedAgent.Died;
+import io.agentsync.internal.diagnosis.reason.EndedAgent.Exited;
+import io.agentsync.internal.diagnosis.reason.EndedAgent.ReportedError;
+import io.agentsync.internal.diagnosis.reason.Reason;
+import io.agentsync.internal.diagnosis.reason.RootCause;
+import io.agentsync.internal.diagnosis.reason.Traits.Trait;
+import io.agentsync.internal.diagnosis.reason.UnknownAgent.Queued;
+import io.agentsync.internal.diagnosis.reason.UnknownAgent.UnnamedWorkers;
+import io.agentsync.internal.diagnosis.reason.Work;
+import io.agentsync.internal.syncpoint.CauseFacts;
+import io.agentsync.model.text.CauseTraits;
+import io.agentsync.model.text.Phrases;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** Words the note on the agents whose reasons differ from the one cause that a failed wait has. */
+public final class OtherAgentsText {
+
+  private static final int MOST_REASONS = 4;
+
+  /** The room for the separators and for the number of agents that are left out. */
+  private static final int RESERVED_BYTES = 40;
+
+  /** Less room than this would leave too little of a description. */
+  private static final int LEAST_BYTES = 60;
+
+  private OtherAgentsText() {}
+
+  /** Returns the first cause, with a note on the others about which something is known. */
+  public static Optional<RootCause> firstOf(List<RootCause> causes) {
+    List<RootCause> others =
+        causes.stream().skip(1).filter(it -> inBrief(it.reason()).isPresent()).toList();
+    // A stored note describes the other agents as they were earlier, or in another wait.
+    return causes.stream()
+        .findFirst()
+        .map(first -> others.isEmpty() ? first : first.withOthers(Optional.of(note(others))));
+  }
+
+  /**
+   * Shortens each entry by itself, since a cut across two would give one agent another's reason.
+   */
+  private static String note(List<RootCause> others) {
+    int room = CauseFacts.FACT_BYTES - RESERVED_BYTES;
+    int wanted = Math.min(MOST_REASONS, others.size());
+    List<String> entries = new ArrayList<>();
+    long omitted = 0;
+    for (RootCause cause : others) {
+      String entry = entries.size() < wanted ? entry(cause, room / (wanted - entries.size())) : "";
+      if (entry.isEmpty() || CauseFacts.bytes(entry) > room) {
+        omitted += cause.reason() instanceof UnnamedWorkers it ? it.count() : cause.agents().size();
+      } else {
+        entries.add(entry);
+        room -= CauseFacts.bytes(entry);
+      }
+    }
+    if (omitted > 0) {
+      entries.add(omitted + " more");
+    }
+    return Phrases.and(entries);
+  }
+
+  private static String entry(RootCause cause, int room) {
+    String what = inBrief(cause.reason()).orElseThrow();
+    String agents = Phrases.some(cause.agents(), cause.more());
+    if (!agents.isEmpty() && !cause.heldUp().isEmpty()) {
+      what = "held up by %s: %s".formatted(agents, what);
+      agents = Phrases.some(cause.heldUp());
+    }
+    int left = Math.max(LEAST_BYTES, room - CauseFacts.bytes(agents + " ()"));
+    return agents.isEmpty()
+        ? what
+        : "%s (%s)".formatted(agents, CauseFacts.description(what, left));
+  }
+
+  private static Optional<String> inBrief(Reason reason) {
+    if (reason instanceof UnnamedWorkers it) {
+      return Optional.of(it.count() + " more whose names are unknown");
+    } else if (reason instanceof CrashLoop it) {
+      return inBrief(it.last()).map(last -> last + "; " + it.crashes() + " crashes");
+    } else if (reason instanceof Exited it) {
+      return Optional.of(
+          "exit code " + it.code() + ExitCodes.signal(it.code()).map(", "::concat).orElse(""));
+    } else if (reason instanceof Died it) {
+      return Optional.of("died" + error(it.error()));
+    } else if (reason instanceof ReportedError it) {
+      return Optional.of("failed" + error(it.error()));
+    } else if (reason instanceof Queued) {
+      return Optional.of("may be queued");
+    }
+    Work work = reason.work();
+    if (work.rejected().isPresent()) {
+      return work.rejected().map("its arrival was rejected at "::concat);
+    } else if (work.sample().isPresent()) {
+      return work.sample().map(Work.Sample::description);
+    } else if (work.activity().isProgress()) {
+      return Optional.of("making progress");
+    }
+    // Anything less certain may rest on a partial view of the store (SP-22).
+    boolean certain = reason instanceof EndedAgent || reason.is(Trait.PROVEN);
+    return Optional.of(CauseTraits.of(reason.kind()).label(!reason.is(Trait.VAGUE)))
+        .filter(label -> certain && !label.isEmpty());
+  }
+
+  private static String error(Optional<String> error) {
+    return error.map(text -> ": " + CauseFacts.line(text)).orElse("");
+  }
+}

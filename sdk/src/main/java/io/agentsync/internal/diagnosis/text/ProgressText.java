@@ -1,0 +1,170 @@
+package io.agentsync.internal.diagnosis.text;
+
+import io.agentsync.internal.diagnosis.reason.Activity;
+import io.agentsync.internal.diagnosis.reason.LastSign;
+import io.agentsync.internal.diagnosis.reason.RunningAgent.TimeoutTooShort;
+import io.agentsync.internal.diagnosis.reason.Work;
+import io.agentsync.internal.syncpoint.CauseFacts;
+import io.agentsync.model.CauseKind;
+import io.agentsync.model.report.Advice;
+import io.agentsync.model.text.Phrases;
+import java.time.Duration;
+import java.time.Instant;
+
+/** Words what a running agent is doing, and what to do about it, for any reason. */
+record ProgressText(CauseText text, Work work) {
+
+  static ProgressText of(CauseText text) {
+    return new ProgressText(text, text.cause().reason().work());
+  }
+
+  /** Returns the agent's progress, its current step and its samples, or else when it was seen. */
+  String evidence() {
+    return progress() + details();
+  }
+
+  private String progress() {
+    Activity activity = work.activity();
+    boolean neverProgressed = work.progress().equals(work.sign().began());
+    if (work.progress().isEmpty()
+        || activity == Activity.DETACHED
+        || (activity == Activity.UNKNOWN && neverProgressed)) {
+      return lastSign();
+    }
+    String agent = text.firstLocated();
+    String pause = Phrases.since(work.progress().get(), text.now());
+    if (activity == Activity.WORKING) {
+      return "%s %s still working".formatted(agent, text.isOrWas());
+    } else if (activity == Activity.ADVANCING || activity == Activity.REJECTED) {
+      return "%s last made progress %s %s"
+          .formatted(agent, pause, text.over() ? "before this wait ended" : "ago");
+    }
+    // Without a sample, the agent may well be working in silence.
+    String verb = activity == Activity.UNKNOWN ? "reported" : "made";
+    return "%s %s %s no progress for %s".formatted(agent, text.over() ? "had" : "has", verb, pause);
+  }
+
+  private String lastSign() {
+    LastSign sign = work.sign();
+    if (sign.point().isPresent()) {
+      return "%s is not registered and was last seen at %s%s"
+          .formatted(text.first(), sign.point().get(), text.when(sign.at()));
+    }
+    if (sign.at().isEmpty()) {
+      return text.cause().kind() == CauseKind.DEADLINE_PASSED
+          ? "nothing else is known about " + text.again()
+          : "there %s no record of %s in the registry or at any other sync point"
+              .formatted(text.isOrWas(), text.again());
+    }
+    if (text.when(sign.began()).isEmpty()) {
+      return text.firstLocated() + " was last seen" + text.lastSeen();
+    }
+    String seen = text.when(sign.at(), "the end");
+    return "%s started%s and was last seen%s"
+        .formatted(
+            text.firstLocated(), text.when(sign.began()), seen.isEmpty() ? " at the end" : seen);
+  }
+
+  /** Returns the clauses that follow one about the agent, each after a semicolon. */
+  String details() {
+    return text.say(
+            "; its " + (text.inGather() ? "delivery" : "arrival") + " was rejected at %s",
+            work.rejected())
+        + work.sample()
+            .map(it -> "; " + CauseFacts.description(it.description(), CauseFacts.FACT_BYTES))
+            .orElse("")
+        + step()
+        + comparison();
+  }
+
+  private String step() {
+    Instant began = work.stepBegan().orElse(null);
+    if (began == null) {
+      return "";
+    }
+    String taken =
+        "; its current step %s taken %s"
+            .formatted(text.over() ? "had" : "has", Phrases.since(began, text.now()));
+    if (work.expected().isPresent()) {
+      return taken + " (expected: " + Phrases.time(work.expected().get()) + ")";
+    }
+    // Otherwise, the length of the pause has already said how long the step has taken.
+    boolean beforeThePause =
+        Duration.between(began, work.progress().orElse(text.now())).compareTo(Work.RECENT) > 0;
+    return work.sample().isPresent() && beforeThePause ? taken : "";
+  }
+
+  private String comparison() {
+    if (work.expected().isPresent()) {
+      return "";
+    }
+    if (work.longest().isPresent() && work.activity() != Activity.WORKING) {
+      return "; its longest earlier step took " + Phrases.time(work.longest().get());
+    }
+    return text.cause().reason() instanceof TimeoutTooShort
+        ? ""
+        : text.say(
+            "; the sync point usually takes %s",
+            work.sample().flatMap(Work.Sample::usual).map(Phrases::time));
+  }
+
+  /**
+   * Returns the next step.
+   *
+   * @param moreTime the advice to give if there is a sign of progress, and only then
+   */
+  Advice advice(Advice moreTime) {
+    String step = nextStep(moreTime.text());
+    return work.activity().isProgress() ? new Advice(step, moreTime.action()) : Advice.manual(step);
+  }
+
+  private String nextStep(String moreTime) {
+    String agents = text.agents();
+    String are = " " + text.are();
+    return switch (work.activity()) {
+      // CPU time and output do not prove that the work is useful.
+      case WORKING ->
+          text.over() ? "Check that this is not an endless loop. " + moreTime : moreTime;
+      case ADVANCING -> moreTime;
+      case UNKNOWN -> howToGetEvidence();
+      case DETACHED ->
+          "Restarting %s while that process runs would do the work twice. Check on the process"
+              .formatted(agents);
+      case NETWORK ->
+          "The other end of the connection may be slow or hung. Check the service that %s called"
+              .formatted(agents);
+      case SLEEP ->
+          "The sleep may be intended, or part of an endless retry loop. Check why %s sleeping"
+              .formatted(agents + are);
+      case WAITING ->
+          "Check what %s waiting for, which may be slow or hung"
+              .formatted(text.agree(agents + are, "they are"));
+      case SYNC_POINT ->
+          "Find out where that thread is waiting. If it runs several agents, give each agent its own thread";
+      case THREAD_ENDED ->
+          "Unless another thread has taken over, find out why the thread ended and restart "
+              + agents;
+      case GARBAGE_COLLECTION ->
+          "Restart %s with a larger heap (-Xmx), or look for a memory leak".formatted(agents);
+      case LOCK -> "Find out which thread holds the lock, and why it is not released";
+      case DEADLOCKED ->
+          "Make sure that the threads take their locks in the same order and restart " + agents;
+      case STANDARD_INPUT ->
+          "Give %s the input, or close standard input by starting %s with < /dev/null"
+              .formatted(agents, text.them());
+      case PIPE -> "Check the process at the other end of the pipe";
+      case FILE_LOCK -> "Have the process that holds the lock release it, or stop that process";
+      case REJECTED ->
+          "Correct the rejected call and have %s %s again".formatted(agents, text.kind().arrive());
+    };
+  }
+
+  private String howToGetEvidence() {
+    String how =
+        work.progress().isPresent() || work.sign().began().isPresent()
+            ? "have %s report each step (Agent.doing in Java, or the status subcommand with --action)"
+            : "register %s (as an Agent in Java, or with the exec subcommand)";
+    return "Nothing shows whether %s %s working or hung. To find out, %s"
+        .formatted(text.agents(), text.be(), how.formatted(text.them()));
+  }
+}

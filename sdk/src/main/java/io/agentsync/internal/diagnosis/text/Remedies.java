@@ -1,0 +1,291 @@
+package io.agentsync.internal.diagnosis.text;
+
+import static io.agentsync.model.text.Phrases.some;
+
+import io.agentsync.internal.deadlock.WaitAnalysis.WaitRoot;
+import io.agentsync.internal.diagnosis.facts.Facts;
+import io.agentsync.internal.diagnosis.reason.EarlierWait.Refusal;
+import io.agentsync.internal.diagnosis.reason.Reason;
+import io.agentsync.internal.diagnosis.reason.Traits.Trait;
+import io.agentsync.internal.diagnosis.reason.UnknownAgent.MisspeltAgent;
+import io.agentsync.internal.diagnosis.reason.UnknownAgent.MisspeltSyncPoint;
+import io.agentsync.internal.diagnosis.reason.UnknownAgent.SpellingOfWaiter;
+import io.agentsync.model.SyncStatus;
+import io.agentsync.model.report.Action;
+import io.agentsync.model.report.Advice;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/**
+ * Chooses the remedies for a cause in an open wait: the advice from {@link CauseText}, followed by
+ * the repairs that an operator can make. {@link TeamChange} handles a wrong team, and {@link
+ * DeadlockExits} handles a deadlock.
+ */
+public final class Remedies {
+
+  /** Keeps the advice short when one agent is blocking many sync points. */
+  private static final int MOST_COMMANDS = 3;
+
+  /** Gives a person enough time to investigate before the new deadline. */
+  private static final Duration LEAST_EXTENSION = Duration.ofMinutes(30);
+
+  /** Ending a gather early discards results, which ending a barrier does not. */
+  private static final Comparator<Facts> GATHERS_LAST =
+      Comparator.comparing(point -> point.gather().isPresent());
+
+  private final Function<String, Facts> points;
+
+  public Remedies(Function<String, Facts> points) {
+    this.points = points;
+  }
+
+  /** Returns the ways to end a wait, the best first. */
+  public List<Advice> of(CauseText cause, WaitRoot where) {
+    List<Advice> remedies = new ArrayList<>(teamChanges(cause, where));
+    if (remedies.isEmpty() && !cause.advice().text().isEmpty()) {
+      remedies.add(cause.advice());
+    }
+    for (Advice next : commands(cause, where)) {
+      if (!next.hasCommand()
+          || remedies.stream().noneMatch(earlier -> earlier.action().equals(next.action()))) {
+        remedies.add(next);
+      }
+    }
+    remedies.addAll(forEndedAgents(cause, where));
+    return remedies;
+  }
+
+  /** Fixing the root does not bring back the agents that have ended because of it. */
+  private List<Advice> forEndedAgents(CauseText cause, WaitRoot where) {
+    Facts point = points.apply(where.syncId());
+    Set<String> ended = new TreeSet<>(cause.cause().heldUp());
+    ended.removeIf(agent -> !point.hasEnded(agent));
+    if (ended.isEmpty()) {
+      return List.of();
+    }
+    List<Advice> steps =
+        new ArrayList<>(
+            List.of(
+                Advice.manual(
+                    "Also restart %s, which ended after a failed wait.".formatted(some(ended)))));
+    if (!point.overdue()) {
+      steps.addAll(
+          without(
+              new WaitRoot(where.kind(), ended, where.blocked(), where.syncIds(), where.syncId())));
+    }
+    return steps;
+  }
+
+  /** Returns the advice with its command, if an open generation would keep it from working. */
+  private List<Advice> teamChanges(CauseText cause, WaitRoot where) {
+    Reason reason = cause.cause().reason();
+    List<Advice> found = new ArrayList<>();
+    for (Facts point : facts(where)) {
+      SyncStatus status = point.status();
+      List<String> missing = missing(status, where);
+      // An overdue generation is ended by the next call.
+      // The workers of a gather cannot be changed, and an abort would spend its ID.
+      if (missing.isEmpty() || point.overdue() || point.gather().isPresent()) {
+        continue;
+      }
+      TeamChange change =
+          new TeamChange(
+              status.syncId(), status.generation(), status.run(), point.past().usage().declared());
+      Advice remedy;
+      if (reason instanceof Refusal refusal && hasRefused(point, missing)) {
+        remedy = change.afterRefusal(cause, refusal);
+      } else if (reason instanceof SpellingOfWaiter && !point.quorum()) {
+        String words = "%s To let the open generation complete, excuse the name %s:";
+        remedy =
+            new Advice(
+                words.formatted(cause.advice().text(), missing.get(0)),
+                new Action.Excuse(target(point), missing.get(0)));
+      } else if (reason instanceof MisspeltAgent || reason instanceof SpellingOfWaiter) {
+        remedy = change.afterTypo(cause);
+      } else {
+        continue;
+      }
+      found.add(found.isEmpty() ? remedy : new Advice(andAt(status), remedy.action()));
+    }
+    return firstOf(found);
+  }
+
+  private static boolean hasRefused(Facts point, List<String> agents) {
+    return point.mismatches().stream().anyMatch(refusal -> agents.contains(refusal.agent()));
+  }
+
+  private List<Advice> commands(CauseText cause, WaitRoot where) {
+    return switch (cause.cause().reason().traits().repairs()) {
+      case NONE -> List.of();
+      case DOCTOR ->
+          List.of(
+              new Advice(
+                  "Find out which other program is writing to the store:", new Action.Doctor()));
+      case CONTINUE_WITHOUT -> unlessOverdue(cause, where, () -> without(where));
+      case MORE_TIME ->
+          unlessOverdue(
+              cause, where, () -> isProgressing(cause) ? extendOrContinue(where) : without(where));
+      case BREAK_DEADLOCK ->
+          unlessOverdue(
+              cause, where, () -> DeadlockExits.of(where.agents(), facts(where), MOST_COMMANDS));
+      case ABORT_ONE_SPELLING -> unlessOverdue(cause, where, () -> abortOneSpelling(cause, where));
+    };
+  }
+
+  /** After the deadline, any repair but an extension would find the generation timed out. */
+  private List<Advice> unlessOverdue(
+      CauseText cause, WaitRoot where, Supplier<List<Advice>> repairs) {
+    if (where.syncIds().stream().noneMatch(this::overdue)) {
+      return repairs.get();
+    }
+    // More time would keep a wrong team in place.
+    return cause.cause().is(Trait.WRONG_TEAM) ? List.of() : moreTime(cause, where);
+  }
+
+  private List<Advice> abortOneSpelling(CauseText cause, WaitRoot where) {
+    Facts point = smallerSpelling((MisspeltSyncPoint) cause.cause().reason(), where);
+    SyncStatus smallest = point.status();
+    String words = "To release %s from %s, abort that generation:";
+    return List.of(
+        new Advice(
+            words.formatted(some(smallest.arrived()), smallest.syncId()),
+            new Action.Abort(target(point))));
+  }
+
+  private List<Advice> extendOrContinue(WaitRoot where) {
+    List<Facts> pressed = facts(where).stream().filter(Facts::nearDeadline).toList();
+    List<Advice> remedies = new ArrayList<>();
+    for (Facts point : pressed.isEmpty() ? List.of(points.apply(where.syncId())) : pressed) {
+      remedies.add(
+          extend(remedies.isEmpty() ? "Extend the deadline:" : andAt(point.status()), point));
+    }
+    return Stream.concat(firstOf(remedies).stream(), without(where).stream()).toList();
+  }
+
+  private List<Facts> facts(WaitRoot where) {
+    return where.syncIds().stream().map(points).toList();
+  }
+
+  private static List<String> missing(SyncStatus point, WaitRoot where) {
+    return point.missing().stream().filter(where.agents()::contains).toList();
+  }
+
+  private static String andAt(SyncStatus point) {
+    return "Do the same at %s:".formatted(point.syncId());
+  }
+
+  private boolean overdue(String syncId) {
+    return points.apply(syncId).overdue();
+  }
+
+  private static boolean isProgressing(CauseText cause) {
+    return cause.cause().reason().work().activity().isProgress();
+  }
+
+  private List<Advice> moreTime(CauseText cause, WaitRoot where) {
+    String first =
+        isProgressing(cause)
+            ? "The deadline of %s has passed. Extend it:"
+            : "The deadline of %s has passed. To keep the wait open while you fix the cause:";
+    List<Advice> found = new ArrayList<>();
+    for (String syncId : where.syncIds()) {
+      if (overdue(syncId)) {
+        String words = found.isEmpty() ? first : "Do the same at %s:";
+        found.add(extend(words.formatted(syncId), points.apply(syncId)));
+      }
+    }
+    return firstOf(found);
+  }
+
+  public static Advice cleanup(SyncStatus point) {
+    return new Advice(
+        "To remove failed sync points from the list:", new Action.Cleanup(point.run()));
+  }
+
+  /** Suggests no cleanup, because only a person can decide to discard results (G-9). */
+  public static Advice collect(SyncStatus gather) {
+    return new Advice(
+        "No lead has collected the results of %s, so a cleanup keeps them unless it is given --uncollected-older-than. To read them:"
+            .formatted(gather.syncId()),
+        new Action.Collect(gather.syncId(), gather.run()));
+  }
+
+  /** Returns a command for each blocked sync point that lets the other agents continue. */
+  private List<Advice> without(WaitRoot where) {
+    List<Advice> found = new ArrayList<>();
+    for (Facts facts : facts(where).stream().sorted(GATHERS_LAST).toList()) {
+      String syncId = facts.status().syncId();
+      List<String> missing = missing(facts.status(), where);
+      String words = found.isEmpty() ? "Or continue without %s:" : "Do the same at %2$s:";
+      if (where.agents().isEmpty() && facts.gather().isPresent()) {
+        found.add(
+            new Advice(
+                "Or end the gather with the results that it has:",
+                new Action.Force(target(facts))));
+      } else if (missing.size() == 1 && !facts.quorum()) {
+        found.add(
+            new Advice(
+                words.formatted(missing.get(0), syncId),
+                new Action.Excuse(target(facts), missing.get(0))));
+      } else if (!missing.isEmpty()
+          && (facts.quorum()
+              || missing.size() == facts.status().missing().size() + facts.unnamed())) {
+        // With a quorum, forcing also leaves out missing agents that this cause does not name.
+        Set<String> skipped = facts.status().missing();
+        String who =
+            missing.size() > 1 && missing.size() == skipped.size() ? "them" : some(skipped);
+        found.add(new Advice(words.formatted(who, syncId), new Action.Force(target(facts))));
+      }
+    }
+    return firstOf(found);
+  }
+
+  /** Shortens a list with one command for each sync point, and says so. */
+  private static List<Advice> firstOf(List<Advice> all) {
+    if (all.size() <= MOST_COMMANDS) {
+      return all;
+    }
+    List<Advice> first = new ArrayList<>(all.subList(0, MOST_COMMANDS));
+    String words =
+        "These are the first %d of %d sync points. After repairing them, run diagnose again.";
+    first.add(Advice.manual(words.formatted(MOST_COMMANDS, all.size())));
+    return first;
+  }
+
+  /** Adds half of the time so far, and at least as much as the sync point usually takes. */
+  private static Advice extend(String words, Facts point) {
+    Duration more =
+        Collections.max(
+            List.of(
+                LEAST_EXTENSION,
+                point.whole().dividedBy(2),
+                point.past().usual().orElse(Duration.ZERO)));
+    return new Advice(words, new Action.Extend(target(point), more));
+  }
+
+  /** Returns the sync point to abort: the spelling at which fewer agents are waiting. */
+  private Facts smallerSpelling(MisspeltSyncPoint reason, WaitRoot where) {
+    List<String> spellings = List.of(reason.one(), reason.other());
+    return where.syncIds().stream()
+        .filter(spellings::contains)
+        .map(points)
+        .min(
+            GATHERS_LAST
+                .thenComparingInt(point -> point.status().arrived().size())
+                .thenComparing(point -> point.status().syncId(), Comparator.reverseOrder()))
+        .orElseGet(() -> points.apply(where.syncId()));
+  }
+
+  public static Action.Target target(Facts point) {
+    SyncStatus status = point.status();
+    return new Action.Target(point.kind(), status.run(), status.syncId(), status.generation());
+  }
+}

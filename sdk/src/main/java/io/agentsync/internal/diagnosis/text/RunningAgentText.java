@@ -1,0 +1,155 @@
+package io.agentsync.internal.diagnosis.text;
+
+import io.agentsync.internal.diagnosis.reason.Activity;
+import io.agentsync.internal.diagnosis.reason.Reason;
+import io.agentsync.internal.diagnosis.reason.RunningAgent;
+import io.agentsync.internal.diagnosis.reason.RunningAgent.Busy;
+import io.agentsync.internal.diagnosis.reason.RunningAgent.FailsRepeatedly;
+import io.agentsync.internal.diagnosis.reason.RunningAgent.NeedsPerson;
+import io.agentsync.internal.diagnosis.reason.RunningAgent.NoHeartbeat;
+import io.agentsync.internal.diagnosis.reason.RunningAgent.Stuck;
+import io.agentsync.internal.diagnosis.reason.RunningAgent.Suspended;
+import io.agentsync.internal.diagnosis.reason.RunningAgent.TimeoutTooShort;
+import io.agentsync.model.report.Advice;
+import io.agentsync.model.text.Phrases;
+
+/** Words the reasons of a {@link RunningAgent}. */
+record RunningAgentText(CauseText text) implements RunningAgent.Visitor<Wording> {
+
+  /** While the wait is open, {@link Remedies} offers a command instead. */
+  private static final Advice ONLY_A_COMMAND = Advice.manual("");
+
+  @Override
+  public Wording visit(Busy reason) {
+    return switch (reason.timing()) {
+      case IN_TIME ->
+          late(
+              reason,
+              text.have() + " not " + text.kind().arrived() + " yet",
+              Advice.manual("Wait for " + text.agents()));
+      case NEAR -> late(reason, "may miss the deadline", ONLY_A_COMMAND);
+      case PASSED ->
+          late(reason, "did not " + text.kind().arrive() + " in time", moreTime(ONLY_A_COMMAND));
+    };
+  }
+
+  @Override
+  public Wording visit(Stuck reason) {
+    String message =
+        switch (reason.alarm()) {
+          case DEADLOCK -> text.be() + " stuck in a deadlock of threads";
+          case OVERDUE_STEP -> text.be() + " taking longer than expected";
+          case UNUSUAL_PAUSE -> "stopped making progress";
+        };
+    Advice wait = Advice.manual("Wait for %s, or extend the deadline".formatted(text.agents()));
+    return new Wording(
+        text.headline(message + action(reason)),
+        progress().evidence(),
+        progress().advice(moreTime(wait)));
+  }
+
+  @Override
+  public Wording visit(NoHeartbeat reason) {
+    String evidence =
+        text.firstLocated()
+            + " sent its last heartbeat"
+            + text.when(reason.sign().at())
+            + progress().details();
+    Advice check =
+        Advice.manual(
+            "Check whether %s %s hanging. If so, restart %s"
+                .formatted(text.located(), text.are(), text.them()));
+    return new Wording(
+        text.headline("stopped sending heartbeats" + action(reason)),
+        evidence,
+        hasEvidence(reason) ? progress().advice(check) : check);
+  }
+
+  @Override
+  public Wording visit(Suspended reason) {
+    String command =
+        reason
+            .pid()
+            .map(pid -> "\"kill -CONT " + pid.number() + "\" on " + pid.host())
+            .orElse("kill -CONT");
+    return new Wording(
+        text.headline(text.be() + " suspended"),
+        text.process()
+            + " was stopped, for example by Ctrl-Z or by reading from the terminal in the background"
+            + text.lastAction(),
+        "Resume %s with fg or with %s".formatted(text.first(), command));
+  }
+
+  @Override
+  public Wording visit(NeedsPerson reason) {
+    String needs = text.over() ? "needed" : text.agree("needs", "need");
+    return new Wording(
+        text.headline(needs + " input from a person" + text.say(" (%s)", reason.request())),
+        "%s asked%s and %s no response"
+            .formatted(
+                text.first(), text.when(reason.sign().at()), text.over() ? "got" : "has had"),
+        "Respond to " + text.located());
+  }
+
+  @Override
+  public Wording visit(FailsRepeatedly reason) {
+    String whether = "Check whether %s %s ".formatted(text.located(), text.are());
+    return new Wording(
+        text.headline((text.over() ? "" : text.have() + " ") + "repeatedly failed to arrive"),
+        "%s was missing from %s failed generations in a row; %s%s"
+            .formatted(
+                text.first(), reason.generations(), progress().evidence(), text.lastAction()),
+        hasEvidence(reason)
+            ? progress()
+                .advice(
+                    Wording.longerTimeout(
+                        whether + "skipping this sync point. If not, use a longer timeout"))
+            : Advice.manual(
+                whether
+                    + "hanging or skipping this sync point. Restart %1$s or remove %1$s from the team"
+                        .formatted(text.them())));
+  }
+
+  @Override
+  public Wording visit(TimeoutTooShort reason) {
+    String evidence =
+        "%s usually takes %s, but the timeout %s %s"
+            .formatted(
+                reason.syncId(),
+                Phrases.time(reason.usual()),
+                text.isOrWas(),
+                Phrases.time(reason.timeout()));
+    boolean known =
+        reason.work().progress().isPresent()
+            && (hasEvidence(reason) || reason.work().rejected().isPresent());
+    return new Wording(
+        "the timeout %s too short for %s".formatted(text.isOrWas(), text.agents()),
+        known ? evidence + "; " + progress().evidence() : evidence,
+        progress().advice(moreTime(ONLY_A_COMMAND)));
+  }
+
+  private Wording late(Busy reason, String message, Advice moreTime) {
+    String rejected = "tried to %s, but %s rejected".formatted(text.kind().arrive(), text.were());
+    return new Wording(
+        text.headline(
+            reason.work().activity() == Activity.REJECTED ? rejected : message + action(reason)),
+        progress().evidence(),
+        progress().advice(moreTime));
+  }
+
+  private Advice moreTime(Advice whileOpen) {
+    return text.over() ? Wording.longerTimeout("Use a longer timeout") : whileOpen;
+  }
+
+  private ProgressText progress() {
+    return ProgressText.of(text);
+  }
+
+  private static boolean hasEvidence(Reason reason) {
+    return reason.work().activity() != Activity.UNKNOWN;
+  }
+
+  private String action(Reason reason) {
+    return text.say(" (%s)", reason.sign().action());
+  }
+}

@@ -1,0 +1,94 @@
+package io.agentsync.internal.diagnosis.text;
+
+import io.agentsync.internal.diagnosis.reason.EarlierWait.Refusal;
+import io.agentsync.internal.diagnosis.reason.EarlierWait.TeamMismatch;
+import io.agentsync.model.NearNames;
+import io.agentsync.model.report.Action;
+import io.agentsync.model.report.Advice;
+import io.agentsync.model.text.WaitKind;
+import java.util.Optional;
+
+/**
+ * Builds the advice for agents that have to change their team or quorum. A generation keeps both
+ * until it ends, and a declaration keeps them for later generations too (SP-2), so correcting the
+ * agents is not enough.
+ *
+ * @param generation the generation that has the old team
+ * @param declared whether a declaration binds the sync point
+ */
+public record TeamChange(String syncId, long generation, Optional<String> run, boolean declared) {
+
+  private static final String SAME = "Give every agent the same %s.";
+  private static final String DECLARE = "declare %s again with createSyncPoint";
+
+  /** Returns the advice for agents that the open generation has refused. */
+  public Advice afterRefusal(CauseText cause, Refusal refusal) {
+    String setting = EarlierWaitText.disputedSetting(refusal);
+    if (!(refusal instanceof TeamMismatch teams)
+        || teams.team().cut()
+        || teams.team().known().contains(cause.firstName())) {
+      return abort(
+          "%s If generation %d of %s has the right %s, restart only %s. Otherwise,"
+              .formatted(SAME.formatted(setting), generation, syncId, setting, cause.agents()),
+          setting);
+    }
+    String typo =
+        NearNames.of(cause.firstName(), teams.omitted().known()).stream()
+            .findFirst()
+            .map(
+                member ->
+                    " If %s is a typo for %s, correct it and retry."
+                        .formatted(cause.agents(), member))
+            .orElse("");
+    return abort(
+        "%s%s To add %s to the team,".formatted(SAME.formatted(setting), typo, cause.agents()),
+        setting);
+  }
+
+  /** Returns the advice for an open generation that is waiting for a name that no agent uses. */
+  Advice afterTypo(CauseText cause) {
+    return abort(
+        "%s If %s %s,"
+            .formatted(
+                cause.advice().text(),
+                cause.agents(),
+                cause.cause().agents().size() == 1
+                    ? "is right, restart the other agent under that name. If it is the typo"
+                    : "are the typos"),
+        "name");
+  }
+
+  /**
+   * Returns the advice for an agent that was refused although no generation is open.
+   *
+   * @param completed whether the call was for a generation that had completed
+   */
+  public Advice withoutOpenGeneration(CauseText cause, Refusal refusal, boolean completed) {
+    String setting = EarlierWaitText.disputedSetting(refusal);
+    String advice;
+    if (completed && run.isPresent()) {
+      advice =
+          "%s Generation %d of %s has already completed in run %s, so use a new run to change the %s."
+              .formatted(SAME.formatted(setting), generation, syncId, run.get(), setting);
+    } else if (declared) {
+      advice =
+          "%s To change the declared %s, %s."
+              .formatted(SAME.formatted(setting), setting, DECLARE.formatted(syncId));
+    } else {
+      advice = cause.advice().text();
+    }
+    return Advice.manual(advice);
+  }
+
+  private Advice abort(String condition, String setting) {
+    return new Advice(
+        "%s abort %s#%d, which still requires the old %s, and then %srestart all agents:"
+            .formatted(
+                condition,
+                syncId,
+                generation,
+                setting,
+                declared ? DECLARE.formatted(syncId) + " and " : ""),
+        new Action.Abort(new Action.Target(WaitKind.BARRIER, run, syncId, generation)));
+  }
+}

@@ -1,0 +1,226 @@
+package io.agentsync.internal.diagnosis.text;
+
+import io.agentsync.internal.diagnosis.reason.UnknownAgent;
+import io.agentsync.internal.diagnosis.reason.UnknownAgent.AwaitsOwnResult;
+import io.agentsync.internal.diagnosis.reason.UnknownAgent.DuplicateAgent;
+import io.agentsync.internal.diagnosis.reason.UnknownAgent.MisspeltAgent;
+import io.agentsync.internal.diagnosis.reason.UnknownAgent.MisspeltGather;
+import io.agentsync.internal.diagnosis.reason.UnknownAgent.MisspeltSyncPoint;
+import io.agentsync.internal.diagnosis.reason.UnknownAgent.NameInUse;
+import io.agentsync.internal.diagnosis.reason.UnknownAgent.NeverSeen;
+import io.agentsync.internal.diagnosis.reason.UnknownAgent.NotStartedAgain;
+import io.agentsync.internal.diagnosis.reason.UnknownAgent.OtherRun;
+import io.agentsync.internal.diagnosis.reason.UnknownAgent.Queued;
+import io.agentsync.internal.diagnosis.reason.UnknownAgent.SpellingOfWaiter;
+import io.agentsync.internal.diagnosis.reason.UnknownAgent.UnnamedWorkers;
+import io.agentsync.internal.diagnosis.reason.UnknownAgent.Unstarted;
+import io.agentsync.model.Severity;
+import io.agentsync.model.report.Action;
+import io.agentsync.model.report.Advice;
+import io.agentsync.model.text.Phrases;
+import java.util.Optional;
+
+/** Words the reasons of an {@link UnknownAgent}. */
+record UnknownAgentText(CauseText text) implements UnknownAgent.Visitor<Wording> {
+
+  private static final String SAME_SPELLING = "Use the same spelling in every agent";
+
+  @Override
+  public Wording visit(NeverSeen reason) {
+    // An agent may work for a long time before it first uses a sync point, or use another store.
+    String open =
+        text.severity() == Severity.INFO ? " not been seen yet" : " not been seen in this store";
+    return new Wording(
+        text.headline(text.over() ? text.were() + " never seen in this store" : text.have() + open),
+        ProgressText.of(text).evidence() + strangers(reason),
+        start());
+  }
+
+  @Override
+  public Wording visit(NotStartedAgain reason) {
+    return new Wording(
+        notStarted(),
+        "%s was last seen%s%s%s%s"
+            .formatted(
+                text.first(),
+                text.when(reason.sign().at()),
+                text.say(", after working on %s", reason.sign().point()),
+                text.say(" in run %s", reason.run()),
+                strangers(reason)),
+        start());
+  }
+
+  @Override
+  public Wording visit(Queued reason) {
+    boolean one = reason.running() == 1;
+    String ahead =
+        one
+            ? "worker that " + text.isOrWas()
+            : reason.running() + " workers that " + (text.over() ? "were" : "are");
+    return new Wording(
+        reason.worker().accept(this).message(),
+        "%s may be queued behind the %s still running".formatted(text.agree("it", "they"), ahead),
+        "Check the running %s first. If %s %s not queued, make sure that %s started"
+            .formatted(
+                one ? "worker" : "workers",
+                text.agents(),
+                text.are(),
+                text.agree("it is", "they are")));
+  }
+
+  @Override
+  public Wording visit(NameInUse reason) {
+    String job = reason.otherRun() ? text.place(reason.run()) : "for a gather that has ended";
+    return new Wording(
+        text.headline("%s still registered %s".formatted(text.be(), job)),
+        "a process%s took the name%s%s, and no other process can register under it until that one ends"
+            .formatted(
+                text.pid(),
+                text.when(reason.sign().began()),
+                text.say(" to work on %s", reason.sign().point())),
+        "If that process is left over from an earlier job, stop it%s. Give jobs that overlap different agent names"
+            .formatted(text.over() ? "" : " and start %s again".formatted(text.agents())));
+  }
+
+  @Override
+  public Wording visit(OtherRun reason) {
+    String where =
+        "%s %s%s".formatted(reason.syncId(), text.place(reason.run()), text.when(reason.at()));
+    String evidence =
+        text.inGather()
+            ? "%s used %s, but the lead %s ".formatted(text.first(), where, text.isOrWas())
+            : "%s arrived at %s, but the waiting agents %s "
+                .formatted(text.first(), where, text.over() ? "were" : "are");
+    return new Wording(
+        text.headline(text.be() + " in a different run"),
+        evidence + text.place(text.run()),
+        "Give every agent the same run (AGENT_SYNC_RUN or --run)" + andDeliverAgain());
+  }
+
+  @Override
+  public Wording visit(MisspeltAgent reason) {
+    String seen = reason.seen();
+    String message = text.headline(text.agree("may be a typo for ", "may be typos for ") + seen);
+    if (text.inGather()) {
+      return new Wording(
+          message,
+          "the lead asked for %s, which has not started, but a worker named %s has been seen"
+              .formatted(text.firstName(), seen),
+          text.spent()
+              ? "Use the same name in the lead and the worker"
+              : "Have %s deliver under the name %s".formatted(seen, text.firstName()));
+    }
+    return new Wording(
+        message,
+        "no agent named %s has been seen, but %s has".formatted(text.firstName(), seen),
+        text.one()
+            ? "Use the same name in every agent, either %s or %s".formatted(text.agents(), seen)
+            : "Use the same name for %s in every agent".formatted(seen));
+  }
+
+  @Override
+  public Wording visit(SpellingOfWaiter reason) {
+    return new Wording(
+        text.one()
+            ? "%s and %s look like two spellings of one agent"
+                .formatted(reason.waiter(), text.firstName())
+            : text.headline("look like other spellings of " + reason.waiter()),
+        "%s has arrived, but no agent named %s has been seen"
+            .formatted(reason.waiter(), text.firstName()),
+        SAME_SPELLING);
+  }
+
+  @Override
+  public Wording visit(AwaitsOwnResult reason) {
+    return new Wording(
+        text.headline(
+            "%s waiting for %s own result".formatted(text.be(), text.agree("its", "their"))),
+        text.first() + " is both a lead and a worker" + text.say(" of %s", text.cause().gather()),
+        "Make sure that %s %s before gathering"
+            .formatted(text.agents(), text.agree("delivers", "deliver")));
+  }
+
+  @Override
+  public Wording visit(MisspeltSyncPoint reason) {
+    return new Wording(
+        "%s and %s look like two spellings of one sync point"
+            .formatted(reason.one(), reason.other()),
+        "both require the same team {%s}".formatted(text.all(reason.team())),
+        SAME_SPELLING);
+  }
+
+  @Override
+  public Wording visit(MisspeltGather reason) {
+    return new Wording(
+        "%s and %s look like two spellings of one gather"
+            .formatted(reason.awaited(), reason.used()),
+        "%s used %s, which has no lead".formatted(text.agents(), reason.used()),
+        "Use the same ID in the lead and the workers" + andDeliverAgain());
+  }
+
+  @Override
+  public Wording visit(DuplicateAgent reason) {
+    boolean itsOwnCopy = text.cause().agents().contains(reason.name());
+    return new Wording(
+        "more than one process arrived as "
+            + reason.name()
+            + (itsOwnCopy ? "" : ", while " + text.agents() + " never arrived"),
+        "several processes%s share that name, and only the last payload counts"
+            .formatted(text.say(" (%s)", Optional.of(reason.processes().joined()))),
+        "Give each process its own agent name, or each job its own run");
+  }
+
+  @Override
+  public Wording visit(UnnamedWorkers reason) {
+    long count = reason.count();
+    String workers = count == 0 ? "some workers" : Phrases.count(count, "more worker");
+    String message =
+        switch (reason.timing()) {
+          case IN_TIME -> workers + (count == 1 ? " has" : " have") + " not delivered yet";
+          case NEAR -> workers + " may miss the deadline";
+          case PASSED -> workers + " did not deliver in time";
+        };
+    return new Wording(
+        message,
+        "the lead gave only the number of workers, so nothing is known about a worker until it starts or delivers",
+        "Check that enough workers %s started, each under its own name and with this store, run and ID"
+            .formatted(text.over() ? "were" : "have been"));
+  }
+
+  private String notStarted() {
+    return text.headline(
+        (text.over() ? "never" : text.have() + " not")
+            + " started"
+            + text.say(" on %s", text.cause().gather()));
+  }
+
+  private String strangers(Unstarted reason) {
+    return text.say(
+        "; the lead did not ask for %s, which may be a typo",
+        Optional.of(text.some(reason.strangers())));
+  }
+
+  private Advice start() {
+    String step =
+        "Start %s with this store%s".formatted(text.agents(), text.say(" in run %s", text.run()));
+    if (text.over() && text.inGather()) {
+      step =
+          "Make sure that %s %s started with this store and the lead's run"
+              .formatted(text.agents(), text.are());
+    } else if (text.over()) {
+      step +=
+          " (if %s already running, register %s at startup so that %s progress can be seen)"
+              .formatted(
+                  text.agree(text.agents() + " is", "they are"),
+                  text.them(),
+                  text.agree("its", "their"));
+    }
+    return new Advice(step, new Action.CheckStore());
+  }
+
+  private String andDeliverAgain() {
+    return text.inGather() && !text.over()
+        ? ", and have %s deliver again".formatted(text.agents())
+        : "";
+  }
+}

@@ -1,0 +1,192 @@
+package io.agentsync.internal.history;
+
+import static io.agentsync.internal.history.RecordExplainer.Explanation.effect;
+import static io.agentsync.internal.history.RecordExplainer.Explanation.ignored;
+import static io.agentsync.model.text.Phrases.count;
+import static io.agentsync.model.text.Phrases.list;
+import static io.agentsync.model.text.Phrases.listOr;
+import static io.agentsync.model.text.Phrases.time;
+
+import io.agentsync.internal.history.RecordExplainer.Explanation;
+import io.agentsync.internal.syncpoint.End;
+import io.agentsync.internal.syncpoint.Gather;
+import io.agentsync.internal.syncpoint.GatherPlan;
+import io.agentsync.internal.syncpoint.GatherRecord;
+import io.agentsync.internal.syncpoint.GatherRecord.Collect;
+import io.agentsync.internal.syncpoint.GatherRecord.Deliver;
+import io.agentsync.internal.syncpoint.GatherRecord.Evidence;
+import io.agentsync.internal.syncpoint.GatherRecord.Lead;
+import io.agentsync.internal.syncpoint.GatherRecord.Lose;
+import io.agentsync.internal.syncpoint.GatherRecord.Start;
+import io.agentsync.internal.syncpoint.GatherSnapshot;
+import io.agentsync.internal.syncpoint.SyncPoint;
+import io.agentsync.model.Delivery.Status;
+import io.agentsync.model.GatherStatus;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+
+/**
+ * Explains the records that only a gather has, as {@link RecordExplainer} does for the others. It
+ * gives the size of a result, and never the result itself.
+ */
+record GatherExplainer(SyncPoint point) {
+
+  private static final String ENDED = "the gather had already ended";
+
+  /** The kind of a record, its agent, and what it did. */
+  record Event(String what, Optional<String> who, Explanation explanation) {
+    Event(String what, String who, Explanation explanation) {
+      this(what, Optional.of(who), explanation);
+    }
+  }
+
+  /** Applies a record, and explains it. */
+  Event explain(GatherRecord record) {
+    Optional<Gather> before = point.gather();
+    boolean wasOpen = before.map(Gather::open).orElse(true);
+    boolean hadPlan = before.flatMap(Gather::plan).isPresent();
+    boolean repeated =
+        before
+            .filter(it -> it.receipt(record.op()).isPresent() || it.lastOp().equals(record.op()))
+            .isPresent();
+    point.accept(record);
+    Gather gather = point.gather().orElse(null);
+    if (gather == null || repeated) {
+      return event(
+          record, ignored(repeated ? "repeats an earlier record" : "this journal has no gather"));
+    }
+    return event(record, wasOpen ? whileOpen(record, gather, hadPlan) : afterTheEnd(record));
+  }
+
+  private static Event event(GatherRecord record, Explanation explanation) {
+    if (record instanceof Start it) {
+      return new Event("start", it.agent(), explanation);
+    } else if (record instanceof Deliver it) {
+      return new Event("deliver", it.agent(), explanation);
+    } else if (record instanceof Lead it) {
+      return new Event("gather", it.agent(), explanation);
+    } else if (record instanceof Lose it) {
+      return new Event("lose", it.agent(), explanation);
+    } else if (record instanceof Evidence it) {
+      return new Event("evidence", it.agent(), explanation);
+    } else if (record instanceof Collect it) {
+      return new Event("collect", it.agent(), explanation);
+    }
+    return new Event("discard", Optional.empty(), explanation);
+  }
+
+  private static Explanation whileOpen(GatherRecord record, Gather gather, boolean hadPlan) {
+    boolean counted = gather.lastOp().equals(record.op());
+    Status receipt = gather.receipt(record.op()).orElse(Status.RECORDED);
+    if (record instanceof Start && receipt == Status.ALREADY_DELIVERED) {
+      return ignored("the worker came again, but had already delivered a result");
+    } else if (record instanceof Start) {
+      return receipt == Status.UNEXPECTED
+          ? new Explanation(false, "unexpected: started, but the lead did not ask for this worker")
+          : effect("started its work");
+    } else if (record instanceof Deliver it) {
+      return delivery(it, receipt, counted);
+    } else if (record instanceof Lead it) {
+      return counted
+          ? effect(hadPlan ? "joined the wait as a lead" : waitsFor(it.plan()))
+          : new Explanation(
+              false,
+              "refused: asked for %s, but the first lead asked for %s"
+                  .formatted(workers(it.plan()), workers(gather.plan().orElseThrow())));
+    } else if (record instanceof Lose it) {
+      return counted
+          ? effect("was lost: " + it.reason())
+          : ignored("the worker was not awaited, or had started again");
+    } else if (record instanceof Evidence it) {
+      return it.cause()
+          .map(cause -> effect("has no result; the recorded cause is " + cause.kind()))
+          .orElse(ignored("its cause cannot be read"));
+    } else if (record instanceof Collect) {
+      return ignored("the gather had not ended");
+    }
+    return gather.open()
+        ? ignored("the gather had changed since the cleanup read it")
+        : effect("a cleanup ended the gather, because no lead had collected it");
+  }
+
+  private static Explanation afterTheEnd(GatherRecord record) {
+    if (record instanceof Deliver it) {
+      return new Explanation(false, "late: delivered %s after the end".formatted(content(it)));
+    }
+    return record instanceof Collect ? effect("collected the outcome") : ignored(ENDED);
+  }
+
+  private static Explanation delivery(Deliver record, Status receipt, boolean counted) {
+    if (!counted) {
+      return ignored("the worker had already delivered a result");
+    }
+    String delivered = "delivered " + content(record);
+    return switch (receipt) {
+      case UNEXPECTED ->
+          new Explanation(false, "unexpected: the lead did not ask for it, but it " + delivered);
+      case TOO_LARGE -> effect("failed: its result did not fit into the 16 MiB for all results");
+      default -> effect(delivered);
+    };
+  }
+
+  private static String content(Deliver record) {
+    if (record.failure().isPresent()) {
+      return "a failure (%s)".formatted(record.failure().get().message());
+    }
+    return record.payload().isEmpty() && record.bytes() == 0
+        ? "a success without a result"
+        : "a result of " + count(record.bytes(), "byte");
+  }
+
+  private static String waitsFor(GatherPlan plan) {
+    return "began to wait: needs %s within %s".formatted(workers(plan), time(plan.timeout()));
+  }
+
+  private static String workers(GatherPlan plan) {
+    String all =
+        plan.workers().isEmpty() ? "any " + count(plan.size(), "worker") : list(plan.workers());
+    return plan.atLeast().map(least -> "at least %d of %s".formatted(least, all)).orElse(all);
+  }
+
+  /** Says what became of the workers. */
+  static String outcome(Gather gather, End end) {
+    GatherStatus status = GatherSnapshot.of("", Optional.empty(), gather, end.at()).status();
+    Set<String> failed = new TreeSet<>(gather.arrived());
+    failed.removeAll(status.succeeded());
+    List<String> parts = new ArrayList<>();
+    parts.add(listOr("no worker", status.succeeded()) + " succeeded");
+    if (!failed.isEmpty()) {
+      parts.add(list(failed) + " failed");
+    }
+    if (!gather.missing().isEmpty()) {
+      parts.add(list(gather.missing()) + " missing");
+    }
+    if (!status.unexpected().isEmpty()) {
+      parts.add(list(status.unexpected()) + " unexpected");
+    }
+    end.reason().ifPresent(parts::add);
+    return String.join("; ", parts);
+  }
+
+  /** Says what an open gather is waiting for. */
+  static String stillOpen(Gather open) {
+    if (open.plan().isEmpty()) {
+      return "still open, no lead has come yet";
+    }
+    int places = open.plan().get().size() - open.spec().required().size();
+    List<String> parts = new ArrayList<>();
+    if (!open.missing().isEmpty()) {
+      parts.add(list(open.missing()) + " missing");
+    }
+    if (places > 0) {
+      parts.add(count(places, "unnamed worker") + " missing");
+    }
+    if (open.waiting().isEmpty()) {
+      parts.add("no lead is waiting");
+    }
+    return "still open, " + String.join("; ", parts);
+  }
+}

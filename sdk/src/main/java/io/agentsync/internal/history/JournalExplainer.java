@@ -1,0 +1,228 @@
+package io.agentsync.internal.history;
+
+import static io.agentsync.model.text.Phrases.list;
+import static io.agentsync.model.text.Phrases.listOr;
+
+import io.agentsync.internal.history.RecordExplainer.Explanation;
+import io.agentsync.internal.syncpoint.End;
+import io.agentsync.internal.syncpoint.Gather;
+import io.agentsync.internal.syncpoint.GatherRecord;
+import io.agentsync.internal.syncpoint.Generation;
+import io.agentsync.internal.syncpoint.SyncPoint;
+import io.agentsync.internal.syncpoint.SyncRecord;
+import io.agentsync.internal.syncpoint.SyncRecord.Abort;
+import io.agentsync.internal.syncpoint.SyncRecord.Arrive;
+import io.agentsync.internal.syncpoint.SyncRecord.Declare;
+import io.agentsync.internal.syncpoint.SyncRecord.Ended;
+import io.agentsync.internal.syncpoint.SyncRecord.Excuse;
+import io.agentsync.internal.syncpoint.SyncRecord.Extend;
+import io.agentsync.internal.syncpoint.SyncRecord.Force;
+import io.agentsync.internal.syncpoint.SyncRecord.Head;
+import io.agentsync.internal.syncpoint.SyncRecord.Lost;
+import io.agentsync.internal.syncpoint.SyncRecord.Mismatch;
+import io.agentsync.internal.syncpoint.SyncRecord.Removed;
+import io.agentsync.internal.syncpoint.SyncRecord.Timeout;
+import io.agentsync.internal.syncpoint.SyncRecord.Withdraw;
+import io.agentsync.model.Moment;
+import io.agentsync.model.Problem;
+import io.agentsync.model.StoryLine;
+import io.agentsync.model.SyncOutcome;
+import io.agentsync.model.text.Phrases;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Explains what happened at a sync point by replaying one journal. It produces a line for each
+ * record, for each outcome, and for a generation that is still open.
+ */
+public final class JournalExplainer {
+
+  /** What a cleanup leaves of a sync point that had no journal after a rotation. */
+  private static final List<JournalTranscript.Line> ONLY_A_HEAD =
+      List.of(new JournalTranscript.Written(SyncRecord.Head.FIRST));
+
+  private final SyncPoint point = new SyncPoint();
+  private final RecordExplainer records = new RecordExplainer(point);
+  private final Map<Long, Moment> firstArrivals = new HashMap<>();
+  private final List<StoryLine> lines = new ArrayList<>();
+  private boolean closed;
+
+  private JournalExplainer() {}
+
+  /** Returns one line for each record, one for each end, and one if a generation is open. */
+  public static List<StoryLine> explain(JournalTranscript journal, Moment now) {
+    if (!journal.counts() && journal.lines().equals(ONLY_A_HEAD)) {
+      return List.of(remark("removed", "removed the sync point"));
+    }
+    if (!journal.counts()) {
+      return List.of(
+          remark(
+              "stale",
+              "ignored %s (%s): it was written by a process that had not noticed that the sync point was removed"
+                  .formatted(journal.place(), Phrases.count(journal.lines().size(), "record"))));
+    }
+    JournalExplainer explainer = new JournalExplainer();
+    for (JournalTranscript.Line line : journal.lines()) {
+      if (line instanceof JournalTranscript.Written written) {
+        explainer.explainWithEnd(written.record());
+      } else if (line instanceof JournalTranscript.Damaged damaged) {
+        explainer.lines.add(remark("damaged", text(damaged.problem()) + "; ignored"));
+      } else if (line instanceof JournalTranscript.Torn torn) {
+        explainer.lines.add(remark("torn", text(torn.remains()) + "; ignored"));
+      }
+    }
+    explainer.point.open().ifPresent(open -> explainer.explainOpen(open, now));
+    return explainer.lines;
+  }
+
+  /** Returns the line of a journal that cannot be read. */
+  public static StoryLine unreadable(Problem problem) {
+    return remark("unreadable", text(problem));
+  }
+
+  private static StoryLine remark(String what, String meaning) {
+    return new StoryLine(
+        0, Optional.empty(), Optional.empty(), what, Optional.empty(), false, meaning);
+  }
+
+  private static String text(Problem problem) {
+    return problem.path() + ": " + problem.reason();
+  }
+
+  private void explainWithEnd(SyncRecord record) {
+    Optional<Generation> open = point.open();
+    long next = point.nextNumber();
+    explain(record);
+    // A record that opens a generation also ends it, if it needs one agent only.
+    open.or(() -> point.generation(next))
+        .ifPresent(touched -> touched.end().ifPresent(end -> explainEnd(touched, end)));
+  }
+
+  private void explain(SyncRecord record) {
+    closed = point.removed().isPresent();
+    if (record instanceof GatherRecord it) {
+      GatherExplainer.Event event = new GatherExplainer(point).explain(it);
+      firstArrivals.putIfAbsent(Gather.NUMBER, it.at());
+      add(event.what(), Gather.NUMBER, event.who().orElse(null), it.at(), event.explanation());
+    } else if (record instanceof Arrive it) {
+      Explanation arrival = records.arrive(it);
+      if (arrival.counts()) {
+        firstArrivals.putIfAbsent(it.generation(), it.at());
+      }
+      add("arrive", it.generation(), it.agent(), it.at(), arrival);
+    } else if (record instanceof Withdraw it) {
+      add("withdraw", it.generation(), it.agent(), it.at(), records.withdraw(it));
+    } else if (record instanceof Ended it) {
+      add("ended", it.generation(), null, it.at(), records.ended(it));
+    } else if (record instanceof Timeout it) {
+      add("timeout", it.generation(), null, it.at(), records.timeout(it));
+    } else if (record instanceof Force it) {
+      add("force", it.generation(), it.actor(), it.at(), records.force(it));
+    } else if (record instanceof Abort it) {
+      add("abort", it.generation(), it.actor(), it.at(), records.abort(it));
+    } else if (record instanceof Excuse it) {
+      add("excuse", it.generation(), it.actor(), it.at(), records.excuse(it));
+    } else if (record instanceof Extend it) {
+      add("extend", it.generation(), it.actor(), it.at(), records.extend(it));
+    } else if (record instanceof Lost it) {
+      add("lost", it.generation(), null, it.at(), records.lost(it));
+    } else if (record instanceof Declare it) {
+      add("declare", it.generation(), null, it.at(), records.declare(it));
+    } else if (record instanceof Mismatch it) {
+      add("mismatch", it.generation(), it.agent(), it.at(), records.mismatch(it));
+    } else if (record instanceof Removed it) {
+      add("removed", it.generation(), null, it.at(), records.removed(it));
+    } else if (record instanceof Head it) {
+      add("journal", 0, null, it.at().orElse(null), records.head(it));
+    }
+  }
+
+  private void add(
+      String what,
+      long generation,
+      @Nullable String who,
+      @Nullable Moment at,
+      Explanation explanation) {
+    Explanation shown =
+        closed ? Explanation.ignored("the journal was already closed") : explanation;
+    Optional<Moment> time = Optional.ofNullable(at);
+    Optional<Moment> first = Optional.ofNullable(firstArrivals.get(generation));
+    lines.add(
+        new StoryLine(
+            generation,
+            time.map(Moment::wall),
+            first.flatMap(from -> time.map(from::elapsedUntil)),
+            what,
+            Optional.ofNullable(who),
+            shown.counts(),
+            shown.meaning()));
+  }
+
+  private void explainEnd(Generation generation, End end) {
+    String meaning =
+        generation instanceof Gather gather
+            ? GatherExplainer.outcome(gather, end)
+            : outcome(generation, end);
+    add(
+        "outcome",
+        generation.number(),
+        end.actor().orElse(null),
+        end.at(),
+        Explanation.effect(end.outcome() + ": " + meaning));
+  }
+
+  private static String outcome(Generation generation, End end) {
+    String arrived = listOr("no agent", generation.arrived()) + " arrived";
+    Set<String> missing = generation.missing();
+    String reason =
+        end.reason()
+            .filter(given -> end.outcome() != SyncOutcome.TIMED_OUT)
+            .map(given -> "; " + given)
+            .orElse("");
+    String absent = missing.isEmpty() ? "" : ", %s missing".formatted(list(missing));
+    // The reason for an abort comes first, because the missing agents did not cause it.
+    return end.outcome() == SyncOutcome.ABORTED
+        ? end.reason().map(given -> given + "; ").orElse("") + arrived + absent
+        : arrived + absent + reason;
+  }
+
+  private void explainOpen(Generation open, Moment now) {
+    String meaning =
+        open instanceof Gather gather
+            ? GatherExplainer.stillOpen(gather)
+            : "still open, %s missing".formatted(listOr("no agent", open.missing()));
+    add("open", open.number(), null, now, Explanation.effect(meaning));
+  }
+
+  /**
+   * The lines of one journal of a sync point, in order.
+   *
+   * @param place the path of the journal, as reports show it
+   * @param lines its lines
+   * @param counts whether the journal counts; false if its writer had not seen that the journal
+   *     before it was closed
+   */
+  public record JournalTranscript(String place, List<Line> lines, boolean counts) {
+
+    public JournalTranscript {
+      lines = List.copyOf(lines);
+    }
+
+    /** One line. */
+    public sealed interface Line {}
+
+    /** A record. */
+    public record Written(SyncRecord record) implements Line {}
+
+    /** A line that is not a record, and the reason. */
+    public record Damaged(Problem problem) implements Line {}
+
+    /** What is left of a failed write. */
+    public record Torn(Problem remains) implements Line {}
+  }
+}

@@ -1,0 +1,323 @@
+package io.agentsync.internal.history;
+
+import static io.agentsync.internal.history.RecordExplainer.Explanation.effect;
+import static io.agentsync.internal.history.RecordExplainer.Explanation.ignored;
+import static io.agentsync.model.text.Phrases.list;
+import static io.agentsync.model.text.Phrases.time;
+
+import io.agentsync.internal.syncpoint.CompletionRule;
+import io.agentsync.internal.syncpoint.Deadline;
+import io.agentsync.internal.syncpoint.Gather;
+import io.agentsync.internal.syncpoint.Generation;
+import io.agentsync.internal.syncpoint.Spec;
+import io.agentsync.internal.syncpoint.SyncPoint;
+import io.agentsync.internal.syncpoint.SyncPoint.ArrivalFate;
+import io.agentsync.internal.syncpoint.SyncRecord;
+import io.agentsync.internal.syncpoint.SyncRecord.Abort;
+import io.agentsync.internal.syncpoint.SyncRecord.Arrive;
+import io.agentsync.internal.syncpoint.SyncRecord.Declare;
+import io.agentsync.internal.syncpoint.SyncRecord.Ended;
+import io.agentsync.internal.syncpoint.SyncRecord.Excuse;
+import io.agentsync.internal.syncpoint.SyncRecord.Extend;
+import io.agentsync.internal.syncpoint.SyncRecord.Force;
+import io.agentsync.internal.syncpoint.SyncRecord.Head;
+import io.agentsync.internal.syncpoint.SyncRecord.Lost;
+import io.agentsync.internal.syncpoint.SyncRecord.Mismatch;
+import io.agentsync.internal.syncpoint.SyncRecord.Removed;
+import io.agentsync.internal.syncpoint.SyncRecord.Timeout;
+import io.agentsync.internal.syncpoint.SyncRecord.Withdraw;
+import io.agentsync.model.ArrivalStatus;
+import java.util.Optional;
+import java.util.function.Function;
+
+/**
+ * Explains single records: what each of them did, or why it was ignored. Applies each record to the
+ * {@link SyncPoint} and compares the state before and after.
+ */
+record RecordExplainer(SyncPoint point) {
+
+  /**
+   * What a record did.
+   *
+   * @param counts whether it had an effect
+   * @param meaning the effect, or the reason why there was none
+   */
+  record Explanation(boolean counts, String meaning) {
+    static Explanation effect(String meaning) {
+      return new Explanation(true, meaning);
+    }
+
+    static Explanation ignored(String reason) {
+      return new Explanation(false, "ignored: " + reason);
+    }
+  }
+
+  Explanation head(Head record) {
+    boolean first = point.blank();
+    point.accept(record);
+    if (!first) {
+      return ignored("the journal had already been started");
+    }
+    String after = record.after() == 0 ? "" : " after generation " + record.after();
+    String agents = record.spec().map(spec -> ", for " + list(spec.required())).orElse("");
+    return effect("started journal %d%s%s".formatted(record.epoch(), after, agents));
+  }
+
+  Explanation removed(Removed record) {
+    point.accept(record);
+    if (point.removed().isPresent()) {
+      return effect(
+          record.rotated()
+              ? "closed this journal because of its size; the sync point continues in the next journal"
+              : "removed the " + point.kind().noun());
+    }
+    return ignored(
+        point
+            .open()
+            .map(open -> "generation %d is open".formatted(open.number()))
+            .orElse("generation %d is not the latest".formatted(record.generation())));
+  }
+
+  Explanation declare(Declare record) {
+    long next = point.nextNumber();
+    point.accept(record);
+    return point.nextNumber() > next
+        ? effect("opened the generation: needs " + needs(record.spec()))
+        : notOpened(record.generation());
+  }
+
+  Explanation arrive(Arrive record) {
+    long number = record.generation();
+    long next = point.nextNumber();
+    ArrivalFate before = point.fate(record.op(), number);
+    boolean known =
+        point.generation(number).filter(it -> it.arrived().contains(record.agent())).isPresent();
+    point.accept(record);
+    ArrivalFate fate = point.fate(record.op(), number);
+    if (fate == before && (fate == ArrivalFate.COUNTED || fate == ArrivalFate.MISMATCHED)) {
+      return ignored("repeats an earlier record");
+    }
+    return switch (fate) {
+      case COUNTED -> arrived(record, number == next, known);
+      case MISMATCHED -> refused(record);
+      case WITHDRAWN -> ignored("this arrival had already been withdrawn");
+      case IGNORED, UNSEEN ->
+          number == point.open().map(Generation::number).orElse(point.nextNumber())
+              ? ignored(
+                  "its team differs from the declared team, or it refers to an unknown record")
+              : notOpened(number);
+    };
+  }
+
+  private Explanation arrived(Arrive record, boolean first, boolean again) {
+    Generation generation = point.generation(record.generation()).orElseThrow();
+    Spec spec = generation.spec();
+    String status = record.status() == ArrivalStatus.OK ? "" : " with " + record.status();
+    String count = "%d of %d".formatted(generation.arrived().size(), spec.required().size());
+    String least =
+        record
+            .atLeast()
+            .filter(agents -> agents > 0)
+            .map("; at the deadline, continue with at least %d"::formatted)
+            .orElse("");
+    if (first) {
+      return effect(
+          "opened the generation and arrived%s, %s: needs %s%s"
+              .formatted(status, count, needs(spec), least));
+    }
+    return effect("arrived%s%s, %s%s".formatted(again ? " again" : "", status, count, least));
+  }
+
+  private Explanation refused(Arrive record) {
+    String required =
+        point
+            .generation(record.generation())
+            .map(it -> "{%s}".formatted(list(it.spec().required())))
+            .orElse("of this generation");
+    String refused =
+        record
+            .view()
+            .spec()
+            .map(spec -> "refused: expected {%s}, not the team ".formatted(list(spec.required())))
+            .orElse("refused: not in the team ");
+    return new Explanation(false, refused + required);
+  }
+
+  Explanation mismatch(Mismatch record) {
+    point.accept(record);
+    return generation(record.generation(), record.nonce()).isPresent()
+        ? effect("refused: expected {%s}".formatted(list(record.expected())))
+        : ignored("no such generation in this journal");
+  }
+
+  private Explanation notOpened(long number) {
+    long next = point.nextNumber();
+    Optional<Generation> open = point.open();
+    if (number < next) {
+      return open.filter(it -> it.number() == number).isPresent()
+          ? ignored("the generation is already open")
+          : ignored("the generation had already ended");
+    }
+    return ignored(
+        open.map(it -> "generation %d is still open".formatted(it.number()))
+            .orElse("the next generation is " + next));
+  }
+
+  Explanation withdraw(Withdraw record) {
+    Optional<Generation> generation = point.generation(record.generation());
+    if (generation.isPresent() && !generation.get().open()) {
+      return ignored("the generation had already ended");
+    }
+    boolean arrived =
+        generation.stream()
+            .flatMap(it -> it.claims().stream())
+            .map(Arrive::op)
+            .anyMatch(record.claim()::equals);
+    point.accept(record);
+    if (point.gather().isPresent()) {
+      return arrived
+          ? effect("stopped waiting; the gather stays open")
+          : ignored("this lead was not waiting");
+    }
+    if (arrived) {
+      return effect(
+          generation
+              .map(
+                  it ->
+                      "withdrew, leaving %d of %d"
+                          .formatted(it.arrived().size(), it.spec().required().size()))
+              .orElse("withdrew"));
+    }
+    return point.fate(record.claim(), record.generation()) == ArrivalFate.WITHDRAWN
+        ? effect("withdrew an arrival that is not in the journal yet")
+        : ignored("no such arrival in this journal");
+  }
+
+  Explanation timeout(Timeout record) {
+    Optional<Generation> generation = generation(record.generation(), record.nonce());
+    return ending(
+        record,
+        generation,
+        "the deadline passed" + after(generation, Optional.of(record.deadline())),
+        "the deadline no longer applied");
+  }
+
+  /** Names the agent that had set a deadline, since the shortest timeout counts for all. */
+  private static String after(Optional<Generation> generation, Optional<String> deadline) {
+    for (Generation open : generation.stream().toList()) {
+      for (Deadline passed : open.deadlines()) {
+        if (deadline.filter(passed.id()::equals).isPresent()) {
+          return open.arrivalOf(passed)
+              .map(it -> " %s after %s arrived".formatted(time(passed.after()), it.agent()))
+              .orElse("");
+        }
+      }
+    }
+    return "";
+  }
+
+  Explanation force(Force record) {
+    Optional<Generation> generation = generation(record.generation(), record.nonce());
+    return ending(
+        record,
+        generation,
+        "let the waiting agents continue"
+            + after(generation, record.deadline())
+            + why(record.reason()),
+        point.gather().isPresent()
+            ? "no lead had come yet"
+            : "the deadline no longer applied, or too few agents were left");
+  }
+
+  Explanation abort(Abort record) {
+    return ending(
+        record,
+        generation(record.generation(), record.nonce()),
+        "aborted the " + point.kind().generation() + why(record.reason()),
+        "one of the arrivals that it refers to had been withdrawn");
+  }
+
+  Explanation lost(Lost record) {
+    return ending(
+        record,
+        generation(record.generation(), record.nonce()),
+        "lost %s: %s".formatted(list(record.agents()), record.reason()),
+        "the agents had already arrived or were not needed");
+  }
+
+  private Explanation ending(
+      SyncRecord record, Optional<Generation> generation, String effect, String otherwise) {
+    return whileOpen(
+        generation,
+        open -> {
+          point.accept(record);
+          return open.open() ? ignored(otherwise) : effect(effect);
+        });
+  }
+
+  Explanation excuse(Excuse record) {
+    String agent = record.agent();
+    return whileOpen(
+        generation(record.generation(), record.nonce()),
+        open -> {
+          boolean needed =
+              open.spec().required().contains(agent) && !open.excused().contains(agent);
+          point.accept(record);
+          return (open instanceof Gather gather ? gather.lastOp().equals(record.op()) : needed)
+              ? effect("excused %s%s".formatted(agent, why(record.reason())))
+              : ignored("the generation was not waiting for " + agent);
+        });
+  }
+
+  Explanation extend(Extend record) {
+    return whileOpen(
+        generation(record.generation(), record.nonce()),
+        open -> {
+          int before = open.extensions().size();
+          point.accept(record);
+          String by = time(record.by());
+          String change =
+              record.overdue()
+                  ? "extended the expired deadline to %s after this event".formatted(by)
+                  : "extended the deadline by " + by;
+          return open.extensions().size() > before
+              ? effect(change + why(record.reason()))
+              : ignored("the deadline no longer applied");
+        });
+  }
+
+  Explanation ended(Ended record) {
+    point.accept(record);
+    return generation(record.generation(), record.nonce()).isPresent()
+        ? effect("announced the outcome")
+        : ignored("no such generation in this journal");
+  }
+
+  /** Explains a record that has an effect on open generations only. */
+  private Explanation whileOpen(
+      Optional<Generation> generation, Function<Generation, Explanation> explanation) {
+    if (generation.isEmpty()) {
+      return ignored("no such generation in this journal");
+    }
+    return generation.get().open()
+        ? explanation.apply(generation.get())
+        : ignored("the generation had already ended");
+  }
+
+  private Optional<Generation> generation(long number, String nonce) {
+    return point.generation(number).filter(it -> it.nonce().equals(nonce));
+  }
+
+  private static String needs(Spec spec) {
+    String agents = list(spec.required());
+    String needed =
+        spec.rule() instanceof CompletionRule.Quorum quorum
+            ? "%d of %s".formatted(quorum.least(), agents)
+            : agents;
+    return "%s within %s".formatted(needed, time(spec.timeout()));
+  }
+
+  private static String why(Optional<String> reason) {
+    return reason.map(given -> ": " + given).orElse(" (no reason given)");
+  }
+}

@@ -1,0 +1,489 @@
+package io.agentsync.internal.session.agents;
+
+import io.agentsync.internal.clock.StoreClock;
+import io.agentsync.internal.follow.ActivityLog;
+import io.agentsync.internal.follow.AgentJournals;
+import io.agentsync.internal.follow.ClientProcesses;
+import io.agentsync.internal.follow.JournalReader;
+import io.agentsync.internal.follow.SignsOfLifeReader;
+import io.agentsync.internal.machine.ProcessTable;
+import io.agentsync.internal.machine.SystemTime;
+import io.agentsync.internal.registry.ActivitySample;
+import io.agentsync.internal.registry.AgentFailure;
+import io.agentsync.internal.registry.AgentOperation;
+import io.agentsync.internal.registry.AgentProcess;
+import io.agentsync.internal.registry.AgentRecord;
+import io.agentsync.internal.registry.AgentState;
+import io.agentsync.internal.registry.Assignment;
+import io.agentsync.internal.registry.Profile;
+import io.agentsync.internal.registry.RegisterAgent;
+import io.agentsync.internal.registry.RegisterAgent.Holder;
+import io.agentsync.internal.registry.Registration;
+import io.agentsync.internal.registry.SignsOfLife.ProcessLife;
+import io.agentsync.internal.registry.UpdateAgent;
+import io.agentsync.internal.sampling.SampledAgents;
+import io.agentsync.internal.session.context.OperationIds;
+import io.agentsync.internal.session.context.Peers;
+import io.agentsync.internal.session.context.SessionContext;
+import io.agentsync.internal.thread.Threads;
+import io.agentsync.journal.JournalName;
+import io.agentsync.journal.JournalStore;
+import io.agentsync.journal.JournalStore.Session;
+import io.agentsync.model.AgentConflictException;
+import io.agentsync.model.AgentStatus;
+import io.agentsync.model.AgentSyncException;
+import io.agentsync.model.Moment;
+import io.agentsync.model.Proposal;
+import io.agentsync.model.TimeSource;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.BitSet;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Updates the registry on behalf of one session. It registers agents, changes their status and
+ * deregisters them, each in an {@link AgentTransaction}.
+ *
+ * <p>An agent that is registered with this session is <em>held</em> by it: other processes cannot
+ * take the name while the session may be alive, and the agent is reported as dead when the session
+ * dies (R-1, R-2). {@link Heartbeats} writes the heartbeats of held agents. If the engine replaces
+ * an expired session, this class registers the agents again under the new one.
+ */
+public final class RegisteredAgents {
+
+  private static final Logger LOG = LoggerFactory.getLogger(RegisteredAgents.class);
+
+  /** Keeps a cleanup from hanging while another process holds the lock for removals. */
+  private static final Duration REMOVAL_TIMEOUT = Duration.ofSeconds(5);
+
+  private final WantedArrivals arrivals = new WantedArrivals();
+  private final JournalStore store;
+  private final Session session;
+  private final TimeSource time;
+  private final OperationIds ids;
+  private final long longestJournal;
+  private final JournalReader<AgentRecord, AgentState> reader;
+  private final Peers peers;
+  private final SlotPool slots = new SlotPool();
+  private final Heartbeats heartbeats;
+  private final ActivityLog activityLog;
+  private final SampledAgents sampled;
+  private final Set<String> executed = ConcurrentHashMap.newKeySet();
+  private final ReentrantLock moving = new ReentrantLock();
+  private volatile String heldBy;
+
+  /** The slots for the heartbeats of a session: each agent that it holds has its own. */
+  private static final class SlotPool {
+    private final BitSet taken = new BitSet();
+
+    synchronized int take() {
+      int slot = taken.nextClearBit(0);
+      taken.set(slot);
+      return slot;
+    }
+
+    synchronized void free(int slot) {
+      taken.clear(slot);
+    }
+  }
+
+  /** Creates the registry of a session. Changes go through {@code store}, with its full timeout. */
+  public RegisteredAgents(
+      JournalStore store, SessionContext context, Peers peers, ActivityLog activityLog) {
+    this.store = store;
+    this.session = context.session();
+    this.heldBy = session.id();
+    this.time = context.time();
+    this.ids = context.ids();
+    this.longestJournal = context.limits().longestAgentJournal();
+    this.peers = peers;
+    this.reader = new JournalReader<>(AgentJournals.KIND, store);
+    this.heartbeats =
+        new Heartbeats(
+            session, time, Threads.scheduler("agent-sync-heartbeats"), this::moveToPresentSession);
+    this.activityLog = activityLog;
+    this.sampled = new SampledAgents(time, this::write);
+  }
+
+  /**
+   * Registers an agent as held by this session; if it already is, renews the registration.
+   *
+   * @throws io.agentsync.model.AgentConflictException if another session that may be alive holds it
+   */
+  public Registration register(String agent, Profile profile) {
+    return hold(agent, Optional.empty(), any -> profile);
+  }
+
+  /** Registers an agent as held by this session. The children of {@code process} may take over. */
+  public Registration hold(
+      String agent, Optional<AgentProcess> process, UnaryOperator<Profile> profile) {
+    moveToPresentSession();
+    int slot = slots.take();
+    boolean used = false;
+    try {
+      Optional<Holder> holder = Optional.of(new Holder(session.id(), slot));
+      Registration made =
+          run(agent, RegisterAgent.of(agent, store.location(), holder, process, profile));
+      used = made.slot().filter(taken -> taken == slot).isPresent();
+      peers.listenForAgents(heartbeats::doubt);
+      heartbeats.hold(agent, made);
+      return made;
+    } finally {
+      if (!used) {
+        slots.free(slot);
+      }
+    }
+  }
+
+  /** Reserves a note slot that no agent's heartbeats will use. */
+  public int reserveSlot() {
+    return slots.take();
+  }
+
+  /** Registers an agent that no process holds: each process may speak for it. */
+  public Registration registerUnattended(String agent, Profile profile) {
+    arrivals.addUnheld(agent);
+    return run(agent, RegisterAgent.of(agent, store.location(), Optional.empty(), any -> profile));
+  }
+
+  /**
+   * Registers an agent that is a process of its own, if that process can be described: each process
+   * may speak for it.
+   *
+   * @param profile the next profile, given the current one if there is any
+   * @throws io.agentsync.model.AgentConflictException if another session or process holds it
+   */
+  public Registration register(
+      String agent, Optional<AgentProcess> process, UnaryOperator<Profile> profile) {
+    if (process
+        .filter(it -> !it.starter() && it.pid() == ProcessHandle.current().pid())
+        .isPresent()) {
+      arrivals.addUnheld(agent);
+    }
+    return run(
+        agent, RegisterAgent.of(agent, store.location(), Optional.empty(), process, profile));
+  }
+
+  /**
+   * Registers the agent, and starts its process. The agent keeps what the profile leaves empty.
+   * This process holds the name until the new one is registered. If it is killed in between, the
+   * agent is not taken for dead, since its process may run.
+   *
+   * @throws IOException if the process cannot be started; the agent is not registered then
+   */
+  public Process start(String agent, Profile profile, ProcessBuilder command) throws IOException {
+    Optional<AgentProcess> self = ProcessTable.describe(ProcessHandle.current().pid());
+    register(agent, self.map(AgentProcess::asStarter), profile::or);
+    Process started;
+    try {
+      started = command.start();
+    } catch (IOException e) {
+      deregister(agent);
+      throw e;
+    }
+    try {
+      register(agent, ProcessTable.describe(started.pid()), profile::or);
+    } catch (AgentSyncException e) {
+      // The process is already running, so the call succeeds. This process continues to stand in
+      // for it.
+    }
+    return started;
+  }
+
+  /**
+   * Registers an agent that is a conversation in a coding client. If it was started as a terminal
+   * of that client, it stays that process, and ends with it.
+   */
+  public void registerConversation(
+      String agent,
+      Optional<String> conversation,
+      String clientName,
+      ProcessHandle client,
+      Optional<Assignment> assignment) {
+    Optional<AgentProcess> process =
+        conversation
+            .flatMap(id -> registration(agent))
+            .flatMap(Registration::process)
+            .filter(started -> ClientProcesses.isTerminal(agent, started, client))
+            .or(() -> ProcessTable.describe(client.pid()));
+    register(
+        agent,
+        process,
+        known -> known.inClient(clientName).inConversation(conversation).assigned(assignment));
+  }
+
+  /**
+   * Registers an agent for one execution, until {@link #endLease}. It has heartbeats all along.
+   *
+   * @param profile the next profile, given the current one if there is any
+   * @throws io.agentsync.model.AgentConflictException if it is executed already, or held by another
+   *     session
+   */
+  public Registration lease(String agent, UnaryOperator<Profile> profile) {
+    if (!executed.add(agent)) {
+      throw executedAlready(agent);
+    }
+    boolean registered = false;
+    try {
+      Registration made = hold(agent, Optional.empty(), profile);
+      heartbeats.setAutomatic(agent, true);
+      registered = true;
+      return made;
+    } finally {
+      if (!registered) {
+        executed.remove(agent);
+      }
+    }
+  }
+
+  /** Samples an agent that the calling thread has just registered as held by this session. */
+  public void sample(String agent) {
+    // Threads run in real time, so samples would make a test with its own clock unpredictable.
+    if (time == SystemTime.INSTANCE || time instanceof StoreClock) {
+      sampled.add(agent);
+    }
+  }
+
+  private boolean write(String agent, ActivitySample sample) {
+    return heartbeats
+        .held(agent)
+        .map(held -> activityLog.write(agent, held.since().wall(), sample))
+        .orElse(true);
+  }
+
+  private void stopSampling(String agent) {
+    sampled.remove(agent);
+    activityLog.forget(agent);
+  }
+
+  /** Allows another execution of an agent. */
+  public void endLease(String agent) {
+    stopSampling(agent);
+    executed.remove(agent);
+    heartbeats.setAutomatic(agent, false);
+  }
+
+  private AgentConflictException executedAlready(String agent) {
+    Moment since = heartbeats.held(agent).map(Registration::since).orElseGet(time::now);
+    return AgentConflictException.executedAlready(
+        agent, store.location(), new SignsOfLifeReader(store).process(session.id()), since.wall());
+  }
+
+  /** Updates the status and the action of an agent; returns whether it is registered. */
+  public boolean update(String agent, AgentStatus status, Optional<String> action) {
+    return update(agent, status, action, Optional.empty());
+  }
+
+  /** Like the other form, with the time that the action is expected to take. */
+  public boolean update(
+      String agent, AgentStatus status, Optional<String> action, Optional<Duration> expected) {
+    Optional<Registration> before = update(agent, UpdateAgent.status(status, action, expected));
+    // Repeating the status without an action is only a heartbeat.
+    if (before.filter(it -> action.isPresent() || it.status() != status).isPresent()) {
+      sampled.reported(agent);
+      arrivals.beginStep(agent, expected.isPresent());
+    }
+    return before.isPresent();
+  }
+
+  /** Records for other machines that an agent's process has ended, if this one can prove it. */
+  public void recordEndOfProcess(String agent) {
+    registration(agent)
+        .flatMap(Registration::process)
+        .filter(process -> !process.ended() && ProcessTable.life(process) == ProcessLife.GONE)
+        .ifPresent(process -> update(agent, UpdateAgent.processEnded(process)));
+  }
+
+  /** Records the proposal of an agent; returns whether it is registered. */
+  public boolean propose(String agent, Proposal proposal) {
+    return update(agent, UpdateAgent.propose(proposal)).isPresent();
+  }
+
+  /** Returns the registration before the update, or empty if there is none. */
+  private Optional<Registration> update(String agent, UpdateAgent update) {
+    moveToPresentSession();
+    Optional<Registration> updated = run(agent, update);
+    if (updated.filter(this::isMine).isPresent()) {
+      heartbeats.record(agent, () -> true);
+    }
+    return updated;
+  }
+
+  /** Updates an agent, if this session holds it. */
+  public void updateIfHeld(
+      String agent, AgentStatus status, String action, Optional<Duration> expected) {
+    moveToPresentSession();
+    run(agent, UpdateAgent.status(status, Optional.of(action), expected).ifHeldBy(session.id()));
+    sampled.reported(agent);
+    arrivals.beginStep(agent, expected.isPresent());
+  }
+
+  /**
+   * Records a heartbeat of an agent that this session holds; returns whether it does. From then on,
+   * the agent has automatic heartbeats only while it is executed or waits.
+   */
+  public boolean heartbeatIfHeld(String agent) {
+    moveToPresentSession();
+    boolean held = heartbeats.record(agent, () -> isStillHeld(agent));
+    if (held && !executed.contains(agent)) {
+      heartbeats.setAutomatic(agent, false);
+    }
+    return held;
+  }
+
+  /** Records a heartbeat of an agent, also of another session; returns whether it is registered. */
+  public boolean heartbeat(String agent) {
+    return heartbeatIfHeld(agent) || run(agent, UpdateAgent.beat()).isPresent();
+  }
+
+  /** Sends automatic heartbeats for an agent that this session holds, until it sends one itself. */
+  public void sendHeartbeats(String agent) {
+    heartbeats.setAutomatic(agent, true);
+  }
+
+  /** Ends the registration of an agent, also of another session; returns whether there was one. */
+  public boolean deregister(String agent) {
+    moveToPresentSession();
+    arrivals.forget(agent);
+    Optional<Registration> ended = run(agent, UpdateAgent.deregister());
+    if (ended.filter(this::isMine).isPresent()) {
+      release(agent);
+    } else {
+      ended
+          .flatMap(Registration::session)
+          .ifPresent(other -> peers.notifySessions(Set.of(other), AgentJournals.of(agent)));
+    }
+    return ended.isPresent();
+  }
+
+  /** Ends the registration of an agent, if this session holds it. */
+  public void deregisterIfHeld(String agent, Optional<AgentFailure> failure) {
+    moveToPresentSession();
+    run(agent, UpdateAgent.deregister(failure).ifHeldBy(session.id()));
+    release(agent);
+  }
+
+  /**
+   * Removes an agent if it is wanted.
+   *
+   * @return whether this call did
+   */
+  public boolean remove(JournalName agent, Predicate<AgentState> wanted) {
+    return transaction(agent).remove(wanted, REMOVAL_TIMEOUT);
+  }
+
+  /** Notes that an agent waits at a sync point, so that its heartbeats can report it. */
+  public void waitAt(Object call, String agent, String point) {
+    heartbeats.waitAt(call, agent, point);
+    sampled.beginWait(call, agent);
+  }
+
+  public void stopWaiting(Object call, String agent) {
+    heartbeats.stopWaiting(call, agent);
+    sampled.endWait(call, agent);
+  }
+
+  /** Notes that an agent has arrived at a sync point without waiting there. */
+  public void arrived(String agent) {
+    sampled.arrived(agent);
+  }
+
+  public WantedArrivals arrivals() {
+    return arrivals;
+  }
+
+  /**
+   * Writes the last heartbeats, and stops.
+   *
+   * @return whether this session still holds an agent
+   */
+  public boolean stop() {
+    sampled.close();
+    heartbeats.stop();
+    return !heartbeats.heldAgents().isEmpty();
+  }
+
+  /** Registers the agents again after the session has expired and another one has begun. */
+  private void moveToPresentSession() {
+    if (session.id().equals(heldBy)) {
+      return;
+    }
+    moving.lock();
+    try {
+      String present = session.id();
+      if (!present.equals(heldBy)) {
+        heartbeats.heldAgents().forEach(agent -> move(agent, present));
+        heldBy = present;
+      }
+    } finally {
+      moving.unlock();
+    }
+  }
+
+  private void move(String agent, String present) {
+    Registration held =
+        registration(agent)
+            .filter(standing -> holds(heldBy, standing) || holds(present, standing))
+            .orElse(null);
+    if (held == null) {
+      release(agent);
+      return;
+    }
+    try {
+      Optional<Holder> holder = held.slot().map(slot -> new Holder(present, slot));
+      heartbeats.hold(
+          agent,
+          run(
+              agent,
+              RegisterAgent.of(
+                  agent, store.location(), holder, held.process(), any -> held.profile())));
+      run(agent, UpdateAgent.repeat(held));
+      sampled.registeredAgain(agent);
+    } catch (AgentConflictException e) {
+      LOG.warn(
+          "Another process took over agent {} after this process's session expired.", agent, e);
+      release(agent);
+    }
+  }
+
+  private boolean isStillHeld(String agent) {
+    boolean held = registration(agent).filter(this::isMine).isPresent();
+    if (!held) {
+      release(agent);
+    }
+    return held;
+  }
+
+  private Optional<Registration> registration(String agent) {
+    return reader.read(AgentJournals.of(agent)).flatMap(reading -> reading.state().registration());
+  }
+
+  private void release(String agent) {
+    arrivals.forget(agent);
+    stopSampling(agent);
+    heartbeats.release(agent).flatMap(Registration::slot).ifPresent(slots::free);
+  }
+
+  private boolean isMine(Registration registration) {
+    return holds(session.id(), registration);
+  }
+
+  private static boolean holds(String session, Registration registration) {
+    return registration.session().filter(session::equals).isPresent();
+  }
+
+  private <T> T run(String agent, AgentOperation<T> operation) {
+    return transaction(AgentJournals.of(agent)).run(operation);
+  }
+
+  private AgentTransaction transaction(JournalName agent) {
+    return new AgentTransaction(store, agent, time, ids, longestJournal);
+  }
+}

@@ -1,0 +1,202 @@
+package io.agentsync.internal.session.watch;
+
+import io.agentsync.internal.deadlock.FailFastMonitor;
+import io.agentsync.internal.diagnosis.reason.RootCause;
+import io.agentsync.internal.diagnosis.reason.StoredReasons;
+import io.agentsync.internal.diagnosis.reason.Traits.Trait;
+import io.agentsync.internal.session.context.ClockInquiries;
+import io.agentsync.internal.session.context.OperationIds;
+import io.agentsync.internal.session.context.SessionContext;
+import io.agentsync.internal.syncpoint.Barrier;
+import io.agentsync.internal.syncpoint.Deadline;
+import io.agentsync.internal.syncpoint.DeadlineClock;
+import io.agentsync.internal.syncpoint.Gather;
+import io.agentsync.internal.syncpoint.GatherRecord.Evidence;
+import io.agentsync.internal.syncpoint.GatherRecord.Lose;
+import io.agentsync.internal.syncpoint.Generation;
+import io.agentsync.internal.syncpoint.SyncPoint;
+import io.agentsync.internal.syncpoint.SyncRecord;
+import io.agentsync.internal.syncpoint.SyncRecord.Abort;
+import io.agentsync.internal.syncpoint.SyncRecord.Arrive;
+import io.agentsync.internal.syncpoint.SyncRecord.Lost;
+import io.agentsync.journal.JournalName;
+import io.agentsync.model.Moment;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.LongSupplier;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Decides whether an open generation has to end without all of its agents. {@code SyncPointWorker}
+ * asks on every turn, and appends the record that this class returns. There are four reasons,
+ * checked in this order: the deadline has passed, the machine was rebooted, a missing agent is
+ * lost, or the agents are deadlocked.
+ *
+ * <p>Every waiting process runs its own monitor, so no coordinator is needed. If several of them
+ * append a record, the first valid one ends the generation.
+ *
+ * <p>This class is not thread-safe.
+ */
+public final class GenerationMonitor {
+
+  /** Most generations complete within this time, and so avoid a deadlock scan of all journals. */
+  private static final Duration YOUNG = Duration.ofSeconds(1);
+
+  private final JournalName name;
+  private final DeadlineClock deadlines = new DeadlineClock();
+  private final @Nullable ForeignDeadlines foreign;
+  private final LostAgentMonitor losses;
+  private final EarlierBoots earlierBoots;
+  private final DeadlockScanner scanner;
+  private final FailFastMonitor deadlocks;
+  private final WaitCauses causes;
+  private final OperationIds ids;
+
+  GenerationMonitor(
+      SessionContext context,
+      JournalName name,
+      WaitCauses causes,
+      AgentLives lives,
+      DeadlockScanner scanner,
+      @Nullable ClockInquiries inquiries,
+      LongSupplier spareNanos) {
+    this.name = name;
+    this.causes = causes;
+    this.foreign =
+        inquiries == null ? null : new ForeignDeadlines(context, inquiries, deadlines, spareNanos);
+    this.losses = new LostAgentMonitor(lives, context.ticker(), name, spareNanos);
+    this.earlierBoots = new EarlierBoots(context.store());
+    this.scanner = scanner;
+    this.deadlocks = new FailFastMonitor(name.id());
+    this.ids = context.ids();
+  }
+
+  public DeadlineClock deadlines() {
+    return deadlines;
+  }
+
+  public boolean isOverdue(Generation open, Moment now) {
+    return deadlines.judge(open, now).isPresent();
+  }
+
+  /** Prepares to watch the waits that some records begin. */
+  public void beforeAppending(List<SyncRecord> records, SyncPoint point) {
+    losses.beforeAppending(records, point);
+  }
+
+  /** Returns the record that ends the generation and, in a gather, those about single workers. */
+  public List<SyncRecord> dueRecords(Generation open, LocalOperations operations, Moment now) {
+    SyncRecord overdue = endAtDeadline(open, operations, now);
+    if (open instanceof Gather gather) {
+      return dueInGather(gather, overdue, operations, now);
+    }
+    SyncRecord end =
+        overdue != null ? overdue : earlyEnd((Barrier) open, operations, now).orElse(null);
+    return end == null ? List.of() : List.of(end);
+  }
+
+  private List<SyncRecord> dueInGather(
+      Gather gather, @Nullable SyncRecord end, LocalOperations operations, Moment now) {
+    if (end != null) {
+      Duration late = deadlines.untilNext(gather, now).orElse(Duration.ZERO);
+      return afterEvidence(causes.ofMissingWorkers(gather, now.wallAfter(late)), List.of(end), now);
+    }
+    Duration grace =
+        operations.anyWaiting() && losses.isDue(gather, now)
+            ? operations.shortestGrace(gather.number())
+            : null;
+    List<Lose> lost = grace == null ? List.of() : losses.lostWorkers(gather, grace, ids, now);
+    if (lost.isEmpty()) {
+      return List.of();
+    }
+    List<String> workers = lost.stream().map(Lose::agent).toList();
+    return afterEvidence(causes.ofLostWorkers(gather, workers, now.wall()), lost, now);
+  }
+
+  /** Puts the evidence first, because the other records may end the gather (G-11). */
+  private List<SyncRecord> afterEvidence(
+      Map<String, RootCause> evidence, List<? extends SyncRecord> records, Moment now) {
+    List<SyncRecord> all = new ArrayList<>();
+    evidence.forEach(
+        (worker, cause) ->
+            all.add(
+                new Evidence(ids.next(), worker, Optional.of(StoredReasons.write(cause)), now)));
+    all.addAll(records);
+    return all;
+  }
+
+  /** Returns the record that ends an overdue generation; null if it has time left. */
+  private @Nullable SyncRecord endAtDeadline(
+      Generation open, LocalOperations operations, Moment now) {
+    if (foreign != null) {
+      foreign.check(open, operations.anyActive() || operations.anyReading(), now);
+    }
+    Duration left = deadlines.untilNext(open, now).orElse(null);
+    if (left != null && left.compareTo(Duration.ZERO) > 0) {
+      causes.observe(open, left, operations.anyWaiting(), now);
+    } else if (left != null && !operations.sparesOverdue()) {
+      Deadline passed = deadlines.judge(open, now).orElseThrow();
+      Optional<RootCause> cause = causes.ofDeadline(open, now.wallAfter(left), now);
+      return open.endAtDeadline(passed, cause.map(StoredReasons::write), ids.next(), now);
+    }
+    return null;
+  }
+
+  /** Returns the record that ends a barrier after a reboot, a loss or a deadlock. */
+  private Optional<? extends SyncRecord> earlyEnd(
+      Barrier open, LocalOperations operations, Moment now) {
+    if (earlierBoots.left(open, now)) {
+      return earlierBoots.end(open, ids.next(), now);
+    }
+    if (!operations.anyWaiting()) {
+      return Optional.empty();
+    }
+    boolean failFast = operations.failFast(open.number());
+    Duration grace = losses.isDue(open, now) ? operations.shortestGrace(open.number()) : null;
+    Lost lost = grace == null ? null : losses.lost(open, grace, failFast, ids, now).orElse(null);
+    if (lost != null) {
+      return Optional.of(
+          LostAgentMonitor.explained(
+              lost, fits -> causes.ofEnd(open, now.wall(), fits.and(it -> explains(it, lost)))));
+    }
+    return failFast
+        ? deadlock(open, now)
+            .map(
+                abort ->
+                    abort.because(
+                        causes
+                            .ofEnd(open, now.wall(), cause -> cause.is(Trait.EXPLAINS_CYCLE))
+                            .map(StoredReasons::write)))
+        : Optional.empty();
+  }
+
+  /** Returns whether a cause concerns a lost agent, or a wait that the agent was in. */
+  private static boolean explains(RootCause cause, Lost lost) {
+    return cause.is(Trait.EXPLAINS_LOSS)
+        && Stream.concat(
+                cause.agents().stream(),
+                cause.waits().stream().flatMap(wait -> wait.arrived().stream()))
+            .anyMatch(lost.agents()::contains);
+  }
+
+  /** Returns the record that ends a generation in which agents wait for each other. */
+  Optional<Abort> deadlock(Generation open, Moment now) {
+    Arrive first = open.first().orElse(null);
+    if (first == null || isYoung(first.at(), now)) {
+      return Optional.empty();
+    }
+    return scanner
+        .newest(name.space())
+        .flatMap(snapshot -> deadlocks.judge(open, snapshot, ids.next(), now));
+  }
+
+  /** After the server's clock has jumped back, the age of an earlier arrival is unknown. */
+  private static boolean isYoung(Moment first, Moment now) {
+    Duration age = first.hasServerTime() ? first.ageAt(now).orElse(YOUNG) : first.elapsedUntil(now);
+    return age.compareTo(YOUNG) < 0;
+  }
+}

@@ -1,0 +1,26 @@
+package io.agentsync.internal.session.watch;
+
+import java.time.Duration;
+import org.jspecify.annotations.Nullable;
+
+/** What a {@link GenerationMonitor} asks about this process's operations at its sync point. */
+public interface LocalOperations {
+
+  /** Returns whether an operation has steps to take. */
+  boolean anyActive();
+
+  /** Returns whether an operation waits for the end of a generation. */
+  boolean anyWaiting();
+
+  /** Returns whether an operation waits for the history, or for the next journal. */
+  boolean anyReading();
+
+  /** Returns whether a deadlock ends the wait of one of the operations. */
+  boolean failFast(long generation);
+
+  /** Returns the shortest loss grace of the operations; null if none has one. */
+  @Nullable Duration shortestGrace(long generation);
+
+  /** Returns whether an active operation asks for more time than the deadline that has passed. */
+  boolean sparesOverdue();
+}

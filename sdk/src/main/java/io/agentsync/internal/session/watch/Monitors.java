@@ -1,0 +1,47 @@
+package io.agentsync.internal.session.watch;
+
+import io.agentsync.internal.evidence.WaitExplainer;
+import io.agentsync.internal.session.context.ClockInquiries;
+import io.agentsync.internal.session.context.SessionContext;
+import io.agentsync.journal.JournalName;
+import java.util.function.IntSupplier;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+
+/** Creates the monitors of each sync point, from the readers that all waits of a session share. */
+public final class Monitors {
+
+  private final SessionContext context;
+  private final AgentLives lives;
+  private final DeadlockScanner deadlocks;
+  private final @Nullable ClockInquiries inquiries;
+  private final WaitExplainer explainer;
+  private final CauseListeners listeners;
+  private final IntSupplier pointsInUse;
+
+  public Monitors(
+      SessionContext context,
+      AgentLives lives,
+      DeadlockScanner deadlocks,
+      @Nullable ClockInquiries inquiries,
+      WaitExplainer explainer,
+      CauseListeners listeners,
+      IntSupplier pointsInUse) {
+    this.context = context;
+    this.lives = lives;
+    this.deadlocks = deadlocks;
+    this.inquiries = inquiries;
+    this.explainer = explainer;
+    this.listeners = listeners;
+    this.pointsInUse = pointsInUse;
+  }
+
+  public WaitCauses causesAt(JournalName point, LongSupplier spareNanos) {
+    return new WaitCauses(context, point, explainer, listeners, pointsInUse, spareNanos);
+  }
+
+  public GenerationMonitor monitorAt(
+      JournalName point, WaitCauses causes, LongSupplier spareNanos) {
+    return new GenerationMonitor(context, point, causes, lives, deadlocks, inquiries, spareNanos);
+  }
+}

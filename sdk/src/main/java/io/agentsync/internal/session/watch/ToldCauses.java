@@ -1,0 +1,43 @@
+package io.agentsync.internal.session.watch;
+
+import io.agentsync.journal.JournalName;
+import io.agentsync.model.Cause;
+import io.agentsync.model.report.Explanation;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Consumer;
+
+/** Receives the causes of a wait again and again, and passes each on once while it lasts. */
+public final class ToldCauses {
+
+  private final JournalName point;
+  private final Consumer<Cause> listener;
+  private final Set<List<?>> toldInGather = new HashSet<>();
+  private List<String> told = List.of();
+
+  public ToldCauses(JournalName point, Consumer<Cause> listener) {
+    this.point = point;
+    this.listener = listener;
+  }
+
+  boolean isAt(JournalName other) {
+    return point.equals(other);
+  }
+
+  synchronized void accept(List<Explanation> causes, boolean gather) {
+    for (Explanation found : causes) {
+      if (gather ? noteInGather(found.cause()) : !told.contains(found.key())) {
+        listener.accept(found.cause());
+      }
+    }
+    told = causes.stream().map(Explanation::key).toList();
+  }
+
+  /** Returns whether a cause names a new agent. Its message changes with each delivery. */
+  private boolean noteInGather(Cause cause) {
+    Set<String> agents = cause.agents().isEmpty() ? Set.of("") : cause.agents();
+    return toldInGather.addAll(
+        agents.stream().map(agent -> List.of(cause.kind(), cause.severity(), agent)).toList());
+  }
+}

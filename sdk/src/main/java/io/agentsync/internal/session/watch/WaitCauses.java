@@ -1,0 +1,427 @@
+package io.agentsync.internal.session.watch;
+
+import io.agentsync.internal.diagnosis.FailedWaits;
+import io.agentsync.internal.diagnosis.FailedWaits.Failure;
+import io.agentsync.internal.diagnosis.GatherOutcomes;
+import io.agentsync.internal.diagnosis.reason.EarlierWait.RunReused;
+import io.agentsync.internal.diagnosis.reason.RootCause;
+import io.agentsync.internal.diagnosis.rules.JournalCauses;
+import io.agentsync.internal.diagnosis.rules.PausedProcess;
+import io.agentsync.internal.evidence.WaitExplainer;
+import io.agentsync.internal.evidence.WaitExplainer.Answer;
+import io.agentsync.internal.evidence.WaitExplainer.Wait;
+import io.agentsync.internal.evidence.WorkerEvidence;
+import io.agentsync.internal.session.context.SessionContext;
+import io.agentsync.internal.syncpoint.End;
+import io.agentsync.internal.syncpoint.Gather;
+import io.agentsync.internal.syncpoint.Generation;
+import io.agentsync.internal.syncpoint.JoinRequest;
+import io.agentsync.internal.syncpoint.RefusedArrival;
+import io.agentsync.internal.syncpoint.SyncPoint;
+import io.agentsync.internal.syncpoint.SyncRecord.Arrive;
+import io.agentsync.internal.thread.Threads;
+import io.agentsync.internal.view.SyncSpaces;
+import io.agentsync.journal.JournalName;
+import io.agentsync.journal.JournalStore;
+import io.agentsync.model.AgentSyncException;
+import io.agentsync.model.Cause;
+import io.agentsync.model.CauseKind;
+import io.agentsync.model.Moment;
+import io.agentsync.model.SyncOutcome;
+import io.agentsync.model.SyncResult;
+import io.agentsync.model.report.Audience;
+import io.agentsync.model.report.Explanation;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import java.util.function.IntSupplier;
+import java.util.function.LongSupplier;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Reports why this process's agents are waiting at one sync point (SP-21).
+ *
+ * <ol>
+ *   <li>While they wait, it asks {@link WaitExplainer} every few seconds and logs each new cause.
+ *   <li>It asks once more just before the deadline, so that finding the cause does not delay the
+ *       timeout.
+ *   <li>It attaches the cause to the agents' results.
+ * </ol>
+ *
+ * <p>This class is not thread-safe.
+ */
+public final class WaitCauses {
+
+  private static final Logger LOG = LoggerFactory.getLogger(WaitCauses.class);
+
+  /**
+   * Spares short waits a diagnosis. Workers call once a second, so the first comes after 2 to 4 s.
+   */
+  private static final Duration FIRST = Duration.ofMillis(1_500);
+
+  /** Above this many generations or sync points, a diagnosis is costly enough to postpone. */
+  private static final int MANY = 250;
+
+  /** Postpones a costly first diagnosis, while still reporting the cause within a few seconds. */
+  private static final Duration FIRST_OF_MANY = Duration.ofSeconds(3);
+
+  /** Limits the cost of a long wait to one diagnosis every 4 s. */
+  private static final Duration PAUSE = Duration.ofMillis(3_500);
+
+  /**
+   * Long enough that the worker, which polls once a second, calls at least once before the
+   * deadline.
+   */
+  private static final Duration NEAR = Duration.ofMillis(2_500);
+
+  /**
+   * How long a late answer may delay a timeout, which still has to be written to a remote store.
+   */
+  private static final Duration LATE_ANSWER = Duration.ofMillis(250);
+
+  /** Keeps an outdated answer from being stored as the cause of a failure. */
+  private static final Duration FRESH = Duration.ofSeconds(5);
+
+  /**
+   * Keeps an agent that returns for its outcome after a non-blocking arrival from being reported as
+   * reusing a run.
+   */
+  private static final Duration TIME_TO_COLLECT = Duration.ofMinutes(10);
+
+  private final SessionContext context;
+  private final JournalName point;
+  private final JournalStore store;
+  private final WaitExplainer explainer;
+  private final CauseListeners listeners;
+  private final IntSupplier pointsInUse;
+  private final LongSupplier spareNanos;
+  private @Nullable ToldCauses log;
+  private String nonce = "";
+  private @Nullable Moment askedAt;
+  private Duration pause = FIRST;
+  private @Nullable CompletableFuture<Answer> beforeDeadline;
+  private @Nullable Answer lastAwaited;
+  private final GatherPace pace = new GatherPace();
+  private boolean replayLogged;
+  private volatile @Nullable Answer newest;
+
+  WaitCauses(
+      SessionContext context,
+      JournalName point,
+      WaitExplainer explainer,
+      CauseListeners listeners,
+      IntSupplier pointsInUse,
+      LongSupplier spareNanos) {
+    this.context = context;
+    this.point = SyncSpaces.syncPoint(point);
+    this.store = context.store();
+    this.explainer = explainer;
+    this.listeners = listeners;
+    this.pointsInUse = pointsInUse;
+    this.spareNanos = spareNanos;
+  }
+
+  /** Notes that a generation is open, and how much time it has left. */
+  void observe(Generation open, Duration left, boolean awaited, Moment now) {
+    if (askedAt == null || !open.nonce().equals(nonce)) {
+      nonce = open.nonce();
+      askedAt = now;
+      pause = open.number() > MANY || pointsInUse.getAsInt() > MANY ? FIRST_OF_MANY : FIRST;
+      log = null;
+      cancelLastQuestion();
+    }
+    boolean due = awaited && askedAt.elapsedUntil(now).compareTo(pause) >= 0;
+    if (left.compareTo(NEAR) > 0) {
+      cancelLastQuestion();
+    } else if (beforeDeadline == null) {
+      Duration delay = left.minus(explainer.lead());
+      beforeDeadline = explainer.askAboutEnd(Wait.of(point, open), now.wallAfter(left), delay);
+      if (explainer.isCold() && !due) {
+        CompletableFuture<?> unused = explainer.askForNews(Wait.of(point, open), Set.of());
+      }
+    }
+    if (due) {
+      askedAt = now;
+      pause = PAUSE;
+    }
+    if (due && pace.allows(open)) {
+      ToldCauses logged = log == null ? new ToldCauses(point, this::log) : log;
+      log = logged;
+      Wait wait = Wait.of(point, open);
+      Answer last = newest;
+      Set<String> told = last != null && last.about().equals(wait) ? last.keys() : Set.of();
+      CompletableFuture<?> unused =
+          explainer
+              .askForNews(wait, told)
+              .thenAccept(answer -> tell(answer, logged, open instanceof Gather));
+    }
+  }
+
+  private void cancelLastQuestion() {
+    if (beforeDeadline != null) {
+      beforeDeadline.cancel(false);
+      beforeDeadline = null;
+    }
+  }
+
+  private void log(Cause cause) {
+    LOG.warn(
+        "This process is still waiting at {}: {}", point.id(), String.join(" ", cause.summary()));
+  }
+
+  private void tell(Answer answer, ToldCauses logged, boolean gather) {
+    newest = answer;
+    List<Explanation> causes = answer.explanations().stream().map(it -> it.to(audience())).toList();
+    logged.accept(causes, gather);
+    listeners.at(point).forEach(each -> each.accept(causes, gather));
+  }
+
+  private Audience audience() {
+    return new Audience(
+        Optional.of(store.location()), Optional.ofNullable(listeners.storeDescription()), false);
+  }
+
+  /** Returns the cause with which a generation ends at its deadline. */
+  Optional<RootCause> ofDeadline(Generation open, Instant deadline, Moment now) {
+    Optional<PausedProcess> pause = pauseAt(deadline);
+    Optional<RootCause> found =
+        open instanceof Gather gather ? ofGather(gather, deadline) : ofBarrier(open, deadline);
+    if (pause.isEmpty()) {
+      return found;
+    }
+    Set<String> own =
+        open.claims().stream()
+            .filter(claim -> claim.session().equals(Optional.of(context.session().id())))
+            .map(Arrive::agent)
+            .collect(Collectors.toSet());
+    Duration waited = open.first().map(Arrive::at).orElse(open.openedAt()).elapsedUntil(now);
+    return pause.get().ofTimeout(found, own, open.missing(), waited);
+  }
+
+  private Optional<RootCause> ofBarrier(Generation open, Instant deadline) {
+    CompletableFuture<Answer> pending = questionAtServer();
+    if (pending == null) {
+      return ofEnd(open, deadline, any -> true);
+    }
+    Wait wait = Wait.of(point, open);
+    Optional<RootCause> known = ready(wait, deadline, any -> true);
+    if (known.isPresent()) {
+      return known;
+    }
+    awaitBriefly(pending);
+    return ready(wait, deadline, any -> true);
+  }
+
+  private Optional<RootCause> ofGather(Gather open, Instant deadline) {
+    CompletableFuture<Answer> pending = questionAtServer();
+    Wait wait = Wait.of(point, open);
+    int wanted = Math.min(open.missing().size(), WorkerEvidence.MOST_WORKERS);
+    if (pending != null) {
+      awaitBriefly(pending);
+    } else if (ofMissingWorkers(open, deadline).size() < wanted) {
+      // One worker's cause may be known from the news, while the others still lack theirs.
+      Optional<Answer> unused = askIfThereIsTime(wait, deadline);
+    }
+    // A delivery since the last answer has made its cause unsafe, but not its evidence.
+    return ready(wait, deadline, any -> true)
+        .or(() -> GatherOutcomes.worstOf(ofMissingWorkers(open, deadline).values()));
+  }
+
+  /**
+   * Returns the last question if it is still waiting for a server. A second question would only
+   * queue up behind it, and add to the store's load.
+   */
+  private @Nullable CompletableFuture<Answer> questionAtServer() {
+    CompletableFuture<Answer> pending = beforeDeadline;
+    return pending == null || pending.isDone() || store.onOneMachine() ? null : pending;
+  }
+
+  private void awaitBriefly(CompletableFuture<Answer> pending) {
+    Threads.await(Math.min(LATE_ANSWER.toNanos(), spareNanos.getAsLong()), pending);
+  }
+
+  /** Returns the pause of this process that included a deadline. */
+  private Optional<PausedProcess> pauseAt(Instant deadline) {
+    long nanos = context.ticker().nanos();
+    long ago = Duration.between(deadline, context.time().now().wall()).toMillis();
+    return context.pauses().at(nanos - TimeUnit.MILLISECONDS.toNanos(ago)).map(PausedProcess::new);
+  }
+
+  /**
+   * Returns the cause with which a generation ends. Waits a moment only if none is ready.
+   *
+   * @param fits whether a cause agrees with the way in which it ends
+   */
+  Optional<RootCause> ofEnd(Generation generation, Instant end, Predicate<RootCause> fits) {
+    Wait wait = Wait.of(point, generation);
+    return ready(wait, end, fits)
+        .or(() -> askIfThereIsTime(wait, end).flatMap(Answer::ofFailure).filter(fits))
+        // An earlier question may have been answered meanwhile.
+        .or(() -> ready(wait, end, fits));
+  }
+
+  /** Returns the evidence about the missing workers that is ready after {@link #ofDeadline}. */
+  Map<String, RootCause> ofMissingWorkers(Gather gather, Instant end) {
+    return evidence(gather, gather.missing(), end, any -> true);
+  }
+
+  /** Returns why some workers are gone. Waits a moment only if that is not known yet. */
+  Map<String, RootCause> ofLostWorkers(Gather gather, List<String> lost, Instant end) {
+    if (evidence(gather, lost, end, WorkerEvidence::provesLoss).size() < lost.size()) {
+      Optional<Answer> unused = askIfThereIsTime(Wait.of(point, gather), end);
+    }
+    return evidence(gather, lost, end, WorkerEvidence::provesLoss);
+  }
+
+  /** What is known about a worker stays true when other workers deliver or are lost. */
+  private Map<String, RootCause> evidence(
+      Gather gather, Collection<String> workers, Instant end, Predicate<RootCause> fits) {
+    List<Answer> known =
+        answers(Wait.of(point, gather), end)
+            .sorted(Comparator.comparing((Answer it) -> it.at().wall()).reversed())
+            .toList();
+    Map<String, RootCause> found = new TreeMap<>();
+    for (String worker : workers) {
+      known.stream()
+          .flatMap(it -> Stream.ofNullable(it.ofWorkers().get(worker)))
+          .findFirst()
+          .filter(cause -> found.size() < WorkerEvidence.MOST_WORKERS && fits.test(cause))
+          .ifPresent(cause -> found.put(worker, cause));
+    }
+    return found;
+  }
+
+  private Optional<Answer> askIfThereIsTime(Wait wait, Instant end) {
+    Optional<Answer> answer =
+        spareNanos.getAsLong() > 0 ? explainer.askNow(wait, end) : Optional.empty();
+    answer.ifPresent(it -> lastAwaited = it);
+    return answer;
+  }
+
+  private Optional<RootCause> ready(Wait wait, Instant end, Predicate<RootCause> fits) {
+    return answers(wait, end)
+        .filter(answer -> answer.about().equals(wait))
+        .flatMap(answer -> answer.ofFailure().stream())
+        .filter(fits)
+        .findFirst();
+  }
+
+  /** Returns the answers about a generation that are recent enough for its end, the best first. */
+  private Stream<Answer> answers(Wait wait, Instant end) {
+    Answer prepared =
+        beforeDeadline == null || beforeDeadline.isCompletedExceptionally()
+            ? null
+            : beforeDeadline.getNow(null);
+    return Stream.of(prepared, lastAwaited, newest, explainer.earlyAnswer(wait).orElse(null))
+        .filter(Objects::nonNull)
+        .filter(answer -> answer.about().nonce().equals(wait.nonce()))
+        .filter(answer -> answer.at().wallAfter(FRESH).isAfter(end));
+  }
+
+  /**
+   * Returns a result with its cause, if it has one, and logs that for an agent.
+   *
+   * @param call the call of the agent; null for an observer
+   */
+  public SyncResult explain(
+      SyncResult result, @Nullable JoinRequest call, SyncPoint state, Moment now) {
+    Generation generation = state.generation(result.generation()).orElse(null);
+    if (result.outcome() == SyncOutcome.COMPLETED
+        && !result.late()
+        && generation != null
+        && !generation.hasRepeatedArrivals()) {
+      return result;
+    }
+    Cause cause = causeOf(result, call, state, now).orElse(null);
+    if (cause == null) {
+      return result;
+    }
+    boolean replay = cause.kind() == CauseKind.RUN_USED_AGAIN;
+    if (call != null && cause.urgent() && !(replay && replayLogged)) {
+      replayLogged |= replay;
+      LOG.warn(
+          "Agent {}'s wait at {}#{} ended with {}: {}",
+          call.agent(),
+          point.id(),
+          result.generation(),
+          result.outcome(),
+          String.join(" ", cause.summary()));
+    }
+    return result.withCause(cause);
+  }
+
+  /** Returns the error of an arrival that was refused, with the advice. */
+  public AgentSyncException explain(RefusedArrival refusal, SyncPoint state, Moment now) {
+    Cause cause = causeOf(refusal.result(), refusal.request(), state, now).orElseThrow();
+    return new AgentSyncException(refusal.getMessage() + ". " + cause.summary().get(1));
+  }
+
+  private Optional<Cause> causeOf(
+      SyncResult result, @Nullable JoinRequest call, SyncPoint state, Moment now) {
+    Optional<String> run = point.space().run();
+    Function<RootCause, Cause> ofCall = facts -> FailedWaits.ofCall(facts, result, run, now.wall());
+    if (call != null && result.outcome() == SyncOutcome.MISMATCH) {
+      return Optional.of(FailedWaits.ofRefusal(call, result, state, run, now.wall(), audience()));
+    }
+    Generation ended = state.whole(result.generation()).orElse(null);
+    if (ended == null || !result.outcome().ofGeneration()) {
+      return Optional.empty();
+    }
+    End end = ended.end().orElseThrow();
+    if (call != null
+        && result.success()
+        && result.late()
+        && run.isPresent()
+        && result.arrived().contains(call.agent())
+        && !collects(call.agent(), ended, now)) {
+      return Optional.of(
+              RootCause.of(new RunReused(point.id(), Optional.of(end.due())), Set.of(call.agent())))
+          .map(ofCall);
+    }
+    Optional<RootCause> cause = JournalCauses.of(point.id(), ended);
+    if (cause.isEmpty() && end.outcome() == SyncOutcome.TIMED_OUT) {
+      // An older process has ended it, or one that knew no cause in time.
+      cause =
+          ofEnd(ended, end.due(), any -> true)
+              .or(() -> Optional.of(FailedWaits.ofTimeout(point.id(), run, state, ended)));
+    }
+    Optional<PausedProcess> pause =
+        call != null && end.outcome() == SyncOutcome.TIMED_OUT
+            ? pauseAt(end.due())
+            : Optional.empty();
+    return cause
+        .map(
+            facts ->
+                Failure.of(point.id(), run, ended, facts)
+                    .explanation(pause.map(PausedProcess::length))
+                    .to(audience())
+                    .cause())
+        .or(
+            () ->
+                call == null || result.late()
+                    ? Optional.empty()
+                    : AgentCopies.in(ended, store).map(ofCall));
+  }
+
+  /** Returns whether an agent has arrived without waiting, and now comes for the outcome. */
+  private static boolean collects(String agent, Generation ended, Moment now) {
+    return ended.end().orElseThrow().due().plus(TIME_TO_COLLECT).isAfter(now.wall())
+        && ended.claims().stream()
+            .anyMatch(claim -> claim.agent().equals(agent) && !claim.blocking());
+  }
+}

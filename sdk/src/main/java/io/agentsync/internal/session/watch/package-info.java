@@ -1,0 +1,9 @@
+/**
+ * Watches the open waits of this process. {@code GenerationMonitor} ends a wait at its deadline, or
+ * because of a reboot, a lost agent or a deadlock, and {@code WaitCauses} reports why agents are
+ * waiting.
+ */
+@NullMarked
+package io.agentsync.internal.session.watch;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,417 @@
+package io.agentsync.internal.session.worker;
+
+import io.agentsync.internal.follow.JournalFollower;
+import io.agentsync.internal.session.context.OperationIds;
+import io.agentsync.internal.session.watch.LocalOperations;
+import io.agentsync.internal.session.watch.WaitCauses;
+import io.agentsync.internal.syncpoint.Generation;
+import io.agentsync.internal.syncpoint.JoinOperation;
+import io.agentsync.internal.syncpoint.Operation.Step;
+import io.agentsync.internal.syncpoint.RefusedArrival;
+import io.agentsync.internal.syncpoint.SyncPoint;
+import io.agentsync.internal.syncpoint.SyncRecord;
+import io.agentsync.internal.syncpoint.SyncRecord.Arrive;
+import io.agentsync.internal.syncpoint.SyncRecord.Declare;
+import io.agentsync.model.AgentSyncException;
+import io.agentsync.model.Moment;
+import io.agentsync.model.StoreException;
+import io.agentsync.model.StoreUnreachableException;
+import io.agentsync.model.SyncResult;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.LongPredicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Runs the operations of one sync point step by step. Active operations have steps to take; waiting
+ * ones become active when the generation that they are waiting for has ended.
+ *
+ * <p>One thread at a time may use it; {@link #submit} and {@link #cancel} are for all threads.
+ */
+final class OperationRunner implements LocalOperations {
+
+  private final JournalFollower<SyncRecord, SyncPoint> journal;
+  private final OutcomePublisher outcomes;
+  private final JournalRotation rotation;
+  private final PastGenerations past;
+  private final WaitCauses causes;
+  private final OperationIds ids;
+  private final SharedIds sharedIds;
+  private final KeptResults results;
+  private final List<PendingOperation<?>> submitted =
+      Collections.synchronizedList(new ArrayList<>());
+  private final List<PendingOperation<?>> cancelled =
+      Collections.synchronizedList(new ArrayList<>());
+
+  /** Unlike an ArrayDeque, it loses nothing if there is no memory for one more. */
+  private final List<PendingOperation<?>> active = new ArrayList<>();
+
+  /** By the generation that they wait for, or 0 to try again in each turn. No list is empty. */
+  private final Map<Long, List<PendingOperation<?>>> waiting = new HashMap<>();
+
+  /** Saves each arrival a scan of all waiting operations, since few callers use failFast. */
+  private boolean failFastUsed;
+
+  private @Nullable String unusedId;
+
+  OperationRunner(
+      JournalFollower<SyncRecord, SyncPoint> journal,
+      OutcomePublisher outcomes,
+      JournalRotation rotation,
+      PastGenerations past,
+      WaitCauses causes,
+      OperationIds ids,
+      SharedIds sharedIds,
+      KeptResults results) {
+    this.results = results;
+    this.sharedIds = sharedIds;
+    this.causes = causes;
+    this.journal = journal;
+    this.outcomes = outcomes;
+    this.rotation = rotation;
+    this.past = past;
+    this.ids = ids;
+  }
+
+  /** Adds an operation by the next {@link #takeRequests}. */
+  void submit(PendingOperation<?> operation) {
+    submitted.add(operation);
+  }
+
+  /** Returns whether an operation waits for {@link #takeRequests}. Any thread may ask. */
+  boolean anySubmitted() {
+    return !submitted.isEmpty();
+  }
+
+  /** Gives an operation up by the next {@link #takeRequests}, if it is not done by then. */
+  void cancel(PendingOperation<?> operation) {
+    cancelled.add(operation);
+  }
+
+  void takeRequests() {
+    takeSubmitted();
+    while (!cancelled.isEmpty()) {
+      // Its caller may have submitted it only a moment ago.
+      takeSubmitted();
+      giveUp(cancelled.get(0));
+      cancelled.remove(0);
+    }
+  }
+
+  /** Gives up the active operations that were canceled during this turn. */
+  void takeCancellations() {
+    if (!cancelled.isEmpty()) {
+      for (PendingOperation<?> operation : List.copyOf(cancelled)) {
+        if (active.contains(operation)) {
+          operation.giveUp();
+          cancelled.remove(operation);
+        }
+      }
+    }
+  }
+
+  private void takeSubmitted() {
+    // An error must not lose an operation: it leaves its queue only when it is in its place.
+    while (!submitted.isEmpty()) {
+      results.add(submitted.get(0));
+      active.add(submitted.get(0));
+      submitted.remove(0);
+    }
+  }
+
+  private void giveUp(PendingOperation<?> operation) {
+    List<PendingOperation<?>> others = waitingFor(operation.waitsFor());
+    if (others.contains(operation)) {
+      active.add(operation);
+      others.remove(operation);
+      waiting.remove(operation.waitsFor(), List.of());
+    } else if (!active.contains(operation)) {
+      return;
+    }
+    operation.giveUp();
+  }
+
+  boolean isEmpty() {
+    return active.isEmpty() && waiting.isEmpty();
+  }
+
+  @Override
+  public boolean anyActive() {
+    return !active.isEmpty();
+  }
+
+  @Override
+  public boolean anyWaiting() {
+    return waiting.size() > (waiting.containsKey(0L) ? 1 : 0);
+  }
+
+  @Override
+  public boolean anyReading() {
+    return waiting.containsKey(0L);
+  }
+
+  /** Returns the active and the waiting operations. */
+  List<PendingOperation<?>> all() {
+    List<PendingOperation<?>> all = new ArrayList<>(active);
+    waiting.values().forEach(all::addAll);
+    return all;
+  }
+
+  private List<PendingOperation<?>> waitingFor(long generation) {
+    return waiting.getOrDefault(generation, List.of());
+  }
+
+  @Override
+  public boolean failFast(long generation) {
+    return failFastUsed && waitingFor(generation).stream().anyMatch(PendingOperation::failFast);
+  }
+
+  @Override
+  public @Nullable Duration shortestGrace(long generation) {
+    Duration shortest = null;
+    for (PendingOperation<?> operation : waitingFor(generation)) {
+      Duration grace = operation.lossGrace();
+      if (grace != null && (shortest == null || grace.compareTo(shortest) < 0)) {
+        shortest = grace;
+      }
+    }
+    return shortest;
+  }
+
+  @Override
+  public boolean sparesOverdue() {
+    return active.stream().anyMatch(operation -> operation.operation().sparesOverdue());
+  }
+
+  /** Returns whether the next step of an active operation opens a generation. Takes no step. */
+  boolean anyOpensGeneration(Moment now) {
+    SyncPoint point = journal.state();
+    return point.open().isEmpty()
+        && active.stream().anyMatch(operation -> opensGeneration(operation, point, now));
+  }
+
+  private <T> boolean opensGeneration(PendingOperation<T> operation, SyncPoint point, Moment now) {
+    try {
+      return past.next(operation.operation(), point, now, unusedId())
+              instanceof Step.Append<T> append
+          && (append.record() instanceof Arrive || append.record() instanceof Declare);
+    } catch (StoreUnreachableException e) {
+      throw e;
+    } catch (AgentSyncException refused) {
+      // The step itself reports it.
+      return false;
+    }
+  }
+
+  /**
+   * Lets active operations take the step to their arrival, up to the first one that would do
+   * anything else.
+   */
+  RecordBatch stepToArrivals(Moment now) {
+    SyncPoint point = journal.state();
+    RecordBatch arrivals = new RecordBatch(point);
+    for (PendingOperation<?> operation : active) {
+      SyncRecord arrival = operation.stepToArrival(point, now, unusedId());
+      if (arrival == null) {
+        break;
+      }
+      unusedId = null;
+      arrivals.add(arrival, operation);
+      if (arrivals.isFull()) {
+        break;
+      }
+    }
+    return arrivals;
+  }
+
+  /**
+   * Lets each active operation take one step.
+   *
+   * @return the records to append; their operations stay active
+   */
+  RecordBatch step(Moment now) {
+    if (active.isEmpty()) {
+      return RecordBatch.NONE;
+    }
+    SyncPoint point = journal.state();
+    RecordBatch batch = new RecordBatch(point);
+    int left = active.size();
+    PendingOperation<?> current = null;
+    try {
+      while (left-- > 0 && !batch.isFull()) {
+        PendingOperation<?> operation = active.remove(0);
+        current = operation;
+        SyncRecord record = step(operation, point, now);
+        if (record != null) {
+          batch.add(record, operation);
+        }
+        current = null;
+      }
+    } finally {
+      if (current != null) {
+        active.add(current);
+      }
+      for (PendingOperation<?> writer : batch.writers()) {
+        active.add(writer);
+      }
+    }
+    return batch;
+  }
+
+  /** Takes a step; returns the record that it asks for. */
+  private <T> @Nullable SyncRecord step(
+      PendingOperation<T> operation, SyncPoint point, Moment now) {
+    try {
+      if (operation.isAbandoned()) {
+        return null;
+      }
+      Step<T> step = past.next(operation.operation(), point, now, unusedId());
+      if (step instanceof Step.Append<T> append) {
+        unusedId = null;
+        prepareAppend(operation, append.record());
+        SyncRecord record = operation.append(append, point);
+        if (record == null && operation.operation() instanceof JoinOperation) {
+          operation.giveUp();
+          return step(operation, point, now);
+        }
+        return record;
+      }
+      if (step instanceof Step.Done<T> done) {
+        complete(operation, done.result(), now);
+      } else {
+        operation.waitAt(step);
+        waiting.putIfAbsent(operation.waitsFor(), new ArrayList<>());
+        waitingFor(operation.waitsFor()).add(operation);
+        failFastUsed |= operation.failFast();
+      }
+    } catch (StoreUnreachableException e) {
+      throw e;
+    } catch (RefusedArrival e) {
+      outcomes.fail(operation, causes.explain(e, point, now));
+    } catch (AgentSyncException e) {
+      outcomes.fail(operation, e);
+    }
+    return null;
+  }
+
+  @SuppressWarnings("unchecked") // A result is replaced by one of its own type.
+  private <T> void complete(PendingOperation<T> operation, T value, Moment now) {
+    if (operation.operation().needsDurability()) {
+      outcomes.makeDurable();
+    }
+    operation.limit().outcomeKnown();
+    Object explained = value;
+    if (value instanceof SyncResult result && operation.operation() instanceof JoinOperation join) {
+      explained = causes.explain(result, join.request(), journal.state(), now);
+    } else if (value instanceof Optional<?> seen
+        && seen.orElse(null) instanceof SyncResult result) {
+      explained = Optional.of(causes.explain(result, null, journal.state(), now));
+    }
+    outcomes.complete(operation, (T) explained);
+    results.completed(operation, journal.state());
+  }
+
+  private void prepareAppend(PendingOperation<?> operation, SyncRecord record) {
+    if (!operation.mayAppend()) {
+      throw journal.losesRecords();
+    }
+    sharedIds.requireFree();
+    if (record instanceof Arrive arrival) {
+      rotation.requireRoomFor(arrival);
+    }
+  }
+
+  /** Returns an ID for the next record. Most steps append none, and leave it to the next step. */
+  private String unusedId() {
+    String id = unusedId == null ? ids.next() : unusedId;
+    unusedId = id;
+    return id;
+  }
+
+  /** Makes the operations active that have waited for a generation that has ended. */
+  void resumeEnded() {
+    if (waiting.isEmpty()) {
+      return;
+    }
+    for (long generation : List.copyOf(waiting.keySet())) {
+      if (!isOpen(generation)) {
+        resume(generation);
+      }
+    }
+  }
+
+  private void resume(long generation) {
+    active.addAll(waitingFor(generation));
+    waiting.remove(generation);
+  }
+
+  /**
+   * Completes the operations that have their result in a journal that is about to be left. The
+   * others start over in the next one, which may not refuse what this one refuses.
+   */
+  void finishBeforeLeaving(Moment now) {
+    for (Iterator<PendingOperation<?>> all = active.iterator(); all.hasNext(); ) {
+      if (isFinished(all.next(), now)) {
+        all.remove();
+      }
+    }
+  }
+
+  private <T> boolean isFinished(PendingOperation<T> operation, Moment now) {
+    try {
+      if (operation.operation().next(journal.state(), now, ids.next())
+          instanceof Step.Done<T> done) {
+        complete(operation, done.result(), now);
+        return true;
+      }
+    } catch (StoreException e) {
+      throw e;
+    } catch (AgentSyncException refused) {
+      // The next journal decides.
+    }
+    return false;
+  }
+
+  /** Lets all operations start over, in another journal. */
+  void restart() {
+    for (long generation : List.copyOf(waiting.keySet())) {
+      resume(generation);
+    }
+    for (PendingOperation<?> operation : active) {
+      operation.restart();
+    }
+  }
+
+  void failActive(AgentSyncException failure) {
+    active.forEach(operation -> outcomes.fail(operation, failure));
+    active.clear();
+  }
+
+  void fail(PendingOperation<?> operation, AgentSyncException failure) {
+    outcomes.fail(operation, failure);
+    if (!active.remove(operation)) {
+      waitingFor(operation.waitsFor()).remove(operation);
+      waiting.remove(operation.waitsFor(), List.of());
+    }
+  }
+
+  void failWaiting(LongPredicate generations, AgentSyncException failure) {
+    for (long generation : List.copyOf(waiting.keySet())) {
+      if (generations.test(generation)) {
+        waitingFor(generation).forEach(operation -> outcomes.fail(operation, failure));
+        waiting.remove(generation);
+      }
+    }
+  }
+
+  boolean isOpen(long number) {
+    Generation generation = journal.state().generation(number).orElse(null);
+    return generation != null && generation.open();
+  }
+}

@@ -1,0 +1,246 @@
+package io.agentsync.internal.session.worker;
+
+import io.agentsync.internal.follow.JournalFollower;
+import io.agentsync.internal.syncpoint.ArriveOperation;
+import io.agentsync.internal.syncpoint.JoinOperation;
+import io.agentsync.internal.syncpoint.JoinOperation.FindGeneration;
+import io.agentsync.internal.syncpoint.Operation;
+import io.agentsync.internal.syncpoint.Operation.Step;
+import io.agentsync.internal.syncpoint.Operation.WaitingOperation;
+import io.agentsync.internal.syncpoint.SyncPoint;
+import io.agentsync.internal.syncpoint.SyncRecord;
+import io.agentsync.internal.syncpoint.SyncRecord.Arrive;
+import io.agentsync.model.AgentSyncException;
+import io.agentsync.model.Moment;
+import java.time.Duration;
+import java.util.Objects;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * An operation that is not done yet, and the sink for its result.
+ *
+ * @param <T> the result of the operation
+ */
+public final class PendingOperation<T> implements Runnable {
+
+  /** Takes one result or failure, outside of the worker's lock. */
+  public interface Sink<T> {
+    void done(T result);
+
+    void failed(AgentSyncException failure);
+
+    /** Returns whether the {@link GroupCommit} should expect the caller back after a result. */
+    default boolean mayReturn(T result) {
+      return false;
+    }
+  }
+
+  private final Sink<T> sink;
+  private final @Nullable Duration lossGrace;
+  private final boolean failFast;
+  private Operation<T> operation;
+  private @Nullable AgentSyncException appendFailure;
+  private volatile TimeLimit limit = TimeLimit.NONE;
+  private boolean readsHistory;
+  private int appends;
+  private volatile @Nullable T result;
+
+  /** Whether it was given up because it had expired, so that its result is not the caller's. */
+  private volatile boolean dropped;
+
+  private volatile @Nullable AgentSyncException failure;
+
+  public PendingOperation(Operation<T> operation, Sink<T> sink) {
+    this(operation, sink, null, false);
+  }
+
+  /**
+   * Creates the operation of an agent that waits for others.
+   *
+   * @param lossGrace how long a missing agent has to be gone before the wait ends; null: no limit
+   * @param failFast whether a deadlock ends the wait
+   */
+  public PendingOperation(
+      Operation<T> operation, Sink<T> sink, @Nullable Duration lossGrace, boolean failFast) {
+    this.operation = operation;
+    this.sink = sink;
+    this.lossGrace = lossGrace;
+    this.failFast = failFast;
+  }
+
+  @Nullable Duration lossGrace() {
+    return lossGrace;
+  }
+
+  boolean failFast() {
+    return failFast;
+  }
+
+  boolean mayReturn(T value) {
+    return sink.mayReturn(value);
+  }
+
+  /** Notes the result; {@link #run} passes it on. */
+  void complete(T value) {
+    result = value;
+  }
+
+  /** Notes that the operation has failed; {@link #run} passes that on. */
+  void fail(AgentSyncException reason) {
+    failure = reason;
+  }
+
+  boolean isDone() {
+    return result != null || failure != null;
+  }
+
+  /** Passes the result or the failure on, unless the call has expired. */
+  @Override
+  public void run() {
+    if (limit.answer()) {
+      pass(result, failure);
+    }
+  }
+
+  /** Passes on the failure or the result of a call that has expired. Any thread may call this. */
+  @SuppressWarnings("unchecked") // The kind of operation determines the kind of result.
+  void expire(Object answer) {
+    if (isDone() && !dropped) {
+      // The turn that has found the outcome is still busy with other operations.
+      pass(result, failure);
+    } else if (answer instanceof AgentSyncException reason) {
+      pass(null, reason);
+    } else {
+      pass((T) answer, null);
+    }
+  }
+
+  private void pass(@Nullable T value, @Nullable AgentSyncException reason) {
+    try {
+      if (reason != null) {
+        sink.failed(reason);
+      } else {
+        sink.done(Objects.requireNonNull(value));
+      }
+    } finally {
+      limit.markUnderway();
+    }
+  }
+
+  /** Gives the operation a time limit, before it is submitted. */
+  void limitBy(TimeLimit time) {
+    limit = time;
+  }
+
+  public TimeLimit limit() {
+    return limit;
+  }
+
+  /** Returns whether the call has expired, and has left nothing to withdraw. */
+  boolean isAbandoned() {
+    return limit.isAbandoned();
+  }
+
+  /** Returns the agent that is trying to arrive, if there is one. */
+  Optional<String> arriving() {
+    if (operation instanceof ArriveOperation arrive) {
+      return Optional.of(arrive.request().agent());
+    }
+    return operation instanceof JoinOperation join && waitsFor() == 0
+        ? Optional.of(join.request().agent())
+        : Optional.empty();
+  }
+
+  Operation<T> operation() {
+    return operation;
+  }
+
+  /**
+   * Takes the next step if that is to append an arrival, and returns the record; else null.
+   * Refusals are ignored, as the journal may have changed.
+   */
+  @Nullable SyncRecord stepToArrival(SyncPoint point, Moment now, String id) {
+    if (!(operation instanceof FindGeneration)) {
+      return null;
+    }
+    try {
+      if (operation.next(point, now, id) instanceof Step.Append<T> append
+          && append.record() instanceof Arrive) {
+        return append(append, point);
+      }
+    } catch (AgentSyncException refused) {
+      // The journal is read first.
+    }
+    return null;
+  }
+
+  /** Takes a step that appends, and returns its record; null if it may not arrive anymore. */
+  @Nullable SyncRecord append(Step.Append<T> step, SyncPoint point) {
+    Step.Append<T> admitted = limit.admit(step, point);
+    if (admitted == null) {
+      return null;
+    }
+    continueWith(admitted.then(), false);
+    return admitted.record();
+  }
+
+  /**
+   * Waits for the end of a generation, or for the history. The record that it appended last is in
+   * the journal.
+   */
+  void waitAt(Step<T> step) {
+    if (step instanceof Step.Wait<T> wait) {
+      continueWith(wait.then(), false);
+    } else if (step instanceof Step.Recall<T> recall) {
+      continueWith(recall.then(), true);
+    } else if (step instanceof Step.ReadAgain<T> again) {
+      continueWith(again.then(), true);
+    }
+    appendFailure = null;
+  }
+
+  private void continueWith(Operation<T> next, boolean history) {
+    operation = next;
+    readsHistory = history;
+    limit.readsHistory(history);
+  }
+
+  /** Starts over in another journal. */
+  void restart() {
+    operation = operation.restarted();
+  }
+
+  /** Continues with what is left to do after the caller has given up. */
+  void giveUp() {
+    dropped = limit.isDropped();
+    if (operation instanceof WaitingOperation<T> waiting) {
+      operation = waiting.givenUp();
+    }
+  }
+
+  /** Notes that an append failed. If its record is not in the journal, the operation fails. */
+  void appendFailed(AgentSyncException failure) {
+    appendFailure = failure;
+  }
+
+  /**
+   * Notes that the operation appends a record.
+   *
+   * @return false if earlier appends were lost too often
+   * @throws AgentSyncException if the last append failed
+   */
+  boolean mayAppend() {
+    if (appendFailure != null) {
+      throw appendFailure;
+    }
+    return ++appends <= JournalFollower.MOST_APPENDS;
+  }
+
+  /** Returns the generation that the operation waits for; 0 if it has steps to take. */
+  long waitsFor() {
+    return !readsHistory && operation instanceof WaitingOperation<T> waiting
+        ? waiting.waitsFor()
+        : 0;
+  }
+}

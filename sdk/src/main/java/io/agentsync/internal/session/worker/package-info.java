@@ -1,0 +1,10 @@
+/**
+ * Drives the journals that this process uses. A {@code SyncPointWorker} reads one journal, advances
+ * the pending operations and appends their records. {@code Turns} decides which thread does that,
+ * and {@code Notifications} when. {@code CallLimits} and {@code StoreOutage} end calls on time
+ * while the store is slow or failing.
+ */
+@NullMarked
+package io.agentsync.internal.session.worker;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,25 @@
+package io.agentsync.internal.view;
+
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.Map;
+
+/** Creates the maps in which a process remembers something about each name. */
+public final class RecentlyUsed {
+
+  /** Bounds the memory of a process whose jobs keep using new names. */
+  private static final int MOST_NAMES = 10_000;
+
+  private RecentlyUsed() {}
+
+  /** Returns a thread-safe map that drops its least recently used entry when it is full. */
+  public static <K, V> Map<K, V> map() {
+    return Collections.synchronizedMap(
+        new LinkedHashMap<>(16, 0.75f, true) {
+          @Override
+          protected boolean removeEldestEntry(Map.Entry<K, V> eldest) {
+            return size() > MOST_NAMES;
+          }
+        });
+  }
+}
