@@ -59,7 +59,7 @@ final class SituationRepair {
     return numbers;
   }
 
-  /** Takes one way out of the first cause, and of all other causes of its kind. */
+  /** Takes one way out of the first cause, and of all other causes of its kind and state. */
   void follow(int way) throws Exception {
     List<JsonNode> causes = causes();
     JsonNode first = causes.get(0);
@@ -67,7 +67,8 @@ final class SituationRepair {
     String printed = maker.tool().run("diagnose", "--all").out();
     requireSameAdviceEverywhere(first);
     for (JsonNode cause : causes) {
-      if (cause.get("kind").equals(first.get("kind"))) {
+      if (cause.get("kind").equals(first.get("kind"))
+          && cause.get("over").equals(first.get("over"))) {
         assertThat(ways(cause)).as("the ways out in %s", printed).hasSizeGreaterThan(way);
         for (Remedy step : ways(cause).get(way)) {
           take(step, cause, printed);
