@@ -25,11 +25,26 @@ final class AgentExecution {
   /** The delay between attempts to register a name that is in use. */
   private static final long PAUSE_NANOS = Duration.ofSeconds(1).toNanos();
 
+  private enum Stage {
+    VALIDATION("validateConfig()"),
+    REGISTRATION("registration"),
+    SETUP("setup()"),
+    RUN("run()"),
+    CLEANUP("cleanup()"),
+    DEREGISTRATION("deregistration");
+
+    final String label;
+
+    Stage(String label) {
+      this.label = label;
+    }
+  }
+
   private final SynchronizedAgent agent;
   private final AgentSynchronizer synchronizer;
   private final RememberedResults results;
   private final Consumer<AgentConflictException> refusals;
-  private String stage = "validateConfig()";
+  private Stage stage = Stage.VALIDATION;
   private volatile @Nullable AgentLease lease;
   private volatile boolean failed;
 
@@ -73,11 +88,11 @@ final class AgentExecution {
     Map<String, Object> result;
     try {
       validate();
-      stage = "registration";
+      stage = Stage.REGISTRATION;
       held = registerWhenFree();
-      stage = "setup()";
+      stage = Stage.SETUP;
       agent.setup();
-      stage = "run()";
+      stage = Stage.RUN;
       result = agent.run();
     } catch (Throwable failure) {
       endWith(failure);
@@ -85,9 +100,9 @@ final class AgentExecution {
       throw failure;
     }
     try {
-      stage = "cleanup()";
+      stage = Stage.CLEANUP;
       agent.cleanup();
-      stage = "deregistration";
+      stage = Stage.DEREGISTRATION;
       held.deregister();
     } catch (Throwable failure) {
       endWith(failure);
@@ -140,7 +155,7 @@ final class AgentExecution {
    * Deregisters an agent that was stopped. One that failed stays registered, for operators to see.
    */
   private void updateRegistry(Throwable failure) {
-    if (stage.equals("registration")) {
+    if (stage == Stage.REGISTRATION) {
       // Another process may hold the name.
       return;
     }
@@ -148,7 +163,7 @@ final class AgentExecution {
     if (held.stopped() || Failures.isInterrupt(failure)) {
       held.deregister();
     } else {
-      String action = "%s failed: %s".formatted(stage, failure);
+      String action = "%s failed: %s".formatted(stage.label, failure);
       held.update(AgentStatus.ERROR, FreeText.truncate(action, Failures.LONGEST_TEXT));
     }
   }

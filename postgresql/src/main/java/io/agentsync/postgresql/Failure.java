@@ -25,6 +25,7 @@ final class Failure extends SQLException {
 
   private enum Kind {
     UNAVAILABLE("the server is unavailable (%s)"),
+    REPLICA("the server is unavailable (%s)"),
     REJECTED("the server rejected the request (%s)"),
     READ_ONLY("the server rejected the request (%s)"),
     TEMPORARY("%s"),
@@ -78,7 +79,7 @@ final class Failure extends SQLException {
     // A server that is known to be a replica is the least likely to need attention.
     Failure decisive =
         failures.values().stream()
-            .reduce((one, next) -> next.isTemporary() && !one.isReplica() ? one : next)
+            .reduce((one, next) -> next.isTemporary() && one.kind != Kind.REPLICA ? one : next)
             .orElseThrow();
     return new Failure(
         decisive.isTemporary() ? Kind.TEMPORARY : Kind.PERMANENT,
@@ -88,11 +89,7 @@ final class Failure extends SQLException {
   }
 
   static Failure replica() {
-    return unavailable("it is a replica", "Connect to the primary server");
-  }
-
-  private boolean isReplica() {
-    return remedy.equals(replica().remedy);
+    return new Failure(Kind.REPLICA, "it is a replica", "Connect to the primary server", null);
   }
 
   /** Translates an error that occurred while a connection was being opened. */
@@ -200,7 +197,7 @@ final class Failure extends SQLException {
 
   /** Returns whether a new connection might succeed. */
   boolean isTemporary() {
-    return kind == Kind.UNAVAILABLE || kind == Kind.TEMPORARY;
+    return kind == Kind.UNAVAILABLE || kind == Kind.REPLICA || kind == Kind.TEMPORARY;
   }
 
   StoreException at(String location) {

@@ -5,6 +5,7 @@ import io.agentsync.cli.monitor.PollResult;
 import io.agentsync.internal.machine.UserShell;
 import io.agentsync.model.Cause;
 import io.agentsync.model.Remedy;
+import io.agentsync.model.report.Explanation;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.IOException;
@@ -13,6 +14,7 @@ import java.io.OutputStream;
 import java.lang.ProcessBuilder.Redirect;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
@@ -47,10 +49,14 @@ public final class CauseNotifier {
     if (!(result instanceof PollResult.Snapshot snapshot)) {
       return;
     }
-    causes.among(snapshot.survey().causes(), snapshot.at()).forEach(this::run);
+    Set<Cause> news = Set.copyOf(causes.among(snapshot.survey().causes(), snapshot.at()));
+    snapshot.survey().explanations().stream()
+        .filter(it -> news.contains(it.cause()))
+        .forEach(this::run);
   }
 
-  private void run(Cause cause) {
+  private void run(Explanation found) {
+    Cause cause = found.cause();
     ProcessBuilder shell =
         new ProcessBuilder(
             SHELL.running(SHELL == UserShell.POSIX ? "exec >&2; " + command : command));
@@ -63,7 +69,8 @@ public final class CauseNotifier {
     environment.put("CAUSE_KIND", cause.kind().name());
     environment.put("CAUSE_AGENTS", String.join(" ", cause.agents()));
     environment.put("CAUSE_SYNC_POINTS", String.join(" ", cause.syncIds()));
-    environment.put("CAUSE_REMEDY", SHELL.inert(cause.fix().map(Remedy::line).orElse("")));
+    environment.put(
+        "CAUSE_REMEDY", SHELL.inert(found.fix().map(found::remedy).map(Remedy::line).orElse("")));
     shell.redirectInput(Redirect.from(Redirect.DISCARD.file()));
     shell.redirectError(quiet ? Redirect.DISCARD : Redirect.INHERIT);
     try {
