@@ -95,7 +95,7 @@ public record Location(String scheme, String address) {
      */
     static final Pattern MAYBE_SECRET =
         Pattern.compile(
-            "(?i)[@=]|(?<!^file):(?![/\\\\]|\\d+([/,]|$))| -|" + Passwords.SECRET_WORDS);
+            "(?i)[@=]|(?<!^file):(?![/\\\\]|\\d+([/,]|$))| -|(?<![$({`])" + Passwords.SECRET_WORDS);
 
     static final Pattern WINDOWS = Pattern.compile("([A-Za-z]:[\\\\/]|\\\\\\\\).*", Pattern.DOTALL);
   }
