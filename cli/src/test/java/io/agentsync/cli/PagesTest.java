@@ -97,6 +97,8 @@ class PagesTest {
     Set<String> known = new HashSet<>(optionsOfTheBenchmark());
     // An option of Codex.
     known.add("--no-daemon");
+    // An option of scripts/situations.
+    known.add("--record");
     CommandSpec root = tree(new GlobalOptions()).getCommandSpec();
     known.addAll(names(root));
     for (CommandLine subcommand : root.subcommands().values()) {
