@@ -31,6 +31,7 @@ final class ListenerThread implements AutoCloseable, BiConsumer<String, SyncResu
   private final List<SyncListener> listeners;
   private final NewCauses causes = new NewCauses();
   private boolean failed;
+  private volatile boolean notifying;
   private final ScheduledThreadPoolExecutor thread = Threads.scheduler(NAME);
 
   private ListenerThread(List<SyncListener> listeners) {
@@ -66,7 +67,7 @@ final class ListenerThread implements AutoCloseable, BiConsumer<String, SyncResu
       }
       failed = false;
     } catch (RuntimeException e) {
-      if (!failed) {
+      if (!failed && !thread.isShutdown()) {
         LOG.warn(
             "Could not read the store. Listeners will not be notified of causes until it is readable again.",
             e);
@@ -79,9 +80,12 @@ final class ListenerThread implements AutoCloseable, BiConsumer<String, SyncResu
   private void notifyListeners(Consumer<SyncListener> call) {
     for (SyncListener listener : listeners) {
       try {
+        notifying = true;
         call.accept(listener);
       } catch (RuntimeException | Error e) {
         LOG.warn("A listener threw an exception.", e);
+      } finally {
+        notifying = false;
       }
     }
   }
@@ -95,7 +99,10 @@ final class ListenerThread implements AutoCloseable, BiConsumer<String, SyncResu
       return;
     }
     try {
-      if (!thread.awaitTermination(CLOSE_TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
+      // A poll of a large store may take longer too, but holds up no listener unless results are
+      // queued.
+      if (!thread.awaitTermination(CLOSE_TIMEOUT_SECONDS, TimeUnit.SECONDS)
+          && (notifying || !thread.getQueue().isEmpty())) {
         LOG.warn(
             "A listener is still running. The synchronizer is closing without waiting for it.");
       }
