@@ -129,7 +129,7 @@ public final class Courier {
         .attempt(id, worker, () -> send(GatherRecordCodec.content(worker, value)));
   }
 
-  /** Delivers a failure. That of a command also names a wait of its own that had just failed. */
+  /** Delivers a failure. If a command's own wait has just failed, the message says why. */
   public Delivery fail(WorkerFailure failure) {
     WorkerFailure explained =
         failure

@@ -140,7 +140,7 @@ public record RootCause(
     return known || blocked.isEmpty() ? this : leadingTo(new Wait(syncId, blocked, agents));
   }
 
-  /** Marks the agents as those of a gather, unless the cause comes from another wait. */
+  /** Notes that the agents belong to a gather, unless the cause comes from another wait. */
   public RootCause inGather(String id) {
     return waits.isEmpty() && gather.isEmpty()
         ? new RootCause(reason, agents, more, waits, Optional.of(id), pool, foreign, others)
@@ -151,7 +151,7 @@ public record RootCause(
     return new RootCause(reason, agents, more, waits, gather, name, foreign, others);
   }
 
-  /** Marks the waits so far as those of another run, unless they have such a mark. */
+  /** Notes that the waits so far are in another run, unless a run is already noted. */
   public RootCause fromRun(Optional<String> run) {
     ForeignWaits first = foreign.orElse(new ForeignWaits(waits.size(), run));
     return new RootCause(reason, agents, more, waits, gather, pool, Optional.of(first), others);

@@ -35,7 +35,7 @@ public record Traits(CauseKind kind, Repairs repairs, Set<Trait> flags) {
     NOT_RUNNING,
     /** No later arrival at another sync point can disprove it. */
     PROVEN,
-    /** It is likely to follow from another agent's reason, so it comes last and is no alarm. */
+    /** It probably follows from another agent's reason, so it comes last and raises no alarm. */
     SECONDARY,
     /** No earlier failure can explain it. */
     SELF_EXPLANATORY,
