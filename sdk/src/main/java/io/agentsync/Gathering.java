@@ -2,7 +2,6 @@ package io.agentsync;
 
 import io.agentsync.internal.diagnosis.GatherOutcomes;
 import io.agentsync.internal.session.LeadCall;
-import io.agentsync.internal.session.StoreSession;
 import io.agentsync.internal.syncpoint.GatherPlan;
 import io.agentsync.internal.syncpoint.LeadOperation.Answer;
 import io.agentsync.internal.syncpoint.LeadOperation.Request;
@@ -18,13 +17,14 @@ import io.agentsync.model.Moment;
 import io.agentsync.model.Names;
 import io.agentsync.model.SyncOptions;
 import io.agentsync.model.Timeouts;
+import io.agentsync.model.text.StoredPayload;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -69,6 +69,7 @@ public final class Gathering<T> {
   private Set<String> workers = Set.of();
   private Optional<Integer> size = Optional.empty();
   private Optional<Integer> atLeast = Optional.empty();
+  private Optional<ResultStream> stream = Optional.empty();
   private boolean noWorkers;
   private boolean resumes;
 
@@ -145,6 +146,33 @@ public final class Gathering<T> {
   }
 
   /**
+   * Passes each result to a callback as soon as it arrives, with the name of its worker. By the end
+   * of the wait, the callback has received every entry of {@link Gathered#values} once, even if the
+   * gather fails.
+   *
+   * <p>The callback runs on the waiting thread or, with {@link #awaitAsync}, on the default
+   * executor of {@link CompletableFuture}, one call at a time. If it throws an exception, the wait
+   * ends with that exception, and the results stay in the store.
+   */
+  public Gathering<T> onResult(BiConsumer<String, ? super T> callback) {
+    this.stream = Optional.of(ResultStream.of(type, Arguments.require("callback", callback)));
+    return this;
+  }
+
+  /**
+   * Like {@link #onResult}, with the results as they were written. This is only for {@code
+   * sync-diag}.
+   *
+   * @hidden
+   */
+  @SuppressWarnings("exports")
+  public Gathering<T> onStoredResult(BiConsumer<String, Optional<StoredPayload>> callback) {
+    Arguments.require("callback", callback);
+    this.stream = Optional.of(new ResultStream(it -> callback.accept(it.worker(), it.result())));
+    return this;
+  }
+
+  /**
    * Says that this call continues an earlier wait of the same lead, after {@link #poll} has
    * returned nothing. Outside a run, it then gets an outcome that came between the two calls.
    */
@@ -170,13 +198,22 @@ public final class Gathering<T> {
 
   /** Like {@link #await}, but also returns a failed gather, so check {@link Gathered#success}. */
   public Gathered<T> awaitOutcome() throws InterruptedException {
-    String shutdown = ", because its process is shutting down";
-    return observed(Optional.empty())
-        .orElseThrow(
-            () ->
-                new AgentSyncException(
-                    "Agent %s was stopped while it was waiting at %s%s."
-                        .formatted(lead, name.id(), gathers.handle.isExiting() ? shutdown : "")));
+    return observed(Optional.empty()).orElseThrow(this::stopped);
+  }
+
+  /**
+   * Like {@link #awaitOutcome}, but returns a future, and occupies no thread while it waits. The
+   * future also completes normally if the gather fails, so check {@link Gathered#success}.
+   * Canceling it, or closing the agent, leaves the gather open.
+   *
+   * @throws InvalidRequestException if no workers are given
+   */
+  public CompletableFuture<Gathered<T>> awaitAsync() {
+    return gathers.waits.async(
+        name.id(),
+        lead,
+        () -> gathers.shared.arrivals.attempt(name.id(), lead, this::leadAsync),
+        Gathered::result);
   }
 
   /**
@@ -197,33 +234,59 @@ public final class Gathering<T> {
   }
 
   private Optional<Gathered<T>> lead(Optional<Duration> maxWait) throws InterruptedException {
-    if (noWorkers && atLeast.isEmpty()) {
-      Instant now = gathers.shared.time.now().wall();
-      return Optional.of(GatherOutcomes.ofNoWorkers(name.id(), name.space().run(), now, type));
+    if (needsNoWait()) {
+      return Optional.of(ofNoWorkers());
     }
+    Moment start = gathers.shared.time.now();
+    LeadCall call = call();
+    Optional<Answer> answer = gathers.handle.session().lead(gathers.handle, name, call, maxWait);
+    if (answer.isEmpty() && Thread.interrupted()) {
+      throw new InterruptedException("Interrupted while waiting at \"" + name.id() + "\".");
+    }
+    return answer.map(it -> finish(it, start));
+  }
+
+  private CompletableFuture<Gathered<T>> leadAsync() {
+    if (needsNoWait()) {
+      return CompletableFuture.completedFuture(ofNoWorkers());
+    }
+    Moment start = gathers.shared.time.now();
+    LeadCall call = call();
+    return gathers
+        .handle
+        .session()
+        .leadAsync(
+            gathers.handle, name, call, answer -> finish(answer.orElseThrow(this::stopped), start));
+  }
+
+  private boolean needsNoWait() {
+    return noWorkers && atLeast.isEmpty();
+  }
+
+  private Gathered<T> ofNoWorkers() {
+    return GatherOutcomes.ofNoWorkers(
+        name.id(), name.space().run(), gathers.shared.time.now().wall(), type);
+  }
+
+  /** Checks the options before it begins a session, so that an invalid call creates no store. */
+  private LeadCall call() {
     SyncOptions settings = options.build();
     GatherPlan plan = plan(settings.timeout().orElse(gathers.shared.timeout));
-    Moment start = gathers.shared.time.now();
-    StoreSession session = gathers.handle.session();
     Request request =
         new Request(
             name.id(),
             name.space().run(),
             name.space().in(gathers.synchronizer.location()),
             lead,
-            Optional.of(session.id()),
+            Optional.of(gathers.handle.session().id()),
             plan,
-            resumes);
-    Answer answer =
-        session
-            .lead(gathers.handle, name, new LeadCall(request, settings.lossGrace(), maxWait, begun))
-            .orElse(null);
-    if (answer == null) {
-      if (Thread.interrupted()) {
-        throw new InterruptedException("Interrupted while waiting at \"" + name.id() + "\".");
-      }
-      return Optional.empty();
-    }
+            resumes,
+            stream.isPresent());
+    return new LeadCall(
+        request, settings.lossGrace(), begun, success -> stream.orElseThrow().pass(success));
+  }
+
+  private Gathered<T> finish(Answer answer, Moment start) {
     Gathered<T> gathered =
         gathers
             .synchronizer
@@ -232,7 +295,14 @@ public final class Gathering<T> {
             .forLead(lead, answer, start, gathers.shared.time.now(), type);
     log(gathered);
     gathers.handle.tell(lead, gathered.result());
-    return Optional.of(gathered);
+    stream.ifPresent(it -> it.finish(gathered));
+    return gathered;
+  }
+
+  private AgentSyncException stopped() {
+    String why = gathers.handle.isExiting() ? ", because its process is shutting down" : "";
+    return new AgentSyncException(
+        "Agent %s was stopped while it was waiting at %s%s.".formatted(lead, name.id(), why));
   }
 
   private GatherPlan plan(Duration timeout) {

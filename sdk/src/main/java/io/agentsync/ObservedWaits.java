@@ -53,11 +53,18 @@ final class ObservedWaits {
   /** Begins an agent's asynchronous wait, and returns the same future as {@code wait}. */
   CompletableFuture<SyncResult> async(
       String syncId, String agent, Supplier<CompletableFuture<SyncResult>> wait) {
-    if (observers.isEmpty()) {
-      return wait.get();
-    }
+    return observers.isEmpty() ? wait.get() : async(syncId, agent, wait, Function.identity());
+  }
+
+  /** Does the same for a future whose value contains the result. */
+  <T> CompletableFuture<T> async(
+      String syncId,
+      String agent,
+      Supplier<CompletableFuture<T>> wait,
+      Function<T, SyncResult> result) {
+
     Ending ending = begin(syncId, Optional.ofNullable(agent));
-    CompletableFuture<SyncResult> future;
+    CompletableFuture<T> future;
     try {
       future = wait.get();
     } catch (RuntimeException | Error e) {
@@ -68,9 +75,10 @@ final class ObservedWaits {
     future
         .minimalCompletionStage()
         .whenComplete(
-            (result, failure) ->
+            (value, failure) ->
                 ending.end(
-                    result, failure instanceof CompletionException ? failure.getCause() : failure));
+                    value == null ? null : result.apply(value),
+                    failure instanceof CompletionException ? failure.getCause() : failure));
     return future;
   }
 

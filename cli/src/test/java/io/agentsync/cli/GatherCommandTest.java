@@ -5,9 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.agentsync.cli.Tool.Ran;
 import io.agentsync.model.WorkerFailure;
 import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -58,6 +60,45 @@ class GatherCommandTest {
 
     assertThat(ran.code()).isZero();
     assertThat(ran.json().get("outcome").asString()).isEqualTo("FORCED");
+  }
+
+  @Test
+  void g13_jsonLinesComeWhileWorkersAreStillMissing() {
+    run("deliver job --agent b --payload 19.90");
+    // The other worker delivers only when the first line has been written.
+    ByteArrayOutputStream out =
+        new ByteArrayOutputStream() {
+          @Override
+          public synchronized void write(byte[] bytes, int from, int length) {
+            if (size() == 0) {
+              run("deliver job --agent a");
+            }
+            super.write(bytes, from, length);
+          }
+        };
+
+    tool().runInto(out, "gather", "job", "--agent", "lead", "--from", "a,b", "-o", "jsonl");
+
+    assertThat(out.toString(StandardCharsets.UTF_8).lines())
+        .satisfiesExactly(
+            line -> assertThat(line).endsWith("\"worker\":\"b\",\"result\":19.90}"),
+            line -> assertThat(line).endsWith("\"worker\":\"a\",\"result\":null}"),
+            line ->
+                assertThat(line)
+                    .contains("\"kind\":\"outcome\"", "\"success\":true")
+                    .doesNotContain("19.90"));
+  }
+
+  @Test
+  void jsonLinesInAFileHaveTheResultsAndTheOutcome() throws Exception {
+    oneSucceedsAndOneFails();
+
+    run("gather job --agent lead --from a,b -o jsonl --outfile out.jsonl");
+
+    assertThat(Files.readAllLines(directory.resolve("out.jsonl")))
+        .satisfiesExactly(
+            line -> assertThat(line).endsWith("\"result\":{\"n\":1}}"),
+            line -> assertThat(line).contains("\"success\":false", "no sources"));
   }
 
   @Test

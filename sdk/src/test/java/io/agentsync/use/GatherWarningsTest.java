@@ -47,6 +47,27 @@ class GatherWarningsTest {
   }
 
   @Test
+  void g12_theLeadIsToldThatARetryWasRunning() throws Exception {
+    run.gathers().fail("g", "a", WorkerFailure.reported("no quota"));
+    run.gathers().start("g", "a");
+
+    assertThat(lead(run).awaitOutcome().warnings())
+        .singleElement()
+        .asString()
+        .startsWith("a had failed and started again");
+  }
+
+  @Test
+  void aRetryThatHasFailedTooIsNotRunning() throws Exception {
+    for (int attempt = 0; attempt < 2; attempt++) {
+      run.gathers().start("g", "a");
+      run.gathers().fail("g", "a", WorkerFailure.reported("no quota"));
+    }
+
+    assertThat(lead(run).awaitOutcome().warnings()).isEmpty();
+  }
+
+  @Test
   void inARunASkippedWorkerIsOnlyARestart() throws Exception {
     deliverFiveMinutesAgo(run);
     run.agent("a").deliver("g", me -> "new");

@@ -34,6 +34,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
 import java.util.stream.Collectors;
@@ -70,6 +71,33 @@ public interface GatherContract extends StoreOfTest {
   /** The delivery that ends a gather notifies the session of each waiting lead. */
   @Test
   default void w01_theLastDeliveryWakesALeadInAnotherSession() {
+    assertThat(isNotifiedOfADelivery(Set.of("a"), false)).isTrue();
+  }
+
+  /** A lead that takes results as they arrive is notified before the end too. */
+  @Test
+  default void g13_eachDeliveryWakesAStreamingLead() {
+    assertThat(isNotifiedOfADelivery(Set.of("a", "b"), true)).isTrue();
+  }
+
+  /** A lead receives a result while other workers are still missing. */
+  @Test
+  default void g13_aResultReachesTheLeadBeforeTheEnd() throws Exception {
+    try (AgentSynchronizer sync = synchronizer()) {
+      List<String> received = new CopyOnWriteArrayList<>();
+      Future<Gathered<String>> outcome =
+          lead(sync).from("a", "b").onResult((worker, result) -> received.add(result)).awaitAsync();
+
+      deliver(sync, "b");
+      assertThat(Eventually.so(() -> !received.isEmpty())).isTrue();
+      deliver(sync, "a");
+
+      assertThat(outcome.get().success()).isTrue();
+      assertThat(received).containsExactly("from b", "from a");
+    }
+  }
+
+  private boolean isNotifiedOfADelivery(Set<String> workers, boolean streams) {
     JournalName name = SyncSpaces.gather(Records.point("g"));
     Moment now = new ManualTime().now();
     try (AgentSynchronizer sync = synchronizer();
@@ -78,9 +106,10 @@ public interface GatherContract extends StoreOfTest {
         NotificationListener listener = new NotificationListener(store.notifier(other))) {
       sync.gathers().start("g", "a");
       // All synchronizers of a process share one session, so the lead's record is written by hand.
-      GatherPlan plan = new GatherPlan(Set.of("a"), 1, Optional.empty(), Duration.ofDays(3650));
+      GatherPlan plan =
+          new GatherPlan(workers, workers.size(), Optional.empty(), Duration.ofDays(3650));
       try (Journal journal = store.open(name).orElseThrow()) {
-        Lead lead = new Lead("by-hand", "lead", Optional.of(other.id()), plan, now);
+        Lead lead = new Lead("by-hand", "lead", Optional.of(other.id()), plan, streams, now);
         journal.append(List.of(SyncRecordCodec.encode(lead)));
       }
       // As a waiting lead does. A notifier that polls checks only the watched spaces.
@@ -88,7 +117,7 @@ public interface GatherContract extends StoreOfTest {
 
       deliver(sync, "a");
 
-      assertThat(Eventually.so(() -> listener.received(name))).isTrue();
+      return Eventually.so(() -> listener.received(name));
     }
   }
 

@@ -36,7 +36,7 @@ record AnswerWriter(Console console, GlobalOptions options) {
     }
   }
 
-  private void writeJson(List<JsonFields> lines) {
+  void writeJson(List<JsonFields> lines) {
     write(out -> lines.forEach(line -> JsonText.writeLine(line, out)), StandardCharsets.UTF_8);
   }
 

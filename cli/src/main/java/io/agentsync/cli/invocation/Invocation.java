@@ -7,6 +7,7 @@ import io.agentsync.SynchronizerBuilder;
 import io.agentsync.cli.live.UserEnvironment;
 import io.agentsync.cli.render.Report;
 import io.agentsync.cli.render.SyncReport;
+import io.agentsync.cli.text.JsonFields;
 import io.agentsync.cli.text.TextStyle;
 import io.agentsync.cli.text.TextWidth;
 import io.agentsync.journal.DatabaseUrl;
@@ -334,6 +335,11 @@ public final class Invocation {
     if (!forPeople() || !quiet() || important) {
       print(report);
     }
+  }
+
+  /** Prints one line of {@code -o jsonl} immediately. */
+  public void print(JsonFields line) {
+    toReader(() -> answers.writeJson(List.of(line)));
   }
 
   /** Prints the outcome of a sync point, and returns the exit code. */

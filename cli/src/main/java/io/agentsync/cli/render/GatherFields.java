@@ -40,12 +40,20 @@ public final class GatherFields {
         .put("cause", failure.cause().map(CauseLines::json));
   }
 
+  /** Returns the line that {@code -o jsonl} prints for one worker's success. */
+  public static JsonFields line(String id, String worker, Optional<?> result) {
+    return JsonFields.ofLine("result")
+        .put("syncId", id)
+        .put("worker", worker)
+        .put("result", result);
+  }
+
   static JsonFields outcome(
       Map<String, Object> results, Map<String, WorkerFailure> failures, GatherStatus status) {
     return new JsonFields().put("results", results).all(workers(failures, status));
   }
 
-  private static JsonFields workers(Map<String, WorkerFailure> failures, GatherStatus status) {
+  static JsonFields workers(Map<String, WorkerFailure> failures, GatherStatus status) {
     JsonFields byWorker = new JsonFields();
     failures.forEach((worker, failure) -> byWorker.put(worker, json(failure)));
     return new JsonFields()

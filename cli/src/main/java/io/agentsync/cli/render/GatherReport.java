@@ -191,6 +191,30 @@ public record GatherReport(
         .put("warnings", warnings);
   }
 
+  @Override
+  public List<JsonFields> jsonLines() {
+    List<JsonFields> lines = new ArrayList<>();
+    for (String worker : refused() ? Set.<String>of() : status.succeeded()) {
+      lines.add(
+          GatherFields.line(
+              outcome.syncId(), worker, Optional.ofNullable(outcome.payloads().get(worker))));
+    }
+    lines.add(outcomeLine());
+    return lines;
+  }
+
+  /** Returns the last of the {@link #jsonLines}, which does not repeat the results. */
+  public JsonFields outcomeLine() {
+    return JsonFields.ofLine("outcome")
+        .put("syncId", outcome.syncId())
+        .put("success", outcome.success())
+        .put("outcome", outcome.outcome().map(Enum::name))
+        .put("reason", outcome.reason())
+        .put("cause", outcome.cause().map(CauseLines::json))
+        .all(GatherFields.workers(status.failures(), status))
+        .put("warnings", warnings);
+  }
+
   /** Returns what has gone wrong, why, and what to do. Returns no lines if all is well. */
   public List<String> trouble() {
     // The warnings cover a replay.

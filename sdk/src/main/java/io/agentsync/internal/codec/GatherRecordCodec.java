@@ -49,7 +49,13 @@ public final class GatherRecordCodec {
               failure(in.findObject("failure")),
               in.moment());
       case "gather" ->
-          new Lead(in.id("op"), in.agent("agent"), in.optionalId("session"), plan(in), in.moment());
+          new Lead(
+              in.id("op"),
+              in.agent("agent"),
+              in.optionalId("session"),
+              plan(in),
+              in.optionalFlag("streams"),
+              in.moment());
       case "lose" ->
           new Lose(
               in.id("op"),
@@ -114,7 +120,7 @@ public final class GatherRecordCodec {
         out.put("expect", plan.size());
       }
       out.putIfAny("workers", plan.workers()).put("atLeast", plan.atLeast());
-      out.put("timeoutMillis", plan.timeout().toMillis());
+      out.put("timeoutMillis", plan.timeout().toMillis()).putIfTrue("streams", it.streams());
     } else if (record instanceof Lose it) {
       begin(out, "lose", it).put("agent", it.agent());
       out.put("start", it.start()).put("reason", it.reason());

@@ -66,8 +66,8 @@ record OtherRoots(Map<String, Facts> points) {
       String id = point.status().syncId();
       GatherSnapshot gather = GatherSnapshot.of(id, point.status().run(), open, open.changedAt());
       if (JournalCauses.isDoomed(gather.status())) {
-        // A worker without a receipt has started again, and may yet replace its failure.
-        JournalCauses.failedWorkers(gather, gather.receipts()::containsKey).stream()
+        // A worker that has started again may yet replace its failure.
+        JournalCauses.failedWorkers(gather, worker -> !gather.retrying().contains(worker)).stream()
             .limit(MOST_FAILURES)
             .forEach(cause -> roots.add(warning(cause.inGather(id), point)));
       }

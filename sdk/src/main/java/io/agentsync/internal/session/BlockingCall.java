@@ -13,7 +13,6 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import org.jspecify.annotations.Nullable;
 
 /**
  * A call that blocks until an operation is done, such as a repair or {@code wait}.
@@ -27,28 +26,19 @@ final class BlockingCall<T> implements Withdrawable, PendingOperation.Sink<T> {
   private final CompletableFuture<T> result = new CompletableFuture<>();
 
   BlockingCall(SyncPointWorker worker, Operation<T> operation) {
-    this(worker, operation, null);
-  }
-
-  /** Creates a call that gives up on agents that have been gone for {@code lossGrace}. */
-  BlockingCall(SyncPointWorker worker, Operation<T> operation, @Nullable Duration lossGrace) {
     this.worker = worker;
-    this.operation = new PendingOperation<>(operation, this, lossGrace, false);
+    this.operation = new PendingOperation<>(operation, this);
   }
 
-  /**
-   * Begins a call that its owner can withdraw, and {@linkplain #await waits} for it.
-   *
-   * @param begun runs before the thread blocks
-   */
-  T runAndAwait(CallContext context, Object owner, Optional<Duration> maxWait, Runnable begun) {
+  /** Begins a call that its owner can withdraw, and {@linkplain #await waits} for it. */
+  T runAndAwait(CallContext context, Object owner, Optional<Duration> maxWait) {
     context.work().begin(this, owner);
     context.notifications().beginWaiting();
     try {
       begin();
       context.notifications().ensureLeader();
       context.work().withdrawIfOver(this, owner);
-      begun.run();
+
       return await(maxWait);
     } finally {
       context.notifications().stopWaiting();

@@ -54,6 +54,7 @@ import java.util.concurrent.ConcurrentMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -338,7 +339,7 @@ public final class StoreSession {
       Object owner, JournalName point, WaitingOperation<T> operation, Optional<Duration> maxWait) {
     SyncPointWorker worker = enter(point);
     try {
-      return new BlockingCall<>(worker, operation).runAndAwait(calls, owner, maxWait, () -> {});
+      return new BlockingCall<>(worker, operation).runAndAwait(calls, owner, maxWait);
     } finally {
       worker.leave();
     }
@@ -348,10 +349,22 @@ public final class StoreSession {
    * Waits for a gather as its lead. An interrupt, the end of the maximum wait or {@link
    * #withdrawAll} ends the wait without a result, and leaves the interrupt flag as it is.
    */
-  public Optional<Answer> lead(StoreHandle owner, JournalName gather, LeadCall call) {
+  public Optional<Answer> lead(
+      StoreHandle owner, JournalName gather, LeadCall call, Optional<Duration> maxWait) {
     SyncPointWorker worker = enter(gather);
     try {
-      return call.await(calls, worker, owner);
+      return call.await(calls, worker, owner, context.ticker(), maxWait);
+    } finally {
+      worker.leave();
+    }
+  }
+
+  /** Like {@link #lead}, without blocking. {@code finish} makes the value of the future. */
+  public <T> CompletableFuture<T> leadAsync(
+      StoreHandle owner, JournalName gather, LeadCall call, Function<Optional<Answer>, T> finish) {
+    SyncPointWorker worker = enter(gather);
+    try {
+      return call.start(calls, worker, owner, finish);
     } finally {
       worker.leave();
     }

@@ -11,6 +11,7 @@ import io.agentsync.internal.syncpoint.GatherRecord.Evidence;
 import io.agentsync.internal.syncpoint.GatherRecord.Lead;
 import io.agentsync.internal.syncpoint.GatherRecord.Lose;
 import io.agentsync.internal.syncpoint.GatherRecord.Start;
+import io.agentsync.internal.syncpoint.SyncRecord.Arrive;
 import io.agentsync.internal.syncpoint.SyncRecord.Excuse;
 import io.agentsync.internal.syncpoint.SyncRecord.Extend;
 import io.agentsync.internal.syncpoint.SyncRecord.Force;
@@ -29,11 +30,13 @@ import java.time.Instant;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -71,6 +74,8 @@ public final class Gather extends Generation {
   private final Map<String, CauseFacts> evidence = new HashMap<>();
   private final Map<String, Moment> workersSeen = new HashMap<>();
   private final Set<String> leads = new HashSet<>();
+  private final Set<String> streamingClaims = new HashSet<>();
+  private final Set<String> running = new HashSet<>();
   private final Set<String> collectors = new HashSet<>();
   private final Set<String> late = new HashSet<>();
   private @Nullable LastDelivery last;
@@ -183,6 +188,23 @@ public final class Gather extends Generation {
     if (open()) {
       workersSeen.put(worker, at);
     }
+  }
+
+  /** Returns the successes that have counted since the first {@code known} ones (G-13). */
+  public List<Success> successesAfter(int known) {
+    return workers.successesAfter(known);
+  }
+
+  /** Returns the waiting leads that take each result as it arrives (G-13). */
+  public List<Arrive> streamingLeads() {
+    return claims().stream().filter(claim -> streamingClaims.contains(claim.op())).toList();
+  }
+
+  /** Returns the workers whose failure counts although they have started again (G-12). */
+  Set<String> retrying() {
+    return workers.placed(it -> it.is(FAILED)).keySet().stream()
+        .filter(running::contains)
+        .collect(Collectors.toSet());
   }
 
   /** Returns the newest evidence about a worker. */
@@ -325,6 +347,7 @@ public final class Gather extends Generation {
     lastReceipts.remove(record.agent());
     if (open()) {
       workers.start(record);
+      running.add(record.agent());
       evidence.remove(record.agent());
       noteReturn(record.agent());
       changed(record.op(), record.at());
@@ -353,6 +376,7 @@ public final class Gather extends Generation {
       noteReturn(worker);
       return;
     } else if (failure.isEmpty() || !workers.isExcused(worker)) {
+      running.remove(worker);
       workers.set(
           worker,
           new Fate(hasResults && failure.isEmpty() ? record.payload() : Optional.empty(), failure));
@@ -375,6 +399,9 @@ public final class Gather extends Generation {
     receipts.put(record.op(), Status.RECORDED);
     leads.add(record.agent());
     claims.add(record.asArrival());
+    if (record.streams()) {
+      streamingClaims.add(record.op());
+    }
     if (plan().isEmpty()) {
       workers.fix(record.plan());
       deadlines = new Deadlines(record.plan().timeout());

@@ -1,5 +1,6 @@
 package io.agentsync.internal.syncpoint;
 
+import io.agentsync.internal.syncpoint.SyncRecord.Arrive;
 import io.agentsync.model.ArrivalStatus;
 import io.agentsync.model.Moment;
 import io.agentsync.model.WorkerFailure;
@@ -57,9 +58,25 @@ public sealed interface GatherRecord extends SyncRecord {
     }
   }
 
-  /** Says that a lead is waiting. The first such record fixes the plan (G-3). */
-  record Lead(String op, String agent, Optional<String> session, GatherPlan plan, Moment at)
+  /**
+   * Says that a lead is waiting. The first such record fixes the plan (G-3).
+   *
+   * @param streams whether the lead wants to be notified of each result (G-13)
+   */
+  record Lead(
+      String op,
+      String agent,
+      Optional<String> session,
+      GatherPlan plan,
+      boolean streams,
+      Moment at)
       implements GatherRecord {
+
+    /** Creates the record of a lead that waits only for the end. */
+    public Lead(String op, String agent, Optional<String> session, GatherPlan plan, Moment at) {
+      this(op, agent, session, plan, false, at);
+    }
+
     @Override
     public void applyTo(SyncPoint point) {
       point.gatherOpenedBy(this).ifPresent(gather -> gather.lead(this));

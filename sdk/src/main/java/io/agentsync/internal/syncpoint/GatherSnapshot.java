@@ -23,6 +23,7 @@ import java.util.stream.Collectors;
  * @param receipts the receipt for each worker's last delivery since its newest start
  * @param firstResults the first success of each worker
  * @param surplus the workers beyond the number that the lead gave
+ * @param retrying the workers whose failure counts although they had started again
  */
 public record GatherSnapshot(
     GatherStatus status,
@@ -33,12 +34,13 @@ public record GatherSnapshot(
     Instant due,
     Map<String, Delivery.Status> receipts,
     Map<String, FirstResult> firstResults,
-    Set<String> surplus) {
+    Set<String> surplus,
+    Set<String> retrying) {
 
   /** Returns a copy with other evidence about the workers. */
   public GatherSnapshot withEvidence(Map<String, CauseFacts> other) {
     return new GatherSnapshot(
-        status, result, cause, other, unstarted, due, receipts, firstResults, surplus);
+        status, result, cause, other, unstarted, due, receipts, firstResults, surplus, retrying);
   }
 
   /** Copies a gather. */
@@ -68,6 +70,7 @@ public record GatherSnapshot(
         gather.end().map(End::due).orElse(now.wall()),
         Map.copyOf(gather.lastReceipts),
         Map.copyOf(gather.firstResults),
-        gather.surplus());
+        gather.surplus(),
+        gather.retrying());
   }
 }

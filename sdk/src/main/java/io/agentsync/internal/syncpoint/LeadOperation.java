@@ -26,6 +26,7 @@ public record LeadOperation(
    *
    * @param location the location of the gather, for messages
    * @param resumes whether the call continues an earlier wait of the same lead
+   * @param streams whether the lead takes each result as it arrives
    */
   public record Request(
       String id,
@@ -34,7 +35,8 @@ public record LeadOperation(
       String lead,
       Optional<String> session,
       GatherPlan plan,
-      boolean resumes) {}
+      boolean resumes,
+      boolean streams) {}
 
   /**
    * What a lead finds.
@@ -102,7 +104,8 @@ public record LeadOperation(
   }
 
   private Step<Optional<Answer>> join(Moment now, String op) {
-    Lead lead = new Lead(op, request.lead(), request.session(), request.plan(), now);
+    Lead lead =
+        new Lead(op, request.lead(), request.session(), request.plan(), request.streams(), now);
     return new Step.Append<>(
         lead, new LeadOperation(request, Optional.of(lead), Stage.JOINING, false));
   }

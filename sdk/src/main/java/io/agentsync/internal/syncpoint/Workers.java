@@ -3,10 +3,13 @@ package io.agentsync.internal.syncpoint;
 import io.agentsync.internal.syncpoint.GatherRecord.Start;
 import io.agentsync.model.WorkerFailure;
 import io.agentsync.model.text.StoredPayload;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -35,8 +38,10 @@ final class Workers {
   /** The workers with a fate that have a place. Without a plan, all of them have one. */
   private final Set<String> placed = new HashSet<>();
 
+  /** The workers with a place that have succeeded. Once there is a plan, this only grows. */
+  private final List<String> successes = new ArrayList<>();
+
   private @Nullable GatherPlan plan;
-  private int successes;
 
   Optional<GatherPlan> plan() {
     return Optional.ofNullable(plan);
@@ -46,7 +51,7 @@ final class Workers {
   void fix(GatherPlan first) {
     plan = first;
     placed.clear();
-    successes = 0;
+    successes.clear();
     fates.forEach(this::place);
   }
 
@@ -74,7 +79,9 @@ final class Workers {
   private void place(String worker, Fate fate) {
     if (placed.contains(worker) || (isWanted(worker) && !allAccountedFor())) {
       placed.add(worker);
-      successes += fate.failure().isEmpty() ? 1 : 0;
+      if (fate.failure().isEmpty()) {
+        successes.add(worker);
+      }
     }
   }
 
@@ -130,7 +137,13 @@ final class Workers {
   }
 
   int successes() {
-    return successes;
+    return successes.size();
+  }
+
+  List<Success> successesAfter(int known) {
+    return successes.subList(Math.min(known, successes.size()), successes.size()).stream()
+        .map(worker -> new Success(worker, Objects.requireNonNull(fates.get(worker)).result()))
+        .toList();
   }
 
   /** Returns the matching fates of the workers that have a place, sorted by worker. */

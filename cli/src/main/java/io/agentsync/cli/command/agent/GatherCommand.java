@@ -28,7 +28,8 @@ import picocli.CommandLine.Spec;
         """
         Workers hand in their results with `deliver` or `exec --deliver-to`. The gather ends when
         every worker has delivered, failed or been lost, or at the deadline. Whatever the outcome,
-        it prints the results that came, and the reason for each other worker.
+        it prints the results that came, and the reason for each other worker. With `-o jsonl`,
+        it prints each result as soon as it arrives.
 
         Exits with 0 if the outcome is COMPLETED or FORCED, and with 1 otherwise. Interrupting the
         command leaves the gather open.
@@ -134,6 +135,10 @@ public final class GatherCommand extends Subcommand<ExitCode> {
     timeout.ifPresent(gathering::within);
     lossGrace.ifPresent(
         grace -> grace.time().ifPresentOrElse(gathering::lossGrace, gathering::waitForLost));
+    if (GatherOutput.streams(call)) {
+      gathering.onStoredResult(
+          (worker, result) -> GatherOutput.printResult(call, id, worker, result));
+    }
     return gathering;
   }
 

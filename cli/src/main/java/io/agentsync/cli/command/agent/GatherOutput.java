@@ -2,39 +2,60 @@ package io.agentsync.cli.command.agent;
 
 import io.agentsync.cli.invocation.CommandException;
 import io.agentsync.cli.invocation.ExitCode;
+import io.agentsync.cli.invocation.Format;
 import io.agentsync.cli.invocation.Invocation;
 import io.agentsync.cli.invocation.OutputException;
+import io.agentsync.cli.render.GatherFields;
 import io.agentsync.cli.render.GatherReport;
 import io.agentsync.model.text.ShellWord;
 import java.util.List;
+import java.util.Optional;
 
 /** Prints the outcome of a gather for {@code gather} and {@code wait}. */
 final class GatherOutput {
 
   private GatherOutput() {}
 
-  /** Prints the outcome, and returns the exit code. If that fails, says how to get it again. */
+  /** Returns whether results are printed as they arrive. A file is written once, at the end. */
+  static boolean streams(Invocation call) {
+    return call.format() == Format.JSONL && !call.hasOutfile();
+  }
+
+  static void printResult(Invocation call, String id, String worker, Optional<?> result) {
+    write(call, id, () -> call.print(GatherFields.line(id, worker, result)));
+  }
+
+  /** Prints the outcome, and returns the exit code. */
   static ExitCode print(Invocation call, GatherReport report) {
-    String again = howToGetResults(call, report.outcome().syncId());
     call.requireReader();
-    try {
-      call.print(report, false);
-    } catch (CommandException e) {
-      throw new CommandException(e.code(), "%s. %s".formatted(e.getMessage(), again));
-    } catch (OutputException e) {
-      String line = "cannot write the output: %s. %s".formatted(e.reason(), again);
-      if (!e.readerGone()) {
-        throw new CommandException(ExitCode.STORE, line);
-      }
-      // As with sync, a closed pipe does not change the exit code.
-      call.printError(line);
-    }
+    write(
+        call,
+        report.outcome().syncId(),
+        streams(call) ? () -> call.print(report.outcomeLine()) : () -> call.print(report, false));
     report.warnings().forEach(warning -> call.printTrouble(List.of("warning: " + warning)));
     call.printTrouble(report.trouble());
     if (report.outcome().success()) {
       return ExitCode.DONE;
     }
     return report.outcome().open() ? ExitCode.OPEN : ExitCode.FINDINGS;
+  }
+
+  /** Writes output and, if that fails, says how to get it again. */
+  private static void write(Invocation call, String id, Runnable output) {
+    try {
+      output.run();
+    } catch (CommandException e) {
+      throw new CommandException(
+          e.code(), "%s. %s".formatted(e.getMessage(), howToGetResults(call, id)));
+    } catch (OutputException e) {
+      String line =
+          "cannot write the output: %s. %s".formatted(e.reason(), howToGetResults(call, id));
+      if (!e.readerGone()) {
+        throw new CommandException(ExitCode.STORE, line);
+      }
+      // As with sync, a closed pipe does not change the exit code.
+      call.printError(line);
+    }
   }
 
   static String howToGetResults(Invocation call, String id) {

@@ -5,6 +5,7 @@ import io.agentsync.internal.diagnosis.reason.StoredReasons;
 import io.agentsync.internal.syncpoint.FirstResult;
 import io.agentsync.internal.syncpoint.GatherSnapshot;
 import io.agentsync.internal.syncpoint.LeadOperation.Answer;
+import io.agentsync.model.Names;
 import io.agentsync.model.SyncStatus;
 import io.agentsync.model.text.Phrases;
 import java.time.Duration;
@@ -55,6 +56,7 @@ public final class GatherWarnings {
     if (answer.replayed() || answer.latecomer()) {
       warnings.add(about.earlierOutcome(answer.replayed()));
     }
+    about.retries().ifPresent(warnings::add);
     about.returns().ifPresent(warnings::add);
     about.oldResults().ifPresent(warnings::add);
     about.surplus().ifPresent(warnings::add);
@@ -73,6 +75,15 @@ public final class GatherWarnings {
                 .map(": run %s is being reused"::formatted)
                 .orElse(""),
             NEW_ID);
+  }
+
+  private Optional<String> retries() {
+    if (gather.retrying().isEmpty()) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        "%s had failed and started again, but \"%s\" ended before the retry had delivered. Retry inside the worker, so that only the last attempt is reported."
+            .formatted(Phrases.some(Names.sorted(gather.retrying())), point.syncId()));
   }
 
   private Optional<String> returns() {

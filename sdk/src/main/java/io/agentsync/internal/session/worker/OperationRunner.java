@@ -4,10 +4,13 @@ import io.agentsync.internal.follow.JournalFollower;
 import io.agentsync.internal.session.context.OperationIds;
 import io.agentsync.internal.session.watch.LocalOperations;
 import io.agentsync.internal.session.watch.WaitCauses;
+import io.agentsync.internal.syncpoint.DeliverOperation;
+import io.agentsync.internal.syncpoint.Gather;
 import io.agentsync.internal.syncpoint.Generation;
 import io.agentsync.internal.syncpoint.JoinOperation;
 import io.agentsync.internal.syncpoint.Operation.Step;
 import io.agentsync.internal.syncpoint.RefusedArrival;
+import io.agentsync.internal.syncpoint.Success;
 import io.agentsync.internal.syncpoint.SyncPoint;
 import io.agentsync.internal.syncpoint.SyncRecord;
 import io.agentsync.internal.syncpoint.SyncRecord.Arrive;
@@ -57,6 +60,8 @@ final class OperationRunner implements LocalOperations {
 
   /** Saves each arrival a scan of all waiting operations, since few callers use failFast. */
   private boolean failFastUsed;
+
+  private boolean streamingUsed;
 
   private @Nullable String unusedId;
 
@@ -289,6 +294,7 @@ final class OperationRunner implements LocalOperations {
         waiting.putIfAbsent(operation.waitsFor(), new ArrayList<>());
         waitingFor(operation.waitsFor()).add(operation);
         failFastUsed |= operation.failFast();
+        streamingUsed |= operation.streams();
       }
     } catch (StoreUnreachableException e) {
       throw e;
@@ -315,6 +321,25 @@ final class OperationRunner implements LocalOperations {
     }
     outcomes.complete(operation, (T) explained);
     results.completed(operation, journal.state());
+    if (operation.operation() instanceof DeliverOperation delivery
+        && delivery.content().isPresent()) {
+      outcomes.notifyStreamingLeads();
+    }
+  }
+
+  /**
+   * Passes new results to the leads that take them as they arrive, once they are durable (G-13).
+   */
+  void streamResults() {
+    if (streamingUsed && journal.state().open().orElse(null) instanceof Gather open) {
+      for (PendingOperation<?> lead : waitingFor(open.number())) {
+        List<Success> news = lead.newsIn(open);
+        if (!news.isEmpty()) {
+          outcomes.makeDurable();
+          lead.stream(news);
+        }
+      }
+    }
   }
 
   private void prepareAppend(PendingOperation<?> operation, SyncRecord record) {

@@ -22,6 +22,7 @@ import io.agentsync.model.Moment;
 import io.agentsync.model.SyncOutcome;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -184,11 +185,23 @@ final class OutcomePublisher {
    * process notifies, even if another one reads the end sooner and announces it.
    */
   private void notifyIfOwn(Generation generation) {
-    if (!ids.isOwn(generation.end().orElseThrow().op())) {
-      return;
+    if (ids.isOwn(generation.end().orElseThrow().op())) {
+      notifySessionsOf(generation.claims());
     }
+  }
+
+  /** Notifies the leads that want to hear of a delivery before the end (G-13). */
+  void notifyStreamingLeads() {
+    journal
+        .state()
+        .gather()
+        .filter(Gather::open)
+        .ifPresent(open -> notifySessionsOf(open.streamingLeads()));
+  }
+
+  private void notifySessionsOf(Collection<Arrive> claims) {
     Set<String> others = new HashSet<>();
-    for (Arrive claim : generation.claims()) {
+    for (Arrive claim : claims) {
       others.add(claim.session().orElse(session));
     }
     others.remove(session);

@@ -2,17 +2,21 @@ package io.agentsync.internal.session.worker;
 
 import io.agentsync.internal.follow.JournalFollower;
 import io.agentsync.internal.syncpoint.ArriveOperation;
+import io.agentsync.internal.syncpoint.Gather;
 import io.agentsync.internal.syncpoint.JoinOperation;
 import io.agentsync.internal.syncpoint.JoinOperation.FindGeneration;
+import io.agentsync.internal.syncpoint.LeadOperation;
 import io.agentsync.internal.syncpoint.Operation;
 import io.agentsync.internal.syncpoint.Operation.Step;
 import io.agentsync.internal.syncpoint.Operation.WaitingOperation;
+import io.agentsync.internal.syncpoint.Success;
 import io.agentsync.internal.syncpoint.SyncPoint;
 import io.agentsync.internal.syncpoint.SyncRecord;
 import io.agentsync.internal.syncpoint.SyncRecord.Arrive;
 import io.agentsync.model.AgentSyncException;
 import io.agentsync.model.Moment;
 import java.time.Duration;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -30,6 +34,12 @@ public final class PendingOperation<T> implements Runnable {
 
     void failed(AgentSyncException failure);
 
+    /**
+     * Takes new results of an open gather. It is called during the worker's turn, so it must not
+     * block.
+     */
+    default void arrived(List<Success> results) {}
+
     /** Returns whether the {@link GroupCommit} should expect the caller back after a result. */
     default boolean mayReturn(T result) {
       return false;
@@ -44,6 +54,7 @@ public final class PendingOperation<T> implements Runnable {
   private volatile TimeLimit limit = TimeLimit.NONE;
   private boolean readsHistory;
   private int appends;
+  private int streamed;
   private volatile @Nullable T result;
 
   /** Whether it was given up because it had expired, so that its result is not the caller's. */
@@ -79,6 +90,21 @@ public final class PendingOperation<T> implements Runnable {
 
   boolean mayReturn(T value) {
     return sink.mayReturn(value);
+  }
+
+  /** Returns whether this is a lead that takes each result as it arrives (G-13). */
+  boolean streams() {
+    return operation instanceof LeadOperation lead && lead.request().streams();
+  }
+
+  /** Returns the results that such a lead has not received yet. */
+  List<Success> newsIn(Gather open) {
+    return streams() ? open.successesAfter(streamed) : List.of();
+  }
+
+  void stream(List<Success> news) {
+    sink.arrived(news);
+    streamed += news.size();
   }
 
   /** Notes the result; {@link #run} passes it on. */

@@ -304,6 +304,7 @@ public final class SyncPointWorker {
         }
         batch = operations.step(time.now());
       } while (!batch.isEmpty());
+      operations.streamResults();
       if (!operations.anyActive() && !operations.anyReading()) {
         journal.state().outline(outcomes.settled());
         past.dropUnclaimed();

@@ -8,6 +8,7 @@ import io.agentsync.internal.syncpoint.GatherRecord.Start;
 import io.agentsync.internal.syncpoint.GatherSnapshot;
 import io.agentsync.internal.syncpoint.LeadOperation;
 import io.agentsync.internal.syncpoint.LeadOperation.Answer;
+import io.agentsync.internal.syncpoint.Success;
 import io.agentsync.internal.syncpoint.SyncPoint;
 import io.agentsync.internal.syncpoint.SyncRecord;
 import io.agentsync.internal.syncpoint.explorer.GatherWorld.Hazard;
@@ -15,6 +16,7 @@ import io.agentsync.internal.syncpoint.explorer.GatherWorld.Reply;
 import io.agentsync.model.Delivery.Status;
 import io.agentsync.model.SyncResult;
 import io.agentsync.model.text.StoredPayload;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -39,7 +41,8 @@ final class GatherInvariants {
                     ofLead(reply).stream(),
                     outcomes.stream().flatMap(it -> ofWorker(reply, it).stream())))
         .findFirst()
-        .or(() -> ofJournal(world, hazards));
+        .or(() -> ofJournal(world, hazards))
+        .or(() -> ofStream(world));
   }
 
   /** Checks a state in which nothing happens unless a process is killed or restarted. */
@@ -123,5 +126,30 @@ final class GatherInvariants {
                             && start.agent().equals(lose.agent())
                             && world.isRunning(start));
     return lostWhileRunning ? Optional.of("a restarted worker was lost") : Optional.empty();
+  }
+
+  /**
+   * What a lead may have taken before the last record must still count, in the same order (G-13).
+   */
+  private static Optional<String> ofStream(GatherWorld world) {
+    SyncPoint point = SyncPoint.startingAt(SyncRecord.Head.FIRST);
+    List<Success> before = List.of();
+    for (SyncRecord record : world.journal()) {
+      before = stream(point);
+      point.accept(record);
+    }
+    List<Success> after = stream(point);
+    boolean once = after.stream().map(Success::worker).distinct().count() == after.size();
+    return once && Collections.indexOfSubList(after, before) == 0
+        ? Optional.empty()
+        : Optional.of("a streamed result was changed or repeated");
+  }
+
+  private static List<Success> stream(SyncPoint point) {
+    return point
+        .gather()
+        .filter(it -> it.plan().isPresent())
+        .map(it -> it.successesAfter(0))
+        .orElse(List.of());
   }
 }

@@ -1,0 +1,12 @@
+package io.agentsync.internal.syncpoint;
+
+import io.agentsync.model.text.StoredPayload;
+import java.util.Optional;
+
+/**
+ * A worker's success that counts. Nothing can replace it (G-5), so a lead may use it before the
+ * end.
+ *
+ * @param result empty if the worker has delivered no value
+ */
+public record Success(String worker, Optional<StoredPayload> result) {}
