@@ -23,6 +23,7 @@ import java.util.Arrays;
 import java.util.Collection;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
@@ -238,7 +239,7 @@ public final class Gathering<T> {
       return Optional.of(ofNoWorkers());
     }
     Moment start = gathers.shared.time.now();
-    LeadCall call = call();
+    LeadCall call = call(maxWait.isEmpty());
     Optional<Answer> answer = gathers.handle.session().lead(gathers.handle, name, call, maxWait);
     if (answer.isEmpty() && Thread.interrupted()) {
       throw new InterruptedException("Interrupted while waiting at \"" + name.id() + "\".");
@@ -251,7 +252,7 @@ public final class Gathering<T> {
       return CompletableFuture.completedFuture(ofNoWorkers());
     }
     Moment start = gathers.shared.time.now();
-    LeadCall call = call();
+    LeadCall call = call(true);
     return gathers
         .handle
         .session()
@@ -269,7 +270,7 @@ public final class Gathering<T> {
   }
 
   /** Checks the options before it begins a session, so that an invalid call creates no store. */
-  private LeadCall call() {
+  private LeadCall call(boolean stays) {
     SyncOptions settings = options.build();
     GatherPlan plan = plan(settings.timeout().orElse(gathers.shared.timeout));
     Request request =
@@ -281,7 +282,8 @@ public final class Gathering<T> {
             Optional.of(gathers.handle.session().id()),
             plan,
             resumes,
-            stream.isPresent());
+            stream.isPresent(),
+            stays);
     return new LeadCall(
         request, settings.lossGrace(), begun, success -> stream.orElseThrow().pass(success));
   }
@@ -302,7 +304,8 @@ public final class Gathering<T> {
   private AgentSyncException stopped() {
     String why = gathers.handle.isExiting() ? ", because its process is shutting down" : "";
     return new AgentSyncException(
-        "Agent %s was stopped while it was waiting at %s%s.".formatted(lead, name.id(), why));
+        "Agent %s was stopped while it was waiting at %s%s.".formatted(lead, name.id(), why),
+        new CancellationException());
   }
 
   private GatherPlan plan(Duration timeout) {

@@ -165,7 +165,7 @@ class StreamedResultsTest {
     sync.close();
 
     assertThatThrownBy(outcome::get)
-        .hasRootCauseMessage("Agent lead was stopped while it was waiting at g.");
+        .hasMessageEndingWith("Agent lead was stopped while it was waiting at g.");
   }
 
   @Test

@@ -109,7 +109,7 @@ public interface GatherContract extends StoreOfTest {
       GatherPlan plan =
           new GatherPlan(workers, workers.size(), Optional.empty(), Duration.ofDays(3650));
       try (Journal journal = store.open(name).orElseThrow()) {
-        Lead lead = new Lead("by-hand", "lead", Optional.of(other.id()), plan, streams, now);
+        Lead lead = new Lead("by-hand", "lead", Optional.of(other.id()), plan, streams, true, now);
         journal.append(List.of(SyncRecordCodec.encode(lead)));
       }
       // As a waiting lead does. A notifier that polls checks only the watched spaces.

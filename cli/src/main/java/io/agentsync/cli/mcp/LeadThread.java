@@ -16,6 +16,9 @@ import java.util.concurrent.TimeoutException;
  */
 final class LeadThread {
 
+  /** A poll tells readers that the lead is going to call again, so its absence hides no alarm. */
+  private static final Duration UNTIL_STOPPED = Duration.ofDays(3650);
+
   private final CompletableFuture<Optional<Gathered<Object>>> outcome = new CompletableFuture<>();
   private final Thread thread;
 
@@ -28,7 +31,7 @@ final class LeadThread {
 
   private void lead(Gathering<Object> gathering) {
     try {
-      outcome.complete(Optional.of(gathering.awaitOutcome()));
+      outcome.complete(gathering.poll(UNTIL_STOPPED));
     } catch (InterruptedException e) {
       // The tool call is about to return. The gather stays open.
       outcome.complete(Optional.empty());

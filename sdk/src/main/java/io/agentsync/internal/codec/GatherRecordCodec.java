@@ -55,6 +55,7 @@ public final class GatherRecordCodec {
               in.optionalId("session"),
               plan(in),
               in.optionalFlag("streams"),
+              in.optionalFlag("stays"),
               in.moment());
       case "lose" ->
           new Lose(
@@ -120,7 +121,8 @@ public final class GatherRecordCodec {
         out.put("expect", plan.size());
       }
       out.putIfAny("workers", plan.workers()).put("atLeast", plan.atLeast());
-      out.put("timeoutMillis", plan.timeout().toMillis()).putIfTrue("streams", it.streams());
+      out.put("timeoutMillis", plan.timeout().toMillis());
+      out.putIfTrue("streams", it.streams()).putIfTrue("stays", it.stays());
     } else if (record instanceof Lose it) {
       begin(out, "lose", it).put("agent", it.agent());
       out.put("start", it.start()).put("reason", it.reason());

@@ -7,6 +7,7 @@ import static io.agentsync.model.text.Phrases.time;
 
 import io.agentsync.internal.diagnosis.facts.Facts;
 import io.agentsync.internal.diagnosis.rules.MissedGenerations;
+import io.agentsync.internal.syncpoint.Gather;
 import io.agentsync.model.Cause;
 import io.agentsync.model.CauseKind;
 import io.agentsync.model.Finding;
@@ -54,8 +55,11 @@ public final class Diagnosis {
    */
   public static WaitDiagnosis of(
       Facts facts, Optional<GatherStatus> gather, List<Explanation> found, Audience audience) {
+    boolean abandoned = facts.gather().filter(Gather::abandoned).isPresent();
+    List<Explanation> rated =
+        abandoned ? AbandonedGathers.withoutAlarms(found, Set.of(facts.status().syncId())) : found;
     List<Explanation> causes =
-        RootCauses.worstFirst(found, facts.now()).stream().map(it -> it.to(audience)).toList();
+        RootCauses.worstFirst(rated, facts.now()).stream().map(it -> it.to(audience)).toList();
     boolean unused = facts.status().state() == SyncState.READY && facts.gather().isEmpty();
     List<Explanation> shown =
         unused
@@ -67,6 +71,9 @@ public final class Diagnosis {
     List<Finding> ofState = state(facts, shown, reader);
     List<Finding> findings =
         merged(ofCauses, Stream.concat(Remarks.on(facts, audience), ofState.stream()).toList());
+    if (abandoned) {
+      findings = findings.stream().map(AbandonedGathers::withoutAlarm).toList();
+    }
 
     Set<String> explained = new HashSet<>();
     if (!causes.isEmpty()) {

@@ -1,6 +1,7 @@
 package io.agentsync.internal.evidence;
 
 import io.agentsync.internal.deadlock.WaitingAgents;
+import io.agentsync.internal.diagnosis.AbandonedGathers;
 import io.agentsync.internal.diagnosis.Diagnosis;
 import io.agentsync.internal.diagnosis.FailedWaits;
 import io.agentsync.internal.diagnosis.FailedWaits.Failure;
@@ -82,17 +83,21 @@ public final class Diagnoser {
   public List<Explanation> causes() {
     List<Facts> open = new ArrayList<>();
     List<Failure> failed = new ArrayList<>();
+    Set<String> abandoned = new HashSet<>();
     for (Subject subject : subjects) {
       if (subject.status().state() == SyncState.SYNCING || !subject.problems().isEmpty()) {
         open.add(facts(subject, false));
       }
       failure(subject).ifPresent(failed::add);
+      if (subject.newest().orElse(null) instanceof Gather gather && gather.abandoned()) {
+        abandoned.add(subject.name().id());
+      }
     }
     List<Explanation> causes = new ArrayList<>(FailedWaits.explain(failed));
     if (!open.isEmpty()) {
       causes.addAll(new RootCauses(open, sightings(), Instant.MAX).all());
     }
-    return causes;
+    return AbandonedGathers.withoutAlarms(causes, abandoned);
   }
 
   /**

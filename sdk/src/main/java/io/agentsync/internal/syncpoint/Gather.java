@@ -73,7 +73,10 @@ public final class Gather extends Generation {
 
   private final Map<String, CauseFacts> evidence = new HashMap<>();
   private final Map<String, Moment> workersSeen = new HashMap<>();
-  private final Set<String> leads = new HashSet<>();
+
+  /** Whether the latest call of each lead meant to stay until the end. */
+  private final Map<String, Boolean> leads = new HashMap<>();
+
   private final Set<String> streamingClaims = new HashSet<>();
   private final Set<String> running = new HashSet<>();
   private final Set<String> collectors = new HashSet<>();
@@ -218,6 +221,14 @@ public final class Gather extends Generation {
     return workersCollect ? collectors.containsAll(succeeded()) : !collectors.isEmpty();
   }
 
+  /** Returns whether all leads have left on purpose, and none has come for the outcome (G-14). */
+  public boolean abandoned() {
+    return !leads.isEmpty()
+        && !leads.containsValue(false)
+        && claims.empty()
+        && collectors.isEmpty();
+  }
+
   /** Returns the operation ID of the last record that counted, for a {@link Discard}. */
   public String lastOp() {
     return lastOp;
@@ -317,7 +328,7 @@ public final class Gather extends Generation {
   }
 
   boolean hasLed(String agent) {
-    return leads.contains(agent);
+    return leads.containsKey(agent);
   }
 
   boolean collectedBy(String lead) {
@@ -397,7 +408,7 @@ public final class Gather extends Generation {
       return;
     }
     receipts.put(record.op(), Status.RECORDED);
-    leads.add(record.agent());
+    leads.put(record.agent(), record.stays());
     claims.add(record.asArrival());
     if (record.streams()) {
       streamingClaims.add(record.op());

@@ -62,6 +62,8 @@ public sealed interface GatherRecord extends SyncRecord {
    * Says that a lead is waiting. The first such record fixes the plan (G-3).
    *
    * @param streams whether the lead wants to be notified of each result (G-13)
+   * @param stays whether the lead waits until the end, so that a withdrawal is not a pause between
+   *     two polls (G-14)
    */
   record Lead(
       String op,
@@ -69,12 +71,13 @@ public sealed interface GatherRecord extends SyncRecord {
       Optional<String> session,
       GatherPlan plan,
       boolean streams,
+      boolean stays,
       Moment at)
       implements GatherRecord {
 
-    /** Creates the record of a lead that waits only for the end. */
+    /** Creates the record of a lead that says nothing about how it waits. */
     public Lead(String op, String agent, Optional<String> session, GatherPlan plan, Moment at) {
-      this(op, agent, session, plan, false, at);
+      this(op, agent, session, plan, false, false, at);
     }
 
     @Override

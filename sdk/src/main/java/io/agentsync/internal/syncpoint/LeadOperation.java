@@ -27,6 +27,7 @@ public record LeadOperation(
    * @param location the location of the gather, for messages
    * @param resumes whether the call continues an earlier wait of the same lead
    * @param streams whether the lead takes each result as it arrives
+   * @param stays whether the call has no maximum wait
    */
   public record Request(
       String id,
@@ -36,7 +37,8 @@ public record LeadOperation(
       Optional<String> session,
       GatherPlan plan,
       boolean resumes,
-      boolean streams) {}
+      boolean streams,
+      boolean stays) {}
 
   /**
    * What a lead finds.
@@ -105,7 +107,14 @@ public record LeadOperation(
 
   private Step<Optional<Answer>> join(Moment now, String op) {
     Lead lead =
-        new Lead(op, request.lead(), request.session(), request.plan(), request.streams(), now);
+        new Lead(
+            op,
+            request.lead(),
+            request.session(),
+            request.plan(),
+            request.streams(),
+            request.stays(),
+            now);
     return new Step.Append<>(
         lead, new LeadOperation(request, Optional.of(lead), Stage.JOINING, false));
   }

@@ -9,10 +9,12 @@ import io.agentsync.cli.invocation.ExitCode;
 import io.agentsync.cli.invocation.Invocation;
 import io.agentsync.cli.invocation.Subcommand;
 import io.agentsync.cli.render.GatherReport;
+import io.agentsync.model.AgentSyncException;
 import io.agentsync.model.Gathered;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CancellationException;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -38,8 +40,6 @@ import picocli.CommandLine.Spec;
         results again, use `wait`.
         """)
 public final class GatherCommand extends Subcommand<ExitCode> {
-
-  private static final Duration FOREVER = Duration.ofDays(3650);
 
   @Spec CommandSpec spec = CommandSpec.create();
 
@@ -146,7 +146,12 @@ public final class GatherCommand extends Subcommand<ExitCode> {
   private Optional<Gathered<Object>> await(
       AgentSynchronizer synchronizer, Gathering<Object> gathering) {
     try (WaitingNotice unused = WaitingNotice.start(call, synchronizer, id)) {
-      return gathering.poll(FOREVER);
+      return Optional.of(gathering.awaitOutcome());
+    } catch (AgentSyncException e) {
+      if (e.getCause() instanceof CancellationException) {
+        return Optional.empty();
+      }
+      throw e;
     } catch (InterruptedException e) {
       // Only a test that runs the tool within its process interrupts this thread.
       Thread.currentThread().interrupt();

@@ -175,6 +175,7 @@ class GatherExplorationTest {
     GatherPlan plan = new GatherPlan(workers, size, Optional.of(atLeast), Duration.ofSeconds(30));
     Optional<String> run = inRun ? Optional.of("job") : Optional.empty();
     return LeadOperation.of(
-        new LeadOperation.Request("g", run, "store", lead, Optional.empty(), plan, false, false));
+        new LeadOperation.Request(
+            "g", run, "store", lead, Optional.empty(), plan, false, false, true));
   }
 }

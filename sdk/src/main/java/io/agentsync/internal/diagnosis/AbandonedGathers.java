@@ -1,0 +1,61 @@
+package io.agentsync.internal.diagnosis;
+
+import io.agentsync.model.Cause;
+import io.agentsync.model.CauseKind;
+import io.agentsync.model.Finding;
+import io.agentsync.model.Severity;
+import io.agentsync.model.report.Explanation;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * Takes the alarm out of the diagnosis of gathers whose leads have left on purpose (G-14). The
+ * explanation stays, because a user who has interrupted a lead often wants to know what held it up.
+ */
+public final class AbandonedGathers {
+
+  /** Damage concerns the store, whether or not anyone needs the gather. */
+  private static final Set<String> ABOUT_THE_STORE =
+      Set.of("damaged-records", "unreadable-registry");
+
+  private AbandonedGathers() {}
+
+  /** Returns the causes, of which those that affect only abandoned gathers are not urgent. */
+  public static List<Explanation> withoutAlarms(List<Explanation> causes, Set<String> abandoned) {
+    return causes.stream()
+        .map(
+            it ->
+                abandoned.containsAll(it.cause().syncIds())
+                        && it.cause().kind() != CauseKind.DAMAGED
+                    ? withoutAlarm(it)
+                    : it)
+        .toList();
+  }
+
+  static Finding withoutAlarm(Finding it) {
+    return ABOUT_THE_STORE.contains(it.code())
+        ? it
+        : new Finding(
+            it.code(), Severity.INFO, it.message(), it.evidence(), it.remedy(), it.agents());
+  }
+
+  private static Explanation withoutAlarm(Explanation found) {
+    Cause it = found.cause();
+    Cause calm =
+        new Cause(
+            it.kind(),
+            Severity.INFO,
+            it.run(),
+            it.agents(),
+            it.blocked(),
+            it.syncIds(),
+            it.syncId(),
+            it.since(),
+            it.over(),
+            it.message(),
+            it.evidence(),
+            it.waits(),
+            it.remedies());
+    return new Explanation(calm, found.advice(), found.key(), found.secondary());
+  }
+}
