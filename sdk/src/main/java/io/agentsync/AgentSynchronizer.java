@@ -35,6 +35,7 @@ import io.agentsync.model.Timeouts;
 import io.agentsync.model.UnknownSyncPointException;
 import io.agentsync.model.UnreadableSyncPointException;
 import io.agentsync.model.report.Audience;
+import io.agentsync.model.text.Scope;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -112,17 +113,15 @@ public final class AgentSynchronizer implements AutoCloseable {
   private @Nullable StoreAdmin admin;
 
   AgentSynchronizer(
-      JournalStore store,
-      Optional<String> run,
-      Supplier<Audience> audience,
-      SynchronizerBuilder settings) {
-    this(new SharedParts(store, run, audience, settings), run, false);
+      JournalStore store, Scope scope, Supplier<Audience> audience, SynchronizerBuilder settings) {
+    this(new SharedParts(store, scope, audience, settings), scope, false);
   }
 
-  private AgentSynchronizer(SharedParts shared, Optional<String> run, boolean view) {
+  private AgentSynchronizer(SharedParts shared, Scope scope, boolean view) {
+    Optional<String> run = scope.run();
     this.shared = shared;
-    this.handle = view ? shared.handle.view(run.orElseThrow()) : shared.handle;
-    this.space = SharedParts.syncPoints(run);
+    this.handle = view ? shared.handle.view(scope) : shared.handle;
+    this.space = SyncSpaces.syncPoints(scope);
     this.specs = new ExpectedSpecs(run);
     this.waits = new ObservedWaits(shared.observers, run);
   }
@@ -159,7 +158,21 @@ public final class AgentSynchronizer implements AutoCloseable {
    * @throws InvalidRequestException if the name is not {@linkplain Names valid}
    */
   public AgentSynchronizer inRun(String name) {
-    return new AgentSynchronizer(shared, Optional.of(Names.require("run name", name)), true);
+    return in(Scope.ofRun(Optional.of(Names.require("run name", name))));
+  }
+
+  /**
+   * Returns a view in a run or a job. This is only for {@code sync-diag}.
+   *
+   * @hidden
+   */
+  @SuppressWarnings("exports")
+  public AgentSynchronizer in(Scope scope) {
+    return new AgentSynchronizer(shared, scope, true);
+  }
+
+  Scope scope() {
+    return handle.scope();
   }
 
   /** Returns the location of the store. */
@@ -195,7 +208,7 @@ public final class AgentSynchronizer implements AutoCloseable {
   public StoreAdmin admin() {
     synchronized (handle) {
       if (admin == null) {
-        admin = shared.admin(run(), handle);
+        admin = shared.admin(scope(), handle);
       }
       return admin;
     }

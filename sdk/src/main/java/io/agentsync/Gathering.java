@@ -2,6 +2,7 @@ package io.agentsync;
 
 import io.agentsync.internal.diagnosis.GatherOutcomes;
 import io.agentsync.internal.session.LeadCall;
+import io.agentsync.internal.syncpoint.EndRules;
 import io.agentsync.internal.syncpoint.GatherPlan;
 import io.agentsync.internal.syncpoint.LeadOperation.Answer;
 import io.agentsync.internal.syncpoint.LeadOperation.Request;
@@ -71,6 +72,9 @@ public final class Gathering<T> {
   private Optional<Integer> size = Optional.empty();
   private Optional<Integer> atLeast = Optional.empty();
   private Optional<ResultStream> stream = Optional.empty();
+  private Optional<Integer> quorum = Optional.empty();
+  private Optional<Duration> retryGrace = Optional.empty();
+  private boolean failFast;
   private boolean noWorkers;
   private boolean resumes;
 
@@ -122,6 +126,49 @@ public final class Gathering<T> {
   public Gathering<T> atLeast(int results) {
     this.atLeast = Optional.of(results);
     return this;
+  }
+
+  /**
+   * Completes the gather as soon as this many workers have succeeded, without waiting for the
+   * others. This cannot be combined with {@link #atLeast}.
+   *
+   * @throws InvalidRequestException outside a job
+   */
+  public Gathering<T> quorum(int results) {
+    requireJob("quorum");
+    this.quorum = Optional.of(results);
+    return this;
+  }
+
+  /**
+   * Fails the gather as soon as so many workers have failed or were lost that it cannot succeed.
+   *
+   * @throws InvalidRequestException outside a job
+   */
+  public Gathering<T> failFast() {
+    requireJob("failFast");
+    this.failFast = true;
+    return this;
+  }
+
+  /**
+   * Gives a failed worker this much time to start again, before its failure can end the gather. Use
+   * it if the launcher of the workers retries them.
+   *
+   * @throws InvalidRequestException outside a job
+   */
+  public Gathering<T> retryGrace(Duration grace) {
+    requireJob("retryGrace");
+    this.retryGrace = Optional.of(Timeouts.require("A grace period for retries", grace));
+    return this;
+  }
+
+  private void requireJob(String option) {
+    if (!name.space().inJob()) {
+      throw new InvalidRequestException(
+          "The gather \"%s\" is not in a job, so it cannot use %s. Create the lead and its workers with job(id).agent(name)."
+              .formatted(name.id(), option));
+    }
   }
 
   /**
@@ -261,7 +308,7 @@ public final class Gathering<T> {
   }
 
   private boolean needsNoWait() {
-    return noWorkers && atLeast.isEmpty();
+    return noWorkers && atLeast.isEmpty() && quorum.isEmpty();
   }
 
   private Gathered<T> ofNoWorkers() {
@@ -315,7 +362,12 @@ public final class Gathering<T> {
                 new InvalidRequestException(
                     "Agent \"%s\" has no workers to wait for at \"%s\". Name them in from(...), or give their number in expect(...)."
                         .formatted(lead, name.id())));
-    return new GatherPlan(workers, count, atLeast, timeout);
+    if (quorum.isPresent() && atLeast.isPresent()) {
+      throw new InvalidRequestException(
+          "A gather cannot have both a quorum and a minimum. Use quorum to stop at the first results, or atLeast to wait for the other workers too.");
+    }
+    EndRules rules = new EndRules(quorum.isPresent(), failFast, retryGrace);
+    return new GatherPlan(workers, count, quorum.or(() -> atLeast), timeout, rules);
   }
 
   private void log(Gathered<T> gathered) {

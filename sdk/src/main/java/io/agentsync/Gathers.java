@@ -6,7 +6,6 @@ import io.agentsync.internal.registry.Assignment;
 import io.agentsync.internal.session.StoreHandle;
 import io.agentsync.internal.view.SyncSpaces;
 import io.agentsync.journal.JournalName;
-import io.agentsync.journal.Space;
 import io.agentsync.model.Arguments;
 import io.agentsync.model.Delivery;
 import io.agentsync.model.GatherStatus;
@@ -167,8 +166,7 @@ public final class Gathers {
   }
 
   JournalName name(String gatherId) {
-    return new Space(SyncSpaces.GATHERS, synchronizer.run())
-        .journal(Names.require("gather ID", gatherId));
+    return SyncSpaces.gathers(synchronizer.scope()).journal(Names.require("gather ID", gatherId));
   }
 
   Courier courier(String gatherId, String worker) {

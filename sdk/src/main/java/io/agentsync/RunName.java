@@ -2,6 +2,7 @@ package io.agentsync;
 
 import io.agentsync.model.InvalidRequestException;
 import io.agentsync.model.Names;
+import io.agentsync.model.text.Scope;
 import java.util.Map;
 import java.util.Optional;
 
@@ -11,7 +12,28 @@ public final class RunName {
   /** The environment variable that names the run. */
   public static final String VARIABLE = "AGENT_SYNC_RUN";
 
+  /** The environment variable that names the job. */
+  public static final String JOB_VARIABLE = "AGENT_SYNC_JOB";
+
   private RunName() {}
+
+  /**
+   * Returns the given scope, or else the job named in the environment, or else its run. This is
+   * only for {@code sync-diag}.
+   *
+   * @hidden
+   */
+  @SuppressWarnings("exports")
+  public static Scope scope(Scope given, Map<String, String> environment) {
+    if (given.isJob()) {
+      return Scope.ofJob(Names.require("job ID", given.run().orElseThrow()));
+    }
+    String job = environment.getOrDefault(JOB_VARIABLE, "");
+    return given.run().isPresent() || job.isBlank()
+        ? Scope.ofRun(find(given.run(), environment))
+        : Scope.ofJob(
+            Names.require("job ID (from the environment variable " + JOB_VARIABLE + ")", job));
+  }
 
   /**
    * Returns the given run, or else the run named in the environment, or else empty.

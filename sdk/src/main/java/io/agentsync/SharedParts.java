@@ -9,12 +9,12 @@ import io.agentsync.internal.syncpoint.WatchOperation;
 import io.agentsync.internal.view.SyncSpaces;
 import io.agentsync.journal.JournalName;
 import io.agentsync.journal.JournalStore;
-import io.agentsync.journal.Space;
 import io.agentsync.model.Moment;
 import io.agentsync.model.ReadOnlyStoreException;
 import io.agentsync.model.SyncResult;
 import io.agentsync.model.TimeSource;
 import io.agentsync.model.report.Audience;
+import io.agentsync.model.text.Scope;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -54,7 +54,7 @@ final class SharedParts {
 
   SharedParts(
       JournalStore store,
-      Optional<String> run,
+      Scope scope,
       Supplier<Audience> findAudience,
       SynchronizerBuilder settings) {
     this.store = store;
@@ -63,23 +63,18 @@ final class SharedParts {
     this.listener = ListenerThread.of(settings.listeners);
     this.handle =
         new StoreHandle(store, time, settings.shutdownGrace, listener, settings.sampling());
-    run.ifPresent(handle::useRun);
+    handle.useScope(scope);
     handle.describeStoreAs(() -> findAudience.get().description().orElseThrow().get());
     this.arrivals = new ArrivalLog(store, time, handle);
     this.findAudience = findAudience;
     this.operator = settings.operator();
     List<WaitObserver> all = new ArrayList<>(settings.observers);
     if (listener.isPresent()) {
-      PolledRuns runs = new PolledRuns(run, other -> admin(other, handle));
+      PolledRuns runs = new PolledRuns(scope.run(), other -> admin(Scope.ofRun(other), handle));
       all.add(runs);
       listener.get().watchCauses(runs::causes, time);
     }
     this.observers = List.copyOf(all);
-  }
-
-  /** Returns the space that holds the sync points of a run. */
-  static Space syncPoints(Optional<String> run) {
-    return new Space(SyncSpaces.SYNC_POINTS, run);
   }
 
   /** Returns the registry, in which {@code owner} owns the agents that it executes. */
@@ -91,11 +86,12 @@ final class SharedParts {
   }
 
   /** Creates the operations on a run, or on the whole store. */
-  synchronized StoreAdmin admin(Optional<String> run, StoreHandle owner) {
+  synchronized StoreAdmin admin(Scope scope, StoreHandle owner) {
     if (audience == null) {
       audience = findAudience.get();
     }
-    return new StoreAdmin(store, syncPoints(run), time, audience, owner, arrivals, operator);
+    return new StoreAdmin(
+        store, SyncSpaces.syncPoints(scope), time, audience, owner, arrivals, operator);
   }
 
   /**

@@ -10,6 +10,7 @@ import io.agentsync.model.StoreException;
 import io.agentsync.model.TimeSource;
 import io.agentsync.model.Timeouts;
 import io.agentsync.model.report.Audience;
+import io.agentsync.model.text.Scope;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -27,7 +28,7 @@ import java.util.function.Supplier;
 public final class SynchronizerBuilder {
   private Optional<String> store = Optional.empty();
   private Optional<Supplier<String>> password = Optional.empty();
-  private Optional<String> run = Optional.empty();
+  private Scope scope = Scope.NONE;
   Duration timeout = AgentSynchronizer.DEFAULT_TIMEOUT;
   Duration shutdownGrace = Duration.ZERO;
   private Durability durability = Durability.POWER;
@@ -89,7 +90,19 @@ public final class SynchronizerBuilder {
    * @throws InvalidRequestException if the name is not {@linkplain Names valid}
    */
   public SynchronizerBuilder run(String name) {
-    this.run = Optional.of(Names.require("run name", name));
+    this.scope = Scope.ofRun(Optional.of(Names.require("run name", name)));
+    return this;
+  }
+
+  /**
+   * Puts all agents and calls of the synchronizer into a job, instead of a {@linkplain #run run}.
+   * The default is the value of {@code AGENT_SYNC_JOB}, which takes precedence over {@code
+   * AGENT_SYNC_RUN}.
+   *
+   * @throws InvalidRequestException if the ID is not {@linkplain Names valid}
+   */
+  public SynchronizerBuilder job(String id) {
+    this.scope = Scope.ofJob(Names.require("job ID", id));
     return this;
   }
 
@@ -200,7 +213,7 @@ public final class SynchronizerBuilder {
     Path from = directory;
     return new AgentSynchronizer(
         location.open(durability, password, environment),
-        RunName.find(run, environment),
+        RunName.scope(scope, environment),
         () -> {
           StoreLocation unnamed = StoreLocation.find(Optional.empty(), variables, from);
           String here = location.absolute();

@@ -1,5 +1,6 @@
 package io.agentsync;
 
+import io.agentsync.internal.follow.JournalReader.Reading;
 import io.agentsync.journal.Engines;
 import io.agentsync.journal.JournalStore;
 import io.agentsync.journal.ServerClock;
@@ -9,6 +10,7 @@ import io.agentsync.model.Moment;
 import io.agentsync.model.StoreUnreachableException;
 import io.agentsync.model.TimeSource;
 import io.agentsync.model.report.Audience;
+import io.agentsync.model.text.Scope;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
@@ -118,7 +120,7 @@ final class Machines implements AutoCloseable {
       AgentSynchronizer process =
           new AgentSynchronizer(
               store,
-              Optional.empty(),
+              Scope.NONE,
               () -> new Audience(Optional.of(location), Optional.of(() -> location), true),
               AgentSynchronizer.builder().time(this));
       opened.add(process);

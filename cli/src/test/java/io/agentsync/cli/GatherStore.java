@@ -73,7 +73,7 @@ final class GatherStore {
   }
 
   GatherStore collect(String lead) {
-    records.add(new Collect(op(), lead, at()));
+    records.add(new Collect(op(), 1, lead, at()));
     return this;
   }
 
@@ -83,7 +83,7 @@ final class GatherStore {
   }
 
   GatherStore lose(String worker) {
-    records.add(new Lose(op(), worker, Optional.empty(), "its process has exited", at()));
+    records.add(new Lose(op(), 1, worker, Optional.empty(), "its process has exited", at()));
     return this;
   }
 

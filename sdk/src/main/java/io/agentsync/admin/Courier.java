@@ -14,6 +14,7 @@ import io.agentsync.internal.syncpoint.DeliverOperation;
 import io.agentsync.internal.syncpoint.DeliverOperation.Content;
 import io.agentsync.internal.syncpoint.DeliverOperation.Receipt;
 import io.agentsync.internal.syncpoint.EvidenceOperation;
+import io.agentsync.internal.view.SyncSpaces;
 import io.agentsync.journal.JournalName;
 import io.agentsync.journal.JournalStore;
 import io.agentsync.model.Delivery;
@@ -24,6 +25,7 @@ import io.agentsync.model.SyncStatus;
 import io.agentsync.model.TimeSource;
 import io.agentsync.model.WorkerFailure;
 import io.agentsync.model.text.Payloads;
+import io.agentsync.model.text.Scope;
 import io.agentsync.model.text.StoredPayload;
 import java.time.Duration;
 import java.time.Instant;
@@ -59,7 +61,7 @@ public final class Courier {
 
   private final Route route;
   private final String id;
-  private final boolean inRun;
+  private final Scope scope;
   private final String worker;
   private final Consumer<String> notes;
   private final DeliveryRetries retries;
@@ -77,7 +79,7 @@ public final class Courier {
   private Courier(Route route, String worker, Consumer<String> notes, Optional<Duration> limit) {
     this.route = route;
     this.id = route.gather().id();
-    this.inRun = route.gather().space().run().isPresent();
+    this.scope = SyncSpaces.scopeOf(route.gather().space());
     this.worker = Names.require("agent ID", worker);
     this.notes = notes;
     this.retries = new DeliveryRetries(route.time(), limit.orElse(RETRY_TIME), new Retried(limit));
@@ -92,12 +94,12 @@ public final class Courier {
   public Delivery start() {
     return route
         .arrivals()
-        .attempt(id, worker, () -> record(DeliverOperation.of(worker, inRun, Optional.empty())));
+        .attempt(id, worker, () -> record(DeliverOperation.of(worker, scope, Optional.empty())));
   }
 
   /** Records the start of a worker that lives as long as this process (G-6). */
   public Delivery startSupervised() {
-    return record(DeliverOperation.supervisedStart(worker, inRun, route.handle().session().id()));
+    return record(DeliverOperation.supervisedStart(worker, scope, route.handle().session().id()));
   }
 
   private Delivery record(DeliverOperation start) {
@@ -185,7 +187,7 @@ public final class Courier {
   private Delivery send(Content content) {
     StoreSession session = retries.run(route.handle()::session);
     DeliverOperation operation =
-        DeliverOperation.of(worker, inRun, Optional.of(content)).withId(session.newOperationId());
+        DeliverOperation.of(worker, scope, Optional.of(content)).withId(session.newOperationId());
     Receipt receipt;
     try {
       receipt = retries.run(() -> session.run(route.gather(), operation));

@@ -49,6 +49,7 @@ import io.agentsync.model.TimeSource;
 import io.agentsync.model.UnknownSyncPointException;
 import io.agentsync.model.UnreadableSyncPointException;
 import io.agentsync.model.report.Audience;
+import io.agentsync.model.text.Scope;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
@@ -117,6 +118,11 @@ public final class StoreAdmin {
     this.inspector = new StoreInspector(combined, this.time, audience);
     OperatorRepairs repairs = new OperatorRepairs(store, inspector, handle, this.time, operator);
     this.reports = new Reports(space, this::spaces, inspector, repairs);
+  }
+
+  /** Returns the run or job that this instance covers. */
+  public Scope scope() {
+    return SyncSpaces.scopeOf(space);
   }
 
   /** Returns the surveys, diagnoses and repairs in their typed form. */

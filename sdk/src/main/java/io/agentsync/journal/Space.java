@@ -22,12 +22,17 @@ public record Space(String kind, Optional<String> run) implements Comparable<Spa
     return new JournalName(this, id);
   }
 
+  /** Returns whether this space belongs to a job, whose ID is then the name of the run. */
+  public boolean inJob() {
+    return run.isPresent() && kind.startsWith("job");
+  }
+
   /**
-   * Describes this space for use in messages: {@code run <run> of <location>}, or just the location
-   * if the space is outside any run.
+   * Describes this space for use in messages: {@code run <run> of <location>}, the same with {@code
+   * job}, or just the location if the space is outside any run.
    */
   public String in(String location) {
-    return run.isPresent() ? "run " + run.get() + " of " + location : location;
+    return run.isPresent() ? (inJob() ? "job " : "run ") + run.get() + " of " + location : location;
   }
 
   @Override

@@ -2,18 +2,23 @@ package io.agentsync.internal.codec;
 
 import io.agentsync.internal.codec.SyncRecordCodec.CauseCodec;
 import io.agentsync.internal.syncpoint.DeliverOperation.Content;
+import io.agentsync.internal.syncpoint.EndRules;
+import io.agentsync.internal.syncpoint.Gather;
 import io.agentsync.internal.syncpoint.GatherPlan;
 import io.agentsync.internal.syncpoint.GatherRecord;
 import io.agentsync.internal.syncpoint.GatherRecord.Collect;
 import io.agentsync.internal.syncpoint.GatherRecord.Deliver;
 import io.agentsync.internal.syncpoint.GatherRecord.Discard;
 import io.agentsync.internal.syncpoint.GatherRecord.Evidence;
+import io.agentsync.internal.syncpoint.GatherRecord.GiveUp;
 import io.agentsync.internal.syncpoint.GatherRecord.Lead;
 import io.agentsync.internal.syncpoint.GatherRecord.Lose;
+import io.agentsync.internal.syncpoint.GatherRecord.Reopen;
 import io.agentsync.internal.syncpoint.GatherRecord.Start;
 import io.agentsync.model.InvalidRequestException;
 import io.agentsync.model.WorkerFailure;
 import io.agentsync.model.text.StoredPayload;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -39,7 +44,12 @@ public final class GatherRecordCodec {
   static GatherRecord read(String kind, FieldReader in) throws DamagedRecordException {
     return switch (kind) {
       case "start" ->
-          new Start(in.id("op"), in.agent("agent"), in.optionalId("session"), in.moment());
+          new Start(
+              in.id("op"),
+              in.agent("agent"),
+              in.optionalId("session"),
+              in.optionalFlag("inJob"),
+              in.moment());
       case "deliver" ->
           new Deliver(
               in.id("op"),
@@ -60,16 +70,25 @@ public final class GatherRecordCodec {
       case "lose" ->
           new Lose(
               in.id("op"),
+              attempt(in),
               in.agent("agent"),
               in.optionalId("start"),
               in.text("reason"),
               in.moment());
       case "evidence" ->
           new Evidence(in.id("op"), in.agent("agent"), CauseCodec.read(in), in.moment());
-      case "collect" -> new Collect(in.id("op"), in.agent("agent"), in.moment());
+      case "collect" -> new Collect(in.id("op"), attempt(in), in.agent("agent"), in.moment());
       case "discard" -> new Discard(in.id("op"), in.id("after"), in.moment());
+      case "giveup" -> new GiveUp(in.id("op"), in.agent("agent"), in.id("delivery"), in.moment());
+      case "reopen" ->
+          new Reopen(
+              in.id("op"), attempt(in), in.optionalId("after"), in.text("actor"), in.moment());
       default -> throw new DamagedRecordException("is of an unknown kind");
     };
+  }
+
+  private static long attempt(FieldReader in) throws DamagedRecordException {
+    return Math.max(Gather.NUMBER, in.countOrZero("attempt"));
   }
 
   private static Optional<WorkerFailure> failure(@Nullable FieldReader in)
@@ -99,7 +118,11 @@ public final class GatherRecordCodec {
           workers,
           expected.orElse(workers.size()),
           in.optionalCount("atLeast"),
-          in.duration("timeoutMillis"));
+          in.duration("timeoutMillis"),
+          new EndRules(
+              in.optionalFlag("quorum"),
+              in.optionalFlag("failFast"),
+              in.optionalTimeout("retryGraceMillis")));
     } catch (InvalidRequestException e) {
       throw new DamagedRecordException("has an invalid plan: " + e.getMessage());
     }
@@ -108,6 +131,7 @@ public final class GatherRecordCodec {
   static void write(FieldWriter out, GatherRecord record) {
     if (record instanceof Start it) {
       begin(out, "start", it).put("agent", it.agent()).put("session", it.supervisor());
+      out.putIfTrue("inJob", it.inJob());
     } else if (record instanceof Deliver it) {
       begin(out, "deliver", it).put("agent", it.agent()).put("payload", it.payload());
       if (it.bytes() > 0) {
@@ -123,15 +147,22 @@ public final class GatherRecordCodec {
       out.putIfAny("workers", plan.workers()).put("atLeast", plan.atLeast());
       out.put("timeoutMillis", plan.timeout().toMillis());
       out.putIfTrue("streams", it.streams()).putIfTrue("stays", it.stays());
+      EndRules rules = plan.endRules();
+      out.putIfTrue("quorum", rules.quorum()).putIfTrue("failFast", rules.failFast());
+      out.put("retryGraceMillis", rules.retryGrace().map(Duration::toMillis));
     } else if (record instanceof Lose it) {
-      begin(out, "lose", it).put("agent", it.agent());
+      begin(out, "lose", it, it.attempt()).put("agent", it.agent());
       out.put("start", it.start()).put("reason", it.reason());
     } else if (record instanceof Evidence it) {
       CauseCodec.write(begin(out, "evidence", it).put("agent", it.agent()), it.cause());
     } else if (record instanceof Collect it) {
-      begin(out, "collect", it).put("agent", it.agent());
+      begin(out, "collect", it, it.attempt()).put("agent", it.agent());
     } else if (record instanceof Discard it) {
       begin(out, "discard", it).put("after", it.after());
+    } else if (record instanceof GiveUp it) {
+      begin(out, "giveup", it).put("agent", it.agent()).put("delivery", it.failure());
+    } else if (record instanceof Reopen it) {
+      begin(out, "reopen", it, it.attempt()).put("after", it.after()).put("actor", it.actor());
     }
     out.at(record.at());
   }
@@ -143,5 +174,11 @@ public final class GatherRecordCodec {
 
   private static FieldWriter begin(FieldWriter out, String kind, GatherRecord record) {
     return out.put("kind", kind).put("op", record.op());
+  }
+
+  private static FieldWriter begin(
+      FieldWriter out, String kind, GatherRecord record, long attempt) {
+    begin(out, kind, record);
+    return attempt == Gather.NUMBER ? out : out.put("attempt", attempt);
   }
 }

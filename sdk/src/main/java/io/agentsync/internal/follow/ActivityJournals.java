@@ -9,6 +9,7 @@ import io.agentsync.journal.Journal;
 import io.agentsync.journal.JournalName;
 import io.agentsync.journal.JournalStore;
 import io.agentsync.journal.Space;
+import io.agentsync.model.text.Scope;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -29,10 +30,16 @@ import org.slf4j.LoggerFactory;
 public final class ActivityJournals {
 
   public static final Space SPACE = Space.of("activity");
+  public static final String OF_JOBS = "jobactivity";
 
   private static final Logger LOG = LoggerFactory.getLogger(ActivityJournals.class);
 
   private ActivityJournals() {}
+
+  /** Returns the space for the activity of a scope's agents. */
+  public static Space in(Scope scope) {
+    return scope.isJob() ? new Space(OF_JOBS, scope.run()) : SPACE;
+  }
 
   /** Returns the sorted IDs of the agents that have a journal, or only a tombstone. */
   public static Set<String> agents(JournalStore store) {

@@ -10,16 +10,23 @@ import io.agentsync.internal.view.StoreView;
 import io.agentsync.journal.JournalName;
 import io.agentsync.journal.Space;
 import io.agentsync.model.Problem;
+import io.agentsync.model.text.Scope;
 import java.util.Collection;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 
-/** The journals of agents. Runs share them. */
+/** The journals of agents. Runs share them, and each job has its own (JOB-1). */
 public enum AgentJournals implements JournalKind<AgentRecord, AgentState> {
   KIND;
 
   public static final Space SPACE = Space.of("agents");
+  public static final String OF_JOBS = "jobagents";
+
+  /** Returns the registry that a scope uses. */
+  public static Space in(Scope scope) {
+    return scope.isJob() ? new Space(OF_JOBS, scope.run()) : SPACE;
+  }
 
   public static JournalName of(String agent) {
     return SPACE.journal(agent);

@@ -9,6 +9,7 @@ import io.agentsync.model.Cause;
 import io.agentsync.model.Moment;
 import io.agentsync.model.SyncResult;
 import io.agentsync.model.TimeSource;
+import io.agentsync.model.text.Scope;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -67,7 +68,7 @@ public final class StoreHandle implements OngoingWork.Owner {
   private volatile @Nullable StoreSession session;
   private volatile boolean closed;
   private volatile @Nullable Supplier<String> description;
-  private volatile @Nullable String run;
+  private volatile Scope scope = Scope.NONE;
 
   /** Keeps the session from forgetting the run for as long as this handle is reachable. */
   @SuppressWarnings("UnusedVariable")
@@ -104,9 +105,9 @@ public final class StoreHandle implements OngoingWork.Owner {
     this.results = results;
   }
 
-  private StoreHandle(StoreHandle root, String run) {
+  private StoreHandle(StoreHandle root, Scope scope) {
     this.root = root;
-    this.run = run;
+    this.scope = scope;
     this.sampling = root.sampling;
     this.store = root.store;
     this.time = root.time;
@@ -116,8 +117,8 @@ public final class StoreHandle implements OngoingWork.Owner {
   }
 
   /** Returns a handle for a run that can be closed separately, and is closed with the root. */
-  public StoreHandle view(String run) {
-    return new StoreHandle(root, run);
+  public StoreHandle view(Scope other) {
+    return new StoreHandle(root, other);
   }
 
   @Override
@@ -125,9 +126,13 @@ public final class StoreHandle implements OngoingWork.Owner {
     return root;
   }
 
-  /** Names the run that this handle is for, before it is used. */
-  public void useRun(String name) {
-    run = name;
+  /** Names the run or job that this handle is for, before it is used. */
+  public void useScope(Scope value) {
+    scope = value;
+  }
+
+  public Scope scope() {
+    return scope;
   }
 
   /** Returns whether this handle or its root has been closed. */
@@ -197,7 +202,7 @@ public final class StoreHandle implements OngoingWork.Owner {
       StoreSession mine = session;
       if (mine == null) {
         mine = root == this ? beginSession() : root.session();
-        String name = run;
+        String name = scope.run().orElse(null);
         outcomesOfRun = name == null ? null : mine.holdRun(name);
         session = mine;
         mine.causeListeners().addAll(causeListeners);

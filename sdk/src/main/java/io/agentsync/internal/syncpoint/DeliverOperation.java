@@ -5,6 +5,7 @@ import io.agentsync.internal.syncpoint.GatherRecord.Start;
 import io.agentsync.model.Delivery.Status;
 import io.agentsync.model.Moment;
 import io.agentsync.model.WorkerFailure;
+import io.agentsync.model.text.Scope;
 import io.agentsync.model.text.StoredPayload;
 import java.time.Instant;
 import java.util.Objects;
@@ -21,7 +22,7 @@ import java.util.Optional;
  */
 public record DeliverOperation(
     String worker,
-    boolean inRun,
+    Scope scope,
     Optional<Content> content,
     Optional<String> supervisor,
     Optional<String> op,
@@ -47,20 +48,20 @@ public record DeliverOperation(
   public record Receipt(Status status, Optional<FirstResult> earlier, Optional<Instant> deadline) {}
 
   /** Returns the operation before its first step. */
-  public static DeliverOperation of(String worker, boolean inRun, Optional<Content> content) {
+  public static DeliverOperation of(String worker, Scope scope, Optional<Content> content) {
     return new DeliverOperation(
-        worker, inRun, content, Optional.empty(), Optional.empty(), Optional.empty());
+        worker, scope, content, Optional.empty(), Optional.empty(), Optional.empty());
   }
 
   /** Returns the start of a worker for which a session will deliver. */
-  public static DeliverOperation supervisedStart(String worker, boolean inRun, String session) {
+  public static DeliverOperation supervisedStart(String worker, Scope scope, String session) {
     return new DeliverOperation(
-        worker, inRun, Optional.empty(), Optional.of(session), Optional.empty(), Optional.empty());
+        worker, scope, Optional.empty(), Optional.of(session), Optional.empty(), Optional.empty());
   }
 
   /** Returns an operation that can be retried, because it recognizes its own record (J-6). */
   public DeliverOperation withId(String id) {
-    return new DeliverOperation(worker, inRun, content, supervisor, Optional.of(id), written);
+    return new DeliverOperation(worker, scope, content, supervisor, Optional.of(id), written);
   }
 
   @Override
@@ -80,7 +81,7 @@ public record DeliverOperation(
       return new Step.Append<>(record, withId(record.op()));
     }
     return new Step.Append<>(
-        record, new DeliverOperation(worker, inRun, content, supervisor, op, Optional.of(record)));
+        record, new DeliverOperation(worker, scope, content, supervisor, op, Optional.of(record)));
   }
 
   private Receipt receipt(Status status, Optional<Gather> gather) {
@@ -98,7 +99,7 @@ public record DeliverOperation(
   /** Returns the receipt if a record would add nothing. */
   private Optional<Status> known(Gather gather) {
     // Outside a run, a worker that comes after the end belongs to another job (G-7).
-    if (gather.hasCountedSuccess(worker) && (inRun || gather.open())) {
+    if (gather.hasCountedSuccess(worker) && (scope.run().isPresent() || gather.open())) {
       return isNewsToTheLead(gather) ? Optional.empty() : Optional.of(Status.ALREADY_DELIVERED);
     }
     // A late start is recorded only to keep an earlier attempt's receipt from passing for its own.
@@ -112,12 +113,12 @@ public record DeliverOperation(
     FirstResult first = Objects.requireNonNull(gather.firstResults.get(worker));
     return gather.open()
         && !first.cameAgain()
-        && content.map(it -> !first.isRepeatedBy(it)).orElse(!inRun);
+        && content.map(it -> !first.isRepeatedBy(it)).orElse(scope.run().isEmpty());
   }
 
   private GatherRecord record(Optional<Gather> gather, Moment now, String op) {
     if (content.isEmpty()) {
-      return new Start(op, worker, supervisor, now);
+      return new Start(op, worker, supervisor, scope.isJob(), now);
     }
     if (gather.filter(it -> it.open() && it.hasCountedSuccess(worker)).isPresent()) {
       // This record cannot count, and its result would escape the limit on the size (G-10).

@@ -8,8 +8,10 @@ import io.agentsync.internal.syncpoint.GatherRecord.Collect;
 import io.agentsync.internal.syncpoint.GatherRecord.Deliver;
 import io.agentsync.internal.syncpoint.GatherRecord.Discard;
 import io.agentsync.internal.syncpoint.GatherRecord.Evidence;
+import io.agentsync.internal.syncpoint.GatherRecord.GiveUp;
 import io.agentsync.internal.syncpoint.GatherRecord.Lead;
 import io.agentsync.internal.syncpoint.GatherRecord.Lose;
+import io.agentsync.internal.syncpoint.GatherRecord.Reopen;
 import io.agentsync.internal.syncpoint.GatherRecord.Start;
 import io.agentsync.internal.syncpoint.SyncRecord.Arrive;
 import io.agentsync.internal.syncpoint.SyncRecord.Excuse;
@@ -27,20 +29,24 @@ import io.agentsync.model.WorkerFailure;
 import io.agentsync.model.text.WaitKind;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The only generation in the journal of a gather (G-1 to G-11).
+ * One attempt of a gather (G-1 to G-14). Only a gather in a job can have more than one (JOB-4).
  *
  * <p>At a {@link Barrier}, the agents that arrive are also the ones that wait. Here they differ:
  * the {@link #claims} are the waiting leads, while {@link #arrived} and {@link #missing} are
@@ -48,7 +54,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Gather extends Generation {
 
-  /** The number of every gather's generation. */
+  /** The number of a gather's first attempt. */
   public static final long NUMBER = 1;
 
   /** The limit on all results together, which bounds what a lead has to read (G-10). */
@@ -63,8 +69,16 @@ public final class Gather extends Generation {
 
   private final Workers workers = new Workers();
 
-  /** What became of each record of a worker or lead, by {@code op}. */
-  private final Map<String, Status> receipts = new HashMap<>();
+  /** What became of each record of a worker or lead, by {@code op}, in all attempts. */
+  private final Map<String, Status> receipts;
+
+  /** All attempts, oldest first. They share this list. */
+  private final List<Gather> attempts;
+
+  /** The first success of each worker that came after the end, for the next attempt. */
+  private final Map<String, Fate> lateSuccesses = new LinkedHashMap<>();
+
+  private final Map<String, FirstResult> lateResults = new HashMap<>();
 
   /** The receipt for the last delivery of each worker that has not started again since. */
   final Map<String, Status> lastReceipts = new HashMap<>();
@@ -74,12 +88,8 @@ public final class Gather extends Generation {
   private final Map<String, CauseFacts> evidence = new HashMap<>();
   private final Map<String, Moment> workersSeen = new HashMap<>();
 
-  /** Whether the latest call of each lead meant to stay until the end. */
-  private final Map<String, Boolean> leads = new HashMap<>();
-
-  private final Set<String> streamingClaims = new HashSet<>();
+  final Leads leads = new Leads();
   private final Set<String> running = new HashSet<>();
-  private final Set<String> collectors = new HashSet<>();
   private final Set<String> late = new HashSet<>();
   private @Nullable LastDelivery last;
   private long bytes;
@@ -88,9 +98,28 @@ public final class Gather extends Generation {
   private Moment changedAt;
 
   Gather(GatherRecord first) {
-    super(NUMBER, first.op(), Duration.ZERO, first.at());
+    this(first, new ArrayList<>(), new HashMap<>());
+  }
+
+  private Gather(GatherRecord first, List<Gather> attempts, Map<String, Status> receipts) {
+    super(NUMBER + attempts.size(), first.op(), Duration.ZERO, first.at());
     this.lastOp = first.op();
     this.changedAt = first.at();
+    this.attempts = attempts;
+    this.receipts = receipts;
+    attempts.add(this);
+  }
+
+  /** Returns another attempt of the same gather. */
+  Optional<Gather> attempt(long number) {
+    return number >= NUMBER && number <= attempts.size()
+        ? Optional.of(attempts.get((int) (number - NUMBER)))
+        : Optional.empty();
+  }
+
+  /** Returns the newest attempt of the same gather that meets a condition. */
+  Optional<Gather> newestAttempt(Predicate<Gather> wanted) {
+    return attempts.stream().filter(wanted).reduce((earlier, later) -> later);
   }
 
   @Override
@@ -200,7 +229,7 @@ public final class Gather extends Generation {
 
   /** Returns the waiting leads that take each result as it arrives (G-13). */
   public List<Arrive> streamingLeads() {
-    return claims().stream().filter(claim -> streamingClaims.contains(claim.op())).toList();
+    return claims().stream().filter(claim -> leads.streams(claim.op())).toList();
   }
 
   /** Returns the workers whose failure counts although they have started again (G-12). */
@@ -217,16 +246,34 @@ public final class Gather extends Generation {
 
   /** Returns whether the leads have received the outcome (G-9). */
   public boolean collected() {
+    Set<String> collectors = leads.collectors();
     boolean workersCollect = collectors.stream().anyMatch(workers::hasPlace);
     return workersCollect ? collectors.containsAll(succeeded()) : !collectors.isEmpty();
   }
 
   /** Returns whether all leads have left on purpose, and none has come for the outcome (G-14). */
   public boolean abandoned() {
-    return !leads.isEmpty()
-        && !leads.containsValue(false)
-        && claims.empty()
-        && collectors.isEmpty();
+    return leads.allMeantToStay() && claims.empty() && leads.collectors().isEmpty();
+  }
+
+  /** Returns the failures whose workers still have time to start again (JOB-2). */
+  public Collection<Deliver> awaitedRetries() {
+    return open() ? workers.retriable() : List.of();
+  }
+
+  /** Returns whether a quorum or {@code failFast} has ended it before its last worker (JOB-3). */
+  public boolean endedEarly() {
+    return !open() && hasBegun() && tally().isFinal() && !workers.allAccountedFor();
+  }
+
+  /** Returns whether failures stand in the way of a success or, without a plan, may do so. */
+  boolean isFailing() {
+    return hasBegun() ? tally().isHopeless() : workers.anyGivenUp();
+  }
+
+  /** Returns whether every worker of the plan has succeeded. */
+  boolean hasAllResults() {
+    return plan().filter(it -> it.size() == workers.successes()).isPresent();
   }
 
   /** Returns the operation ID of the last record that counted, for a {@link Discard}. */
@@ -259,8 +306,11 @@ public final class Gather extends Generation {
   /** Frees the results, and keeps none from now on. No outcome depends on them. */
   public void forgetResults() {
     if (hasResults) {
-      hasResults = false;
-      workers.forgetResults();
+      for (Gather attempt : attempts) {
+        attempt.hasResults = false;
+        attempt.workers.forgetResults();
+        attempt.lateSuccesses.replaceAll((worker, fate) -> fate.withoutResult());
+      }
     }
   }
 
@@ -328,11 +378,11 @@ public final class Gather extends Generation {
   }
 
   boolean hasLed(String agent) {
-    return leads.containsKey(agent);
+    return leads.latestCallOf(agent).isPresent();
   }
 
   boolean collectedBy(String lead) {
-    return collectors.contains(lead);
+    return leads.collectors().contains(lead);
   }
 
   boolean hasRoomFor(long more) {
@@ -361,7 +411,7 @@ public final class Gather extends Generation {
       running.add(record.agent());
       evidence.remove(record.agent());
       noteReturn(record.agent());
-      changed(record.op(), record.at());
+      counted(record.op(), record.at(), Optional.empty());
     }
   }
 
@@ -381,16 +431,23 @@ public final class Gather extends Generation {
     boolean tooLarge = receipt == Status.RECORDED && failure.equals(Optional.of(NO_ROOM));
     receipts.put(record.op(), tooLarge ? Status.TOO_LARGE : receipt);
     lastReceipts.put(worker, tooLarge ? Status.TOO_LARGE : receipt);
+    Fate fate =
+        new Fate(hasResults && failure.isEmpty() ? record.payload() : Optional.empty(), failure);
     if (!open()) {
       late.add(worker);
+      if (failure.isEmpty() && !workers.hasSucceeded(worker)) {
+        lateSuccesses.putIfAbsent(worker, fate);
+        lateResults.putIfAbsent(worker, FirstResult.of(record));
+      }
     } else if (workers.hasSucceeded(worker)) {
       noteReturn(worker);
       return;
     } else if (failure.isEmpty() || !workers.isExcused(worker)) {
       running.remove(worker);
-      workers.set(
-          worker,
-          new Fate(hasResults && failure.isEmpty() ? record.payload() : Optional.empty(), failure));
+      workers.set(worker, fate);
+      if (record.failure().isPresent()) {
+        workers.allowRetry(record);
+      }
       if (first().isPresent() && workers.hasPlace(worker)) {
         Moment since = last == null ? first().get().at() : last.at();
         last = new LastDelivery(record.op(), worker, record.at(), since.elapsedUntil(record.at()));
@@ -408,15 +465,12 @@ public final class Gather extends Generation {
       return;
     }
     receipts.put(record.op(), Status.RECORDED);
-    leads.put(record.agent(), record.stays());
-    claims.add(record.asArrival());
-    if (record.streams()) {
-      streamingClaims.add(record.op());
-    }
+    leads.add(record);
+    claims.add(record.asArrival(number()));
     if (plan().isEmpty()) {
       workers.fix(record.plan());
       deadlines = new Deadlines(record.plan().timeout());
-      deadlines.arrived(record.asArrival());
+      deadlines.arrived(record.asArrival(number()));
     }
     counted(record.op(), record.at(), Optional.empty());
   }
@@ -437,7 +491,40 @@ public final class Gather extends Generation {
   }
 
   void collect(Collect record) {
-    collectors.add(record.agent());
+    leads.collect(record.agent());
+  }
+
+  void giveUp(GiveUp record) {
+    if (workers.giveUp(record)) {
+      counted(record.op(), record.at(), Optional.empty());
+    }
+  }
+
+  /** Returns the next attempt, if the record begins it (JOB-4). */
+  Optional<Gather> reopen(Reopen record) {
+    // An attempt that the writer saw open may have succeeded since.
+    boolean asSeen = record.after().map(op -> open() && op.equals(lastOp)).orElse(!open());
+    if (record.attempt() != number() + 1 || !asSeen) {
+      return Optional.empty();
+    }
+    if (open()) {
+      Optional<String> reason =
+          Optional.of("workers had failed, and it was reopened without a lead");
+      end = new End(SyncOutcome.ABORTED, reason, Optional.empty(), record.op(), record.at());
+    }
+    Gather next = new Gather(record, attempts, receipts);
+    workers.allSuccesses().forEach(next.workers::set);
+    lateSuccesses.forEach(next.workers::set);
+    next.firstResults.putAll(firstResults);
+    next.firstResults.putAll(lateResults);
+    next.lastReceipts.putAll(lastReceipts);
+    for (String worker : next.succeeded()) {
+      next.see(worker, workersSeen.getOrDefault(worker, record.at()));
+      next.lastReceipts.put(worker, Status.RECORDED);
+    }
+    next.bytes = bytes;
+    next.hasResults = hasResults;
+    return Optional.of(next);
   }
 
   void discard(Discard record) {
@@ -468,8 +555,8 @@ public final class Gather extends Generation {
   @Override
   void timeout(Timeout record) {
     if (deadlines.running(record.deadline()).isPresent()) {
-      SyncOutcome outcome = hasEnough() ? SyncOutcome.FORCED : SyncOutcome.TIMED_OUT;
-      Optional<String> reason = Optional.of(tally() + " by the deadline" + minimum());
+      SyncOutcome outcome = tally().outcomeAtDeadline();
+      Optional<String> reason = Optional.of(tally().words(" by the deadline"));
       Instant due = due(Optional.of(record.deadline()), record.at());
       end =
           new End(outcome, reason, Optional.empty(), record.op(), record.at(), record.cause(), due);
@@ -503,36 +590,17 @@ public final class Gather extends Generation {
   /** Notes that a record has counted, and ends the gather if no worker is left to wait for. */
   private void counted(String op, Moment at, Optional<String> actor) {
     changed(op, at);
-    if (open() && workers.allAccountedFor()) {
-      SyncOutcome outcome = outcome();
+    if (open() && hasBegun() && tally().isFinal()) {
+      SyncOutcome outcome = tally().outcome();
       Optional<String> reason =
-          outcome == SyncOutcome.COMPLETED ? excusedWords() : Optional.of(tally() + minimum());
+          outcome == SyncOutcome.COMPLETED && !tally().hasQuorum()
+              ? excusedWords()
+              : Optional.of(tally().words(""));
       end = new End(outcome, reason, actor, op, at);
     }
   }
 
-  private SyncOutcome outcome() {
-    boolean failed = !workers.placed(it -> it.is(FAILED)).isEmpty();
-    if (!failed && workers.placed(it -> it.is(LOST)).isEmpty()) {
-      return SyncOutcome.COMPLETED;
-    }
-    if (hasEnough()) {
-      return SyncOutcome.FORCED;
-    }
-    return failed ? SyncOutcome.ABORTED : SyncOutcome.AGENT_LOST;
-  }
-
-  private boolean hasEnough() {
-    return workers.successes() >= plan().orElseThrow().needed();
-  }
-
-  private String tally() {
-    int size = plan().orElseThrow().size();
-    return "%d of %d %s succeeded"
-        .formatted(workers.successes(), size, size == 1 ? "worker" : "workers");
-  }
-
-  private String minimum() {
-    return plan().flatMap(GatherPlan::atLeast).map(it -> "; the minimum was " + it).orElse("");
+  private GatherTally tally() {
+    return new GatherTally(plan().orElseThrow(), workers);
   }
 }

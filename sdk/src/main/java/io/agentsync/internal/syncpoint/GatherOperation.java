@@ -23,10 +23,11 @@ interface GatherOperation<T> extends Operation<T> {
     if (point.gather().isPresent() || point.nextNumber() == Gather.NUMBER) {
       return next(point.gather(), point.closed(), now, freshOp);
     }
-    if (point.lacks(head -> head.after() >= Gather.NUMBER)) {
+    long newest = point.nextNumber() - 1;
+    if (point.lacks(head -> head.after() >= newest)) {
       return new Step.Recall<>(this);
     }
-    Optional<EndedGeneration> archived = point.ended(Gather.NUMBER);
+    Optional<EndedGeneration> archived = point.ended(newest);
     Optional<Generation> whole = archived.flatMap(point::whole);
     return archived.isPresent() && whole.isEmpty()
         ? new Step.ReadAgain<>(archived.get(), this)

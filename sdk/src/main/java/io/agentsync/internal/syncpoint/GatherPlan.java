@@ -15,7 +15,11 @@ import java.util.Set;
  * @param atLeast the number of results that is enough; empty if all are needed
  */
 public record GatherPlan(
-    Set<String> workers, int size, Optional<Integer> atLeast, Duration timeout) {
+    Set<String> workers, int size, Optional<Integer> atLeast, Duration timeout, EndRules endRules) {
+  /** Creates a plan that waits for every worker. */
+  public GatherPlan(Set<String> workers, int size, Optional<Integer> atLeast, Duration timeout) {
+    this(workers, size, atLeast, timeout, EndRules.USUAL);
+  }
 
   /**
    * Creates a plan.
@@ -32,9 +36,9 @@ public record GatherPlan(
     int least = atLeast.orElse(size);
     if (least < 1 || least > size) {
       throw new InvalidRequestException(
-          "\"At least %d\" is not possible with %s."
+          "%s is not possible with %s."
               .formatted(
-                  least,
+                  endRules.quorum() ? "A quorum of " + least : "\"At least " + least + "\"",
                   size == 1
                       ? "1 worker. Use 1"
                       : "%1$d workers. Use a number from 1 to %1$d".formatted(size)));
@@ -53,7 +57,10 @@ public record GatherPlan(
 
   /** Returns whether a lead with the other plan shares this plan's outcome. */
   boolean agreesWith(GatherPlan other) {
-    return size == other.size && needed() == other.needed() && workers.equals(other.workers);
+    return size == other.size
+        && needed() == other.needed()
+        && endRules.quorum() == other.endRules.quorum()
+        && workers.equals(other.workers);
   }
 
   String words() {
@@ -61,6 +68,9 @@ public record GatherPlan(
         workers.isEmpty()
             ? "any %d %s".formatted(size, size == 1 ? "worker" : "workers")
             : SpecConflictException.words(workers);
+    if (endRules.quorum()) {
+      return "the first %d of %s".formatted(needed(), who);
+    }
     return needed() == size ? who : "at least %d of %s".formatted(needed(), who);
   }
 }

@@ -8,8 +8,8 @@ import io.agentsync.model.text.StoredPayload;
 import java.util.Optional;
 
 /**
- * A record that only the journal of a gather has. An ID is used once (G-7), so these records name
- * no generation. Deadlines, repairs and removals use the records of {@link SyncRecord}.
+ * A record that only the journal of a gather has. A record that names no attempt belongs to the
+ * newest one. Deadlines, repairs and removals use the records of {@link SyncRecord}.
  */
 public sealed interface GatherRecord extends SyncRecord {
 
@@ -23,13 +23,14 @@ public sealed interface GatherRecord extends SyncRecord {
    * Says that a worker has begun its work, so that its death counts as a loss (G-6).
    *
    * @param supervisor the session that will deliver for the worker when its command has ended
+   * @param inJob whether it takes back the worker's earlier failure (JOB-2)
    */
-  record Start(String op, String agent, Optional<String> supervisor, Moment at)
+  record Start(String op, String agent, Optional<String> supervisor, boolean inJob, Moment at)
       implements GatherRecord {
 
     /** Creates the start of a worker that delivers by itself. */
     public Start(String op, String agent, Moment at) {
-      this(op, agent, Optional.empty(), at);
+      this(op, agent, Optional.empty(), false, at);
     }
 
     @Override
@@ -86,10 +87,10 @@ public sealed interface GatherRecord extends SyncRecord {
     }
 
     /** Returns the arrival that stands for this lead among the waiting agents. */
-    public Arrive asArrival() {
+    public Arrive asArrival(long attempt) {
       return new Arrive(
           op,
-          Gather.NUMBER,
+          attempt,
           agent,
           session,
           new ExpectedSpec(Optional.empty(), Optional.empty()),
@@ -108,11 +109,12 @@ public sealed interface GatherRecord extends SyncRecord {
    * @param start the {@code op} of the worker's newest {@link Start} that the writer saw
    * @param reason the proof, in words
    */
-  record Lose(String op, String agent, Optional<String> start, String reason, Moment at)
+  record Lose(
+      String op, long attempt, String agent, Optional<String> start, String reason, Moment at)
       implements GatherRecord {
     @Override
     public void applyTo(SyncPoint point) {
-      point.gather().filter(Gather::open).ifPresent(gather -> gather.lose(this));
+      point.attempt(attempt).filter(Gather::open).ifPresent(gather -> gather.lose(this));
     }
   }
 
@@ -126,10 +128,13 @@ public sealed interface GatherRecord extends SyncRecord {
   }
 
   /** Says that a lead has received the outcome, so that a cleanup may remove the gather (G-9). */
-  record Collect(String op, String agent, Moment at) implements GatherRecord {
+  record Collect(String op, long attempt, String agent, Moment at) implements GatherRecord {
     @Override
     public void applyTo(SyncPoint point) {
-      point.gather().filter(gather -> !gather.open()).ifPresent(gather -> gather.collect(this));
+      point
+          .attempt(attempt)
+          .filter(gather -> !gather.open())
+          .ifPresent(gather -> gather.collect(this));
     }
   }
 
@@ -143,6 +148,32 @@ public sealed interface GatherRecord extends SyncRecord {
     @Override
     public void applyTo(SyncPoint point) {
       point.gather().filter(Gather::open).ifPresent(gather -> gather.discard(this));
+    }
+  }
+
+  /**
+   * Says that a failed worker has not started again within the grace period for retries (JOB-2).
+   *
+   * @param failure the {@code op} of the worker's {@link Deliver}
+   */
+  record GiveUp(String op, String agent, String failure, Moment at) implements GatherRecord {
+    @Override
+    public void applyTo(SyncPoint point) {
+      point.gather().filter(Gather::open).ifPresent(gather -> gather.giveUp(this));
+    }
+  }
+
+  /**
+   * Begins the next attempt, with the successes of the previous one (JOB-4).
+   *
+   * @param after the {@code op} of the last record that counted in the previous attempt, if this
+   *     record is to end that attempt
+   */
+  record Reopen(String op, long attempt, Optional<String> after, String actor, Moment at)
+      implements GatherRecord {
+    @Override
+    public void applyTo(SyncPoint point) {
+      point.gather().flatMap(gather -> gather.reopen(this)).ifPresent(point::add);
     }
   }
 }

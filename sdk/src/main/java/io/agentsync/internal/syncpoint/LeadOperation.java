@@ -2,7 +2,6 @@ package io.agentsync.internal.syncpoint;
 
 import io.agentsync.internal.syncpoint.GatherRecord.Collect;
 import io.agentsync.internal.syncpoint.GatherRecord.Lead;
-import io.agentsync.internal.syncpoint.Operation.Step;
 import io.agentsync.internal.syncpoint.Operation.WaitingOperation;
 import io.agentsync.internal.syncpoint.SyncRecord.Withdraw;
 import io.agentsync.model.InvalidRequestException;
@@ -15,9 +14,10 @@ import java.util.Optional;
  * lead gave up before the end.
  *
  * @param written the lead's record; empty until the lead has found the gather open
+ * @param attempt the attempt that the lead is waiting for or collecting; 0 before that
  */
 public record LeadOperation(
-    Request request, Optional<Lead> written, Stage stage, boolean givenUpAlready)
+    Request request, Optional<Lead> written, Stage stage, long attempt, boolean givenUpAlready)
     implements GatherOperation<Optional<LeadOperation.Answer>>,
         WaitingOperation<Optional<LeadOperation.Answer>> {
 
@@ -64,22 +64,22 @@ public record LeadOperation(
 
   /** Returns the operation before its first step. */
   public static LeadOperation of(Request request) {
-    return new LeadOperation(request, Optional.empty(), Stage.JOINING, false);
+    return new LeadOperation(request, Optional.empty(), Stage.JOINING, 0, false);
   }
 
   @Override
   public Step<Optional<Answer>> next(
       Optional<Gather> found, boolean spent, Moment now, String freshOp) {
-    Gather gather = found.orElse(null);
+    Gather gather = found.map(this::ownAttempt).orElse(null);
     if (gather == null) {
       if (spent) {
-        throw refusal("has been used and cleaned up. Use a new run or a new ID for each job.");
+        throw refusal("has been used and cleaned up. Use a new job or a new ID.");
       }
       return givenUpAlready ? new Step.Done<>(Optional.empty()) : join(now, freshOp);
     }
     if (!gather.open() && !mayCollect(gather, spent)) {
       throw refusal(
-          "has already ended, and an ID can be used only once. For a new job, use a run (AGENT_SYNC_RUN or inRun) or a new ID. To get the earlier results, run: sync-diag wait "
+          "has already ended, and an ID can be used only once. Give each job its own ID (AGENT_SYNC_JOB or job(...)), or use a new ID for the gather. To get the earlier results, run: sync-diag wait "
               + request.id());
     }
     if (!gather.accepts(request.plan())) {
@@ -91,18 +91,40 @@ public record LeadOperation(
     // One attempt is enough. Without the record, the gather is only kept for longer.
     return spent || stage == Stage.COLLECTING || gather.collectedBy(request.lead())
         ? done(gather, Optional.empty(), now)
-        : new Step.Append<>(new Collect(freshOp, request.lead(), now), at(Stage.COLLECTING));
+        : new Step.Append<>(
+            new Collect(freshOp, gather.number(), request.lead(), now),
+            at(Stage.COLLECTING, gather));
+  }
+
+  /** Returns the attempt that this call, or the wait that it resumes, has joined (JOB-4). */
+  private Gather ownAttempt(Gather newest) {
+    if (attempt > 0) {
+      return newest.attempt(attempt).orElse(newest);
+    }
+    if (written.isPresent()) {
+      return newest.newestAttempt(it -> it.leads.hasCall(written.get().op())).orElse(newest);
+    }
+    // A lead in another process may have been restarted for the new attempt.
+    return newest
+        .newestAttempt(it -> request.resumes() && it.hasLed(request.lead()))
+        .filter(it -> !it.collectedBy(request.lead()) && isOwnCall(it))
+        .orElse(newest);
+  }
+
+  private boolean isOwnCall(Gather led) {
+    return led.leads.latestCallOf(request.lead()).orElseThrow().session().equals(request.session());
   }
 
   private Step<Optional<Answer>> whileOpen(Gather gather, Moment now, String freshOp) {
     String claim = written.map(Lead::op).filter(gather.claims::holds).orElse(null);
     if (!givenUpAlready) {
-      return claim == null ? join(now, freshOp) : new Step.Wait<>(at(Stage.WAITING));
+      return claim == null ? join(now, freshOp) : new Step.Wait<>(at(Stage.WAITING, gather));
     }
     return claim == null
         ? new Step.Done<>(Optional.empty())
         : new Step.Append<>(
-            new Withdraw(freshOp, Gather.NUMBER, gather.nonce(), claim, request.lead(), now), this);
+            new Withdraw(freshOp, gather.number(), gather.nonce(), claim, request.lead(), now),
+            this);
   }
 
   private Step<Optional<Answer>> join(Moment now, String op) {
@@ -116,7 +138,7 @@ public record LeadOperation(
             request.stays(),
             now);
     return new Step.Append<>(
-        lead, new LeadOperation(request, Optional.of(lead), Stage.JOINING, false));
+        lead, new LeadOperation(request, Optional.of(lead), Stage.JOINING, 0, false));
   }
 
   /** Outside a run, an outcome from before the call may belong to an earlier job (G-7). */
@@ -150,18 +172,18 @@ public record LeadOperation(
         "The gather \"%s\" in %s %s".formatted(request.id(), request.location(), reason));
   }
 
-  private LeadOperation at(Stage next) {
-    return new LeadOperation(request, written, next, givenUpAlready);
+  private LeadOperation at(Stage next, Gather gather) {
+    return new LeadOperation(request, written, next, gather.number(), givenUpAlready);
   }
 
   @Override
   public long waitsFor() {
-    return stage == Stage.WAITING && !givenUpAlready ? Gather.NUMBER : 0;
+    return stage == Stage.WAITING && !givenUpAlready ? attempt : 0;
   }
 
   @Override
   public LeadOperation givenUp() {
-    return new LeadOperation(request, written, stage, true);
+    return new LeadOperation(request, written, stage, attempt, true);
   }
 
   @Override

@@ -278,9 +278,14 @@ public final class SyncPoint implements JournalState<SyncRecord> {
     return newest == null ? WaitKind.BARRIER : newest.kind();
   }
 
-  /** Returns the gather, if this is the journal of one. */
+  /** Returns the newest attempt of the gather, if this is the journal of one. */
   public Optional<Gather> gather() {
     return newest().flatMap(Generation::asGather);
+  }
+
+  /** Returns an attempt of the gather, however old it is. */
+  public Optional<Gather> attempt(long number) {
+    return gather().flatMap(newest -> newest.attempt(number));
   }
 
   /** Returns the gather, which the record opens if the ID has never been used (G-2, G-7). */
@@ -461,7 +466,7 @@ public final class SyncPoint implements JournalState<SyncRecord> {
     add(barrier);
   }
 
-  private void add(Generation generation) {
+  void add(Generation generation) {
     withdrawnInAdvance.clear();
     ignored.clear();
     generations.add(generation);

@@ -1,9 +1,16 @@
 package io.agentsync.internal.syncpoint;
 
+import static io.agentsync.model.WorkerFailure.Kind.FAILED;
+import static io.agentsync.model.WorkerFailure.Kind.LOST;
+
+import io.agentsync.internal.syncpoint.GatherRecord.Deliver;
+import io.agentsync.internal.syncpoint.GatherRecord.GiveUp;
 import io.agentsync.internal.syncpoint.GatherRecord.Start;
 import io.agentsync.model.WorkerFailure;
 import io.agentsync.model.text.StoredPayload;
 import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -28,6 +35,10 @@ final class Workers {
     boolean is(WorkerFailure.Kind kind) {
       return failure.isPresent() && failure.get().kind() == kind;
     }
+
+    Fate withoutResult() {
+      return new Fate(Optional.empty(), failure);
+    }
   }
 
   private final Map<String, Start> starts = new HashMap<>();
@@ -41,6 +52,12 @@ final class Workers {
   /** The workers with a place that have succeeded. Once there is a plan, this only grows. */
   private final List<String> successes = new ArrayList<>();
 
+  /** The failures for which the grace period for retries has not been declared over (JOB-2). */
+  private final Map<String, Deliver> retriable = new LinkedHashMap<>();
+
+  /** The workers with a place that have failed or were lost. */
+  private final Set<String> unsuccessful = new HashSet<>();
+
   private @Nullable GatherPlan plan;
 
   Optional<GatherPlan> plan() {
@@ -52,16 +69,34 @@ final class Workers {
     plan = first;
     placed.clear();
     successes.clear();
+    unsuccessful.clear();
     fates.forEach(this::place);
+    retriable.keySet().removeIf(worker -> !awaitsRetryOf(worker));
   }
 
-  /** Notes a start. A worker that was lost is awaited again, and gives up its place (G-6). */
+  /**
+   * Notes a start. A worker that was lost (G-6) or, in a job, has failed (JOB-2) is awaited again,
+   * and gives up its place.
+   */
   void start(Start record) {
-    starts.put(record.agent(), record);
-    Fate fate = fates.get(record.agent());
-    if (fate != null && fate.is(WorkerFailure.Kind.LOST)) {
-      fates.remove(record.agent());
-      placed.remove(record.agent());
+    String worker = record.agent();
+    starts.put(worker, record);
+    Fate fate = fates.get(worker);
+    if (fate != null && (fate.is(LOST) || (record.inJob() && fate.is(FAILED)))) {
+      boolean wasFull = allAccountedFor();
+      fates.remove(worker);
+      placed.remove(worker);
+      unsuccessful.remove(worker);
+      retriable.remove(worker);
+      if (wasFull) {
+        // Another worker may have delivered while the failure was holding the last place.
+        fates.forEach(
+            (other, its) -> {
+              if (!placed.contains(other)) {
+                place(other, its);
+              }
+            });
+      }
     }
   }
 
@@ -73,7 +108,46 @@ final class Workers {
   /** Sets the fate of a worker that has not succeeded (G-5). */
   void set(String worker, Fate fate) {
     fates.put(worker, fate);
+    retriable.remove(worker);
     place(worker, fate);
+  }
+
+  /** Gives a worker that has just failed time for a retry, if the plan may ask for that. */
+  void allowRetry(Deliver failure) {
+    if (awaitsRetryOf(failure.agent())) {
+      retriable.put(failure.agent(), failure);
+    }
+  }
+
+  private boolean awaitsRetryOf(String worker) {
+    return plan == null || (plan.endRules().retryGrace().isPresent() && placed.contains(worker));
+  }
+
+  /** Returns the failures whose workers still have time to start again. */
+  Collection<Deliver> retriable() {
+    return plan == null ? List.of() : Collections.unmodifiableCollection(retriable.values());
+  }
+
+  /** Ends the time for a retry, and returns whether the record is about the newest failure. */
+  boolean giveUp(GiveUp record) {
+    Deliver failure = retriable.get(record.agent());
+    return failure != null
+        && failure.op().equals(record.failure())
+        && retriable.remove(record.agent(), failure);
+  }
+
+  /**
+   * Returns whether a worker with a place has failed or was lost, with no time left for a retry.
+   */
+  boolean anyGivenUp() {
+    return unsuccessful.size() > retriable().size();
+  }
+
+  /** Returns all successes in their order, including those without a place. */
+  Map<String, Fate> allSuccesses() {
+    Map<String, Fate> all = new LinkedHashMap<>(fates);
+    all.values().removeIf(fate -> fate.failure().isPresent());
+    return all;
   }
 
   private void place(String worker, Fate fate) {
@@ -81,6 +155,11 @@ final class Workers {
       placed.add(worker);
       if (fate.failure().isEmpty()) {
         successes.add(worker);
+      }
+      if (fate.is(FAILED) || fate.is(LOST)) {
+        unsuccessful.add(worker);
+      } else {
+        unsuccessful.remove(worker);
       }
     }
   }
@@ -90,7 +169,7 @@ final class Workers {
   }
 
   void forgetResults() {
-    fates.replaceAll((worker, fate) -> new Fate(Optional.empty(), fate.failure()));
+    fates.replaceAll((worker, fate) -> fate.withoutResult());
   }
 
   /** Returns false if the plan names other workers. */

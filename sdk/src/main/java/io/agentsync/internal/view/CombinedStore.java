@@ -1,6 +1,8 @@
 package io.agentsync.internal.view;
 
 import static io.agentsync.internal.view.SyncSpaces.GATHERS;
+import static io.agentsync.internal.view.SyncSpaces.JOB_GATHERS;
+import static io.agentsync.internal.view.SyncSpaces.JOB_POINTS;
 import static io.agentsync.internal.view.SyncSpaces.SYNC_POINTS;
 import static io.agentsync.internal.view.SyncSpaces.gather;
 import static io.agentsync.internal.view.SyncSpaces.gathers;
@@ -45,7 +47,15 @@ public final class CombinedStore extends ReadOnlyStore {
   }
 
   private static boolean combines(Space space) {
-    return space.kind().equals(SYNC_POINTS);
+    return combines(space.kind());
+  }
+
+  private static boolean combines(String kind) {
+    return kind.equals(SYNC_POINTS) || kind.equals(JOB_POINTS);
+  }
+
+  private static String gathersOf(String kind) {
+    return kind.equals(JOB_POINTS) ? JOB_GATHERS : GATHERS;
   }
 
   @Override
@@ -158,7 +168,7 @@ public final class CombinedStore extends ReadOnlyStore {
   public OptionalLong version(String kind) {
     OptionalLong own = store.version(kind);
     OptionalLong more =
-        own.isPresent() && kind.equals(SYNC_POINTS) ? store.version(GATHERS) : OptionalLong.of(0);
+        own.isPresent() && combines(kind) ? store.version(gathersOf(kind)) : OptionalLong.of(0);
     return own.isEmpty() || more.isEmpty()
         ? OptionalLong.empty()
         : OptionalLong.of(own.getAsLong() + more.getAsLong());
@@ -167,13 +177,14 @@ public final class CombinedStore extends ReadOnlyStore {
   @Override
   public Optional<List<Listing>> listAll(String kind) {
     Optional<List<Listing>> own = store.listAll(kind);
-    if (own.isEmpty() || !kind.equals(SYNC_POINTS)) {
+    if (own.isEmpty() || !combines(kind)) {
       return own;
     }
-    Map<JournalName, Boolean> kinds = new ConcurrentHashMap<>();
+    Map<JournalName, Boolean> kinds = new ConcurrentHashMap<>(listedAsGather);
+    kinds.keySet().removeIf(name -> name.space().kind().equals(kind));
     own.get().forEach(it -> kinds.put(it.name(), false));
     List<Listing> more = new ArrayList<>();
-    for (Listing it : store.listAll(GATHERS).orElse(List.of())) {
+    for (Listing it : store.listAll(gathersOf(kind)).orElse(List.of())) {
       JournalName name = syncPoint(it.name());
       if (kinds.putIfAbsent(name, true) == null) {
         more.add(
@@ -214,8 +225,8 @@ public final class CombinedStore extends ReadOnlyStore {
   @Override
   public List<Space> spaces(String kind) {
     List<Space> own = store.spaces(kind);
-    return kind.equals(SYNC_POINTS)
-        ? union(own, store.spaces(GATHERS).stream().map(SyncSpaces::syncPoints).toList())
+    return combines(kind)
+        ? union(own, store.spaces(gathersOf(kind)).stream().map(SyncSpaces::syncPoints).toList())
         : own;
   }
 

@@ -3,6 +3,7 @@ package io.agentsync.internal.view;
 import io.agentsync.journal.JournalName;
 import io.agentsync.journal.JournalStore;
 import io.agentsync.journal.Space;
+import io.agentsync.model.text.Scope;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 
@@ -12,21 +13,41 @@ public final class SyncSpaces {
   public static final String SYNC_POINTS = "syncpoints";
   public static final String GATHERS = "gathers";
 
+  // Versions without jobs read none of these kinds (JOB-1).
+  public static final String JOB_POINTS = "jobpoints";
+  public static final String JOB_GATHERS = "jobgathers";
+
   private SyncSpaces() {}
 
   /** Returns whether a name belongs to a gather. */
   public static boolean isGather(JournalName name) {
-    return name.space().kind().equals(GATHERS);
+    String kind = name.space().kind();
+    return kind.equals(GATHERS) || kind.equals(JOB_GATHERS);
+  }
+
+  /** Returns the run or job that a space of any kind belongs to. */
+  public static Scope scopeOf(Space space) {
+    return new Scope(space.run(), space.inJob());
+  }
+
+  /** Returns the space for the gathers of a scope. */
+  public static Space gathers(Scope scope) {
+    return new Space(scope.isJob() ? JOB_GATHERS : GATHERS, scope.run());
   }
 
   /** Returns the space for the gathers of the same run. */
   public static Space gathers(Space space) {
-    return new Space(GATHERS, space.run());
+    return gathers(scopeOf(space));
+  }
+
+  /** Returns the space for the sync points of a scope. */
+  public static Space syncPoints(Scope scope) {
+    return new Space(scope.isJob() ? JOB_POINTS : SYNC_POINTS, scope.run());
   }
 
   /** Returns the space for the sync points of the same run. */
   public static Space syncPoints(Space space) {
-    return new Space(SYNC_POINTS, space.run());
+    return syncPoints(scopeOf(space));
   }
 
   /** Returns the name of the gather with the same ID and run. */

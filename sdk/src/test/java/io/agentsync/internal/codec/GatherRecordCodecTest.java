@@ -64,10 +64,10 @@ class GatherRecordCodecTest {
             Optional.empty(),
             new GatherPlan(Set.of(), 5, Optional.empty(), TIMEOUT),
             AT),
-        new Lose("o", "w", Optional.of("s"), "it died", AT),
-        new Lose("o", "w", Optional.empty(), "it died", AT),
+        new Lose("o", 1, "w", Optional.of("s"), "it died", AT),
+        new Lose("o", 1, "w", Optional.empty(), "it died", AT),
         new Evidence("o", "w", Optional.of(CauseFacts.of(CauseKind.DIED, Set.of("w"))), AT),
-        new Collect("o", "lead", AT),
+        new Collect("o", 1, "lead", AT),
         new Discard("o", "last", AT));
   }
 

@@ -44,8 +44,8 @@ class GatherStoryTest {
                 new Deliver("d3", "w2", Optional.empty(), 0, Optional.of(failure), AT),
                 new Evidence(
                     "e", "w3", Optional.of(CauseFacts.of(CauseKind.DIED, Set.of("w3"))), AT),
-                new Lose("x", "w3", Optional.of("s"), "its process has died", AT),
-                new Collect("c", "lead", AT),
+                new Lose("x", 1, "w3", Optional.of("s"), "its process has died", AT),
+                new Collect("c", 1, "lead", AT),
                 result("d4", "w3")))
         .containsExactly(
             "start w3: started its work",
@@ -69,7 +69,7 @@ class GatherStoryTest {
                 result("d2", "w1"),
                 lead("l1", "w1", "w2"),
                 lead("l2", "w1"),
-                new Lose("x", "w1", Optional.empty(), "gone", AT),
+                new Lose("x", 1, "w1", Optional.empty(), "gone", AT),
                 new Discard("y", "d1", AT),
                 new Withdraw("z", 1, "d1", "l1", "lead", AT)))
         .containsExactly(

@@ -8,6 +8,7 @@ import io.agentsync.internal.syncpoint.Operation.Step;
 import io.agentsync.model.Delivery.Status;
 import io.agentsync.model.ManualTime;
 import io.agentsync.model.Moment;
+import io.agentsync.model.text.Scope;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
@@ -19,7 +20,8 @@ class DeliverOperationTest {
   private final SyncPoint point = SyncPoint.startingAt(SyncRecord.Head.FIRST);
 
   private static DeliverOperation delivery(Object result) {
-    return DeliverOperation.of("w", false, Optional.of(GatherRecordCodec.content("w", result)));
+    return DeliverOperation.of(
+        "w", Scope.NONE, Optional.of(GatherRecordCodec.content("w", result)));
   }
 
   private SyncRecord append(DeliverOperation operation, String op) {

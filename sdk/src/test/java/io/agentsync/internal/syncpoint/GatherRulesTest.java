@@ -231,7 +231,7 @@ class GatherRulesTest {
   void g06_aWorkerThatWasDeregisteredIsNotSaidToHaveDied() {
     lead(Optional.empty(), "a");
 
-    point.accept(new Lose(op(), "a", Optional.empty(), "it was deregistered", at(20)));
+    point.accept(new Lose(op(), 1, "a", Optional.empty(), "it was deregistered", at(20)));
 
     assertThat(JournalCauses.of("g", gather())).map(RootCause::kind).contains(CauseKind.LEFT);
   }
@@ -242,7 +242,7 @@ class GatherRulesTest {
     point.accept(failure("b"));
     expect(2);
 
-    point.accept(new Collect(op(), "b", at(1)));
+    point.accept(new Collect(op(), 1, "b", at(1)));
 
     assertThat(gather().collected()).isFalse();
   }
@@ -284,10 +284,10 @@ class GatherRulesTest {
     deliver("b", 1);
     expect(2);
 
-    point.accept(new Collect(op(), "a", at(1)));
+    point.accept(new Collect(op(), 1, "a", at(1)));
     assertThat(gather().collected()).isFalse();
 
-    point.accept(new Collect(op(), "b", at(1)));
+    point.accept(new Collect(op(), 1, "b", at(1)));
     assertThat(gather().collected()).isTrue();
   }
 
@@ -375,7 +375,7 @@ class GatherRulesTest {
   }
 
   private void lose(String worker, Optional<String> start) {
-    point.accept(new Lose(op(), worker, start, "its process has ended", at(20)));
+    point.accept(new Lose(op(), 1, worker, start, "its process has ended", at(20)));
   }
 
   private void excuse(String worker) {

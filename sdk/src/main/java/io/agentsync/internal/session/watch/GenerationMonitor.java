@@ -50,6 +50,7 @@ public final class GenerationMonitor {
   private final DeadlineClock deadlines = new DeadlineClock();
   private final @Nullable ForeignDeadlines foreign;
   private final LostAgentMonitor losses;
+  private final RetryMonitor retries = new RetryMonitor();
   private final EarlierBoots earlierBoots;
   private final DeadlockScanner scanner;
   private final FailFastMonitor deadlocks;
@@ -111,7 +112,7 @@ public final class GenerationMonitor {
             : null;
     List<Lose> lost = grace == null ? List.of() : losses.lostWorkers(gather, grace, ids, now);
     if (lost.isEmpty()) {
-      return List.of();
+      return operations.anyWaiting() ? List.copyOf(retries.due(gather, ids, now)) : List.of();
     }
     List<String> workers = lost.stream().map(Lose::agent).toList();
     return afterEvidence(causes.ofLostWorkers(gather, workers, now.wall()), lost, now);

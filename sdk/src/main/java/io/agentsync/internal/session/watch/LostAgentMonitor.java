@@ -143,7 +143,7 @@ final class LostAgentMonitor {
 
   /** A worker that has started needs no probe: it is lost whenever it has died (G-6). */
   private void beforeLeading(Lead lead, SyncPoint point) {
-    beginning = lead.asArrival();
+    beginning = lead.asArrival(point.gather().map(Gather::number).orElse(Gather.NUMBER));
     Set<String> awaited = new HashSet<>(lead.plan().workers());
     point.gather().map(gather -> gather.spec().required()).ifPresent(awaited::removeAll);
     noteAlive(awaited, lead.at());
@@ -229,7 +229,14 @@ final class LostAgentMonitor {
       gone.keySet().removeIf(it -> open.supervisorOf(it).filter(lives::isAlive).isPresent());
       gone.forEach(
           (worker, loss) ->
-              lost.add(new Lose(ids.next(), worker, open.startOf(worker), loss.evidence(), now)));
+              lost.add(
+                  new Lose(
+                      ids.next(),
+                      open.number(),
+                      worker,
+                      open.startOf(worker),
+                      loss.evidence(),
+                      now)));
       unreadable = false;
     } catch (StoreException e) {
       noteUnreadable(e);

@@ -2,6 +2,7 @@ package io.agentsync.internal.session.worker;
 
 import io.agentsync.internal.session.context.Ticker;
 import io.agentsync.internal.syncpoint.ArriveOperation;
+import io.agentsync.internal.syncpoint.Gather;
 import io.agentsync.internal.syncpoint.GatherRecord.Lead;
 import io.agentsync.internal.syncpoint.Generation;
 import io.agentsync.internal.syncpoint.JoinOperation;
@@ -134,7 +135,7 @@ final class CallLimit implements TimeLimit {
   public synchronized <T> Step.@Nullable Append<T> admit(Step.Append<T> step, SyncPoint point) {
     if (step.record() instanceof Lead lead) {
       // If the lead gives up from now on, it needs the time to withdraw or to collect.
-      arrival = lead.asArrival();
+      arrival = lead.asArrival(point.gather().map(Gather::number).orElse(Gather.NUMBER));
     }
     if (!(step.record() instanceof Arrive next)
         || (arrival != null && arrival.op().equals(next.op()))) {

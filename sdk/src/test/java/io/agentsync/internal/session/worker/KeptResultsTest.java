@@ -16,6 +16,7 @@ import io.agentsync.journal.Engines;
 import io.agentsync.journal.JournalStore;
 import io.agentsync.model.Durability;
 import io.agentsync.model.ManualTime;
+import io.agentsync.model.text.Scope;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -97,7 +98,9 @@ class KeptResultsTest {
     process
         .run(
             DeliverOperation.of(
-                worker, true, Optional.of(GatherRecordCodec.content(worker, result))))
+                worker,
+                Scope.ofRun(Optional.of("run")),
+                Optional.of(GatherRecordCodec.content(worker, result))))
         .result();
   }
 

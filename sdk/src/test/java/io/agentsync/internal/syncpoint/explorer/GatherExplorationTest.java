@@ -18,6 +18,7 @@ import io.agentsync.internal.syncpoint.Operation;
 import io.agentsync.internal.syncpoint.explorer.GatherWorld.Caller;
 import io.agentsync.internal.syncpoint.explorer.GatherWorld.Hazard;
 import io.agentsync.model.WorkerFailure;
+import io.agentsync.model.text.Scope;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.HashSet;
@@ -155,7 +156,7 @@ class GatherExplorationTest {
   }
 
   private Caller startedWorker(String name) {
-    return Caller.of(name, DeliverOperation.of(name, inRun, Optional.empty()), result(name));
+    return Caller.of(name, DeliverOperation.of(name, scope(), Optional.empty()), result(name));
   }
 
   private Caller lead(int atLeast, String... workers) {
@@ -164,18 +165,23 @@ class GatherExplorationTest {
 
   private Operation<?> result(String worker) {
     Content result = new Content(SyncRecordCodec.payload("w", worker), 1, Optional.empty());
-    return DeliverOperation.of(worker, inRun, Optional.of(result));
+    return DeliverOperation.of(worker, scope(), Optional.of(result));
   }
 
   private Operation<?> failure(String worker) {
-    return DeliverOperation.of(worker, inRun, Optional.of(Content.of(WorkerFailure.reported("x"))));
+    return DeliverOperation.of(
+        worker, scope(), Optional.of(Content.of(WorkerFailure.reported("x"))));
   }
 
   private Operation<?> gather(String lead, Set<String> workers, int size, int atLeast) {
     GatherPlan plan = new GatherPlan(workers, size, Optional.of(atLeast), Duration.ofSeconds(30));
-    Optional<String> run = inRun ? Optional.of("job") : Optional.empty();
+
     return LeadOperation.of(
         new LeadOperation.Request(
-            "g", run, "store", lead, Optional.empty(), plan, false, false, true));
+            "g", scope().run(), "store", lead, Optional.empty(), plan, false, false, true));
+  }
+
+  private Scope scope() {
+    return inRun ? Scope.ofRun(Optional.of("run")) : Scope.NONE;
   }
 }

@@ -80,7 +80,7 @@ record GatherWorld(
       if (next instanceof DeliverOperation it
           && it.content().flatMap(Content::result).isPresent()) {
         Content own = new Content(SyncRecordCodec.payload("w", name + life), 1, Optional.empty());
-        next = DeliverOperation.of(it.worker(), it.inRun(), Optional.of(own));
+        next = DeliverOperation.of(it.worker(), it.scope(), Optional.of(own));
       }
       return new Caller(name, calls, life, index, next, null, false);
     }
@@ -222,7 +222,7 @@ record GatherWorld(
 
   private static Lose lose(Gather gather, String worker) {
     Optional<String> start = gather.startOf(worker);
-    return new Lose("lose." + worker + start, worker, start, "died", NOW);
+    return new Lose("lose." + worker + start, 1, worker, start, "died", NOW);
   }
 
   /** Returns whether the process that wrote a start is still running. */

@@ -1,0 +1,51 @@
+package io.agentsync.internal.syncpoint;
+
+import io.agentsync.internal.syncpoint.GatherRecord.Lead;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/** The leads that have joined one attempt of a gather, including those that have left. */
+final class Leads {
+  private final Set<String> calls = new HashSet<>();
+  private final Set<String> streaming = new HashSet<>();
+  private final Map<String, Lead> latest = new HashMap<>();
+  private final Set<String> collectors = new HashSet<>();
+
+  void add(Lead call) {
+    calls.add(call.op());
+    latest.put(call.agent(), call);
+    if (call.streams()) {
+      streaming.add(call.op());
+    }
+  }
+
+  void collect(String lead) {
+    collectors.add(lead);
+  }
+
+  /** Returns the leads that have received the outcome. */
+  Set<String> collectors() {
+    return Collections.unmodifiableSet(collectors);
+  }
+
+  boolean hasCall(String op) {
+    return calls.contains(op);
+  }
+
+  boolean streams(String op) {
+    return streaming.contains(op);
+  }
+
+  Optional<Lead> latestCallOf(String lead) {
+    return Optional.ofNullable(latest.get(lead));
+  }
+
+  /** Returns whether there have been leads, and all of them meant to stay until the end (G-14). */
+  boolean allMeantToStay() {
+    return !latest.isEmpty() && latest.values().stream().allMatch(Lead::stays);
+  }
+}
