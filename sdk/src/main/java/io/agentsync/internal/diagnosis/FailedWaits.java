@@ -1,5 +1,6 @@
 package io.agentsync.internal.diagnosis;
 
+import io.agentsync.internal.diagnosis.reason.WaitProblem.Canceled;
 import static io.agentsync.model.text.Phrases.some;
 
 import io.agentsync.internal.diagnosis.reason.EarlierWait.Latecomer;
@@ -107,7 +108,8 @@ public final class FailedWaits {
     }
 
     CauseText text(CauseText.Occasion occasion, Optional<Duration> ownPause) {
-      Severity severity = point.state() == SyncState.ERROR ? Severity.ERROR : Severity.INFO;
+      boolean failed = point.state() == SyncState.ERROR && !(root.reason() instanceof Canceled);
+      Severity severity = failed ? Severity.ERROR : Severity.INFO;
       return new CauseText(root, severity, point.run(), due, occasion, ownPause);
     }
 
@@ -215,6 +217,15 @@ public final class FailedWaits {
                 refusal,
                 state.ended(number).filter(ended -> ended.outcome().success()).isPresent());
     return ofCall(root, result, run, now).with(List.of(audience.remedy(advice)));
+  }
+
+  /** Returns the cause for a call that began after its job was canceled (JOB-5). */
+  public static Cause ofCancellation(
+      String syncId, String job, String actor, Optional<String> note, Instant at) {
+    RootCause root = RootCause.of(new Canceled(actor, note), Set.of());
+    CauseText text =
+        new CauseText(root, Severity.INFO, Optional.of(job), at, CauseText.Occasion.ENDED_BARRIER);
+    return cause(text, Set.of(), Set.of(), syncId, Optional.of(at)).cause();
   }
 
   /** Returns a cause that concerns one call, such as a warning about its outcome. */

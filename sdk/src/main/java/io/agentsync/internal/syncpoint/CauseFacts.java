@@ -77,7 +77,10 @@ public record CauseFacts(
     OUTAGE,
     GATHER,
     EXTRA,
-    OMITTED
+    OMITTED,
+    CANCELED,
+    JOB,
+    QUEUED
   }
 
   /** The agents that wait at a sync point, and those that they wait for. */

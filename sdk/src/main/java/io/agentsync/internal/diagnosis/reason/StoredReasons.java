@@ -1,5 +1,7 @@
 package io.agentsync.internal.diagnosis.reason;
 
+import io.agentsync.internal.diagnosis.reason.WaitProblem.Canceled;
+import java.util.Set;
 import io.agentsync.internal.diagnosis.reason.EarlierWait.GoneOn;
 import io.agentsync.internal.diagnosis.reason.EarlierWait.Latecomer;
 import io.agentsync.internal.diagnosis.reason.EarlierWait.QuorumMismatch;
@@ -109,6 +111,16 @@ public final class StoredReasons {
         facts.get(Fact.POOL),
         in.number(Fact.FOREIGN).map(count -> new ForeignWaits(count, facts.get(Fact.RUN))),
         facts.get(Fact.OTHERS));
+  }
+
+  /** Returns the cause for the {@code abort} record of a wait whose job is canceled (JOB-5). */
+  public static CauseFacts ofCancellation(String actor, Optional<String> note) {
+    return write(RootCause.of(new Canceled(actor, note), Set.of()));
+  }
+
+  /** Returns whether a stored cause is the cancellation of a job. */
+  public static boolean isCancellation(CauseFacts facts) {
+    return read(facts).reason() instanceof Canceled;
   }
 
   /** Reads the exit code that {@code exec} records as the last action of a failed agent. */
@@ -379,6 +391,11 @@ public final class StoredReasons {
     }
 
     @Override
+    public CauseFacts visit(Canceled it) {
+      return bare.with(Fact.CANCELED, true).with(Fact.NAME, it.actor()).with(Fact.TEXT, it.note());
+    }
+
+    @Override
     public CauseFacts visit(Damaged it) {
       return bare.with(Fact.POINT, it.syncId()).with(Fact.TEXT, it.problem());
     }
@@ -499,7 +516,10 @@ public final class StoredReasons {
         case GONE_ON -> earlierWait();
         case RUN_USED_AGAIN -> new RunReused(text(Fact.POINT), time(Fact.SINCE));
         case DEADLOCK -> new Deadlock();
-        case ABORTED -> new Aborted(facts.get(Fact.NAME), facts.get(Fact.TEXT));
+        case ABORTED ->
+            has(Fact.CANCELED)
+                ? new Canceled(text(Fact.NAME), facts.get(Fact.TEXT))
+                : new Aborted(facts.get(Fact.NAME), facts.get(Fact.TEXT));
         case DAMAGED -> new Damaged(text(Fact.POINT), text(Fact.TEXT));
       };
     }

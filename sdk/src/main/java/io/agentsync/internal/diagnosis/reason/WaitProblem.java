@@ -51,6 +51,24 @@ public sealed interface WaitProblem extends Reason {
     }
   }
 
+  /** The job was canceled, which is no failure (JOB-5). */
+  record Canceled(String actor, Optional<String> note) implements WaitProblem {
+    @Override
+    public Traits traits() {
+      return Traits.of(CauseKind.ABORTED, Repairs.NONE, Trait.EXPLAINS_LOSS);
+    }
+
+    @Override
+    public List<?> key() {
+      return List.of(actor, note);
+    }
+
+    @Override
+    public <T> T accept(Visitor<T> visitor) {
+      return visitor.visit(this);
+    }
+  }
+
   /** The journal has lines that are not valid records. */
   record Damaged(String syncId, String problem) implements WaitProblem {
     @Override
@@ -132,6 +150,8 @@ public sealed interface WaitProblem extends Reason {
     T visit(Deadlock reason);
 
     T visit(Aborted reason);
+
+    T visit(Canceled reason);
 
     T visit(Damaged reason);
 

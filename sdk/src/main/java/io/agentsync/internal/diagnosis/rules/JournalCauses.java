@@ -1,5 +1,6 @@
 package io.agentsync.internal.diagnosis.rules;
 
+import io.agentsync.internal.diagnosis.reason.WaitProblem.Canceled;
 import io.agentsync.internal.diagnosis.reason.EndedAgent.ArrivedFailed;
 import io.agentsync.internal.diagnosis.reason.LastSign;
 import io.agentsync.internal.diagnosis.reason.Reason;
@@ -56,6 +57,9 @@ public final class JournalCauses {
     GatherStatus status = gather.status();
     SyncStatus point = status.point();
     Optional<RootCause> stored = gather.cause().map(StoredReasons::read);
+    if (stored.isPresent() && stored.get().reason() instanceof Canceled) {
+      return stored;
+    }
     boolean allAccountedFor =
         status
             .expected()

@@ -1,5 +1,6 @@
 package io.agentsync.internal.diagnosis.text;
 
+import io.agentsync.internal.diagnosis.reason.WaitProblem.Canceled;
 import io.agentsync.internal.diagnosis.reason.WaitProblem;
 import io.agentsync.internal.diagnosis.reason.WaitProblem.Aborted;
 import io.agentsync.internal.diagnosis.reason.WaitProblem.Damaged;
@@ -40,6 +41,15 @@ record WaitProblemText(CauseText text) implements WaitProblem.Visitor<Wording> {
         "aborted" + text.say(" by %s", reason.actor()),
         Phrases.reason(reason.note().map(CauseFacts::line)),
         "Check%s that it is safe to continue".formatted(text.say(" with %s", operator)));
+  }
+
+  @Override
+  public Wording visit(Canceled reason) {
+    return new Wording(
+        "%s was canceled by %s"
+            .formatted(text.run().map("job "::concat).orElse("the job"), reason.actor()),
+        Phrases.reason(reason.note().map(CauseFacts::line)),
+        "Nothing needs repair. To do the work after all, use a new job ID");
   }
 
   @Override

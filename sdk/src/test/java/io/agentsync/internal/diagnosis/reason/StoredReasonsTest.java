@@ -1,5 +1,6 @@
 package io.agentsync.internal.diagnosis.reason;
 
+import io.agentsync.internal.diagnosis.reason.WaitProblem.Canceled;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.agentsync.internal.diagnosis.reason.EarlierWait.GoneOn;
@@ -129,6 +130,7 @@ class StoredReasonsTest {
         new RunReused("p", THEN),
         new Deadlock(),
         new Aborted(Optional.of("ops"), TEXT),
+        new Canceled("ops", TEXT),
         new Damaged("p", "line 3"),
         new Paused(MINUTE, TEAM),
         new Outage(MINUTE, TEAM),
