@@ -171,6 +171,9 @@ public final class Main {
           parsed.commandSpec().commandLine(),
           "--json conflicts with the format given by -o; use only one of them");
     }
+    if (options.hasJobAndRun()) {
+      throw new ParameterException(subcommand, "--job conflicts with --run; use only one of them");
+    }
     if (options.hasEmptyOutfile()) {
       throw new ParameterException(subcommand, "--outfile must be followed by a file name");
     }

@@ -1,6 +1,5 @@
 package io.agentsync.cli.invocation;
 
-import io.agentsync.RunName;
 import io.agentsync.cli.render.Report;
 import io.agentsync.cli.text.JsonFields;
 import io.agentsync.cli.text.JsonText;
@@ -31,7 +30,7 @@ record AnswerWriter(Console console, GlobalOptions options) {
       case JSON -> writeJson(List.of(report.json()));
       case JSONL -> writeJson(report.jsonLines());
       case PROMETHEUS ->
-          write(report.metrics(RunName.find(options.run, console.environment())).lines());
+          write(report.metrics(options.scope(console).run()).lines());
       case NAGIOS, HTML -> throw new IllegalStateException("not the form of a report");
     }
   }

@@ -1,5 +1,7 @@
 package io.agentsync.cli.invocation;
 
+import io.agentsync.model.text.Scope;
+import io.agentsync.RunName;
 import io.agentsync.StoreLocation;
 import io.agentsync.cli.text.ColorPolicy;
 import io.agentsync.cli.text.StoreOption;
@@ -30,9 +32,18 @@ public final class GlobalOptions {
       paramLabel = "NAME",
       scope = ScopeType.INHERIT,
       description =
-          "Run that the sync points belong to, such as one CI job (default:"
-              + " $AGENT_SYNC_RUN). Without a run, `list` shows all runs.")
+          "Like --job, but for long-lived agents that all runs share (default: $AGENT_SYNC_RUN)."
+              + " Without a job or run, `list` shows them all.")
   Optional<String> run = Optional.empty();
+
+  @Option(
+      names = "--job",
+      paramLabel = "JOB",
+      scope = ScopeType.INHERIT,
+      description =
+          "Job that the agents and their waits belong to (default: $AGENT_SYNC_JOB). Jobs can use"
+              + " the same names at the same time.")
+  public Optional<String> job = Optional.empty();
 
   @Option(
       names = {"-o", "--output"},
@@ -95,6 +106,16 @@ public final class GlobalOptions {
   String location(Console console) {
     return Passwords.mask(
         StoreLocation.find(store, console.environment(), console.directory()).absolute());
+  }
+
+  /** Returns the job or run that the user named. Either option overrides both variables. */
+  Scope scope(Console console) {
+    return RunName.scope(
+        job.isPresent() ? Scope.ofJob(job.get()) : Scope.ofRun(run), console.environment());
+  }
+
+  public boolean hasJobAndRun() {
+    return job.isPresent() && run.isPresent();
   }
 
   Format format() {

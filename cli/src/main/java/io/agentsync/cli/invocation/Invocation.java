@@ -1,5 +1,7 @@
 package io.agentsync.cli.invocation;
 
+import io.agentsync.cli.text.ScopeOption;
+import io.agentsync.model.text.Scope;
 import io.agentsync.AgentSynchronizer;
 import io.agentsync.RunName;
 import io.agentsync.StoreLocation;
@@ -191,7 +193,7 @@ public final class Invocation {
 
   /** Says that a store or run has no sync points, and where there may be some. */
   public String noSyncPoints(AgentSynchronizer synchronizer) {
-    String run = synchronizer.run().map(name -> "run " + name + " of ").orElse("");
+    String run = synchronizer.run().map(name -> scope().noun() + " " + name + " of ").orElse("");
     boolean here =
         !storeLocation().given()
             && Stream.of("syncpoints", "gathers")
@@ -224,7 +226,8 @@ public final class Invocation {
   /** Opens the store for an agent, which creates it if necessary. */
   public AgentSynchronizer openOrCreate() {
     SynchronizerBuilder builder = builder();
-    run().ifPresent(builder::run);
+    Scope scope = scope();
+    scope.run().ifPresent(scope.isJob() ? builder::job : builder::run);
     AgentSynchronizer synchronizer = builder.build();
     opened = synchronizer;
     if (options.verbose) {
@@ -303,22 +306,29 @@ public final class Invocation {
         .map(name -> Names.require(what, name));
   }
 
-  /** Returns the run that the user named. */
+  /** Returns the job or run that the user named. */
+  public Scope scope() {
+    return options.scope(console);
+  }
+
+  /** Returns the name of the run, or the ID of the job, that the user named. */
   public Optional<String> run() {
-    return RunName.find(options.run, console.environment());
+    return scope().run();
   }
 
-  /** Returns the option or variable that named the run. */
+  /** Returns the option or variable that named the job or run. */
   String runNamedBy() {
-    return options.run.isPresent() ? "--run" : "the environment variable " + RunName.VARIABLE;
+    return options.run.isPresent() || options.job.isPresent()
+        ? "--" + scope().noun()
+        : "the environment variable " + (scope().isJob() ? RunName.JOB_VARIABLE : RunName.VARIABLE);
   }
 
-  /** Adds the agent, the store and the run to the environment of a child process. */
+  /** Adds the agent, the store and the job or run to the environment of a child process. */
   public void prepareEnvironment(Map<String, String> environment, String agent) {
     UserEnvironment.restore(environment);
     environment.put(AGENT_VARIABLE, agent);
     environment.put(StoreLocation.VARIABLE, withInheritedPassword(storeLocation().absolute()));
-    run().ifPresent(run -> environment.put(RunName.VARIABLE, run));
+    ScopeOption.export(scope(), environment);
   }
 
   /** Restores the password that a child process would have inherited, so that it can log in. */
