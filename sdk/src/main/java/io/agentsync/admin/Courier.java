@@ -1,5 +1,7 @@
 package io.agentsync.admin;
 
+import java.util.stream.IntStream;
+import java.util.List;
 import io.agentsync.internal.codec.GatherRecordCodec;
 import io.agentsync.internal.diagnosis.FailedWaits.Failure;
 import io.agentsync.internal.diagnosis.reason.StoredReasons;
@@ -104,7 +106,21 @@ public final class Courier {
 
   private Delivery record(DeliverOperation start) {
     StoreSession session = route.handle().session();
-    Receipt receipt = session.run(route.gather(), start);
+    return started(session, session.run(route.gather(), start));
+  }
+
+  /** Records the starts of several workers of one gather with one append, and returns their receipts in order. */
+  public static List<Delivery> startAll(List<Courier> couriers) {
+    if (couriers.isEmpty()) {
+      return List.of();
+    }
+    Route route = couriers.get(0).route;
+    StoreSession session = route.handle().session();
+    List<Receipt> receipts = session.runAll(route.gather(), couriers.stream().map(it -> DeliverOperation.of(it.worker, it.scope, Optional.empty())).toList());
+    return IntStream.range(0, couriers.size()).mapToObj(i -> couriers.get(i).started(session, receipts.get(i))).toList();
+  }
+
+  private Delivery started(StoreSession session, Receipt receipt) {
     if (receipt.status() == Delivery.Status.RECORDED) {
       session.gatherDeadlines().started(route.gather(), worker, receipt.deadline(), route::status);
     }
@@ -188,13 +204,14 @@ public final class Courier {
     StoreSession session = retries.run(route.handle()::session);
     DeliverOperation operation =
         DeliverOperation.of(worker, scope, Optional.of(content)).withId(session.newOperationId());
-    Receipt receipt;
-    try {
+    boolean followsStart = session.gatherDeadlines().isWorking(route.gather(), worker);
+ Receipt receipt; try {
       receipt = retries.run(() -> session.run(route.gather(), operation));
     } finally {
       session.gatherDeadlines().finished(route.gather(), worker);
     }
-    if (retries.wereNeeded()) {
+    if (scope.isJob() && !followsStart) { enterJob(session); }
+ if (retries.wereNeeded()) {
       notes.accept("The delivery of %s to \"%s\" has now reached the store.".formatted(worker, id));
     }
     receipt
@@ -205,6 +222,16 @@ public final class Courier {
       warnOfLoneSurrogate(content);
     }
     return new Delivery(id, worker, receipt.status());
+  }
+
+  /** Comes after the delivery, which must neither wait for the index nor fail with it (JOB-8). */
+  private void enterJob(StoreSession session) {
+    String job = scope.job().orElseThrow();
+    try {
+      session.jobs().enter(job);
+    } catch (StoreException e) {
+      notes.accept("The delivery of %s has reached the store, but reports may omit job %s until its next call. Cause: %s".formatted(worker, job, e.getMessage()));
+    }
   }
 
   private void warnOfLoneSurrogate(Content content) {

@@ -1,5 +1,6 @@
 package io.agentsync.admin;
 
+import io.agentsync.model.InvalidRequestException;
 import io.agentsync.internal.clock.StoreClock;
 import io.agentsync.internal.codec.RejectionText;
 import io.agentsync.internal.diagnosis.GatherOutcomes;
@@ -92,6 +93,7 @@ public final class StoreAdmin {
   private final AgentReader agents;
   private final StoreInspector inspector;
   private final Reports reports;
+ private final String operator;
 
   /**
    * Creates an instance for the run of {@code space}, or for the whole store if it has no run.
@@ -114,6 +116,7 @@ public final class StoreAdmin {
     this.audience = audience;
     this.handle = handle;
     this.arrivals = arrivals;
+ this.operator = operator;
     this.agents = new AgentReader(store, this.time);
     this.inspector = new StoreInspector(combined, this.time, audience);
     OperatorRepairs repairs = new OperatorRepairs(store, inspector, handle, this.time, operator);
@@ -123,6 +126,16 @@ public final class StoreAdmin {
   /** Returns the run or job that this instance covers. */
   public Scope scope() {
     return SyncSpaces.scopeOf(space);
+  }
+
+  /**
+   * Returns the job that this instance covers.
+   *
+   * @throws InvalidRequestException outside a job
+   */
+  public JobAdmin job() {
+    String id = scope().job().orElseThrow(() -> new InvalidRequestException("This call needs a job. Specify one with --job, AGENT_SYNC_JOB or job(...)."));
+    return new JobAdmin(store, handle, time, id, operator);
   }
 
   /** Returns the surveys, diagnoses and repairs in their typed form. */
@@ -264,7 +277,7 @@ public final class StoreAdmin {
     if (store.location().startsWith("memory://")) {
       return " For details, call diagnoseSyncIssues(\"%s\").".formatted(syncId);
     }
-    String run = space.run().map(name -> " --run " + name).orElse("");
+    String run = space.run().map(name -> " --" + scope().noun() + " " + name).orElse("");
     String command = audience.inCommands("sync-diag diagnose " + syncId + run);
     return " For details, run: " + command;
   }
@@ -418,12 +431,11 @@ public final class StoreAdmin {
 
   /**
    * Removes a sync point that has ended or a gather that has been collected, and returns whether
-   * this call removed it.
-   */
-  public boolean remove(String syncId) {
+   * this call removed it. A gather in a job stays, so that it can be reopened.
+ */ public boolean remove(String syncId) {
     JournalName point = point(syncId);
     Predicate<Generation> finished =
-        it -> !it.open() && it.asGather().map(Gather::collected).orElse(true);
+        it -> !it.open() && it.asGather().map(gather -> gather.collected() && !space.inJob()).orElse(true);
     return inspector
         .newest(point)
         .filter(finished)

@@ -1,5 +1,6 @@
 package io.agentsync.internal.session;
 
+import java.util.List;
 import io.agentsync.internal.session.OngoingWork.Withdrawable;
 import io.agentsync.internal.session.worker.Notifications;
 import io.agentsync.internal.session.worker.PendingOperation;
@@ -60,6 +61,21 @@ final class BlockingCall<T> implements Withdrawable, PendingOperation.Sink<T> {
         notifications.ensureLeader();
       }
       return call.outcome();
+    } finally {
+      notifications.stopWaiting();
+    }
+  }
+
+  /** Like {@link #run}, for operations whose records share an append. */
+  static <T> List<T> runAll(SyncPointWorker worker, List<? extends Operation<T>> operations, Notifications notifications) {
+    List<BlockingCall<T>> calls = operations.stream().map(it -> new BlockingCall<T>(worker, it)).toList();
+    notifications.beginWaiting();
+    try {
+      worker.submitAll(calls.stream().map(it -> it.operation).toList());
+      if (!calls.stream().allMatch(it -> it.result.isDone())) {
+        notifications.ensureLeader();
+      }
+      return calls.stream().map(BlockingCall::outcome).toList();
     } finally {
       notifications.stopWaiting();
     }

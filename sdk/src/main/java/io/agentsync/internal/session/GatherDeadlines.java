@@ -61,6 +61,12 @@ public final class GatherDeadlines {
     }
   }
 
+  /** Returns whether a worker has started in this process, and has not delivered. */
+  public synchronized boolean isWorking(JournalName gather, String worker) {
+    Watch watch = watches.get(gather);
+    return watch != null && watch.workers.contains(worker);
+  }
+
   /** Notes that a worker has delivered. */
   public synchronized void finished(JournalName gather, String worker) {
     Watch watch = watches.get(gather);

@@ -1,5 +1,7 @@
 package io.agentsync.internal.session;
 
+import io.agentsync.internal.session.watch.SessionJobs;
+import java.util.List;
 import io.agentsync.internal.clock.StoreClock;
 import io.agentsync.internal.codec.SyncRecordCodec;
 import io.agentsync.internal.evidence.WaitExplainer;
@@ -75,7 +77,8 @@ public final class StoreSession {
   public final Notifications notifications;
   public final SyncPointWorkers workers;
 
-  private final OngoingWork work;
+  private final SessionJobs jobs;
+ private final OngoingWork work;
   private final RegisteredAgents agents;
   private final ActivityLog activityLog;
   private final DeadlockScanner deadlocks;
@@ -117,7 +120,8 @@ public final class StoreSession {
     }
     this.context = SessionContext.of(store, signOfLife, time, ticker, limits);
 
-    ConcurrentMap<JournalName, SyncPointWorker> inUse = new ConcurrentHashMap<>();
+    this.jobs = new SessionJobs(context);
+ ConcurrentMap<JournalName, SyncPointWorker> inUse = new ConcurrentHashMap<>();
     AgentLives lives = new AgentLives(context.store(), time, ticker);
     StoreMode mode = StoreMode.of(context, inUse.values(), lives.watched());
     this.notifications = new Notifications(store, context, inUse, mode);
@@ -135,7 +139,7 @@ public final class StoreSession {
             : new ClockInquiries(context, clock, notifications, agents::reserveSlot);
     Monitors monitors =
         new Monitors(context, lives, deadlocks, inquiries, explainer, causeListeners, inUse::size);
-    this.workers = new SyncPointWorkers(context, inUse, mode, monitors, notifications);
+    this.workers = new SyncPointWorkers(context, inUse, mode, monitors, jobs, notifications);
     if (clock != null) {
       // Last, so that a failure above leaves no thread behind.
       clock.start();
@@ -169,6 +173,9 @@ public final class StoreSession {
   public String newOperationId() {
     return context.ids().next();
   }
+
+  /** Returns what checks and watches the jobs of this process. */
+  public SessionJobs jobs() { return jobs; }
 
   /** Returns the deadlines of the gathers that this process is working for. */
   public GatherDeadlines gatherDeadlines() {
@@ -391,6 +398,16 @@ public final class StoreSession {
     }
   }
 
+  /** Runs operations at a sync point together, and returns their results in the same order. */
+  public <T> List<T> runAll(JournalName point, List<? extends Operation<T>> operations) {
+    SyncPointWorker worker = enter(point);
+    try {
+      return BlockingCall.runAll(worker, operations, notifications);
+    } finally {
+      worker.leave();
+    }
+  }
+
   /**
    * Removes a sync point if its newest generation has ended and is wanted.
    *
@@ -437,7 +454,8 @@ public final class StoreSession {
         if (clock != null) {
           all.run(clock::stop);
         }
-        all.run(notifications::stop);
+        all.run(jobs::close);
+ all.run(notifications::stop);
         all.run(deadlocks::close);
         all.run(explainer::close);
         all.run(gatherDeadlines::close);

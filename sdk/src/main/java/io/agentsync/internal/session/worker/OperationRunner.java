@@ -47,6 +47,7 @@ final class OperationRunner implements LocalOperations {
   private final OperationIds ids;
   private final SharedIds sharedIds;
   private final KeptResults results;
+ private final JobGate job;
   private final List<PendingOperation<?>> submitted =
       Collections.synchronizedList(new ArrayList<>());
   private final List<PendingOperation<?>> cancelled =
@@ -73,7 +74,8 @@ final class OperationRunner implements LocalOperations {
       WaitCauses causes,
       OperationIds ids,
       SharedIds sharedIds,
-      KeptResults results) {
+      KeptResults results, JobGate job) {
+ this.job = job;
     this.results = results;
     this.sharedIds = sharedIds;
     this.causes = causes;
@@ -86,8 +88,10 @@ final class OperationRunner implements LocalOperations {
 
   /** Adds an operation by the next {@link #takeRequests}. */
   void submit(PendingOperation<?> operation) {
-    submitted.add(operation);
-  }
+    submitted.add(operation); }
+
+  /** Adds operations atomically, so that they take their first steps in the same turn. */
+  void submitAll(List<? extends PendingOperation<?>> operations) { submitted.addAll(operations); }
 
   /** Returns whether an operation waits for {@link #takeRequests}. Any thread may ask. */
   boolean anySubmitted() {
@@ -125,6 +129,7 @@ final class OperationRunner implements LocalOperations {
     // An error must not lose an operation: it leaves its queue only when it is in its place.
     while (!submitted.isEmpty()) {
       results.add(submitted.get(0));
+ job.add(submitted.get(0));
       active.add(submitted.get(0));
       submitted.remove(0);
     }
@@ -276,7 +281,8 @@ final class OperationRunner implements LocalOperations {
       if (operation.isAbandoned()) {
         return null;
       }
-      Step<T> step = past.next(operation.operation(), point, now, unusedId());
+      Optional<T> refusal = job.refusal(operation.operation(), point, now);
+ Step<T> step = refusal.isPresent() ? new Step.Done<>(refusal.get()) : past.next(operation.operation(), point, now, unusedId());
       if (step instanceof Step.Append<T> append) {
         unusedId = null;
         prepareAppend(operation, append.record());

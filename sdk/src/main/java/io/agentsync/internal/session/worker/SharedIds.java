@@ -1,5 +1,6 @@
 package io.agentsync.internal.session.worker;
 
+import java.util.List;
 import io.agentsync.internal.follow.JournalFollower;
 import io.agentsync.internal.syncpoint.SyncPoint;
 import io.agentsync.internal.syncpoint.SyncRecord;
@@ -21,6 +22,8 @@ final class SharedIds {
 
   /** Lets the records of one append share a check. */
   private int checkedOpening = -1;
+
+ private boolean foundFree;
 
   SharedIds(JournalStore store, JournalName name, JournalFollower<SyncRecord, SyncPoint> journal) {
     this.store = store;
@@ -46,8 +49,18 @@ final class SharedIds {
     checkedOpening = journal.openings();
   }
 
+  /** Returns the other kind's name if {@link #requireFree} may have to read it, so that another request can include it. */
+  List<JournalName> toCheck() {
+    return journal.state().nextNumber() > 1 ? List.of() : List.of(SyncSpaces.isGather(name) ? SyncSpaces.syncPoint(name) : SyncSpaces.gather(name));
+  }
+
+  /** Notes whether such a request has found that name unused in this turn. */
+  void foundFree(boolean free) {
+    foundFree = free;
+  }
+
   private void requireUnused(JournalName other, WaitKind owner, WaitKind wanted, String calls) {
-    if (SyncSpaces.isUsed(store, other)) {
+    if (!foundFree && SyncSpaces.isUsed(store, other)) {
       throw new InvalidRequestException(
           "\"%s\" in %s is the ID of a %s, so a %s cannot use it. Choose another ID, or use %s."
               .formatted(

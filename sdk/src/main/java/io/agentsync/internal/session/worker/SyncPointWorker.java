@@ -1,5 +1,8 @@
 package io.agentsync.internal.session.worker;
 
+import io.agentsync.internal.session.watch.SessionJobs;
+import io.agentsync.internal.session.context.OperationIds;
+import io.agentsync.internal.syncpoint.CancelOperation;
 import static io.agentsync.internal.session.worker.Turns.LONG_LOCK_WAIT;
 import static io.agentsync.internal.session.worker.Turns.SHORT_LOCK_WAIT;
 
@@ -73,6 +76,8 @@ public final class SyncPointWorker {
   private final JournalFollower<SyncRecord, SyncPoint> journal;
   private final OperationRunner operations;
   private final GenerationMonitor monitor;
+ private final JobGate job;
+ private final OperationIds ids;
   private final OutcomePublisher outcomes;
   private final JournalRotation rotation;
   final StoreOutage outage;
@@ -111,7 +116,7 @@ public final class SyncPointWorker {
       SessionContext context,
       JournalName point,
       StoreMode mode,
-      Monitors monitors,
+      Monitors monitors, SessionJobs jobs,
       Notifications notifications,
       Consumer<JournalName> journalOpened) {
     this.store = context.store();
@@ -131,9 +136,11 @@ public final class SyncPointWorker {
     this.rotation = new JournalRotation(context, journal);
     this.appender = new BatchAppender(journal, monitor);
     SharedIds sharedIds = new SharedIds(store, point, journal);
-    this.operations =
+    this.job = new JobGate(jobs, point, sharedIds, this);
+ this.ids = context.ids();
+ this.operations =
         new OperationRunner(
-            journal, outcomes, rotation, past, causes, context.ids(), sharedIds, results);
+            journal, outcomes, rotation, past, causes, ids, sharedIds, results, job);
     this.outage = new StoreOutage(journal, operations, monitor.deadlines());
     this.now = time.now();
   }
@@ -153,6 +160,13 @@ public final class SyncPointWorker {
   /** Runs an operation until it is done or waits; this or another thread passes its result on. */
   public void submit(PendingOperation<?> operation) {
     enqueue(operation);
+    turns.requestAndTake();
+  }
+
+  /** Like {@link #submit}, for operations whose records share an append. */
+  public void submitAll(List<? extends PendingOperation<?>> all) {
+    all.forEach(turns::callBegun);
+    operations.submitAll(all);
     turns.requestAndTake();
   }
 
@@ -277,7 +291,8 @@ public final class SyncPointWorker {
    */
   private void work(boolean longWait) {
     try {
-      boolean news = notified.getAndSet(false);
+      job.check(operations);
+ boolean news = notified.getAndSet(false);
       boolean onlyNotified = news && !operations.anyActive();
       boolean mustRead = news || checkCurrent || operations.anyActive() || isOverdue();
       RecordBatch batch = arrivalsBeforeReading();
@@ -305,6 +320,7 @@ public final class SyncPointWorker {
         batch = operations.step(time.now());
       } while (!batch.isEmpty());
       operations.streamResults();
+ if (mustRead) { job.afterReading(journal.state()); }
       if (!operations.anyActive() && !operations.anyReading()) {
         journal.state().outline(outcomes.settled());
         past.dropUnclaimed();
@@ -322,8 +338,7 @@ public final class SyncPointWorker {
    * generation has ended meanwhile, the record is ignored, and the agent arrives again.
    */
   private RecordBatch arrivalsBeforeReading() {
-    if (!justRead
-        || checkCurrent
+    if (!justRead || job.cancel() != null || checkCurrent
         || !operations.anyActive()
         || !journal.inUse()
         || rotation.isDue()) {
@@ -372,10 +387,16 @@ public final class SyncPointWorker {
     }
   }
 
-  /** Ends the open generation if it is overdue, or can no longer complete. */
+  /** Ends the open generation if its job is canceled, it is overdue, or it can no longer complete. */
   private void endGenerationIfDue() {
     Generation open = isIdle() ? null : journal.state().open().orElse(null);
-    List<SyncRecord> due = open == null ? List.of() : monitor.dueRecords(open, operations, now);
+    CancelOperation cancel = job.cancel();
+ if (open != null && cancel != null) {
+   journal.appendAndRead(List.of(cancel.abort(open, ids.next(), now)));
+   now = time.now();
+   return;
+ }
+ List<SyncRecord> due = open == null ? List.of() : monitor.dueRecords(open, operations, now);
     if (open != null && !due.isEmpty()) {
       journal.appendAndRead(due.stream().map(it -> outage.explain(it, open, now)).toList());
       now = time.now();
@@ -410,6 +431,7 @@ public final class SyncPointWorker {
       nextPoll = Math.min(ticker.nanos() + pause, nextPoll);
     }
     turns.afterTurn(journal.state(), outage);
+ job.afterTurn(!operations.isEmpty());
   }
 
   /**

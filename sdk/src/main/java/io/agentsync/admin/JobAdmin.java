@@ -1,0 +1,117 @@
+package io.agentsync.admin;
+
+import io.agentsync.internal.session.StoreHandle;
+import io.agentsync.model.Arguments;
+import java.util.Optional;
+import io.agentsync.model.text.FreeText;
+import io.agentsync.model.text.Scope;
+import io.agentsync.internal.view.StoreView;
+import io.agentsync.model.report.Stop;
+import io.agentsync.internal.view.SyncSpaces;
+import io.agentsync.journal.Space;
+import io.agentsync.internal.inspect.JobReopening;
+import io.agentsync.model.report.ReopenReport;
+import io.agentsync.model.InvalidRequestException;
+import io.agentsync.model.Names;
+import io.agentsync.model.TimeSource;
+import io.agentsync.model.NearNames;
+import io.agentsync.model.report.CancelReport;
+import io.agentsync.internal.follow.JobJournals;
+import java.util.function.Consumer;
+import io.agentsync.model.report.Cancellation;
+import io.agentsync.model.report.StopWatcher;
+import io.agentsync.internal.inspect.JobCanceling;
+import io.agentsync.journal.JournalStore;
+import io.agentsync.journal.JournalName;
+import java.util.List;
+/** Cancels, reopens and watches one job, for both the SDK and {@code sync-diag}. This class is thread-safe. */
+public final class JobAdmin {
+
+  private final StoreView store;
+  private final StoreHandle handle;
+  private final String id;
+  private final JobCanceling canceling;
+  private final JobReopening reopening;
+
+  JobAdmin(JournalStore store, StoreHandle handle, TimeSource time, String id, String operator) {
+    this.store = StoreView.of(store);
+    this.handle = handle;
+    this.id = id;
+    this.canceling = new JobCanceling(store, handle, time, id, operator);
+    this.reopening = new JobReopening(store, handle, time, id, operator);
+  }
+
+  public String id() {
+    return id;
+  }
+
+  /** Returns whether the job is current, canceled or in the history. */
+  public boolean exists() {
+    return JobJournals.isKnown(store, id);
+  }
+
+  /**
+   * Checks that the job {@link #exists}.
+   *
+   * @throws InvalidRequestException if it does not
+   */
+  public void requireKnown() {
+    if (!exists()) {
+      List<String> near = NearNames.of(id, JobJournals.current(store));
+      throw new InvalidRequestException("There is no job \"%s\" in %s%s".formatted(id, store.location(), near.isEmpty() ? ". Check the job's ID and the store." : NearNames.question(near)));
+    }
+  }
+
+  /** Reads the job's cancellation, with one request. */
+  public Optional<Cancellation> cancellation() {
+    return JobJournals.cancellation(store, id);
+  }
+
+  /**
+   * Cancels the job, which ends its open waits and refuses later ones. This is safe to repeat.
+   *
+   * @throws InvalidRequestException if the job is unknown
+   */
+  public CancelReport cancel(Optional<String> reason, boolean dryRun) {
+    requireKnown();
+    return dryRun ? canceling.preview(stored(reason)) : cancelOwn(reason);
+  }
+
+  /** Like {@link #cancel}, for a job that the caller has begun and that may have no records yet. */
+  public CancelReport cancelOwn(Optional<String> reason) {
+    return canceling.cancel(stored(reason));
+  }
+
+  private static Optional<String> stored(Optional<String> reason) {
+    return Arguments.require("reason", reason).map(String::strip).filter(it -> !it.isEmpty()).map(FreeText::reason);
+  }
+
+  /**
+   * Gives each failed gather a new attempt. This is safe to repeat.
+   *
+   * @param gatherId the only gather to reopen, which may also be a partial success
+   * @throws InvalidRequestException if the job is canceled, or the job or the gather is unknown
+   */
+  public ReopenReport reopen(Optional<String> gatherId, boolean dryRun) {
+    gatherId.ifPresent(it -> Names.require("gather ID", it));
+    requireKnown();
+    Optional<Cancellation> canceled = cancellation();
+    if (canceled.isPresent()) {
+      throw new InvalidRequestException("Job %s in %s was canceled by %s, so it cannot be reopened. Start a job with a new ID.".formatted(id, store.location(), canceled.get().actor()));
+    }
+    return reopening.run(gatherId, dryRun);
+  }
+
+  /**
+   * Watches for the cancellation of the job, and for the end of a gather if one is given. What this
+   * process does from now on is noticed immediately, and anything else after about a second. An outage
+   * of the store is never a reason to stop. The caller must close the watch.
+   *
+   * @param listener called at most once, on a library thread that it must not block
+   */
+  public StopWatcher watch(Optional<String> gatherId, Consumer<Stop> listener) {
+    Space gathers = SyncSpaces.gathers(Scope.ofJob(id));
+    Optional<JournalName> gather = gatherId.map(it -> gathers.journal(Names.require("gather ID", it)));
+    return handle.session().jobs().watch(id, gather, listener);
+  }
+}

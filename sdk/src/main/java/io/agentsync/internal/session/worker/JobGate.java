@@ -1,0 +1,121 @@
+package io.agentsync.internal.session.worker;
+
+import io.agentsync.model.StoreUnreachableException;
+import io.agentsync.internal.syncpoint.CanceledCalls;
+import java.util.ArrayList;
+import java.util.Optional;
+import io.agentsync.model.Cause;
+import io.agentsync.internal.session.watch.SessionJobs;
+import io.agentsync.model.Moment;
+import io.agentsync.internal.syncpoint.Operation;
+import io.agentsync.internal.syncpoint.SyncPoint;
+import io.agentsync.internal.view.SyncSpaces;
+import io.agentsync.internal.syncpoint.CancelOperation;
+import org.jspecify.annotations.Nullable;
+import io.agentsync.internal.syncpoint.Gather;
+import io.agentsync.model.StoreException;
+import io.agentsync.model.report.Cancellation;
+import io.agentsync.internal.diagnosis.FailedWaits;
+import io.agentsync.journal.JournalName;
+import java.util.List;
+/**
+ * Applies the cancellation of a job to one of its sync points (JOB-5). The check is part of the
+ * worker's turn, so it has the same time limits as any other read (SP-12), and the calls of one turn
+ * share it. Outside a job, this class does nothing.
+ *
+ * <p>One thread at a time may use this class.
+ */
+final class JobGate {
+
+  private final SessionJobs jobs;
+  private final JournalName point;
+  private final @Nullable String job;
+  private final SharedIds sharedIds;
+  private final SyncPointWorker worker;
+  private final List<PendingOperation<?>> unchecked = new ArrayList<>();
+  private SessionJobs.@Nullable Watcher watcher;
+  private @Nullable CancelOperation cancel;
+
+  JobGate(SessionJobs jobs, JournalName point, SharedIds sharedIds, SyncPointWorker worker) {
+    this.jobs = jobs;
+    this.point = point;
+    this.job = SyncSpaces.scopeOf(point.space()).job().orElse(null);
+    this.sharedIds = sharedIds;
+    this.worker = worker;
+  }
+
+  /** Notes a new call, before its first step. */
+  void add(PendingOperation<?> call) {
+    if (job != null && CanceledCalls.needsCheck(call.operation())) {
+      unchecked.add(call);
+    }
+  }
+
+  /** Checks the job at the beginning of a turn, if a new call needs that. */
+  void check(OperationRunner operations) {
+    if (job == null) {
+      return;
+    }
+    if (watcher != null) {
+      watcher.cancellation().ifPresent(this::canceledBy);
+    }
+    unchecked.removeIf(call -> call.isDone() || call.isAbandoned());
+    if (unchecked.isEmpty()) {
+      return;
+    }
+    try {
+      List<JournalName> rivals = sharedIds.toCheck();
+      SessionJobs.Standing standing = jobs.check(job, rivals);
+      sharedIds.foundFree(rivals.stream().anyMatch(it -> !standing.used().contains(it)));
+      standing.cancellation().ifPresent(this::canceledBy);
+    } catch (StoreUnreachableException e) {
+      throw e;
+    } catch (StoreException e) {
+      // The deliveries and waits in the same turn do not depend on the check.
+      unchecked.forEach(call -> operations.fail(call, e));
+    }
+    unchecked.clear();
+  }
+
+  private void canceledBy(Cancellation cancellation) {
+    cancel = SessionJobs.ending(cancellation);
+  }
+
+  /** Returns what ends the open generation; null unless the job is known to be canceled. */
+  @Nullable CancelOperation cancel() {
+    return cancel;
+  }
+
+  /** Returns the result of a call that the job refuses. */
+  <T> Optional<T> refusal(Operation<T> call, SyncPoint state, Moment now) {
+    if (cancel == null) {
+      return Optional.empty();
+    }
+    Cancellation by = cancel.cancellation();
+    Cause cause = FailedWaits.ofCancellation(point.id(), by.job(), by.actor(), by.reason(), by.at());
+    return new CanceledCalls(cancel, state, now).answer(call, result -> result.withCause(cause));
+  }
+
+  /** Tells the workers in this process if their gather, which has just been read, has ended (JOB-6). */
+  void afterReading(SyncPoint state) {
+    if (job != null) {
+      state.gather().flatMap(Gather::end).ifPresent(end -> jobs.ended(point, end));
+    }
+  }
+
+  /** Watches the job for as long as any call is left. */
+  void afterTurn(boolean anyCalls) {
+    sharedIds.foundFree(false);
+    if (!anyCalls) {
+      // After the job has expired, its ID may belong to another job.
+      cancel = null;
+      unchecked.clear();
+      if (watcher != null) {
+        watcher.close();
+        watcher = null;
+      }
+    } else if (job != null && watcher == null) {
+      watcher = jobs.watch(job, Optional.empty(), stop -> worker.notified());
+    }
+  }
+}

@@ -1,0 +1,88 @@
+package io.agentsync.internal.syncpoint;
+
+import io.agentsync.internal.syncpoint.JoinOperation.FindGeneration;
+import java.util.Optional;
+import io.agentsync.model.Moment;
+import io.agentsync.model.SyncResult;
+import java.util.function.UnaryOperator;
+import io.agentsync.model.Delivery;
+import org.jspecify.annotations.Nullable;
+import io.agentsync.internal.syncpoint.GatherRecord.Lead;
+import java.time.Duration;
+import io.agentsync.internal.syncpoint.LeadOperation.Answer;
+
+/**
+ * Answers the calls that a canceled job refuses (JOB-5). Nothing is written: each call gets the
+ * outcome of an aborted generation that exists only for that call.
+ */
+public record CanceledCalls(CancelOperation cancel, SyncPoint point, Moment now) {
+
+  private static final String OP = "refused";
+
+  /** Returns whether an operation has yet to arrive, declare, lead or start, so that its job has to be checked. */
+  public static boolean needsCheck(Operation<?> call) {
+    return call instanceof FindGeneration
+        || (call instanceof ArriveOperation arrive && needsCheck(arrive.join()))
+        || (call instanceof DeclareOperation declare && declare.written().isEmpty())
+        || (call instanceof LeadOperation lead && lead.written().isEmpty() && lead.attempt() == 0)
+        || (call instanceof DeliverOperation start && start.content().isEmpty() && start.written().isEmpty());
+  }
+
+  /**
+   * Returns the result of a call that is refused; empty if the call takes its ordinary next step.
+   *
+   * @param explain adds the cause to the result of a sync point
+   */
+  @SuppressWarnings("unchecked") // The kind of operation determines the kind of result.
+  public <T> Optional<T> answer(Operation<T> call, UnaryOperator<SyncResult> explain) {
+    return Optional.ofNullable((T) resultOf(call, explain));
+  }
+
+  private @Nullable Object resultOf(Operation<?> call, UnaryOperator<SyncResult> explain) {
+    if (call instanceof WatchOperation watch && watch.number() == point.nextNumber()) {
+      // No agent will open the generation that this observer is waiting for.
+      Optional<SyncResult> result = point.newestSpec().map(spec -> SyncResults.of(watch.syncId(), barrier(spec))).map(explain);
+      return result.isPresent() ? result : null;
+    }
+    if (!needsCheck(call)) {
+      return null;
+    }
+    if (call instanceof FindGeneration join) {
+      return explain.apply(SyncResults.of(join.request().syncId(), barrier(join.request())));
+    }
+    if (call instanceof ArriveOperation arrive) {
+      return SyncStatuses.status(arrive.request().syncId(), barrier(arrive.request()), now);
+    }
+    if (call instanceof DeclareOperation declare) {
+      return SyncStatuses.status(declare.syncId(), barrier(declare.spec()), now);
+    }
+    if (call instanceof LeadOperation lead) {
+      return resumes(lead.request()) ? null : Optional.of(gather(lead.request()));
+    }
+    return new DeliverOperation.Receipt(Delivery.Status.LATE, Optional.empty(), Optional.empty());
+  }
+
+  /** A lead that resumes its wait gets the outcome of the attempt that it joined (JOB-4). */
+  private boolean resumes(LeadOperation.Request lead) {
+    return lead.resumes() && point.gather().filter(it -> !it.open() && it.hasLed(lead.lead())).isPresent();
+  }
+
+  private Answer gather(LeadOperation.Request lead) {
+    Lead call = new Lead(OP, lead.lead(), lead.session(), lead.plan(), now);
+    Gather refused = new Gather(call); refused.lead(call); aborted(refused);
+    return new Answer(GatherSnapshot.of(lead.id(), lead.run(), refused, now), Optional.empty(), false, false, false);
+  }
+
+  private Barrier barrier(JoinRequest call) {
+    return barrier(call.view().or(point::newestSpec).orElseGet(() -> Spec.ofWorkers(call.expected(), Duration.ZERO)));
+  }
+
+  private Barrier barrier(Spec spec) {
+    return aborted(new Barrier(point.nextNumber(), OP, spec, false, now));
+  }
+
+  private <G extends Generation> G aborted(G generation) {
+    generation.abort(cancel.abort(generation, OP, now));
+    return generation;
+  }
+}

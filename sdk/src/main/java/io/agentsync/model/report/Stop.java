@@ -1,0 +1,7 @@
+package io.agentsync.model.report;
+
+/** Why a running worker is no longer needed (JOB-6). */
+public enum Stop {
+  CANCELED,
+  GATHER_ENDED
+}
