@@ -43,24 +43,24 @@ public final class ActivityJournals {
 
   /** Returns the sorted IDs of the agents that have a journal, or only a tombstone. */
   public static Set<String> agents(JournalStore store) {
-    return agents(StoreView.of(store));
+    return agents(StoreView.of(store), Scope.NONE);
   }
 
-  static Set<String> agents(StoreView store) {
+  public static Set<String> agents(StoreView store, Scope scope) {
     Set<String> agents = new TreeSet<>();
     // In this order, because a rotation leaves the tombstone before it removes the journal.
-    store.list(SPACE).forEach(name -> agents.add(name.id()));
-    store.tombstones(SPACE).forEach(name -> agents.add(name.id()));
+    store.list(in(scope)).forEach(name -> agents.add(name.id()));
+    store.tombstones(in(scope)).forEach(name -> agents.add(name.id()));
     return agents;
   }
 
   /** Returns an agent's valid records, oldest first. */
   public static List<ActivityRecord> read(JournalStore store, String agent) {
-    return read(StoreView.of(store), agent);
+    return read(StoreView.of(store), Scope.NONE, agent);
   }
 
-  public static List<ActivityRecord> read(StoreView store, String agent) {
-    JournalName name = SPACE.journal(agent);
+  public static List<ActivityRecord> read(StoreView store, Scope scope, String agent) {
+    JournalName name = in(scope).journal(agent);
     List<byte[]> lines = List.of();
     Optional<Journal> found = store.open(name);
     if (found.isPresent()) {

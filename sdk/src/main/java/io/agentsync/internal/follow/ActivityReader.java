@@ -1,5 +1,6 @@
 package io.agentsync.internal.follow;
 
+import io.agentsync.model.text.Scope;
 import io.agentsync.internal.machine.ProcessTable;
 import io.agentsync.internal.registry.ActivityRecord;
 import io.agentsync.internal.registry.RecordedActivity;
@@ -39,6 +40,7 @@ public final class ActivityReader {
 
   private final StoreView store;
   private final TimeSource time;
+private final Scope scope;
   private final AgentReader agents;
   private final Map<String, List<ActivityRecord>> records = new HashMap<>();
   private final Map<String, Optional<Registration>> registrations = new HashMap<>();
@@ -50,10 +52,15 @@ public final class ActivityReader {
     this(StoreView.of(store), time);
   }
 
-  public ActivityReader(StoreView store, TimeSource time) {
+  public ActivityReader(StoreView store, TimeSource time) { this(store, time, Scope.NONE); }
+
+public ActivityReader(JournalStore store, TimeSource time, Scope scope) { this(StoreView.of(store), time, scope); }
+
+/** Reads the agents of a job, or else the agents that all runs share. */
+public ActivityReader(StoreView store, TimeSource time, Scope scope) { this.scope = scope;
     this.store = store;
     this.time = time;
-    this.agents = new AgentReader(store, time);
+    this.agents = new AgentReader(store, time, scope);
   }
 
   /**
@@ -87,9 +94,9 @@ public final class ActivityReader {
   }
 
   private Map<String, List<ActivityRecord>> readTogether(List<String> ids) {
-    StoreView batch = store.prefetch(ids.stream().map(ActivityJournals.SPACE::journal).toList());
+    StoreView batch = store.prefetch(ids.stream().map(ActivityJournals.in(scope)::journal).toList());
     Map<String, List<ActivityRecord>> found = new HashMap<>();
-    ids.forEach(id -> found.put(id, readRecords(id, () -> ActivityJournals.read(batch, id))));
+    ids.forEach(id -> found.put(id, readRecords(id, () -> ActivityJournals.read(batch, scope, id))));
     return found;
   }
 
@@ -130,7 +137,7 @@ public final class ActivityReader {
       return true;
     }
     List<String> asked = List.copyOf(registrations.keySet());
-    ActivityReader now = new ActivityReader(store.fresh(), time);
+    ActivityReader now = new ActivityReader(store.fresh(), time, scope);
     now.readRegistrations(asked);
     now.prefetch(asked);
     prefetch(asked);
@@ -146,7 +153,7 @@ public final class ActivityReader {
   private List<OptionalLong> versions() {
     try {
       return List.of(
-          store.version(ActivityJournals.SPACE.kind()), store.version(AgentJournals.SPACE.kind()));
+          store.version(ActivityJournals.in(scope).kind()), store.version(AgentJournals.in(scope).kind()));
     } catch (StoreException e) {
       return List.of(OptionalLong.empty());
     }
@@ -184,10 +191,10 @@ public final class ActivityReader {
 
   private List<ActivityRecord> readIfListed(String agent) {
     if (listed == null && records.size() >= FEW) {
-      listed = ActivityJournals.agents(store);
+      listed = ActivityJournals.agents(store, scope);
     }
     return listed == null || listed.contains(agent)
-        ? ActivityJournals.read(store, agent)
+        ? ActivityJournals.read(store, scope, agent)
         : List.of();
   }
 

@@ -1,5 +1,6 @@
 package io.agentsync.internal.follow;
 
+import io.agentsync.internal.view.SyncSpaces;
 import io.agentsync.internal.codec.AgentRecordCodec;
 import io.agentsync.internal.codec.DamagedRecordException;
 import io.agentsync.internal.codec.UnknownFormatException;
@@ -28,9 +29,17 @@ public enum AgentJournals implements JournalKind<AgentRecord, AgentState> {
     return scope.isJob() ? new Space(OF_JOBS, scope.run()) : SPACE;
   }
 
-  public static JournalName of(String agent) {
-    return SPACE.journal(agent);
-  }
+  /** Returns the journal of an agent outside jobs. */
+public static JournalName of(String agent) { return SPACE.journal(agent); }
+
+/** Returns the journal of an agent, which also identifies the agent in the store. */
+public static JournalName of(Scope scope, String agent) { return in(scope).journal(agent); }
+
+/** Returns the journal of an agent that takes part in a sync point or gather. */
+public static JournalName at(JournalName point, String agent) { return of(SyncSpaces.scopeOf(point.space()), agent); }
+
+/** Returns whether a space holds agents, in a job or outside. */
+public static boolean isRegistry(Space space) { return space.equals(SPACE) || space.kind().equals(OF_JOBS); }
 
   /**
    * Returns the journals of all agents, sorted, including agents that have only a tombstone left.
@@ -38,9 +47,13 @@ public enum AgentJournals implements JournalKind<AgentRecord, AgentState> {
    * @param strays receives what looks like a journal there but is not one
    */
   public static Collection<JournalName> all(StoreView store, Consumer<Problem> strays) {
-    Set<JournalName> names = new TreeSet<>(store.tombstones(SPACE));
-    names.addAll(store.list(SPACE, strays));
-    return names;
+    return all(store, Scope.NONE, strays); }
+
+/** Returns the same for the registry that a scope uses. */
+public static Collection<JournalName> all(StoreView store, Scope scope, Consumer<Problem> strays) {
+Set<JournalName> names = new TreeSet<>(store.tombstones(in(scope)));
+names.addAll(store.list(in(scope), strays));
+return names;
   }
 
   @Override

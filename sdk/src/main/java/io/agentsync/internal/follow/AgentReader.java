@@ -1,5 +1,6 @@
 package io.agentsync.internal.follow;
 
+import io.agentsync.model.text.Scope;
 import io.agentsync.internal.machine.ProcessTable;
 import io.agentsync.internal.registry.AgentProcess;
 import io.agentsync.internal.registry.AgentRecord;
@@ -40,12 +41,18 @@ public final class AgentReader {
 
   private final StoreView store;
   private final TimeSource time;
+private final Scope scope;
 
   public AgentReader(JournalStore store, TimeSource time) {
     this(StoreView.of(store), time);
   }
 
-  public AgentReader(StoreView store, TimeSource time) {
+  public AgentReader(StoreView store, TimeSource time) { this(store, time, Scope.NONE); }
+
+public AgentReader(JournalStore store, TimeSource time, Scope scope) { this(StoreView.of(store), time, scope); }
+
+/** Reads the agents of a job, or else the agents that all runs share. */
+public AgentReader(StoreView store, TimeSource time, Scope scope) { this.scope = scope;
     this.store = store;
     this.time = time;
   }
@@ -84,7 +91,7 @@ public final class AgentReader {
     return found;
   }
 
-  private static Optional<Registration> registration(StoreView from, String agent) {
+  private Optional<Registration> registration(StoreView from, String agent) {
     Optional<JournalReader.Reading<AgentState>> reading = read(from, agent);
     if (reading.isPresent() && reading.get().state().newest().isEmpty()) {
       for (Problem problem : reading.get().problems()) {
@@ -103,7 +110,7 @@ public final class AgentReader {
         new JournalReader<>(AgentJournals.KIND, store.prefetchWithHistory(journals(agents)));
     Map<String, String> roles = new TreeMap<>();
     for (String agent : agents) {
-      JournalName name = AgentJournals.of(agent);
+      JournalName name = AgentJournals.of(scope, agent);
       List<Registration> known = new ArrayList<>();
       try {
         reader.read(name).flatMap(reading -> reading.state().newest()).ifPresent(known::add);
@@ -132,7 +139,7 @@ public final class AgentReader {
     List<Problem> problems = new ArrayList<>();
     Map<String, Registration> standing = new TreeMap<>();
     StoreView all = store.whole();
-    Collection<JournalName> names = AgentJournals.all(all, problems::add);
+    Collection<JournalName> names = AgentJournals.all(all, scope, problems::add);
     StoreView batch = all.prefetch(names);
     for (JournalName name : names) {
       try {
@@ -209,16 +216,16 @@ public final class AgentReader {
     }
   }
 
-  private static AgentState state(StoreView from, String agent) {
+  private AgentState state(StoreView from, String agent) {
     return read(from, agent).map(JournalReader.Reading::state).orElseGet(AgentState::new);
   }
 
-  private static Optional<JournalReader.Reading<AgentState>> read(StoreView from, String agent) {
-    return new JournalReader<>(AgentJournals.KIND, from).read(AgentJournals.of(agent));
+  private Optional<JournalReader.Reading<AgentState>> read(StoreView from, String agent) {
+    return new JournalReader<>(AgentJournals.KIND, from).read(AgentJournals.of(scope, agent));
   }
 
-  private static List<JournalName> journals(Collection<String> agents) {
-    return agents.stream().map(AgentJournals::of).toList();
+  private List<JournalName> journals(Collection<String> agents) {
+    return agents.stream().map(AgentJournals.in(scope)::journal).toList();
   }
 
   /**
