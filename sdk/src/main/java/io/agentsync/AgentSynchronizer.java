@@ -147,10 +147,26 @@ public final class AgentSynchronizer implements AutoCloseable {
   }
 
   /**
-   * Returns a view of this synchronizer in another {@linkplain SynchronizerBuilder#run run}, such
-   * as one for each request of a service. A view is cheap: it shares the store, the settings, the
-   * listeners and the registry. Agent names are global to the store, so put the run's name into
-   * them, as in {@code sync.inRun(id).agent("writer-" + id)}.
+   * Opens a {@linkplain SyncJob job}, which may be new or in progress. This is cheap, and writes
+   * nothing to the store.
+   *
+   * @param id the ID that all of the job's processes use, such as the ID of a request
+   * @throws InvalidRequestException if the ID is not {@linkplain Names valid}
+   */
+  public SyncJob job(String id) {
+    return new SyncJob(this, id, false);
+  }
+
+  /** Opens a new job with a random ID of 12 characters, whatever the environment says. */
+  public SyncJob job() {
+    return new SyncJob(this, ShortIds.random(), true);
+  }
+
+  /**
+   * Returns a view of this synchronizer in another {@linkplain SynchronizerBuilder#run run}. A view
+   * is cheap: it shares the store, the settings, the listeners and the registry. Runs suit
+   * long-lived agents that participate in many of them. For work that has agents of its own, such
+   * as a request, use {@link #job(String)}.
    *
    * <p>A view does not have to be closed. Closing it withdraws only its own waits and agents.
    * Closing the synchronizer that was built closes all views, including those made from a view.

@@ -1,0 +1,114 @@
+package io.agentsync;
+
+import io.agentsync.admin.JobAdmin;
+import io.agentsync.model.InvalidRequestException;
+import io.agentsync.model.Names;
+import io.agentsync.model.text.Scope;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** One piece of work with its own agents, sync points and gathers. */
+public final class SyncJob implements AutoCloseable {
+
+  private final String id;
+  private final AgentSynchronizer view;
+
+  /** A second view, for whatever has to work after {@link #close}. */
+  private final AgentSynchronizer lasting;
+
+  /** Whether the ID cannot be a typo, even if the store does not know the job yet. */
+  private volatile boolean begun;
+
+  SyncJob(AgentSynchronizer parent, String id, boolean begun) {
+    this.id = Names.require("job ID", id);
+    this.view = parent.in(Scope.ofJob(id));
+    this.lasting = parent.in(Scope.ofJob(id));
+    this.begun = begun;
+  }
+
+  /** Returns the ID, with which another process opens the same job. */
+  public String id() {
+    return id;
+  }
+
+  /**
+   * Returns a builder for an agent of this job. Other jobs can have an agent of the same name.
+   *
+   * @throws InvalidRequestException if the name is not {@linkplain Names valid}
+   */
+  public Agent.Builder agent(String name) {
+    Agent.Builder agent = view.agent(name);
+    begun = true;
+    return agent;
+  }
+
+  /**
+   * Returns a synchronizer whose calls apply to this job: for a {@link SynchronizedAgent}, the
+   * low-level calls, the job's registry, diagnoses and repairs. It is closed with this object.
+   */
+  public AgentSynchronizer synchronizer() {
+    begun = true;
+    return view;
+  }
+
+  /** Like {@link #cancel(String)}, without a reason. */
+  public void cancel() {
+    cancel(null);
+  }
+
+  /**
+   * Cancels the job permanently, on every machine. Its open waits end as {@code ABORTED}, later
+   * ones are refused with the same outcome, and its fan-outs stop their workers. This is not a
+   * failure: it raises no alarm, and the results stay in the store.
+   *
+   * <p>Any thread may call this method, any number of times, even after {@link #close}.
+   *
+   * @throws InvalidRequestException if the store has no such job, unless this object has made up
+   *     the ID, or has handed out an agent, a fan-out or its synchronizer
+   */
+  public void cancel(@Nullable String reason) {
+    if (!begun) {
+      admin().requireKnown();
+    }
+    admin().cancelOwn(Optional.ofNullable(reason));
+  }
+
+  /** Reads from the store whether any process has canceled the job. */
+  public boolean isCanceled() {
+    return admin().cancellation().isPresent();
+  }
+
+  /**
+   * Gives each failed gather of the job a new attempt, with a new deadline. The results carry over,
+   * so running the same code again repeats only the workers without one. This is safe to repeat.
+   *
+   * @throws InvalidRequestException if the job is unknown or canceled
+   */
+  public void reopen() {
+    admin().reopen(Optional.empty(), false);
+  }
+
+  /**
+   * Like {@link #reopen()}, for one gather, even if it has succeeded without some of its workers.
+   *
+   * @throws InvalidRequestException if the job is canceled, or the job or the gather is unknown
+   */
+  public void reopen(String gatherId) {
+    admin().reopen(Optional.of(Names.require("gather ID", gatherId)), false);
+  }
+
+  /** Withdraws the waits and the agents that were begun through this object. */
+  @Override
+  public void close() {
+    view.close();
+  }
+
+  @Override
+  public String toString() {
+    return "job " + id;
+  }
+
+  private JobAdmin admin() {
+    return lasting.admin().job();
+  }
+}
