@@ -44,6 +44,12 @@ public record AgentInfo(
   /** The metadata key that holds the ID of a coding agent's conversation. */
   public static final String CONVERSATION = "agent-sync.conversation";
 
+  /**
+   * The metadata key that marks a worker of a fan-out which may have to wait for a thread. The
+   * worker is queued for as long as its status is {@code INACTIVE}.
+   */
+  public static final String QUEUED = "agent-sync.queued";
+
   /** Creates an entry for an agent that needs nothing from a person and has made no proposal. */
   public AgentInfo(
       String agentId,
