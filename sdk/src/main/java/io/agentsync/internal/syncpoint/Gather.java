@@ -527,6 +527,15 @@ public final class Gather extends Generation {
     return Optional.of(next);
   }
 
+  /** Returns an open copy of this attempt's deliveries, with the plan of a refused lead (JOB-5). */
+  Gather copyFor(Lead refused) {
+    List<Gather> earlier = new ArrayList<>(attempts.subList(0, attempts.indexOf(this)));
+    Gather copy = new Gather(refused, earlier, new HashMap<>());
+    workers.placed(any -> true).forEach(copy.workers::set);
+    copy.workers.fix(refused.plan());
+    return copy;
+  }
+
   void discard(Discard record) {
     if (record.after().equals(lastOp)) {
       Optional<String> reason = Optional.of("no lead collected its results");
