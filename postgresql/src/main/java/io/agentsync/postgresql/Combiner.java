@@ -35,7 +35,7 @@ final class Combiner<Q, R> {
 
   private final class Turn implements Database.Work<Optional<R>> {
     private final Q request;
-    private @Nullable R result;
+    private volatile @Nullable R result;
 
     /** Once the caller has moved on, its request must not run: it could overtake the next one. */
     private volatile boolean abandoned;
@@ -55,7 +55,10 @@ final class Combiner<Q, R> {
       return Optional.ofNullable(result);
     }
 
-    void abandon() {
+    /** Takes the turn, unless an earlier one has run the request. */
+R resultFor(Tables caller) { R known = result; return known != null ? known : caller.call(this).orElseThrow(); }
+
+void abandon() {
       abandoned = true;
       queued.remove(this);
     }
@@ -81,7 +84,14 @@ final class Combiner<Q, R> {
     }
   }
 
-  /** Runs a request without waiting for it. */
+  /** Like {@link #call}, for requests that share their round trips. */
+List<R> callAll(Tables caller, List<Q> requests) {
+List<Turn> turns = requests.stream().map(Turn::new).toList();
+queued.addAll(turns);
+try { return turns.stream().map(turn -> turn.resultFor(caller)).toList(); } finally { turns.forEach(Turn::abandon); }
+}
+
+/** Runs a request without waiting for it. */
   void send(Q request) {
     Turn turn = new Turn(request);
     queued.add(turn);

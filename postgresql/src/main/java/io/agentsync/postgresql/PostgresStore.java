@@ -1,5 +1,7 @@
 package io.agentsync.postgresql;
 
+import java.util.ArrayList;
+import java.util.stream.IntStream;
 import io.agentsync.journal.Contents;
 import io.agentsync.journal.Journal;
 import io.agentsync.journal.JournalName;
@@ -109,7 +111,19 @@ final class PostgresStore implements JournalStore, StoreCheckup {
   }
 
   @Override
-  public Optional<List<Listing>> listAll(String kind) {
+  public List<Journal> createNew(Map<JournalName, List<byte[]>> records) {
+List<FirstJournals.Request> requests = new ArrayList<>();
+records.forEach((name, lines) -> requests.add(FirstJournals.Request.of(name, lines)));
+requests.removeIf(it -> it.append().lines.length > shared.database.upload.bytes());
+List<Boolean> created = shared.firstJournals.callAll(tables, requests);
+return IntStream.range(0, requests.size()).filter(created::get).mapToObj(requests::get).<Journal>map(it -> new PostgresJournal(tables, it.name(), it.append().journal)).toList();
+}
+
+@Override
+public Map<Journal, Journal.AppendResult> appendAll(Map<Journal, List<byte[]>> records) { return PostgresJournal.appendAll(tables, records); }
+
+@Override
+public Optional<List<Listing>> listAll(String kind) {
     return Optional.of(names.listAll(kind));
   }
 
@@ -175,7 +189,10 @@ final class PostgresStore implements JournalStore, StoreCheckup {
   }
 
   @Override
-  public void deleteTombstone(JournalName name) {
+  public void deleteJournals(Collection<JournalName> wanted) { removals.deleteJournals(wanted); }
+
+@Override
+public void deleteTombstone(JournalName name) {
     deleteTombstones(List.of(name));
   }
 

@@ -305,7 +305,10 @@ final class DirectoryStore implements JournalStore, StoreCheckup {
   }
 
   @Override
-  public void deleteTombstone(JournalName name) {
+  public void deleteJournals(Collection<JournalName> wanted) { wanted.forEach(name -> StateFiles.delete(layout.journal(name))); }
+
+@Override
+public void deleteTombstone(JournalName name) {
     StateFiles.delete(layout.tombstone(name));
   }
 

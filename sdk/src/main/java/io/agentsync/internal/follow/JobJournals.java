@@ -115,12 +115,12 @@ public final class JobJournals {
 
   /** Gives a job its entry in the index. The entry need not be durable, because a cleanup restores it. */
   public static void enter(JournalStore store, String job, Instant now) {
-    try (Journal entry = store.create(CURRENT.journal(job))) {
-      entry.appendUnconfirmed(List.of(JobRecordCodec.encode(new Current(now))));
-    }
-  }
+    List<byte[]> record = List.of(JobRecordCodec.encode(new Current(now)));
+List<Journal> created = store.createNew(Map.of(CURRENT.journal(job), record));
+created.forEach(Journal::close);
+if (created.isEmpty()) { try (Journal entry = store.create(CURRENT.journal(job))) { entry.appendUnconfirmed(record); } } }
 
-  /** Cancels a job unless it is canceled already, and returns the record that counts once that is durable. */
+/** Cancels a job unless it is canceled already, and returns the record that counts once that is durable. */
   public static Cancel cancel(JournalStore store, String job, Cancel record) {
     try (Journal journal = store.create(CANCELED.journal(job))) {
       for (int tries = 0; tries < JournalFollower.MOST_APPENDS; tries++) {

@@ -1,5 +1,6 @@
 package io.agentsync.internal.memory;
 
+import java.util.Collection;
 import io.agentsync.internal.engine.OldJournal;
 import io.agentsync.internal.engine.QueuedNotifier;
 import io.agentsync.internal.thread.Threads;
@@ -147,7 +148,10 @@ final class MemoryStore implements JournalStore {
   }
 
   @Override
-  public void deleteTombstone(JournalName name) {
+  public void deleteJournals(Collection<JournalName> wanted) { wanted.forEach(journals::remove); }
+
+@Override
+public void deleteTombstone(JournalName name) {
     tombstones.remove(name);
   }
 

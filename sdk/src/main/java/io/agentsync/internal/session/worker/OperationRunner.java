@@ -125,15 +125,20 @@ final class OperationRunner implements LocalOperations {
     }
   }
 
-  private void takeSubmitted() {
-    // An error must not lose an operation: it leaves its queue only when it is in its place.
-    while (!submitted.isEmpty()) {
+  private void takeSubmitted() { while (!submitted.isEmpty()) { takeNext(); } }
+
+/** Lets the deliveries that were submitted during a read share the append that follows it. Their place in the journal decides their receipts. */
+void takeDeliveries() {
+while (!submitted.isEmpty() && submitted.get(0).operation() instanceof DeliverOperation delivery && delivery.scope().isJob() && delivery.content().isPresent()) { takeNext(); } }
+
+private void takeNext() {
+// An error must not lose an operation: it leaves its queue only when it is in its place.
+
       results.add(submitted.get(0));
  job.add(submitted.get(0));
       active.add(submitted.get(0));
       submitted.remove(0);
     }
-  }
 
   private void giveUp(PendingOperation<?> operation) {
     List<PendingOperation<?>> others = waitingFor(operation.waitsFor());

@@ -300,6 +300,7 @@ public final class SyncPointWorker {
         now = time.now();
       } else if (batch.isEmpty()) {
         readJournal(onlyNotified);
+operations.takeDeliveries();
       }
       justRead = mustRead;
       do {
