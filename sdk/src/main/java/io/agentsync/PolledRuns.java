@@ -1,5 +1,6 @@
 package io.agentsync;
 
+import io.agentsync.model.text.Scope;
 import io.agentsync.admin.StoreAdmin;
 import io.agentsync.model.Cause;
 import java.util.ArrayList;
@@ -13,36 +14,35 @@ import java.util.function.Function;
  * Finds the causes that listeners are notified of. A synchronizer without a run covers the whole
  * store. One with a run covers that run, and each run in which one of its views is waiting.
  */
-final class PolledRuns implements WaitObserver {
+final class PolledRuns  {
 
-  private final Optional<String> own;
+  private final Scope own;
   private final StoreAdmin ownAdmin;
-  private final Function<Optional<String>, StoreAdmin> admins;
+  private final Function<Scope, StoreAdmin> admins;
 
   /** The number of waits by run. A run stays for one more poll, which finds why a wait failed. */
-  private final Map<String, Integer> waits = new ConcurrentHashMap<>();
+  private final Map<Scope, Integer> waits = new ConcurrentHashMap<>();
 
-  PolledRuns(Optional<String> own, Function<Optional<String>, StoreAdmin> admins) {
+  PolledRuns(Scope own, Function<Scope, StoreAdmin> admins) {
     this.own = own;
     this.ownAdmin = admins.apply(own);
     this.admins = admins;
   }
 
-  @Override
-  public Ending begin(String syncId, Optional<String> agent, Optional<String> run) {
-    if (own.isEmpty() || run.isEmpty() || run.equals(own)) {
-      return (result, failure) -> {};
-    }
-    waits.merge(run.get(), 1, Integer::sum);
-    return (result, failure) -> waits.merge(run.get(), -1, Integer::sum);
-  }
+  /** Returns an observer that has a scope polled while a view is waiting there. */
+WaitObserver observerOf(Scope scope) {
+return (syncId, agent, run) -> {
+if (own.run().isEmpty() || run.isEmpty() || scope.equals(own)) { return (result, failure) -> {}; }
+waits.merge(scope, 1, Integer::sum);
+return (result, failure) -> waits.merge(scope, -1, Integer::sum);
+}; }
 
-  /** Reads the current causes from the store. */
+/** Reads the current causes from the store. */
   List<Cause> causes() {
     List<Cause> causes = new ArrayList<>(ownAdmin.survey().causes());
-    for (String run : List.copyOf(waits.keySet())) {
+    for (Scope run : List.copyOf(waits.keySet())) {
       waits.remove(run, 0);
-      causes.addAll(admins.apply(Optional.of(run)).survey().causes());
+      causes.addAll(admins.apply(run).survey().causes());
     }
     return causes;
   }

@@ -43,6 +43,7 @@ final class SharedParts {
 
   private final Supplier<Audience> findAudience;
   private final String operator;
+private final @Nullable PolledRuns polled;
   private final Optional<ListenerThread> listener;
 
   /** The waits of a read-only client, which has no session that could end them, by their stop. */
@@ -68,16 +69,20 @@ final class SharedParts {
     this.arrivals = new ArrivalLog(store, time, handle);
     this.findAudience = findAudience;
     this.operator = settings.operator();
-    List<WaitObserver> all = new ArrayList<>(settings.observers);
-    if (listener.isPresent()) {
-      PolledRuns runs = new PolledRuns(scope.run(), other -> admin(Scope.ofRun(other), handle));
-      all.add(runs);
-      listener.get().watchCauses(runs::causes, time);
-    }
-    this.observers = List.copyOf(all);
-  }
+    this.observers = List.copyOf(settings.observers);
+this.polled = listener.isPresent() ? new PolledRuns(scope, other -> admin(other, handle)) : null;
+if (polled != null) { listener.get().watchCauses(polled::causes, time); }
+}
 
-  /** Returns the registry, in which {@code owner} owns the agents that it executes. */
+/** Returns the observers of the waits in a scope. */
+List<WaitObserver> observers(Scope scope) {
+if (polled == null) { return observers; }
+List<WaitObserver> all = new ArrayList<>(observers);
+all.add(polled.observerOf(scope));
+return all;
+}
+
+/** Returns the registry, in which {@code owner} owns the agents that it executes. */
   synchronized SynchronizedAgentRegistry registry(Optional<String> run, StoreHandle owner) {
     if (registry == null) {
       registry = new SynchronizedAgentRegistry(store, time, handle, false);
@@ -91,7 +96,7 @@ final class SharedParts {
       audience = findAudience.get();
     }
     return new StoreAdmin(
-        store, SyncSpaces.syncPoints(scope), time, audience, owner, arrivals, operator);
+        store, SyncSpaces.syncPoints(scope), time, audience, owner, arrivals.in(scope), operator);
   }
 
   /**

@@ -1,5 +1,8 @@
 package io.agentsync;
 
+import io.agentsync.model.text.Scope;
+import io.agentsync.internal.view.SyncSpaces;
+import io.agentsync.journal.JournalName;
 import io.agentsync.internal.follow.ActivityLog;
 import io.agentsync.internal.follow.ActivityReader;
 import io.agentsync.internal.follow.AgentJournals;
@@ -34,7 +37,8 @@ final class StartedCommands {
   private final JournalStore store;
   private final StoreHandle handle;
   private final TimeSource time;
-  private final Map<Process, Command> commands = Collections.synchronizedMap(new WeakHashMap<>());
+  private final Map<Process, Command> commands;
+private final Scope scope;
 
   /**
    * A command that was started.
@@ -43,33 +47,39 @@ final class StartedCommands {
    * @param started the earliest time at which a descendant can have started
    */
   private record Command(
-      String agent, Registered target, CommandSampler sampler, Set<String> marks, long started) {
+      JournalName agent, Registered target, CommandSampler sampler, Set<String> marks, long started) {
 
     Optional<ProcessUsage> survivor() {
       return Survivors.find(ProcessProbe.ofPlatform(), sampler.lastSeen(), marks, started);
     }
   }
 
-  StartedCommands(JournalStore store, StoreHandle handle, TimeSource time) {
-    this.store = store;
+  StartedCommands(JournalStore store, StoreHandle handle, TimeSource time) { this(store, handle, time, handle.scope(), Collections.synchronizedMap(new WeakHashMap<>())); }
+
+private StartedCommands(JournalStore store, StoreHandle handle, TimeSource time, Scope scope, Map<Process, Command> commands) { this.scope = scope; this.commands = commands; this.store = store;
     this.handle = handle;
     this.time = time;
   }
 
-  Process start(String agent, Profile profile, ProcessBuilder builder) throws IOException {
+  /** Returns a view that starts its commands as the agents of another scope. */
+StartedCommands in(Scope other) { return new StartedCommands(store, handle, time, other, commands); }
+
+Process start(String name, Profile profile, ProcessBuilder builder) throws IOException { JournalName agent = AgentJournals.of(scope, name);
+scope.job().ifPresent(handle.session().jobs()::enter);
     return follow(agent, handle.session().agents().start(agent, profile, builder), builder);
   }
 
   /** See {@link Gathers#supervise}. */
-  Process supervise(String agent, Profile profile, ProcessBuilder builder, Runnable registered)
+  Process supervise(String name, Profile profile, ProcessBuilder builder, Runnable registered)
       throws IOException {
-    Optional<AgentProcess> self = ProcessTable.describe(ProcessHandle.current().pid());
+    JournalName agent = AgentJournals.of(scope, name);
+Optional<AgentProcess> self = ProcessTable.describe(ProcessHandle.current().pid());
     handle.session().agents().hold(agent, self, profile::or);
     registered.run();
     return follow(agent, builder.start(), builder);
   }
 
-  private Process follow(String agent, Process process, ProcessBuilder builder) {
+  private Process follow(JournalName agent, Process process, ProcessBuilder builder) {
     ProcessProbe probe = ProcessProbe.ofPlatform();
     Registered target = new Registered(agent);
     CommandSampler sampler = new CommandSampler(probe, process.pid(), time, target);
@@ -88,14 +98,15 @@ final class StartedCommands {
   }
 
   /**
-   * Returns the variables that name the agent and its store, if the command has been given both.
+   * Returns the variables that name the agent, its store and its job, if the command has been given the first two.
    */
-  private static Set<String> marks(String agent, ProcessBuilder builder) {
+  private static Set<String> marks(JournalName agent, ProcessBuilder builder) {
     Map<String, String> variables = builder.environment();
     Set<String> marks = new HashSet<>();
-    if (agent.equals(variables.get(AGENT_VARIABLE))
+    if (agent.id().equals(variables.get(AGENT_VARIABLE))
         && variables.containsKey(StoreLocation.VARIABLE)) {
-      marks.add(AGENT_VARIABLE + "=" + agent);
+      marks.add(AGENT_VARIABLE + "=" + agent.id());
+marks.add(RunName.JOB_VARIABLE + "=" + variables.getOrDefault(RunName.JOB_VARIABLE, ""));
       marks.add(StoreLocation.VARIABLE + "=" + variables.get(StoreLocation.VARIABLE));
     }
     return marks;
@@ -129,10 +140,10 @@ final class StartedCommands {
 
   /** The registration of a command, until another process or a Java agent takes it over. */
   private final class Registered implements CommandSampler.Target {
-    private final String agent;
+    private final JournalName agent;
     private volatile Optional<Instant> since = Optional.empty();
 
-    Registered(String agent) {
+    Registered(JournalName agent) {
       this.agent = agent;
     }
 
@@ -140,7 +151,7 @@ final class StartedCommands {
     public Optional<Instant> lastHeartbeat() {
       Optional<Registration> held =
           new JournalReader<>(AgentJournals.KIND, store)
-              .read(AgentJournals.of(agent))
+              .read(agent)
               .flatMap(reading -> reading.state().registration())
               .filter(it -> it.session().isEmpty() || it.process().isPresent());
       Optional<Instant> first = since.or(() -> held.map(it -> it.since().wall()));
@@ -151,8 +162,7 @@ final class StartedCommands {
 
     @Override
     public boolean hasSample() {
-      return new ActivityReader(store, time)
-          .read(agent)
+      return new ActivityReader(store, time, SyncSpaces.scopeOf(agent.space())).read(agent.id())
           .flatMap(AgentActivity::processes)
           .isPresent();
     }

@@ -1,5 +1,10 @@
 package io.agentsync;
 
+import io.agentsync.model.text.Scope;
+import java.util.LinkedHashMap;
+import java.util.function.UnaryOperator;
+import io.agentsync.internal.follow.AgentJournals;
+import io.agentsync.journal.JournalName;
 import io.agentsync.admin.StoreAdmin;
 import io.agentsync.internal.clock.StoreClock;
 import io.agentsync.internal.follow.ActivityReader;
@@ -57,6 +62,8 @@ import org.jspecify.annotations.Nullable;
  * {@linkplain io.agentsync.model.Liveness liveness} is what agent-sync observes, and it is {@code
  * DEAD} only if there is proof.
  *
+ * <p>Each job has a registry of its own, and all runs share one. The {@code open} methods return the registry of the job in {@code AGENT_SYNC_JOB}, if that variable is set.
+ *
  * <p>A store that does not exist is treated as empty, and the first registration creates it. Any
  * method that accesses the store throws {@link StoreException} if the store fails. This class is
  * thread-safe.
@@ -81,11 +88,11 @@ public final class SynchronizedAgentRegistry implements AutoCloseable {
       JournalStore store, TimeSource time, StoreHandle sessionHandle, boolean ownsSession) {
     this.store = store;
     this.time = StoreClock.forReaders(time);
-    this.reader = new AgentReader(store, this.time);
+    this.reader = new AgentReader(store, this.time, sessionHandle.scope());
     this.sessionHandle = sessionHandle;
     this.leaseOwner = sessionHandle;
     this.ownsSession = ownsSession;
-    this.run = Optional.empty();
+    this.run = sessionHandle.scope().run();
     this.commands = new StartedCommands(store, sessionHandle, time);
   }
 
@@ -96,12 +103,12 @@ public final class SynchronizedAgentRegistry implements AutoCloseable {
       SynchronizedAgentRegistry shared, StoreHandle view, Optional<String> run) {
     this.store = shared.store;
     this.time = shared.time;
-    this.reader = shared.reader;
+    this.reader = new AgentReader(store, time, view.scope());
     this.sessionHandle = shared.sessionHandle;
     this.leaseOwner = view;
     this.ownsSession = false;
     this.run = run;
-    this.commands = shared.commands;
+    this.commands = shared.commands.in(view.scope());
   }
 
   /**
@@ -135,11 +142,14 @@ public final class SynchronizedAgentRegistry implements AutoCloseable {
 
   private static SynchronizedAgentRegistry find(
       Optional<String> given, Optional<Supplier<String>> password) {
-    StoreLocation location = StoreLocation.find(given, System.getenv());
+    boolean inJob = !System.getenv().getOrDefault(RunName.JOB_VARIABLE, "").isBlank();
+Scope scope = inJob ? RunName.scope(Scope.NONE, System.getenv()) : Scope.NONE;
+StoreLocation location = StoreLocation.find(given, System.getenv());
     JournalStore store = location.open(Durability.POWER, password, System.getenv());
     TimeSource time = StoreClock.of(store, SystemTime.INSTANCE);
     boolean sampling = SynchronizerBuilder.samplingIn(System.getenv());
     StoreHandle handle = new StoreHandle(store, time, Duration.ZERO, Optional.empty(), sampling);
+handle.useScope(scope);
     return new SynchronizedAgentRegistry(store, time, handle, true);
   }
 
@@ -182,11 +192,11 @@ public final class SynchronizedAgentRegistry implements AutoCloseable {
       String agentId, String role, Collection<String> capabilities, Map<String, String> metadata) {
     Names.require("agent ID", agentId);
     Profile profile = profile(role, capabilities, metadata).assigned(assignmentToRun());
-    RegisteredAgents agents = agentsOfSession();
-    agents.register(agentId, profile);
-    agents.sendHeartbeats(agentId);
+    RegisteredAgents agents = agentsForRegistering();
+    agents.register(journalOf(agentId), profile);
+    agents.sendHeartbeats(journalOf(agentId));
     if (sessionHandle.sampling()) {
-      agents.sample(agentId);
+      agents.sample(journalOf(agentId));
     }
     return registered(agentId);
   }
@@ -206,7 +216,7 @@ public final class SynchronizedAgentRegistry implements AutoCloseable {
       String agentId, String role, Collection<String> capabilities, Map<String, String> metadata) {
     Names.require("agent ID", agentId);
     Profile profile = profile(role, capabilities, metadata).assigned(assignmentToRun());
-    agentsOfSession().registerUnattended(agentId, profile);
+    agentsForRegistering().registerUnattended(journalOf(agentId), profile);
     return registered(agentId);
   }
 
@@ -273,7 +283,7 @@ public final class SynchronizedAgentRegistry implements AutoCloseable {
     Names.require("agent ID", agentId);
     Profile profile = profile(role, capabilities, metadata).assigned(assignmentToRun());
     long pid = Arguments.require("process", process).pid();
-    agentsOfSession().register(agentId, ProcessTable.describe(pid), any -> profile);
+    agentsForRegistering().register(journalOf(agentId), ProcessTable.describe(pid), any -> profile);
     return registered(agentId);
   }
 
@@ -299,8 +309,8 @@ public final class SynchronizedAgentRegistry implements AutoCloseable {
     Arguments.require("conversation", conversation);
     Arguments.require("clientName", clientName);
     Arguments.require("client", client);
-    agentsOfSession()
-        .registerConversation(agentId, conversation, clientName, client, assignmentToRun());
+    agentsForRegistering()
+        .registerConversation(journalOf(agentId), conversation, clientName, client, assignmentToRun());
     return registered(agentId);
   }
 
@@ -347,7 +357,7 @@ public final class SynchronizedAgentRegistry implements AutoCloseable {
    */
   public boolean propose(String agentId, Proposal proposal) {
     Arguments.require("proposal", proposal);
-    return isRegistered(agentId) && agentsOfSession().propose(agentId, proposal);
+    return isRegistered(agentId) && agentsOfSession().propose(journalOf(agentId), proposal);
   }
 
   /**
@@ -362,9 +372,9 @@ public final class SynchronizedAgentRegistry implements AutoCloseable {
     boolean held =
         sessionHandle
             .present()
-            .filter(handle -> handle.agents().heartbeatIfHeld(agentId))
+            .filter(handle -> handle.agents().heartbeatIfHeld(journalOf(agentId)))
             .isPresent();
-    return held || (isRegistered(agentId) && agentsOfSession().heartbeat(agentId));
+    return held || (isRegistered(agentId) && agentsOfSession().heartbeat(journalOf(agentId)));
   }
 
   /** Registers an agent for one execution in this process. */
@@ -383,7 +393,14 @@ public final class SynchronizedAgentRegistry implements AutoCloseable {
     return leaseOwner.session().lease(leaseOwner, agentId, profile::or);
   }
 
-  /** Returns an agent's entry, or empty if the agent is not registered. */
+  /** Registers many agents together, as {@link io.agentsync.internal.session.StoreSession#leaseAll} describes. */
+List<AgentLease> leaseAll(Map<String, Profile> agents) {
+Map<String, UnaryOperator<Profile>> profiles = new LinkedHashMap<>();
+agents.forEach((agent, profile) -> profiles.put(agent, earlier -> profile));
+return leaseOwner.session().leaseAll(leaseOwner, profiles);
+}
+
+/** Returns an agent's entry, or empty if the agent is not registered. */
   public Optional<AgentInfo> getAgent(String agentId) {
     return reader.info(Names.require("agent ID", agentId));
   }
@@ -393,7 +410,7 @@ public final class SynchronizedAgentRegistry implements AutoCloseable {
    * registered.
    */
   public Optional<AgentActivity> activity(String agentId) {
-    return new ActivityReader(store, time).read(Names.require("agent ID", agentId));
+    return new ActivityReader(store, time, leaseOwner.scope()).read(Names.require("agent ID", agentId));
   }
 
   /**
@@ -444,7 +461,7 @@ public final class SynchronizedAgentRegistry implements AutoCloseable {
    * @return false if the agent was not registered
    */
   public boolean deregisterAgent(String agentId) {
-    return isRegistered(agentId) && agentsOfSession().deregister(agentId);
+    return isRegistered(agentId) && agentsOfSession().deregister(journalOf(agentId));
   }
 
   /**
@@ -488,7 +505,7 @@ public final class SynchronizedAgentRegistry implements AutoCloseable {
   private boolean update(
       String agentId, AgentStatus status, Optional<String> action, Optional<Duration> expected) {
     Arguments.require("status", status);
-    return isRegistered(agentId) && agentsOfSession().update(agentId, status, action, expected);
+    return isRegistered(agentId) && agentsOfSession().update(journalOf(agentId), status, action, expected);
   }
 
   /** Checks first, so that a call for an unknown agent creates neither a store nor a session. */
@@ -502,7 +519,7 @@ public final class SynchronizedAgentRegistry implements AutoCloseable {
             () ->
                 new AgentSyncException(
                     "Agent \"%s\" in %s was deregistered by another process immediately after it was registered. If that was not intended, register it again."
-                        .formatted(agentId, location())));
+                        .formatted(agentId, journalOf(agentId).space().in(location()))));
   }
 
   /** An agent that is merely registered outside a run, such as a service, may work in any run. */
@@ -510,7 +527,12 @@ public final class SynchronizedAgentRegistry implements AutoCloseable {
     return run.map(any -> Assignment.in(run));
   }
 
-  private RegisteredAgents agentsOfSession() {
+  private JournalName journalOf(String agentId) { return AgentJournals.of(leaseOwner.scope(), agentId); }
+
+/** A registration makes its job current (JOB-8). */
+private RegisteredAgents agentsForRegistering() { leaseOwner.scope().job().ifPresent(sessionHandle.session().jobs()::enter); return agentsOfSession(); }
+
+private RegisteredAgents agentsOfSession() {
     return sessionHandle.session().agents();
   }
 

@@ -1,5 +1,6 @@
 package io.agentsync;
 
+import io.agentsync.internal.follow.AgentJournals;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.time.Duration.ofMinutes;
 import static java.time.Duration.ofSeconds;
@@ -111,7 +112,7 @@ class ActivityTest {
   }
 
   private void write(ActivitySample sample) {
-    new ActivityLog(store, time).write("a", registered, sample);
+    new ActivityLog(store, time).write(AgentJournals.of("a"), registered, sample);
   }
 
   @Test
@@ -284,7 +285,7 @@ class ActivityTest {
     Instant since = registry.registerUnattended("b", "", List.of()).registeredAt();
     new ActivityLog(store, time)
         .write(
-            "b",
+            AgentJournals.of("b"),
             since,
             new ActivitySample(since, true, 0, Duration.ZERO, Optional.empty(), Optional.empty()));
     time.advance(ofSeconds(10));

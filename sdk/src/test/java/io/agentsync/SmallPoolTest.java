@@ -1,5 +1,6 @@
 package io.agentsync;
 
+import io.agentsync.internal.follow.AgentJournals;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.agentsync.internal.follow.ActivityLog;
@@ -36,7 +37,7 @@ class SmallPoolTest extends BlameTestBase {
     try (JournalStore store = Engines.open(directory.toString(), Durability.PROCESS)) {
       new ActivityLog(store, time)
           .write(
-              agent,
+              AgentJournals.of(agent),
               since,
               new ActivitySample(
                   since, false, 0, Duration.ZERO, Optional.of(thread), Optional.empty()));

@@ -137,7 +137,7 @@ final class ScreenStore {
   }
 
   private void sample(String id, ActivitySample sample) {
-    new ActivityLog(store, () -> at(240)).write(id, REGISTERED.wall(), sample);
+    new ActivityLog(store, () -> at(240)).write(AgentJournals.of(id), REGISTERED.wall(), sample);
   }
 
   /** Registers an agent that reported an action some seconds ago, and still sends heartbeats. */

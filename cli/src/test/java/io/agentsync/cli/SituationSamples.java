@@ -1,5 +1,6 @@
 package io.agentsync.cli;
 
+import io.agentsync.internal.follow.AgentJournals;
 import io.agentsync.internal.follow.ActivityLog;
 import io.agentsync.internal.registry.ActivitySample;
 import io.agentsync.journal.Engines;
@@ -31,7 +32,7 @@ final class SituationSamples {
             java ? Optional.of(thread(step)) : Optional.empty(),
             java ? Optional.empty() : Optional.of(process(step)));
     try (JournalStore store = Engines.open(directory.toString(), Durability.PROCESS)) {
-      new ActivityLog(store, clock).write(agent.agentId(), agent.registeredAt(), sample);
+      new ActivityLog(store, clock).write(AgentJournals.of(agent.agentId()), agent.registeredAt(), sample);
     }
   }
 

@@ -1,5 +1,6 @@
 package io.agentsync.testkit;
 
+import io.agentsync.internal.follow.AgentJournals;
 import io.agentsync.AgentSynchronizer;
 import io.agentsync.internal.follow.ActivityJournals;
 import io.agentsync.internal.follow.ActivityLog;
@@ -59,7 +60,7 @@ final class SampleWriter implements AutoCloseable {
 
   void write(String thread) {
     log.write(
-        agent,
+        AgentJournals.of(agent),
         registeredAt,
         new ActivitySample(
             registeredAt, false, 0, Duration.ZERO, Optional.of(thread(thread)), Optional.empty()));

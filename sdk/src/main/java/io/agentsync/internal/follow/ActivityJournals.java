@@ -1,5 +1,6 @@
 package io.agentsync.internal.follow;
 
+import io.agentsync.internal.view.SyncSpaces;
 import io.agentsync.internal.codec.ActivityRecordCodec;
 import io.agentsync.internal.codec.DamagedRecordException;
 import io.agentsync.internal.registry.ActivityRecord;
@@ -41,7 +42,10 @@ public final class ActivityJournals {
     return scope.isJob() ? new Space(OF_JOBS, scope.run()) : SPACE;
   }
 
-  /** Returns the sorted IDs of the agents that have a journal, or only a tombstone. */
+  /** Returns the activity journal that belongs to an agent's own journal. */
+static JournalName of(JournalName agent) { return in(SyncSpaces.scopeOf(agent.space())).journal(agent.id()); }
+
+/** Returns the sorted IDs of the agents that have a journal, or only a tombstone. */
   public static Set<String> agents(JournalStore store) {
     return agents(StoreView.of(store), Scope.NONE);
   }
@@ -73,8 +77,11 @@ public final class ActivityJournals {
 
   /** Deletes the archived journals, which no reader needs. */
   public static void deleteHistory(JournalStore store) {
-    if (!store.archived(SPACE).isEmpty()) {
-      store.prune(Duration.ZERO, SPACE::equals, false);
+    deleteHistory(store, SPACE); }
+
+/** Does the same for all jobs too, if the given space has any history. */
+static void deleteHistory(JournalStore store, Space rotated) {
+if (!store.archived(rotated).isEmpty()) { store.prune(Duration.ZERO, it -> it.equals(SPACE) || it.kind().equals(OF_JOBS), false);
     }
   }
 

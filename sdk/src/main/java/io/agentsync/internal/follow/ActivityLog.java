@@ -1,5 +1,6 @@
 package io.agentsync.internal.follow;
 
+import io.agentsync.journal.Space;
 import io.agentsync.internal.codec.ActivityRecordCodec;
 import io.agentsync.internal.registry.ActivityRecord;
 import io.agentsync.internal.registry.ActivityRecord.Sampled;
@@ -41,7 +42,7 @@ public final class ActivityLog {
 
   private final JournalStore store;
   private final TimeSource time;
-  private final Map<String, Sampled> written = new ConcurrentHashMap<>();
+  private final Map<JournalName, Sampled> written = new ConcurrentHashMap<>();
   private volatile @Nullable Moment pruned;
 
   public ActivityLog(JournalStore store, TimeSource time) {
@@ -57,7 +58,7 @@ public final class ActivityLog {
    *     registered anew
    * @return false if the sample could not be written
    */
-  public boolean write(String agent, Instant registeredAt, ActivitySample sample) {
+  public boolean write(JournalName agent, Instant registeredAt, ActivitySample sample) {
     Sampled last = written.get(agent);
     if (last != null && last.registeredAt().equals(registeredAt) && last.sample().equals(sample)) {
       return true;
@@ -72,15 +73,15 @@ public final class ActivityLog {
   }
 
   /** Forgets the last sample of an agent that this process no longer samples. */
-  public void forget(String agent) {
+  public void forget(JournalName agent) {
     written.remove(agent);
   }
 
   /** Appends a record, and returns whether that succeeded. */
-  public boolean append(String agent, ActivityRecord record) {
+  public boolean append(JournalName agent, ActivityRecord record) {
     try {
       return append(
-          ActivityJournals.SPACE.journal(agent), List.of(ActivityRecordCodec.encode(record)));
+          ActivityJournals.of(agent), List.of(ActivityRecordCodec.encode(record)));
     } catch (RuntimeException e) {
       LOG.debug("The activity of agent {} could not be recorded.", agent, e);
       return false;
@@ -121,15 +122,15 @@ public final class ActivityLog {
     if (!late.isEmpty()) {
       append(journal.name(), late);
     }
-    pruneIfDue();
+    pruneIfDue(journal.name().space());
   }
 
-  private void pruneIfDue() {
+  private void pruneIfDue(Space rotated) {
     Moment now = time.now();
     Moment last = pruned;
     if (last == null || last.elapsedUntil(now).compareTo(BETWEEN_PRUNINGS) >= 0) {
       pruned = now;
-      ActivityJournals.deleteHistory(store);
+      ActivityJournals.deleteHistory(store, rotated);
     }
   }
 }

@@ -1,5 +1,6 @@
 package io.agentsync.internal.follow;
 
+import java.time.Duration;
 import io.agentsync.internal.codec.AgentRecordCodec;
 import io.agentsync.internal.machine.ProcessTable;
 import io.agentsync.internal.registry.Registration;
@@ -129,7 +130,9 @@ public final class SignsOfLifeReader {
         .slot()
         .filter(slot -> slot < cells.size())
         .flatMap(slot -> AgentRecordCodec.decode(cells.get(slot), registration.lastSeen().domain()))
-        .filter(heartbeat -> heartbeat.agent().equals(agent));
+        .filter(heartbeat -> heartbeat.agent().equals(agent))
+// The slot's previous user may have had the same name in another job.
+.filter(heartbeat -> registration.since().until(heartbeat.at()).filter(Duration::isNegative).isEmpty());
   }
 
   /** Returns the processes of the sessions that are alive. */

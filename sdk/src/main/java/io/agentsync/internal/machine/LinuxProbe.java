@@ -235,9 +235,14 @@ final class LinuxProbe implements ProcessProbe {
     for (long pid : proc.numbers("")) {
       stat(pid)
           .filter(stat -> stat.number(STARTED) >= started)
-          .filter(stat -> texts(pid + "/environ").containsAll(variables))
+          .filter(stat -> hasAll(texts(pid + "/environ"), variables))
           .ifPresent(stat -> found.add(usage(pid, stat)));
     }
     return found;
   }
+
+/** A variable that is not set counts as empty. */
+private static boolean hasAll(List<String> environment, Set<String> variables) {
+return variables.stream().allMatch(it -> environment.contains(it) || (it.indexOf('=') == it.length() - 1 && environment.stream().noneMatch(set -> set.startsWith(it))));
+}
 }

@@ -1,5 +1,6 @@
 package io.agentsync.internal.sampling;
 
+import io.agentsync.journal.JournalName;
 import io.agentsync.internal.registry.ActivitySample;
 import io.agentsync.model.TimeSource;
 import java.time.Duration;
@@ -17,17 +18,17 @@ final class SampleWriter {
   private static final long AGENT_PAUSE_NANOS = Duration.ofSeconds(5).toNanos();
 
   private final TimeSource time;
-  private final BiPredicate<String, ActivitySample> log;
+  private final BiPredicate<JournalName, ActivitySample> log;
   private long resumeAt;
 
-  SampleWriter(TimeSource time, BiPredicate<String, ActivitySample> log) {
+  SampleWriter(TimeSource time, BiPredicate<JournalName, ActivitySample> log) {
     this.time = time;
     this.log = log;
     this.resumeAt = time.now().nanos();
   }
 
   /** Returns the writer for one agent, which only the sampler's thread may call. */
-  Consumer<ActivitySample> of(String agent) {
+  Consumer<ActivitySample> of(JournalName agent) {
     return new Consumer<>() {
       private long retryAt = time.now().nanos();
 

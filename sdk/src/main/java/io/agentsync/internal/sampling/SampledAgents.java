@@ -1,5 +1,6 @@
 package io.agentsync.internal.sampling;
 
+import io.agentsync.journal.JournalName;
 import io.agentsync.internal.registry.ActivitySample;
 import io.agentsync.model.TimeSource;
 import java.util.Map;
@@ -15,7 +16,7 @@ public final class SampledAgents {
   private final TimeSource time;
   private final SampleWriter writer;
   private final ThreadSampler sampler;
-  private final Map<String, AgentWatch> agents = new ConcurrentHashMap<>();
+  private final Map<JournalName, AgentWatch> agents = new ConcurrentHashMap<>();
   private volatile boolean closed;
 
   /**
@@ -24,18 +25,18 @@ public final class SampledAgents {
    * @param log stores an agent's sample, unless it has already stored that sample, and returns
    *     false if that fails
    */
-  public SampledAgents(TimeSource time, BiPredicate<String, ActivitySample> log) {
+  public SampledAgents(TimeSource time, BiPredicate<JournalName, ActivitySample> log) {
     this(time, log, ThreadSampler.OF_THIS_JVM);
   }
 
-  SampledAgents(TimeSource time, BiPredicate<String, ActivitySample> log, ThreadSampler sampler) {
+  SampledAgents(TimeSource time, BiPredicate<JournalName, ActivitySample> log, ThreadSampler sampler) {
     this.time = time;
     this.writer = new SampleWriter(time, log);
     this.sampler = sampler;
   }
 
   /** Begins to watch an agent that the calling thread has just registered. */
-  public void add(String agent) {
+  public void add(JournalName agent) {
     AgentWatch watch = new AgentWatch(time, writer.of(agent));
     AgentWatch known = agents.putIfAbsent(agent, watch);
     if (known != null) {
@@ -50,7 +51,7 @@ public final class SampledAgents {
   }
 
   /** Stops watching an agent. */
-  public void remove(String agent) {
+  public void remove(JournalName agent) {
     AgentWatch watch = agents.remove(agent);
     if (watch != null) {
       sampler.remove(watch);
@@ -58,7 +59,7 @@ public final class SampledAgents {
   }
 
   /** Notes that the calling thread has written an agent's action or status to the registry. */
-  public void reported(String agent) {
+  public void reported(JournalName agent) {
     AgentWatch watch = agents.get(agent);
     if (watch != null) {
       watch.progress.reported();
@@ -66,7 +67,7 @@ public final class SampledAgents {
   }
 
   /** Notes that the library has repeated an agent's registration, which supersedes its sample. */
-  public void registeredAgain(String agent) {
+  public void registeredAgain(JournalName agent) {
     AgentWatch watch = agents.get(agent);
     if (watch != null) {
       watch.progress.restart();
@@ -74,7 +75,7 @@ public final class SampledAgents {
   }
 
   /** Notes that the calling thread has made an agent arrive without waiting. */
-  public void arrived(String agent) {
+  public void arrived(JournalName agent) {
     AgentWatch watch = agents.get(agent);
     if (watch != null) {
       watch.progress.called();
@@ -82,7 +83,7 @@ public final class SampledAgents {
   }
 
   /** Notes that the calling thread has made an agent arrive, and that the agent is waiting. */
-  public void beginWait(Object call, String agent) {
+  public void beginWait(Object call, JournalName agent) {
     AgentWatch watch = agents.get(agent);
     if (watch != null) {
       watch.progress.beginWait(call);
@@ -90,7 +91,7 @@ public final class SampledAgents {
   }
 
   /** Notes that a wait has ended. */
-  public void endWait(Object call, String agent) {
+  public void endWait(Object call, JournalName agent) {
     AgentWatch watch = agents.get(agent);
     if (watch != null) {
       watch.progress.endWait(call);
@@ -100,7 +101,7 @@ public final class SampledAgents {
   /** Stops watching all agents. */
   public void close() {
     closed = true;
-    for (String agent : agents.keySet()) {
+    for (JournalName agent : agents.keySet()) {
       remove(agent);
     }
     sampler.endIfIdle();

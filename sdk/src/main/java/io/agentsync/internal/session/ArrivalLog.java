@@ -1,5 +1,8 @@
 package io.agentsync.internal.session;
 
+import io.agentsync.model.text.Scope;
+import io.agentsync.internal.view.RecentlyUsed;
+import java.util.Collections;
 import io.agentsync.internal.codec.RejectionText;
 import io.agentsync.internal.follow.ActivityLog;
 import io.agentsync.internal.follow.AgentJournals;
@@ -59,19 +62,26 @@ public final class ArrivalLog {
   private final JournalStore store;
   private final TimeSource time;
   private final StoreHandle handle;
-  private final Set<String> followed = ConcurrentHashMap.newKeySet();
-  private final Set<String> rejected = ConcurrentHashMap.newKeySet();
-  private volatile @Nullable ActivityLog log;
+  private final Scope scope;
+private final Set<JournalName> followed;
+private final Set<JournalName> rejected;
+private volatile @Nullable ActivityLog log;
 
   public ArrivalLog(JournalStore store, TimeSource time, StoreHandle handle) {
     this.store = store;
     this.time = time;
-    this.handle = handle;
-  }
+    this.handle = handle; this.scope = handle.scope(); this.followed = Collections.newSetFromMap(RecentlyUsed.map()); this.rejected = Collections.newSetFromMap(RecentlyUsed.map()); }
+
+private ArrivalLog(ArrivalLog shared, Scope scope) { this.store = shared.store; this.time = shared.time; this.handle = shared.handle; this.scope = scope; this.followed = shared.followed; this.rejected = shared.rejected; this.log = shared.log(); }
+
+/** Returns the same log for the agents that a scope uses. */
+public ArrivalLog in(Scope other) { return other.job().equals(scope.job()) ? this : new ArrivalLog(this, other); }
+
+private JournalName journalOf(String agent) { return AgentJournals.of(scope, agent); }
 
   /** Records every arrival of an agent that another process may have registered. */
   public void follow(String agent) {
-    followed.add(agent);
+    followed.add(journalOf(agent));
   }
 
   /** Runs a call that waits. The end of the wait counts as progress too. */
@@ -124,7 +134,7 @@ public final class ArrivalLog {
   public void reject(String syncId, String agent, String reason) {
     if (handle.sampling()
         && record(agent, since -> new Rejected(since, time.now().wall(), syncId, reason))) {
-      rejected.add(agent);
+      rejected.add(journalOf(agent));
     }
   }
 
@@ -153,14 +163,14 @@ public final class ArrivalLog {
       return false;
     }
     Optional<StoreSession> session = handle.present();
-    return followed.contains(agent)
-        || rejected.contains(agent)
-        || (session.isPresent() && session.get().agents().arrivals().areWanted(agent));
+    return followed.contains(journalOf(agent))
+        || rejected.contains(journalOf(agent))
+        || (session.isPresent() && session.get().agents().arrivals().areWanted(journalOf(agent)));
   }
 
   private void arrived(String agent) {
-    rejected.remove(agent);
-    handle.present().ifPresent(session -> session.agents().arrivals().endStep(agent));
+    rejected.remove(journalOf(agent));
+    handle.present().ifPresent(session -> session.agents().arrivals().endStep(journalOf(agent)));
     record(agent, since -> new Arrived(since, time.now().wall()));
   }
 
@@ -169,10 +179,10 @@ public final class ArrivalLog {
       return false;
     }
     try {
-      List<JournalName> journal = List.of(AgentJournals.of(agent));
-      return new AgentReader(StoreView.of(store.withShortTimeout()).prefetch(journal), time)
+      List<JournalName> journal = List.of(journalOf(agent));
+      return new AgentReader(StoreView.of(store.withShortTimeout()).prefetch(journal), time, scope)
           .registration(agent)
-          .map(held -> log().append(agent, record.apply(held.since().wall())))
+          .map(held -> log().append(journalOf(agent), record.apply(held.since().wall())))
           .orElse(false);
     } catch (RuntimeException e) {
       LOG.debug("The arrival of agent {} could not be recorded as its activity.", agent, e);

@@ -1,5 +1,7 @@
 package io.agentsync.internal.session;
 
+import io.agentsync.model.text.Scope;
+import io.agentsync.internal.view.SyncSpaces;
 import io.agentsync.internal.clock.StoreClock;
 import io.agentsync.internal.syncpoint.AfterGeneration;
 import io.agentsync.internal.syncpoint.Lookback;
@@ -30,7 +32,10 @@ final class DeliveredOutcomes {
   /** Lets a job make a new view for each step in a busy service, for about 1 KB for each run. */
   static final int RECENT_RUNS = 10_000;
 
-  private record AgentAtPoint(JournalName point, String agent) {
+  /** A job that has only used gathers has no outcomes here, so few such jobs are remembered. */
+private static final int RECENT_JOBS_WITHOUT_OUTCOMES = 64;
+
+private record AgentAtPoint(JournalName point, String agent) {
     @Override
     public boolean equals(Object other) {
       return other instanceof AgentAtPoint key
@@ -46,7 +51,7 @@ final class DeliveredOutcomes {
 
   private record AgentInRun(Space run, String agent) {}
 
-  private record RunKey(String name) {}
+  private record RunKey(Scope scope) {}
 
   /** What is known about one run, or about the sync points outside runs. */
   private static final class Run {
@@ -61,12 +66,13 @@ final class DeliveredOutcomes {
 
   private final @Nullable StoreClock clock;
   private final Beginning session;
-  private final Run noRun = new Run(new RunKey(""));
+  private final Run noRun = new Run(new RunKey(Scope.NONE));
 
   /** An entry lasts as long as its run, which holds the only strong reference to the key. */
   private final Map<RunKey, WeakReference<Run>> runs = new WeakHashMap<>();
 
   private final Set<Run> recent = new LinkedHashSet<>();
+private final Set<Run> recentWithoutOutcomes = new LinkedHashSet<>();
 
   DeliveredOutcomes(Moment began) {
     this(began, null);
@@ -133,17 +139,12 @@ final class DeliveredOutcomes {
   }
 
   /** Returns an object that keeps a run from being forgotten for as long as it is reachable. */
-  Object hold(String run) {
-    return use(run);
-  }
+  Object hold(Scope run) { return use(run, false); }
 
-  private Run use(Space space) {
-    return space.run().isPresent() ? use(space.run().get()) : noRun;
-  }
+private Run use(Scope scope, boolean arriving) { return scope.run().isPresent() ? useRun(scope, arriving) : noRun; }
 
-  private synchronized Run use(String name) {
-    RunKey key = new RunKey(name);
-    WeakReference<Run> known = runs.get(key);
+private synchronized Run useRun(Scope scope, boolean arriving) { RunKey key = new RunKey(scope);
+WeakReference<Run> known = runs.get(key);
     Run run = known == null ? null : known.get();
     if (run == null) {
       run = new Run(key);
@@ -151,16 +152,13 @@ final class DeliveredOutcomes {
       runs.remove(key);
       runs.put(run.key, new WeakReference<>(run));
     }
-    recent.remove(run);
-    recent.add(run);
-    if (recent.size() > RECENT_RUNS) {
-      recent.remove(recent.iterator().next());
-    }
-    return run;
-  }
+    if (scope.isJob() && !arriving && run.told.isEmpty()) { remember(run, recentWithoutOutcomes, RECENT_JOBS_WITHOUT_OUTCOMES); } else { remember(run, recent, RECENT_RUNS); }
+return run; }
 
-  Told of(JournalName point, String agent) {
-    Run run = use(point.space());
+private static void remember(Run run, Set<Run> among, int most) { among.remove(run); among.add(run); if (among.size() > most) { among.remove(among.iterator().next()); } }
+
+Told of(JournalName point, String agent) {
+    Run run = use(SyncSpaces.scopeOf(point.space()), true);
     Beginning since =
         run.beginnings.isEmpty()
             ? session
@@ -182,6 +180,6 @@ final class DeliveredOutcomes {
 
   /** Forgets what an agent has received at the sync points of a run, or of no run. */
   void beginAnew(Space run, String agent, Moment now) {
-    use(run).beginnings.put(new AgentInRun(run, agent), new Beginning(now, clock));
+    use(SyncSpaces.scopeOf(run), false).beginnings.put(new AgentInRun(run, agent), new Beginning(now, clock));
   }
 }

@@ -1,5 +1,6 @@
 package io.agentsync.internal.session;
 
+import io.agentsync.internal.follow.AgentJournals;
 import io.agentsync.internal.session.OngoingWork.Withdrawable;
 import io.agentsync.internal.session.worker.PendingOperation;
 import io.agentsync.internal.session.worker.SyncPointWorker;
@@ -56,7 +57,7 @@ final class LeadWait implements Withdrawable, PendingOperation.Sink<Optional<Ans
     context.work().begin(this, owner);
     context.notifications().beginWaiting();
     try {
-      context.agents().waitAt(this, request.lead(), request.id());
+      context.agents().waitAt(this, AgentJournals.at(worker.point(), request.lead()), request.id());
       worker.submit(operation);
       context.notifications().ensureLeader();
     } catch (RuntimeException | Error e) {
@@ -143,7 +144,7 @@ final class LeadWait implements Withdrawable, PendingOperation.Sink<Optional<Ans
     if (waiting.getAndSet(false)) {
       context.notifications().stopWaiting();
       context.work().end(this);
-      context.agents().stopWaiting(this, request.lead());
+      context.agents().stopWaiting(this, AgentJournals.at(worker.point(), request.lead()));
     }
   }
 }

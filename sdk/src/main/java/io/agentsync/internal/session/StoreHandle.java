@@ -202,9 +202,8 @@ public final class StoreHandle implements OngoingWork.Owner {
       StoreSession mine = session;
       if (mine == null) {
         mine = root == this ? beginSession() : root.session();
-        String name = scope.run().orElse(null);
-        outcomesOfRun = name == null ? null : mine.holdRun(name);
-        session = mine;
+        outcomesOfRun = mine.holdRun(scope);
+session = mine;
         mine.causeListeners().addAll(causeListeners);
       }
       return mine;

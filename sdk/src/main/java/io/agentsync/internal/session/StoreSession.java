@@ -1,5 +1,8 @@
 package io.agentsync.internal.session;
 
+import io.agentsync.model.text.Scope;
+import io.agentsync.internal.follow.AgentJournals;
+import java.util.Map;
 import io.agentsync.internal.session.watch.SessionJobs;
 import java.util.List;
 import io.agentsync.internal.clock.StoreClock;
@@ -165,7 +168,7 @@ public final class StoreSession {
   }
 
   /** Returns an object that keeps a run from being forgotten for as long as it is reachable. */
-  Object holdRun(String run) {
+  Object holdRun(Scope run) {
     return delivered.hold(run);
   }
 
@@ -206,14 +209,13 @@ public final class StoreSession {
    *     already, or another process holds it
    */
   public AgentLease lease(StoreHandle owner, String agent, UnaryOperator<Profile> profile) {
-    AgentLease lease = AgentLease.take(agents, work, agent, profile);
-    if (owner.sampling()) {
-      agents.sample(agent);
-    }
-    work.begin(lease, owner);
-    work.withdrawIfOver(lease, owner);
-    return lease;
-  }
+owner.scope().job().ifPresent(jobs()::enter);
+AgentLease lease = leaseAll(owner, Map.of(agent, profile)).get(0);
+lease.beginSampling();
+return lease; }
+
+/** Registers many agents together. Unlike {@link #lease}, this neither samples them nor makes their job current. */
+public List<AgentLease> leaseAll(StoreHandle owner, Map<String, UnaryOperator<Profile>> profiles) { return AgentLease.takeAll(agents, work, owner, profiles); }
 
   /** Forgets which outcomes an agent has received in a run, as if its process had just started. */
   public void beginAnew(Space run, String agent) {
@@ -285,7 +287,7 @@ public final class StoreSession {
             point,
             ArriveOperation.of(
                 request(point, agent, Optional.empty(), lookback, expected, options)));
-    agents.arrived(agent);
+    agents.arrived(AgentJournals.at(point, agent));
     return status;
   }
 

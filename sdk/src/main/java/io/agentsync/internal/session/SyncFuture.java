@@ -1,5 +1,7 @@
 package io.agentsync.internal.session;
 
+import io.agentsync.internal.follow.AgentJournals;
+import io.agentsync.journal.JournalName;
 import io.agentsync.internal.session.OngoingWork.Withdrawable;
 import io.agentsync.internal.session.worker.Notifications;
 import io.agentsync.internal.session.worker.PendingOperation;
@@ -46,6 +48,7 @@ public final class SyncFuture extends AwaitedFuture<SyncResult>
   private final CallContext context;
   private final StoreHandle owner;
   private final String agent;
+private final JournalName registered;
   private final DeliveredOutcomes.Told told;
   private final Moment start;
   private final SyncPointWorker worker;
@@ -79,7 +82,8 @@ public final class SyncFuture extends AwaitedFuture<SyncResult>
     this.worker = worker;
     this.owner = owner;
     this.agent = request.agent();
-    this.told = told;
+    this.registered = AgentJournals.at(worker.point(), agent);
+this.told = told;
     this.caller = caller;
     this.operation =
         new PendingOperation<>(
@@ -98,8 +102,7 @@ public final class SyncFuture extends AwaitedFuture<SyncResult>
     context.work().begin(this, owner);
     context.notifications().beginWaiting();
     try {
-      context.agents().waitAt(this, agent, worker.point().id());
-      if (caller != null) {
+      context.agents().waitAt(this, registered, worker.point().id()); if (caller != null) {
         worker.enqueue(operation);
       } else {
         worker.submit(operation);
@@ -126,7 +129,7 @@ public final class SyncFuture extends AwaitedFuture<SyncResult>
   private void stopWaiting() {
     context.notifications().stopWaiting();
     context.work().end(this);
-    context.agents().stopWaiting(this, agent);
+    context.agents().stopWaiting(this, registered);
   }
 
   /**

@@ -1,5 +1,6 @@
 package io.agentsync.internal.sampling;
 
+import io.agentsync.internal.follow.AgentJournals;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.agentsync.internal.machine.SystemTime;
@@ -28,20 +29,20 @@ class SamplerThreadTest {
 
   @Test
   void allSessionsShareOneDaemonThread() {
-    one.add("a");
-    other.add("b");
+    one.add(AgentJournals.of("a"));
+    other.add(AgentJournals.of("b"));
 
     assertThat(thread().isDaemon()).isTrue();
   }
 
   @Test
   void theThreadEndsWithTheLastAgent_andStartsAgainWithTheNext() throws Exception {
-    one.add("a");
+    one.add(AgentJournals.of("a"));
     Thread first = thread();
 
-    one.remove("a");
+    one.remove(AgentJournals.of("a"));
     first.join();
-    one.add("b");
+    one.add(AgentJournals.of("b"));
 
     assertThat(thread()).isNotSameAs(first);
   }
@@ -49,7 +50,7 @@ class SamplerThreadTest {
   @Test
   void theThreadDoesNotKeepTheClassLoaderOfTheFirstAgent() throws Exception {
     try (URLClassLoader loader = new URLClassLoader(new URL[0])) {
-      Thread agent = new Thread(() -> one.add("a"));
+      Thread agent = new Thread(() -> one.add(AgentJournals.of("a")));
       agent.setContextClassLoader(loader);
       agent.start();
       agent.join();

@@ -1,5 +1,7 @@
 package io.agentsync.internal.sampling;
 
+import io.agentsync.internal.follow.AgentJournals;
+import io.agentsync.journal.JournalName;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.agentsync.internal.registry.ActivitySample;
@@ -83,7 +85,7 @@ class ThreadSamplerTest {
   void aThousandStalledAgentsInTwoStoresShareOneDumpEveryFiveSeconds() {
     SampledAgents otherStore = new SampledAgents(time, this::write, sampler);
     for (int i = 0; i < 1000; i++) {
-      (i % 2 == 0 ? agents : otherStore).add("agent" + i);
+      (i % 2 == 0 ? agents : otherStore).add(AgentJournals.of("agent" + i));
     }
 
     run(3);
@@ -97,8 +99,8 @@ class ThreadSamplerTest {
   @Test
   void fiftyAgentsInALongModelCallWriteOneSampleEach() {
     for (int i = 0; i < 50; i++) {
-      agents.add("agent" + i);
-      agents.reported("agent" + i);
+      agents.add(AgentJournals.of("agent" + i));
+      agents.reported(AgentJournals.of("agent" + i));
     }
 
     run(120);
@@ -109,9 +111,9 @@ class ThreadSamplerTest {
 
   @Test
   void anAgentThatKeepsReportingIsNeitherDumpedNorWritten() {
-    agents.add("a");
+    agents.add(AgentJournals.of("a"));
 
-    run(60, second -> agents.reported("a"));
+    run(60, second -> agents.reported(AgentJournals.of("a")));
 
     assertThat(probe.dumps).isZero();
     assertThat(written).isEmpty();
@@ -119,9 +121,9 @@ class ThreadSamplerTest {
 
   @Test
   void anAgentThatKeepsArrivingWritesOneSampleOfProgress() {
-    agents.add("a");
+    agents.add(AgentJournals.of("a"));
 
-    run(60, second -> agents.arrived("a"));
+    run(60, second -> agents.arrived(AgentJournals.of("a")));
 
     assertThat(probe.dumps).isZero();
     assertThat(written.get("a")).extracting(ActivitySample::progressing).containsExactly(true);
@@ -129,7 +131,7 @@ class ThreadSamplerTest {
 
   @Test
   void aThreadThatComputesWritesOneSampleOfProgress() {
-    agents.add("a");
+    agents.add(AgentJournals.of("a"));
     probe.cpuPercent = 90;
 
     run(60);
@@ -141,7 +143,7 @@ class ThreadSamplerTest {
 
   @Test
   void aPollingLoopWithLittleCpuIsNotProgress() {
-    agents.add("a");
+    agents.add(AgentJournals.of("a"));
     Instant joined = time.now().wall();
 
     run(60, second -> probe.cpuPercent = second % 10 == 5 ? 7 : 1);
@@ -152,9 +154,9 @@ class ThreadSamplerTest {
   @ParameterizedTest
   @ValueSource(ints = {10, 11, 12, 13, 14})
   void theEvidenceIsWrittenWithinEightSeconds_wheneverTheLastDumpWas(int hangsAfter) {
-    agents.add("stalled");
-    agents.add("a");
-    run(hangsAfter, second -> agents.arrived("a"));
+    agents.add(AgentJournals.of("stalled"));
+    agents.add(AgentJournals.of("a"));
+    run(hangsAfter, second -> agents.arrived(AgentJournals.of("a")));
 
     run(7);
 
@@ -163,10 +165,10 @@ class ThreadSamplerTest {
 
   @Test
   void aSampleOfProgressIsWithdrawn_alsoAfterAReport() {
-    agents.add("a");
-    run(5, second -> agents.arrived("a"));
-    agents.reported("a");
-    agents.beginWait("call", "a");
+    agents.add(AgentJournals.of("a"));
+    run(5, second -> agents.arrived(AgentJournals.of("a")));
+    agents.reported(AgentJournals.of("a"));
+    agents.beginWait("call", AgentJournals.of("a"));
 
     run(3);
 
@@ -175,10 +177,10 @@ class ThreadSamplerTest {
 
   @Test
   void progressReplacesTheEvidenceOfAStall() {
-    agents.add("a");
+    agents.add(AgentJournals.of("a"));
     run(5);
 
-    agents.arrived("a");
+    agents.arrived(AgentJournals.of("a"));
     run(1);
 
     assertThat(last("a").thread()).isEmpty();
@@ -186,10 +188,10 @@ class ThreadSamplerTest {
 
   @Test
   void aStallInTheSamePlaceIsWrittenAgainAfterAReport() {
-    agents.add("a");
+    agents.add(AgentJournals.of("a"));
     run(10);
 
-    agents.reported("a");
+    agents.reported(AgentJournals.of("a"));
     run(10);
 
     assertThat(written.get("a")).hasSize(2);
@@ -198,7 +200,7 @@ class ThreadSamplerTest {
   @ParameterizedTest
   @ValueSource(ints = {1, 7, 30})
   void theStoreStopsGrowingDuringARetryLoop(int secondsInEachPlace) {
-    agents.add("a");
+    agents.add(AgentJournals.of("a"));
     IntConsumer retry =
         second ->
             probe.stack =
@@ -213,7 +215,7 @@ class ThreadSamplerTest {
 
   @Test
   void aThreadThatLeavesItsLoopIsReportedWhereItStays() {
-    agents.add("a");
+    agents.add(AgentJournals.of("a"));
     run(5);
     probe.stack = List.of(SLEEP, "Reviewer.ask");
     run(5);
@@ -227,8 +229,8 @@ class ThreadSamplerTest {
   @Test
   void anAgentThatWaitsOutsideOfAPoolIsNotSampled() {
     probe.stack = List.of(MEET, "Reviewer.main");
-    agents.add("a");
-    agents.beginWait("call", "a");
+    agents.add(AgentJournals.of("a"));
+    agents.beginWait("call", AgentJournals.of("a"));
 
     run(60);
 
@@ -239,8 +241,8 @@ class ThreadSamplerTest {
   @Test
   void anAgentThatWaitsInAPoolIsSampledOnce() {
     probe.stack = List.of(MEET, "Reviewer.run", POOL);
-    agents.add("a");
-    agents.beginWait("call", "a");
+    agents.add(AgentJournals.of("a"));
+    agents.beginWait("call", AgentJournals.of("a"));
 
     run(60);
 
@@ -250,13 +252,13 @@ class ThreadSamplerTest {
 
   @Test
   void theTimeAtASyncPointIsNotAStep() {
-    agents.add("a");
+    agents.add(AgentJournals.of("a"));
     run(2);
-    agents.beginWait("call", "a");
+    agents.beginWait("call", AgentJournals.of("a"));
     run(60);
-    agents.endWait("call", "a");
+    agents.endWait("call", AgentJournals.of("a"));
     run(1);
-    agents.reported("a");
+    agents.reported(AgentJournals.of("a"));
 
     run(10);
 
@@ -266,7 +268,7 @@ class ThreadSamplerTest {
 
   @Test
   void garbageCollectionThatVariesALittleIsWrittenOnce() {
-    agents.add("a");
+    agents.add(AgentJournals.of("a"));
 
     run(60, second -> probe.gcPercent = 80 + second % 7);
 
@@ -276,7 +278,7 @@ class ThreadSamplerTest {
 
   @Test
   void aSampleThatCouldNotBeWrittenIsWrittenLater() {
-    agents.add("a");
+    agents.add(AgentJournals.of("a"));
     storeFails = true;
     run(10);
 
@@ -289,7 +291,7 @@ class ThreadSamplerTest {
   @Test
   void aFailingStoreIsTriedOnlyOnceInEachRound() {
     for (int i = 0; i < 100; i++) {
-      agents.add("agent" + i);
+      agents.add(AgentJournals.of("agent" + i));
     }
     storeFails = true;
 
@@ -307,8 +309,8 @@ class ThreadSamplerTest {
               throw new IllegalStateException("broken");
             },
             sampler);
-    broken.add("b");
-    agents.add("a");
+    broken.add(AgentJournals.of("b"));
+    agents.add(AgentJournals.of("a"));
 
     run(3);
 
@@ -320,7 +322,7 @@ class ThreadSamplerTest {
       strings = {READ, "jdk.internal.net.http.ResponseSubscribers$HttpResponseInputStream.read"})
   void aThreadThatKeepsReceivingWritesOneSampleOfProgress(String read) {
     probe.stack = List.of(read, "Corpus.download");
-    agents.add("a");
+    agents.add(AgentJournals.of("a"));
 
     run(60, second -> probe.cpuNanos += second % 7 == 6 ? 0 : 1000);
 
@@ -332,7 +334,7 @@ class ThreadSamplerTest {
   @ValueSource(ints = {10, 11, 12, 13, 14})
   void aStreamThatStopsIsReportedWithinEightSeconds(int stopsAfter) {
     probe.stack = List.of(READ, "Corpus.download");
-    agents.add("a");
+    agents.add(AgentJournals.of("a"));
     run(stopsAfter, second -> probe.cpuNanos += 1000);
 
     run(7);
@@ -350,7 +352,7 @@ class ThreadSamplerTest {
       })
   void aLoopThatSleepsReconnectsOrTimesOutIsNotReceiving(String frames) {
     probe.stack = List.of((frames + " Corpus.download").split(" "));
-    agents.add("a");
+    agents.add(AgentJournals.of("a"));
 
     run(60, second -> probe.cpuNanos += 1000);
 
@@ -360,7 +362,7 @@ class ThreadSamplerTest {
   @Test
   void anOccasionalKeepAliveIsNotReceiving() {
     probe.stack = List.of(READ, "Corpus.download");
-    agents.add("a");
+    agents.add(AgentJournals.of("a"));
 
     run(60, second -> probe.cpuNanos += second % 3 == 0 ? 1000 : 0);
 
@@ -371,7 +373,7 @@ class ThreadSamplerTest {
   void theOnlyAgentProgressesWhileItWaitsForThreadsThatCompute() {
     probe.stack = List.of(FUTURE, "Embedder.run");
     probe.othersPercent = 73;
-    agents.add("a");
+    agents.add(AgentJournals.of("a"));
 
     run(60);
 
@@ -383,7 +385,7 @@ class ThreadSamplerTest {
   @Test
   void theProgressEndsWhenThoseThreadsStop() {
     probe.stack = List.of(FUTURE, "Embedder.run");
-    agents.add("a");
+    agents.add(AgentJournals.of("a"));
     run(20, second -> probe.othersPercent = second < 13 ? 73 : 0);
 
     assertThat(last("a").progressing()).isFalse();
@@ -394,8 +396,8 @@ class ThreadSamplerTest {
   void withSeveralAgentsBusyThreadsAreOnlyMentioned() {
     probe.stack = List.of(FUTURE, "Embedder.run");
     probe.othersPercent = 73;
-    agents.add("a");
-    agents.add("b");
+    agents.add(AgentJournals.of("a"));
+    agents.add(AgentJournals.of("b"));
 
     run(60);
 
@@ -407,7 +409,7 @@ class ThreadSamplerTest {
   void busyThreadsAreNotTheProgressOfAnAgentThatSleeps() {
     probe.stack = List.of(SLEEP, "Embedder.run");
     probe.othersPercent = 73;
-    agents.add("a");
+    agents.add(AgentJournals.of("a"));
 
     run(60);
 
@@ -417,7 +419,7 @@ class ThreadSamplerTest {
   @Test
   void theBurstsOfAPeriodicTaskAreNotProgress() {
     probe.stack = List.of(FUTURE, "Embedder.run");
-    agents.add("a");
+    agents.add(AgentJournals.of("a"));
 
     run(120, second -> probe.othersPercent = second % 7 >= 5 ? 50 : 0);
 
@@ -427,7 +429,7 @@ class ThreadSamplerTest {
   @Test
   void thousandsOfThreadsAreReadLessOften() {
     probe.others = Collections.nCopies(10_000, probe.others.get(0));
-    agents.add("a");
+    agents.add(AgentJournals.of("a"));
 
     run(60);
 
@@ -436,8 +438,8 @@ class ThreadSamplerTest {
 
   @Test
   void aRemovedAgentIsNotSampled() {
-    agents.add("a");
-    agents.remove("a");
+    agents.add(AgentJournals.of("a"));
+    agents.remove(AgentJournals.of("a"));
 
     run(10);
 
@@ -460,7 +462,7 @@ class ThreadSamplerTest {
   }
 
   /** Skips a repeated sample, as the real log does. */
-  private boolean write(String agent, ActivitySample sample) {
+  private boolean write(JournalName name, ActivitySample sample) { String agent = name.id();
     if (storeFails) {
       failedWrites++;
       return false;

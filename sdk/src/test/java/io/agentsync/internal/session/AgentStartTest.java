@@ -1,5 +1,6 @@
 package io.agentsync.internal.session;
 
+import io.agentsync.internal.follow.AgentJournals;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -82,7 +83,7 @@ class AgentStartTest {
   @Test
   void r01_theNextProcessBeginsAnew() throws Exception {
     start("true").waitFor();
-    registry.agents.update("a", AgentStatus.ERROR, Optional.of("fails"));
+    registry.agents.update(AgentJournals.of("a"), AgentStatus.ERROR, Optional.of("fails"));
     time.advance(DAY);
     start("sleep", "60");
 
@@ -107,10 +108,10 @@ class AgentStartTest {
   @Test
   void r01_aProcessKeepsWhatItsAgentWasRegisteredWith() throws Exception {
     Profile profile = new Profile("role", Set.of("x"), Map.of("k", "v"));
-    registry.agents.registerUnattended("a", profile);
+    registry.agents.registerUnattended(AgentJournals.of("a"), profile);
     started.add(
         registry.agents.start(
-            "a", new Profile("", Set.of(), Map.of()), new ProcessBuilder("sleep", "60")));
+            AgentJournals.of("a"), new Profile("", Set.of(), Map.of()), new ProcessBuilder("sleep", "60")));
 
     assertThat(info().role()).isEqualTo("role");
     assertThat(info().syncCapabilities()).containsExactly("x");
@@ -121,7 +122,7 @@ class AgentStartTest {
   void r01_aProcessMayRegisterInPlaceOfTheOneThatStartedIt() {
     long parent = ProcessHandle.current().parent().orElseThrow().pid();
     AgentProcess named = ProcessTable.describe(parent).orElseThrow();
-    registry.agents.register("a", Optional.of(named), any -> PROFILE);
+    registry.agents.register(AgentJournals.of("a"), Optional.of(named), any -> PROFILE);
 
     assertThat(registry.register("a").session()).hasValue(registry.session.id());
   }
@@ -149,16 +150,16 @@ class AgentStartTest {
     Process process = start("sleep", "60");
     time.advance(DAY);
     Moment opening = time.now();
-    assertThat(lives.of("a", opening).goneSince()).isEmpty();
+    assertThat(lives.of(AgentJournals.of("a"), opening).goneSince()).isEmpty();
 
     process.destroyForcibly().waitFor();
-    AgentLife gone = lives.of("a", opening);
+    AgentLife gone = lives.of(AgentJournals.of("a"), opening);
     assertThat(gone.goneSince()).isPresent();
     assertThat(gone.livedAfter()).isTrue();
   }
 
   private Process start(String... command) throws IOException {
-    Process process = registry.agents.start("a", PROFILE, new ProcessBuilder(command));
+    Process process = registry.agents.start(AgentJournals.of("a"), PROFILE, new ProcessBuilder(command));
     started.add(process);
     return process;
   }

@@ -1,5 +1,6 @@
 package io.agentsync.internal.session;
 
+import io.agentsync.model.text.Scope;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.agentsync.internal.syncpoint.SinceAgentBegan;
@@ -56,7 +57,7 @@ class DeliveredOutcomesTest {
 
   @Test
   void sp03_aRunThatIsHeldIsNeverForgotten() {
-    Object held = delivered.hold("r");
+    Object held = delivered.hold(Scope.ofRun(Optional.of("r")));
     try {
       delivered.of(RUN.journal("p"), "a").tell(2);
 

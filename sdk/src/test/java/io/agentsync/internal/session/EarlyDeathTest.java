@@ -1,5 +1,6 @@
 package io.agentsync.internal.session;
 
+import io.agentsync.internal.follow.AgentJournals;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.agentsync.AgentSynchronizer;
@@ -56,7 +57,7 @@ class EarlyDeathTest {
     otherProcess.register("b");
     CompletableFuture<SyncResult> wait = waitForB();
 
-    otherProcess.agents.deregister("b");
+    otherProcess.agents.deregister(AgentJournals.of("b"));
 
     assertLost(wait);
   }

@@ -88,14 +88,14 @@ class RegistrationTest {
 
     assertThat(info("a").liveness()).isEqualTo(Liveness.UNKNOWN);
     assertThatThrownBy(() -> other.register("a")).isInstanceOf(AgentConflictException.class);
-    assertThat(other.agents.deregister("a")).isTrue();
+    assertThat(other.agents.deregister(AgentJournals.of("a"))).isTrue();
     assertThat(other.register("a").number()).isEqualTo(2);
   }
 
   @Test
   void r01_aDeadAgentIsTakenOver() {
     one.register("a");
-    one.agents.update("a", AgentStatus.ERROR, Optional.of("fails"));
+    one.agents.update(AgentJournals.of("a"), AgentStatus.ERROR, Optional.of("fails"));
     one.close();
 
     assertThat(info("a").liveness()).isEqualTo(Liveness.DEAD);
@@ -109,7 +109,7 @@ class RegistrationTest {
   void r02_onlyASessionThatHoldsAgentsLeavesATraceWhenItEnds() {
     one.register("a");
     other.register("b");
-    other.agents.deregister("b");
+    other.agents.deregister(AgentJournals.of("b"));
     one.close();
     other.close();
 
@@ -142,7 +142,7 @@ class RegistrationTest {
 
     assertThat(shaky.register("a").number()).isEqualTo(1);
     store.failAfter("append");
-    assertThat(shaky.agents.deregister("a")).isTrue();
+    assertThat(shaky.agents.deregister(AgentJournals.of("a"))).isTrue();
     assertThat(reader.info("a")).isEmpty();
     assertThat(store.playedOut()).isTrue();
   }
@@ -172,7 +172,7 @@ class RegistrationTest {
   @Test
   void j07_aProcessThatFindsTheJournalClosedGoesOnInTheNextOne() {
     one.register("a");
-    one.agents.deregister("a");
+    one.agents.deregister(AgentJournals.of("a"));
     TestRegistry slow = registry(store.scripted());
     store.before("append", () -> assertThat(stale(Duration.ZERO)).isEqualTo(1));
 
@@ -208,12 +208,12 @@ class RegistrationTest {
   @Test
   void r03_theProcessOfADeregisteredAgentIsNotified() {
     one.register("a");
-    assertThat(one.agents.heartbeat("a")).isTrue();
-    assertThat(other.agents.deregister("a")).isTrue();
+    assertThat(one.agents.heartbeat(AgentJournals.of("a"))).isTrue();
+    assertThat(other.agents.deregister(AgentJournals.of("a"))).isTrue();
     assertThat(other.peers.notified).containsExactly(one.session.id());
 
-    one.peers.agentChanged.accept("a");
-    assertThat(one.agents.heartbeat("a")).isFalse();
+    one.peers.agentChanged.accept(AgentJournals.of("a"));
+    assertThat(one.agents.heartbeat(AgentJournals.of("a"))).isFalse();
     assertThat(reader.info("a")).isEmpty();
     assertThat(reader.survey().agents()).isEmpty();
   }
@@ -224,7 +224,7 @@ class RegistrationTest {
     time.advance(Duration.ofMinutes(5));
     assertThat(info("a").liveness()).isEqualTo(Liveness.SUSPECT);
 
-    assertThat(other.agents.heartbeat("a")).isTrue();
+    assertThat(other.agents.heartbeat(AgentJournals.of("a"))).isTrue();
     assertThat(info("a").liveness()).isEqualTo(Liveness.ALIVE);
     assertThat(info("a").lastSeen()).isEqualTo(time.now().wall());
   }
@@ -232,7 +232,7 @@ class RegistrationTest {
   @Test
   void r03_allProcessesReadWhereAnAgentWaits() {
     one.register("a");
-    one.agents.waitAt(this, "a", "p");
+    one.agents.waitAt(this, AgentJournals.of("a"), "p");
     one.agents.stop();
 
     assertThat(info("a").waitingAt()).hasValue("p");
@@ -242,9 +242,9 @@ class RegistrationTest {
   @Test
   void j08_aLongJournalIsRotatedAndTheRegistrationGoesOn() {
     one.register("a");
-    one.agents.update("a", AgentStatus.ERROR, Optional.of("x".repeat(60_000)));
+    one.agents.update(AgentJournals.of("a"), AgentStatus.ERROR, Optional.of("x".repeat(60_000)));
     for (int i = 0; i < 6; i++) {
-      assertThat(one.agents.update("a", AgentStatus.SYNCING, Optional.of(i + "x".repeat(60_000))))
+      assertThat(one.agents.update(AgentJournals.of("a"), AgentStatus.SYNCING, Optional.of(i + "x".repeat(60_000))))
           .isTrue();
     }
 
@@ -278,7 +278,7 @@ class RegistrationTest {
   void r01_theEndOfAnExecutionDoesNotChangeAnAgentThatWasTakenOver() {
     AgentLease lease =
         AgentLease.take(one.agents, new OngoingWork(Ticker.SYSTEM), "a", any -> PROFILE);
-    other.agents.deregister("a");
+    other.agents.deregister(AgentJournals.of("a"));
     Registration taken = other.register("a");
 
     lease.update(AgentStatus.ERROR, "too late");
@@ -293,7 +293,7 @@ class RegistrationTest {
     one.register("dead");
     one.close();
     other.register("left");
-    other.agents.deregister("left");
+    other.agents.deregister(AgentJournals.of("left"));
     other.registerUnattended("shell");
     Registration alive = other.register("alive");
     assertThat(stale(DAY)).isZero();
@@ -321,7 +321,7 @@ class RegistrationTest {
     one.registerUnattended("a");
     time.advance(DAY);
     TestRegistry slow = registry(store.scripted());
-    store.before("append", () -> one.agents.heartbeat("a"));
+    store.before("append", () -> one.agents.heartbeat(AgentJournals.of("a")));
 
     assertThat(stale(DAY, slow)).isZero();
     assertThat(store.playedOut()).isTrue();
@@ -353,23 +353,23 @@ class RegistrationTest {
   void sp13_anAgentIsGoneAfterItsProcess_notAfterALateHeartbeat() {
     AgentLives lives = new AgentLives(store.plain(), time, Ticker.SYSTEM);
     Moment before = time.now();
-    assertThat(lives.of("a", before)).isEqualTo(AgentLife.UNREGISTERED);
+    assertThat(lives.of(AgentJournals.of("a"), before)).isEqualTo(AgentLife.UNREGISTERED);
     time.advance(SECOND);
     one.register("a");
     time.advance(DAY);
     Moment opening = time.now();
-    assertThat(lives.of("a", before).goneSince()).isEmpty();
+    assertThat(lives.of(AgentJournals.of("a"), before).goneSince()).isEmpty();
     time.advance(SECOND);
     one.close();
 
     Moment seen = time.now();
-    AgentLife gone = lives.of("a", opening);
+    AgentLife gone = lives.of(AgentJournals.of("a"), opening);
     assertThat(gone.goneSince()).hasValue(seen);
     assertThat(gone.livedAfter()).isTrue();
     time.advance(SECOND);
-    assertThat(lives.of("a", time.now()).goneSince()).hasValue(seen);
-    assertThat(lives.of("a", time.now()).livedAfter()).isFalse();
-    assertThat(new AgentLives(store.plain(), time, Ticker.SYSTEM).of("a", before).livedAfter())
+    assertThat(lives.of(AgentJournals.of("a"), time.now()).goneSince()).hasValue(seen);
+    assertThat(lives.of(AgentJournals.of("a"), time.now()).livedAfter()).isFalse();
+    assertThat(new AgentLives(store.plain(), time, Ticker.SYSTEM).of(AgentJournals.of("a"), before).livedAfter())
         .isTrue();
   }
 
@@ -378,11 +378,11 @@ class RegistrationTest {
     AgentLives lives = new AgentLives(store.plain(), time, Ticker.SYSTEM);
     Moment opening = time.now();
     one.register("a");
-    one.agents.deregister("a");
-    assertThat(lives.of("a", opening)).isEqualTo(AgentLife.deregistered(time.now(), true));
+    one.agents.deregister(AgentJournals.of("a"));
+    assertThat(lives.of(AgentJournals.of("a"), opening)).extracting(AgentLife::state, AgentLife::goneSince, AgentLife::livedAfter).containsExactly(AgentLife.State.DEREGISTERED, Optional.of(time.now()), true);
 
     one.register("a");
-    assertThat(lives.of("a", opening).goneSince()).isEmpty();
+    assertThat(lives.of(AgentJournals.of("a"), opening).goneSince()).isEmpty();
   }
 
   private Callable<Optional<TestRegistry>> registering(

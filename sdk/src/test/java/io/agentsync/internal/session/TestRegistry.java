@@ -1,5 +1,6 @@
 package io.agentsync.internal.session;
 
+import io.agentsync.internal.follow.AgentJournals;
 import io.agentsync.internal.follow.ActivityLog;
 import io.agentsync.internal.registry.Profile;
 import io.agentsync.internal.registry.Registration;
@@ -39,7 +40,7 @@ public final class TestRegistry implements AutoCloseable {
   /** Notes which sessions are notified, and lets a test deliver a notification. */
   static final class ScriptedPeers implements Peers {
     final List<String> notified = new ArrayList<>();
-    Consumer<String> agentChanged = agent -> {};
+    Consumer<JournalName> agentChanged = agent -> {};
 
     @Override
     public void notifySessions(Set<String> sessions, JournalName journal) {
@@ -50,17 +51,17 @@ public final class TestRegistry implements AutoCloseable {
     public void listenFor(JournalName signal, Runnable listener) {}
 
     @Override
-    public void listenForAgents(Consumer<String> listener) {
+    public void listenForAgents(Consumer<JournalName> listener) {
       agentChanged = listener;
     }
   }
 
   public Registration register(String agent) {
-    return agents.register(agent, PROFILE);
+    return agents.register(AgentJournals.of(agent), PROFILE);
   }
 
   Registration registerUnattended(String agent) {
-    return agents.registerUnattended(agent, PROFILE);
+    return agents.registerUnattended(AgentJournals.of(agent), PROFILE);
   }
 
   /** Closes as the end of the process does. */

@@ -1,5 +1,9 @@
 package io.agentsync.internal.session.agents;
 
+import java.util.Set;
+import java.util.Optional;
+import io.agentsync.internal.registry.Registration;
+import io.agentsync.internal.registry.SignsOfLife.SessionLife;
 import io.agentsync.internal.follow.AgentJournals;
 import io.agentsync.internal.follow.JournalFollower;
 import io.agentsync.internal.follow.SignsOfLifeReader;
@@ -34,7 +38,7 @@ public final class AgentTransaction {
   private static final Logger LOG = LoggerFactory.getLogger(AgentTransaction.class);
 
   private final JournalStore store;
-  private final String agent;
+  private final JournalName agent;
   private final TimeSource time;
   private final OperationIds ids;
   private final long longest;
@@ -45,7 +49,7 @@ public final class AgentTransaction {
   public AgentTransaction(
       JournalStore store, JournalName name, TimeSource time, OperationIds ids, long longest) {
     this.store = store;
-    this.agent = name.id();
+    this.agent = name;
     this.time = time;
     this.ids = ids;
     this.longest = longest;
@@ -119,14 +123,25 @@ public final class AgentTransaction {
 
   private <T> AgentOperation<T> take(Step<T> step) {
     if (step instanceof Step.CheckLiveness<T> check) {
-      return check.then().apply(new SignsOfLifeReader(store).of(agent, check.held()));
+      return check.then().apply(signsOf(check.held()));
     }
     Step.Append<T> append = (Step.Append<T>) step;
     append(append.record());
     return append.then();
   }
 
-  /** After a failure the record may have been written anyway; if not, the operation asks again. */
+  /**
+ * A cleanup by a version without jobs deletes the dead sessions that only jobs refer to. So in a job, a session of which nothing is left does not keep its agents (JOB-1).
+ */
+private SignsOfLife signsOf(Registration held) {
+SignsOfLife signs = new SignsOfLifeReader(store).of(agent.id(), held);
+boolean deleted = agent.space().inJob() && signs.life().equals(Optional.of(SessionLife.UNKNOWN)) && held.session().filter(this::isDeleted).isPresent();
+return deleted ? new SignsOfLife(Optional.of(SessionLife.DEAD), signs.process(), signs.heartbeat(), signs.named(), signs.oneMachine()) : signs;
+}
+
+private boolean isDeleted(String session) { return store.readSessions(Set.of(session)).isEmpty() && store.notes(session).isEmpty(); }
+
+/** After a failure the record may have been written anyway; if not, the operation asks again. */
   private void append(AgentRecord record) {
     if (appendFailure != null) {
       throw appendFailure;

@@ -1,5 +1,6 @@
 package io.agentsync.internal.session.agents;
 
+import io.agentsync.journal.JournalName;
 import io.agentsync.internal.codec.AgentRecordCodec;
 import io.agentsync.internal.registry.AgentLiveness;
 import io.agentsync.internal.registry.Registration;
@@ -50,7 +51,7 @@ final class Heartbeats {
   /** How long a registration counts as valid without being read again. */
   private static final long TRUST = Duration.ofMinutes(1).toNanos();
 
-  private record Wait(String agent, String point) {}
+  private record Wait(JournalName agent, String point) {}
 
   private final Session session;
   private final TimeSource time;
@@ -61,7 +62,7 @@ final class Heartbeats {
   private final Map<Object, Wait> waits = new ConcurrentHashMap<>();
 
   private final ReentrantLock writing = new ReentrantLock();
-  private final Map<String, HeldAgent> agents = new HashMap<>();
+  private final Map<JournalName, HeldAgent> agents = new HashMap<>();
   private final AtomicBoolean woken = new AtomicBoolean();
   private volatile boolean inUse;
   private boolean anyUnwritten;
@@ -131,17 +132,17 @@ final class Heartbeats {
       return lastSeen.nanos() + EVERY;
     }
 
-    CellHeartbeat toWrite(String agent) {
+    CellHeartbeat toWrite(JournalName agent) {
       unwritten = false;
       String point = null;
       for (String last : waitsAt.values()) {
         point = last;
       }
-      return new CellHeartbeat(++count, agent, lastSeen, Optional.ofNullable(point));
+      return new CellHeartbeat(++count, agent.id(), lastSeen, Optional.ofNullable(point));
     }
   }
 
-  void hold(String agent, Registration registration) {
+  void hold(JournalName agent, Registration registration) {
     long trustedUntil = time.now().nanos() + TRUST;
     boolean isNew;
     synchronized (agents) {
@@ -161,19 +162,19 @@ final class Heartbeats {
   }
 
   /** Stops the heartbeats of an agent; returns the registration by which it was held. */
-  Optional<Registration> release(String agent) {
+  Optional<Registration> release(JournalName agent) {
     synchronized (agents) {
       return Optional.ofNullable(agents.remove(agent)).map(held -> held.registration);
     }
   }
 
-  Optional<Registration> held(String agent) {
+  Optional<Registration> held(JournalName agent) {
     synchronized (agents) {
       return Optional.ofNullable(agents.get(agent)).map(held -> held.registration);
     }
   }
 
-  Set<String> heldAgents() {
+  Set<JournalName> heldAgents() {
     synchronized (agents) {
       return Set.copyOf(agents.keySet());
     }
@@ -185,7 +186,7 @@ final class Heartbeats {
    * @param stillHeld reads the registration; asked once a minute, and after {@link #doubt}
    * @return whether the session holds the agent
    */
-  boolean record(String agent, BooleanSupplier stillHeld) {
+  boolean record(JournalName agent, BooleanSupplier stillHeld) {
     if (held(agent).isEmpty()) {
       return false;
     }
@@ -201,12 +202,12 @@ final class Heartbeats {
   }
 
   /** Sets whether an agent has automatic heartbeats while it does not wait. */
-  void setAutomatic(String agent, boolean automatic) {
+  void setAutomatic(JournalName agent, boolean automatic) {
     change(agent, held -> held.alwaysAutomatic = automatic);
   }
 
   /** Begins a wait. Its agent has automatic heartbeats, which show where it is waiting. */
-  void waitAt(Object call, String agent, String point) {
+  void waitAt(Object call, JournalName agent, String point) {
     Wait wait = new Wait(agent, point);
     waits.put(call, wait);
     if (inUse) {
@@ -226,7 +227,7 @@ final class Heartbeats {
         });
   }
 
-  void stopWaiting(Object call, String agent) {
+  void stopWaiting(Object call, JournalName agent) {
     waits.remove(call);
     if (inUse) {
       change(
@@ -239,11 +240,11 @@ final class Heartbeats {
   }
 
   /** Notes that another process may have ended the registration of an agent. */
-  void doubt(String agent) {
+  void doubt(JournalName agent) {
     change(agent, held -> held.doubted = true);
   }
 
-  private boolean isDoubtful(String agent) {
+  private boolean isDoubtful(JournalName agent) {
     synchronized (agents) {
       HeldAgent held = agents.get(agent);
       return held == null || held.doubted || time.now().nanos() - held.trustedUntil >= 0;
@@ -376,7 +377,7 @@ final class Heartbeats {
   }
 
   /** Changes what is known of an agent that the session holds. */
-  private void change(String agent, Consumer<HeldAgent> change) {
+  private void change(JournalName agent, Consumer<HeldAgent> change) {
     boolean news = false;
     synchronized (agents) {
       HeldAgent held = agents.get(agent);

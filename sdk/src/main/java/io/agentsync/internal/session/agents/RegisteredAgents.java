@@ -1,5 +1,14 @@
 package io.agentsync.internal.session.agents;
 
+import java.util.HashMap;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.Objects;
+import java.util.Map;
+import java.util.Collection;
+import java.util.stream.Collectors;
+import io.agentsync.internal.registry.AgentRecord.Register;
 import io.agentsync.internal.clock.StoreClock;
 import io.agentsync.internal.follow.ActivityLog;
 import io.agentsync.internal.follow.AgentJournals;
@@ -55,6 +64,8 @@ import org.slf4j.LoggerFactory;
  * take the name while the session may be alive, and the agent is reported as dead when the session
  * dies (R-1, R-2). {@link Heartbeats} writes the heartbeats of held agents. If the engine replaces
  * an expired session, this class registers the agents again under the new one.
+ *
+ * <p>An agent is identified by the name of its journal, which includes its job (JOB-1).
  */
 public final class RegisteredAgents {
 
@@ -71,11 +82,12 @@ public final class RegisteredAgents {
   private final long longestJournal;
   private final JournalReader<AgentRecord, AgentState> reader;
   private final Peers peers;
+private final AgentBatches batches;
   private final SlotPool slots = new SlotPool();
   private final Heartbeats heartbeats;
   private final ActivityLog activityLog;
   private final SampledAgents sampled;
-  private final Set<String> executed = ConcurrentHashMap.newKeySet();
+  private final Set<JournalName> executed = ConcurrentHashMap.newKeySet();
   private final ReentrantLock moving = new ReentrantLock();
   private volatile String heldBy;
 
@@ -104,6 +116,7 @@ public final class RegisteredAgents {
     this.ids = context.ids();
     this.longestJournal = context.limits().longestAgentJournal();
     this.peers = peers;
+this.batches = new AgentBatches(store);
     this.reader = new JournalReader<>(AgentJournals.KIND, store);
     this.heartbeats =
         new Heartbeats(
@@ -117,23 +130,22 @@ public final class RegisteredAgents {
    *
    * @throws io.agentsync.model.AgentConflictException if another session that may be alive holds it
    */
-  public Registration register(String agent, Profile profile) {
+  public Registration register(JournalName agent, Profile profile) {
     return hold(agent, Optional.empty(), any -> profile);
   }
 
   /** Registers an agent as held by this session. The children of {@code process} may take over. */
   public Registration hold(
-      String agent, Optional<AgentProcess> process, UnaryOperator<Profile> profile) {
+      JournalName agent, Optional<AgentProcess> process, UnaryOperator<Profile> profile) {
     moveToPresentSession();
     int slot = slots.take();
     boolean used = false;
     try {
       Optional<Holder> holder = Optional.of(new Holder(session.id(), slot));
       Registration made =
-          run(agent, RegisterAgent.of(agent, store.location(), holder, process, profile));
+          run(agent, RegisterAgent.of(agent.id(), location(agent), holder, process, profile));
       used = made.slot().filter(taken -> taken == slot).isPresent();
-      peers.listenForAgents(heartbeats::doubt);
-      heartbeats.hold(agent, made);
+      beginHolding(agent, made);
       return made;
     } finally {
       if (!used) {
@@ -148,9 +160,9 @@ public final class RegisteredAgents {
   }
 
   /** Registers an agent that no process holds: each process may speak for it. */
-  public Registration registerUnattended(String agent, Profile profile) {
+  public Registration registerUnattended(JournalName agent, Profile profile) {
     arrivals.addUnheld(agent);
-    return run(agent, RegisterAgent.of(agent, store.location(), Optional.empty(), any -> profile));
+    return run(agent, RegisterAgent.of(agent.id(), location(agent), Optional.empty(), any -> profile));
   }
 
   /**
@@ -161,14 +173,14 @@ public final class RegisteredAgents {
    * @throws io.agentsync.model.AgentConflictException if another session or process holds it
    */
   public Registration register(
-      String agent, Optional<AgentProcess> process, UnaryOperator<Profile> profile) {
+      JournalName agent, Optional<AgentProcess> process, UnaryOperator<Profile> profile) {
     if (process
         .filter(it -> !it.starter() && it.pid() == ProcessHandle.current().pid())
         .isPresent()) {
       arrivals.addUnheld(agent);
     }
     return run(
-        agent, RegisterAgent.of(agent, store.location(), Optional.empty(), process, profile));
+        agent, RegisterAgent.of(agent.id(), location(agent), Optional.empty(), process, profile));
   }
 
   /**
@@ -178,7 +190,7 @@ public final class RegisteredAgents {
    *
    * @throws IOException if the process cannot be started; the agent is not registered then
    */
-  public Process start(String agent, Profile profile, ProcessBuilder command) throws IOException {
+  public Process start(JournalName agent, Profile profile, ProcessBuilder command) throws IOException {
     Optional<AgentProcess> self = ProcessTable.describe(ProcessHandle.current().pid());
     register(agent, self.map(AgentProcess::asStarter), profile::or);
     Process started;
@@ -202,7 +214,7 @@ public final class RegisteredAgents {
    * of that client, it stays that process, and ends with it.
    */
   public void registerConversation(
-      String agent,
+      JournalName agent,
       Optional<String> conversation,
       String clientName,
       ProcessHandle client,
@@ -211,7 +223,7 @@ public final class RegisteredAgents {
         conversation
             .flatMap(id -> registration(agent))
             .flatMap(Registration::process)
-            .filter(started -> ClientProcesses.isTerminal(agent, started, client))
+            .filter(started -> ClientProcesses.isTerminal(agent.id(), started, client))
             .or(() -> ProcessTable.describe(client.pid()));
     register(
         agent,
@@ -226,64 +238,96 @@ public final class RegisteredAgents {
    * @throws io.agentsync.model.AgentConflictException if it is executed already, or held by another
    *     session
    */
-  public Registration lease(String agent, UnaryOperator<Profile> profile) {
-    if (!executed.add(agent)) {
-      throw executedAlready(agent);
-    }
-    boolean registered = false;
-    try {
-      Registration made = hold(agent, Optional.empty(), profile);
-      heartbeats.setAutomatic(agent, true);
-      registered = true;
-      return made;
-    } finally {
-      if (!registered) {
-        executed.remove(agent);
-      }
-    }
-  }
+  public Registration lease(JournalName agent, UnaryOperator<Profile> profile) {
+return Objects.requireNonNull(leaseAll(Map.of(agent, profile)).get(agent)); }
 
-  /** Samples an agent that the calling thread has just registered as held by this session. */
-  public void sample(String agent) {
+/** Like {@link #lease}, for many agents together. If one is refused, none stays registered. */
+public Map<JournalName, Registration> leaseAll(Map<JournalName, UnaryOperator<Profile>> profiles) {
+List<JournalName> reserved = new ArrayList<>();
+Map<JournalName, Registration> made = new ConcurrentHashMap<>();
+try {
+for (JournalName agent : profiles.keySet()) {
+if (!executed.add(agent)) { throw executedAlready(agent); }
+reserved.add(agent);
+}
+made.putAll(holdNew(profiles));
+batches.forEachExcept(profiles, made.keySet(), (agent, profile) -> made.put(agent, hold(agent, Optional.empty(), profile)));
+reserved.forEach(this::sendHeartbeats);
+return made;
+} catch (RuntimeException | Error e) {
+try {
+deregisterAllIfHeld(made.keySet().stream().collect(Collectors.toMap(it -> it, it -> Optional.empty())));
+} catch (AgentSyncException further) {
+LOG.warn("The agents {} could not be deregistered after a failed registration.", made.keySet(), further);
+} finally { reserved.forEach(executed::remove); }
+throw e;
+}
+}
+
+/** Registers the agents that are new in their jobs with one request, if the engine can. */
+private Map<JournalName, Registration> holdNew(Map<JournalName, UnaryOperator<Profile>> profiles) {
+moveToPresentSession();
+Map<JournalName, Register> records = new HashMap<>();
+try {
+profiles.forEach((agent, profile) -> {
+if (batches.mayCreate(agent)) {
+records.put(agent, RegisterAgent.first(profile, new Holder(session.id(), slots.take()), time.now(), ids.next()));
+}});
+Map<JournalName, Registration> made = batches.create(records);
+records.keySet().removeAll(made.keySet());
+made.forEach(this::beginHolding);
+return made;
+} finally {
+records.values().forEach(unused -> unused.slot().ifPresent(slots::free));
+}
+}
+
+private void beginHolding(JournalName agent, Registration made) {
+peers.listenForAgents(heartbeats::doubt);
+heartbeats.hold(agent, made);
+}
+
+/** Samples an agent that the calling thread has just registered as held by this session. */
+  public void sample(JournalName agent) {
     // Threads run in real time, so samples would make a test with its own clock unpredictable.
     if (time == SystemTime.INSTANCE || time instanceof StoreClock) {
       sampled.add(agent);
     }
   }
 
-  private boolean write(String agent, ActivitySample sample) {
+  private boolean write(JournalName agent, ActivitySample sample) {
     return heartbeats
         .held(agent)
         .map(held -> activityLog.write(agent, held.since().wall(), sample))
         .orElse(true);
   }
 
-  private void stopSampling(String agent) {
+  public void stopSampling(JournalName agent) {
     sampled.remove(agent);
     activityLog.forget(agent);
   }
 
   /** Allows another execution of an agent. */
-  public void endLease(String agent) {
+  public void endLease(JournalName agent) {
     stopSampling(agent);
     executed.remove(agent);
     heartbeats.setAutomatic(agent, false);
   }
 
-  private AgentConflictException executedAlready(String agent) {
+  private AgentConflictException executedAlready(JournalName agent) {
     Moment since = heartbeats.held(agent).map(Registration::since).orElseGet(time::now);
     return AgentConflictException.executedAlready(
-        agent, store.location(), new SignsOfLifeReader(store).process(session.id()), since.wall());
+        agent.id(), location(agent), new SignsOfLifeReader(store).process(session.id()), since.wall());
   }
 
   /** Updates the status and the action of an agent; returns whether it is registered. */
-  public boolean update(String agent, AgentStatus status, Optional<String> action) {
+  public boolean update(JournalName agent, AgentStatus status, Optional<String> action) {
     return update(agent, status, action, Optional.empty());
   }
 
   /** Like the other form, with the time that the action is expected to take. */
   public boolean update(
-      String agent, AgentStatus status, Optional<String> action, Optional<Duration> expected) {
+      JournalName agent, AgentStatus status, Optional<String> action, Optional<Duration> expected) {
     Optional<Registration> before = update(agent, UpdateAgent.status(status, action, expected));
     // Repeating the status without an action is only a heartbeat.
     if (before.filter(it -> action.isPresent() || it.status() != status).isPresent()) {
@@ -294,7 +338,7 @@ public final class RegisteredAgents {
   }
 
   /** Records for other machines that an agent's process has ended, if this one can prove it. */
-  public void recordEndOfProcess(String agent) {
+  public void recordEndOfProcess(JournalName agent) {
     registration(agent)
         .flatMap(Registration::process)
         .filter(process -> !process.ended() && ProcessTable.life(process) == ProcessLife.GONE)
@@ -302,12 +346,12 @@ public final class RegisteredAgents {
   }
 
   /** Records the proposal of an agent; returns whether it is registered. */
-  public boolean propose(String agent, Proposal proposal) {
+  public boolean propose(JournalName agent, Proposal proposal) {
     return update(agent, UpdateAgent.propose(proposal)).isPresent();
   }
 
   /** Returns the registration before the update, or empty if there is none. */
-  private Optional<Registration> update(String agent, UpdateAgent update) {
+  private Optional<Registration> update(JournalName agent, UpdateAgent update) {
     moveToPresentSession();
     Optional<Registration> updated = run(agent, update);
     if (updated.filter(this::isMine).isPresent()) {
@@ -318,7 +362,7 @@ public final class RegisteredAgents {
 
   /** Updates an agent, if this session holds it. */
   public void updateIfHeld(
-      String agent, AgentStatus status, String action, Optional<Duration> expected) {
+      JournalName agent, AgentStatus status, String action, Optional<Duration> expected) {
     moveToPresentSession();
     run(agent, UpdateAgent.status(status, Optional.of(action), expected).ifHeldBy(session.id()));
     sampled.reported(agent);
@@ -329,7 +373,7 @@ public final class RegisteredAgents {
    * Records a heartbeat of an agent that this session holds; returns whether it does. From then on,
    * the agent has automatic heartbeats only while it is executed or waits.
    */
-  public boolean heartbeatIfHeld(String agent) {
+  public boolean heartbeatIfHeld(JournalName agent) {
     moveToPresentSession();
     boolean held = heartbeats.record(agent, () -> isStillHeld(agent));
     if (held && !executed.contains(agent)) {
@@ -339,17 +383,17 @@ public final class RegisteredAgents {
   }
 
   /** Records a heartbeat of an agent, also of another session; returns whether it is registered. */
-  public boolean heartbeat(String agent) {
+  public boolean heartbeat(JournalName agent) {
     return heartbeatIfHeld(agent) || run(agent, UpdateAgent.beat()).isPresent();
   }
 
   /** Sends automatic heartbeats for an agent that this session holds, until it sends one itself. */
-  public void sendHeartbeats(String agent) {
+  public void sendHeartbeats(JournalName agent) {
     heartbeats.setAutomatic(agent, true);
   }
 
   /** Ends the registration of an agent, also of another session; returns whether there was one. */
-  public boolean deregister(String agent) {
+  public boolean deregister(JournalName agent) {
     moveToPresentSession();
     arrivals.forget(agent);
     Optional<Registration> ended = run(agent, UpdateAgent.deregister());
@@ -358,17 +402,38 @@ public final class RegisteredAgents {
     } else {
       ended
           .flatMap(Registration::session)
-          .ifPresent(other -> peers.notifySessions(Set.of(other), AgentJournals.of(agent)));
+          .ifPresent(other -> peers.notifySessions(Set.of(other), agent));
     }
     return ended.isPresent();
   }
 
   /** Ends the registration of an agent, if this session holds it. */
-  public void deregisterIfHeld(String agent, Optional<AgentFailure> failure) {
-    moveToPresentSession();
-    run(agent, UpdateAgent.deregister(failure).ifHeldBy(session.id()));
-    release(agent);
-  }
+  public void deregisterIfHeld(JournalName agent, Optional<AgentFailure> failure) {
+    deregisterAllIfHeld(Map.of(agent, failure)); }
+
+/** Does the same for many agents together. */
+public void deregisterAllIfHeld(Map<JournalName, Optional<AgentFailure>> failures) {
+Map<JournalName, UpdateAgent> updates = new HashMap<>();
+failures.forEach((agent, failure) -> updates.put(agent, UpdateAgent.deregister(failure)));
+runAllIfHeld(updates, this::release);
+}
+
+/** Gives a status to many agents that this session holds, and that have not begun to work. */
+public void updateAllIfHeld(Collection<JournalName> agents, AgentStatus status, String action) {
+UpdateAgent update = UpdateAgent.status(status, Optional.of(action));
+runAllIfHeld(agents.stream().collect(Collectors.toMap(it -> it, it -> update)), sampled::registeredAgain);
+}
+
+private void runAllIfHeld(Map<JournalName, UpdateAgent> updates, Consumer<JournalName> afterward) {
+if (updates.isEmpty()) { return; }
+moveToPresentSession();
+Set<JournalName> done = batches.update(updates, heartbeats::held, time.now(), ids);
+done.forEach(afterward);
+batches.forEachExcept(updates, done, (agent, update) -> {
+run(agent, update.ifHeldBy(session.id()));
+afterward.accept(agent);
+});
+}
 
   /**
    * Removes an agent if it is wanted.
@@ -380,18 +445,18 @@ public final class RegisteredAgents {
   }
 
   /** Notes that an agent waits at a sync point, so that its heartbeats can report it. */
-  public void waitAt(Object call, String agent, String point) {
+  public void waitAt(Object call, JournalName agent, String point) {
     heartbeats.waitAt(call, agent, point);
     sampled.beginWait(call, agent);
   }
 
-  public void stopWaiting(Object call, String agent) {
+  public void stopWaiting(Object call, JournalName agent) {
     heartbeats.stopWaiting(call, agent);
     sampled.endWait(call, agent);
   }
 
   /** Notes that an agent has arrived at a sync point without waiting there. */
-  public void arrived(String agent) {
+  public void arrived(JournalName agent) {
     sampled.arrived(agent);
   }
 
@@ -427,7 +492,7 @@ public final class RegisteredAgents {
     }
   }
 
-  private void move(String agent, String present) {
+  private void move(JournalName agent, String present) {
     Registration held =
         registration(agent)
             .filter(standing -> holds(heldBy, standing) || holds(present, standing))
@@ -443,17 +508,17 @@ public final class RegisteredAgents {
           run(
               agent,
               RegisterAgent.of(
-                  agent, store.location(), holder, held.process(), any -> held.profile())));
+                  agent.id(), location(agent), holder, held.process(), any -> held.profile())));
       run(agent, UpdateAgent.repeat(held));
       sampled.registeredAgain(agent);
     } catch (AgentConflictException e) {
       LOG.warn(
-          "Another process took over agent {} after this process's session expired.", agent, e);
+          "Another process took over agent {} in {} after this process's session expired.", agent.id(), location(agent), e);
       release(agent);
     }
   }
 
-  private boolean isStillHeld(String agent) {
+  private boolean isStillHeld(JournalName agent) {
     boolean held = registration(agent).filter(this::isMine).isPresent();
     if (!held) {
       release(agent);
@@ -461,11 +526,13 @@ public final class RegisteredAgents {
     return held;
   }
 
-  private Optional<Registration> registration(String agent) {
-    return reader.read(AgentJournals.of(agent)).flatMap(reading -> reading.state().registration());
+  private Optional<Registration> registration(JournalName agent) {
+    return reader.read(agent).flatMap(reading -> reading.state().registration());
   }
 
-  private void release(String agent) {
+  private String location(JournalName agent) { return agent.space().in(store.location()); }
+
+private void release(JournalName agent) { batches.forget(agent);
     arrivals.forget(agent);
     stopSampling(agent);
     heartbeats.release(agent).flatMap(Registration::slot).ifPresent(slots::free);
@@ -479,8 +546,8 @@ public final class RegisteredAgents {
     return registration.session().filter(session::equals).isPresent();
   }
 
-  private <T> T run(String agent, AgentOperation<T> operation) {
-    return transaction(AgentJournals.of(agent)).run(operation);
+  private <T> T run(JournalName agent, AgentOperation<T> operation) {
+    return transaction(agent).run(operation);
   }
 
   private AgentTransaction transaction(JournalName agent) {

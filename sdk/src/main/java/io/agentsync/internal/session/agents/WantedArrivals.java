@@ -1,5 +1,8 @@
 package io.agentsync.internal.session.agents;
 
+import io.agentsync.internal.view.RecentlyUsed;
+import java.util.Collections;
+import io.agentsync.journal.JournalName;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
@@ -7,20 +10,20 @@ import java.util.concurrent.ConcurrentHashMap;
 public final class WantedArrivals {
 
   /** Registered by this session but not held by it, so no sampler reports their arrivals. */
-  private final Set<String> unheld = ConcurrentHashMap.newKeySet();
+  private final Set<JournalName> unheld = Collections.newSetFromMap(RecentlyUsed.map());
 
   /** In a step with an expected duration, which would look overdue if nothing ended it. */
-  private final Set<String> timed = ConcurrentHashMap.newKeySet();
+  private final Set<JournalName> timed = Collections.newSetFromMap(RecentlyUsed.map());
 
-  public boolean areWanted(String agent) {
+  public boolean areWanted(JournalName agent) {
     return timed.contains(agent) || unheld.contains(agent);
   }
 
-  void addUnheld(String agent) {
+  void addUnheld(JournalName agent) {
     unheld.add(agent);
   }
 
-  void beginStep(String agent, boolean hasExpectedDuration) {
+  void beginStep(JournalName agent, boolean hasExpectedDuration) {
     if (hasExpectedDuration) {
       timed.add(agent);
     } else {
@@ -28,11 +31,11 @@ public final class WantedArrivals {
     }
   }
 
-  public void endStep(String agent) {
+  public void endStep(JournalName agent) {
     timed.remove(agent);
   }
 
-  void forget(String agent) {
+  void forget(JournalName agent) {
     unheld.remove(agent);
     timed.remove(agent);
   }

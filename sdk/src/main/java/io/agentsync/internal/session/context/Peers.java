@@ -16,5 +16,5 @@ public interface Peers {
   void listenFor(JournalName signal, Runnable listener);
 
   /** Sets the listener that receives the name of each agent that another process has changed. */
-  void listenForAgents(Consumer<String> listener);
+  void listenForAgents(Consumer<JournalName> listener);
 }

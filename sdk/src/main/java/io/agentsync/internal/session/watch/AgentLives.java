@@ -46,10 +46,10 @@ public final class AgentLives {
   private final WatchedAgents watched;
   private final JournalStore store;
   private final TimeSource time;
-  private final Map<String, Observation> observations = RecentlyUsed.map();
+  private final Map<JournalName, Observation> observations = RecentlyUsed.map();
 
   /** For each agent, the monotonic time by which its probes so far are paid for. */
-  private final Map<String, Long> probesPaidAt = RecentlyUsed.map();
+  private final Map<JournalName, Long> probesPaidAt = RecentlyUsed.map();
 
   private volatile @Nullable Unregistered unregistered;
 
@@ -59,7 +59,9 @@ public final class AgentLives {
     this.watched = new WatchedAgents(store, time, ticker, this);
   }
 
-  public WatchedAgents watched() {
+  JournalStore store() { return store; }
+
+public WatchedAgents watched() {
     return watched;
   }
 
@@ -104,7 +106,7 @@ public final class AgentLives {
           livedAfter,
           life.evidence(),
           life.failure(),
-          life.assignment());
+          life.last());
     }
   }
 
@@ -122,7 +124,7 @@ public final class AgentLives {
   }
 
   /** The agents that were found to be unregistered since a moment. */
-  private record Unregistered(Moment since, Set<String> agents) {}
+  private record Unregistered(Moment since, Set<JournalName> agents) {}
 
   /**
    * What this process has seen of one registration.
@@ -150,7 +152,7 @@ public final class AgentLives {
    * @param sessions shares the probes of sessions among the agents of one wait
    * @throws io.agentsync.model.StoreException if the registry cannot be read
    */
-  void noteAlive(String agent, SignsOfLifeReader sessions, Moment now) {
+  void noteAlive(JournalName agent, SignsOfLifeReader sessions, Moment now) {
     if (!needsProbe(agent, now)) {
       return;
     }
@@ -166,12 +168,12 @@ public final class AgentLives {
   }
 
   /** Does what {@link #noteAlive} does for many agents of a remote store at once. */
-  void noteAllAlive(Set<String> agents, Moment now, long maxWaitNanos) {
+  void noteAllAlive(Set<JournalName> agents, Moment now, long maxWaitNanos) {
     watched.probe(agents.stream().filter(agent -> needsProbe(agent, now)).toList(), maxWaitNanos);
   }
 
   /** Returns whether to read an agent. Otherwise, counts it as alive unless it was found dead. */
-  private boolean needsProbe(String agent, Moment now) {
+  private boolean needsProbe(JournalName agent, Moment now) {
     if (mayProbe(agent, now)) {
       return true;
     }
@@ -190,7 +192,7 @@ public final class AgentLives {
     return new SignsOfLifeReader(store);
   }
 
-  private boolean mayProbe(String agent, Moment now) {
+  private boolean mayProbe(JournalName agent, Moment now) {
     long owed = Math.max(0, probesPaidAt.getOrDefault(agent, now.nanos()) - now.nanos());
     if (owed > (PROBE_BURST - 1) * PROBE_INTERVAL.toNanos()) {
       return false;
@@ -206,8 +208,8 @@ public final class AgentLives {
    *     then is not lost
    * @throws io.agentsync.model.StoreException if the registry cannot be read
    */
-  public AgentLife of(String agent, Moment... since) {
-    Set<String> unknown = justFoundUnregistered();
+  public AgentLife of(JournalName agent, Moment... since) {
+    Set<JournalName> unknown = justFoundUnregistered();
     if (unknown.contains(agent)) {
       return AgentLife.UNREGISTERED;
     }
@@ -224,7 +226,7 @@ public final class AgentLives {
    * @param now a moment before any session is read
    */
   Finding judge(
-      String agent, Optional<LastRegistration> last, SignsOfLifeReader sessions, Moment now) {
+      JournalName agent, Optional<LastRegistration> last, SignsOfLifeReader sessions, Moment now) {
     if (last.isEmpty()) {
       observations.remove(agent);
       return new Finding(AgentLife.UNREGISTERED, List.of(), now);
@@ -240,7 +242,7 @@ public final class AgentLives {
           lived(observed, newest.since(), newest.lastSeen(), deregistered.at()),
           now);
     }
-    SignsOfLife session = sessions.of(agent, newest);
+    SignsOfLife session = sessions.of(agent.id(), newest);
     AgentLiveness liveness = AgentLiveness.of(newest, session, now);
     Observation observed = observe(agent, newest, session, liveness, now);
     AgentLife life;
@@ -257,18 +259,18 @@ public final class AgentLives {
         now);
   }
 
-  private Optional<LastRegistration> read(String agent) {
-    return LastRegistration.read(StoreView.of(store), AgentJournals.of(agent));
+  private Optional<LastRegistration> read(JournalName agent) {
+    return LastRegistration.read(StoreView.of(store), agent);
   }
 
   private Observation observe(
-      String agent, Registration held, SignsOfLife signs, AgentLiveness liveness, Moment now) {
+      JournalName agent, Registration held, SignsOfLife signs, AgentLiveness liveness, Moment now) {
     boolean gone = liveness.liveness() == Liveness.DEAD || held.endedWithClient(signs);
     return see(
         agent, held, seen -> gone ? seen.gone(now) : signs.provenAlive() ? seen.alive(now) : seen);
   }
 
-  private Set<String> justFoundUnregistered() {
+  private Set<JournalName> justFoundUnregistered() {
     Moment now = time.now();
     Unregistered known = unregistered;
     if (known == null || known.since().elapsedUntil(now).compareTo(PROBE_CACHE_TIME) >= 0) {
@@ -278,7 +280,7 @@ public final class AgentLives {
     return known.agents();
   }
 
-  private Observation see(String agent, Registration newest, UnaryOperator<Observation> what) {
+  private Observation see(JournalName agent, Registration newest, UnaryOperator<Observation> what) {
     return observations.compute(
         agent,
         (id, known) ->
@@ -306,7 +308,7 @@ public final class AgentLives {
    * @param livedAfter whether the agent was alive after that generation was opened
    * @param evidence the reason for the state, in words
    * @param failure the exception with which it was deregistered, in whichever run
-   * @param assignment the work for which it was last registered
+   * @param last its newest registration, even if that has ended
    */
   public record AgentLife(
       State state,
@@ -314,7 +316,7 @@ public final class AgentLives {
       boolean livedAfter,
       String evidence,
       Optional<FailedBlock> failure,
-      Optional<Assignment> assignment) {
+      Optional<Registration> last) {
 
     private AgentLife(
         State state, Optional<Moment> goneSince, boolean livedAfter, String evidence) {
@@ -344,9 +346,9 @@ public final class AgentLives {
           State.DEREGISTERED, Optional.of(since), livedAfter, "it was deregistered");
     }
 
-    AgentLife with(Optional<FailedBlock> block, Registration last) {
+    AgentLife with(Optional<FailedBlock> block, Registration newest) {
       return new AgentLife(
-          state, goneSince, livedAfter, evidence, block, last.profile().assignment());
+          state, goneSince, livedAfter, evidence, block, Optional.of(newest));
     }
   }
 }

@@ -1,5 +1,6 @@
 package io.agentsync.internal.session.watch;
 
+import io.agentsync.internal.follow.AgentJournals;
 import io.agentsync.internal.diagnosis.reason.EndedAgent.PassedOn;
 import io.agentsync.internal.diagnosis.reason.RootCause;
 import io.agentsync.internal.diagnosis.reason.StoredReasons;
@@ -149,7 +150,9 @@ final class LostAgentMonitor {
     noteAlive(awaited, lead.at());
   }
 
-  private boolean isNoted(Arrive arrival) {
+  private JournalName journalOf(String agent) { return AgentJournals.at(name, agent); }
+
+private boolean isNoted(Arrive arrival) {
     return beginning != null
         && beginning.generation() == arrival.generation()
         && !hasPassed(PAUSE, beginning.at(), arrival.at());
@@ -157,7 +160,7 @@ final class LostAgentMonitor {
 
   private void noteAlive(Set<String> agents, Moment now) {
     if (lives.watched().isActive()) {
-      lives.noteAllAlive(agents, now, spareNanos.getAsLong() - TOO_SHORT_NANOS);
+      lives.noteAllAlive(agents.stream().map(this::journalOf).collect(Collectors.toSet()), now, spareNanos.getAsLong() - TOO_SHORT_NANOS);
       return;
     }
     long end = ticker.nanos() + LONGEST_DELAY.toNanos();
@@ -168,7 +171,7 @@ final class LostAgentMonitor {
         if (read++ >= FEW && ticker.nanos() - end >= 0) {
           return;
         }
-        lives.noteAlive(agent, sessions, now);
+        lives.noteAlive(journalOf(agent), sessions, now);
       }
     } catch (StoreException e) {
       // The arrival does not depend on the registry. The first check logs the error if it lasts.
@@ -302,7 +305,7 @@ final class LostAgentMonitor {
       Optional<String> start = open.asGather().flatMap(gather -> gather.startOf(agent));
       Moment startSeen = start.map(op -> startsSeen.computeIfAbsent(op, its -> now)).orElse(own);
       if (lives.watched().isActive()) {
-        Finding finding = lives.watched().find(agent).orElse(null);
+        Finding finding = lives.watched().find(journalOf(agent)).orElse(null);
         // A read that began before the wait may have missed that the agent was restarted.
         if (finding == null || isBefore(finding.at(), own) || isBefore(finding.at(), startSeen)) {
           continue;
@@ -310,7 +313,7 @@ final class LostAgentMonitor {
         life = finding.during(opened, own);
         asOf = finding.at();
       } else {
-        life = lives.of(agent, opened, own);
+        life = lives.of(journalOf(agent), opened, own);
       }
       FailedBlock failed = life.failure().orElse(null);
       if (failed != null && endsWait(failed, grace, asOf, opened, own)) {
@@ -334,7 +337,7 @@ final class LostAgentMonitor {
    * (G-6). Like an exception, a death counts throughout its own run.
    */
   private boolean endedOtherWork(AgentLife life) {
-    Assignment work = life.assignment().orElse(null);
+    Assignment work = life.last().flatMap(it -> it.profile().assignment()).orElse(null);
     if (work == null || !SyncSpaces.isGather(name)) {
       return false;
     }

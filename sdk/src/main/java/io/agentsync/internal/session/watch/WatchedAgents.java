@@ -41,10 +41,10 @@ public final class WatchedAgents {
   /** Enough for three round trips to another continent, yet short enough for SP-12. */
   private static final long LONGEST_DELAY_NANOS = Duration.ofMillis(750).toNanos();
 
-  private record Findings(Moment published, Map<String, Supplier<Finding>> byAgent) {}
+  private record Findings(Moment published, Map<JournalName, Supplier<Finding>> byAgent) {}
 
   /** The agents that arrivals are waiting to have probed. */
-  private record Probe(Set<String> agents, CompletableFuture<Boolean> done) {
+  private record Probe(Set<JournalName> agents, CompletableFuture<Boolean> done) {
     Probe() {
       this(ConcurrentHashMap.newKeySet(), new CompletableFuture<>());
     }
@@ -58,7 +58,7 @@ public final class WatchedAgents {
   private final Executor thread = Threads.scheduler("agent-sync-probes");
 
   /** When each agent was last asked about, by the {@link Ticker}. */
-  private final Map<String, Long> askedAt = new ConcurrentHashMap<>();
+  private final Map<JournalName, Long> askedAt = new ConcurrentHashMap<>();
 
   private volatile Optional<Findings> newest = Optional.empty();
   private volatile boolean active;
@@ -83,7 +83,7 @@ public final class WatchedAgents {
    *
    * @throws StoreException if the agent could not be read
    */
-  Optional<Finding> find(String agent) {
+  Optional<Finding> find(JournalName agent) {
     askedAt.put(agent, ticker.nanos());
     return newest
         .filter(it -> it.published().elapsedUntil(time.now()).compareTo(RECENT) < 0)
@@ -95,7 +95,7 @@ public final class WatchedAgents {
    * Reads agents now, and starts watching them. Concurrent calls share their requests. If the store
    * is slow, this returns early, and the result counts when it comes.
    */
-  void probe(Collection<String> agents, long maxWaitNanos) {
+  void probe(Collection<JournalName> agents, long maxWaitNanos) {
     if (agents.isEmpty()) {
       return;
     }
@@ -118,7 +118,7 @@ public final class WatchedAgents {
       if (!probe.agents().isEmpty()) {
         forgetUnasked();
         probe.agents().forEach(agent -> askedAt.put(agent, ticker.nanos()));
-        List<JournalName> names = probe.agents().stream().map(AgentJournals::of).toList();
+        List<JournalName> names = List.copyOf(probe.agents());
         Moment start = time.now();
         Map<JournalName, Long> versions = store.versionsOf(names);
         active = !versions.isEmpty();
@@ -134,7 +134,7 @@ public final class WatchedAgents {
   /** Returns the journals whose versions {@link #update} needs. */
   public List<JournalName> journals() {
     forgetUnasked();
-    return askedAt.keySet().stream().map(AgentJournals::of).toList();
+    return List.copyOf(askedAt.keySet());
   }
 
   private void forgetUnasked() {
@@ -150,35 +150,35 @@ public final class WatchedAgents {
   public void update(Map<JournalName, Long> versions, Moment start) {
     active = !versions.isEmpty();
     List<JournalName> names =
-        versions.keySet().stream().filter(it -> it.space().equals(AgentJournals.SPACE)).toList();
-    Map<String, Supplier<Finding>> found = new HashMap<>();
+        versions.keySet().stream().filter(it -> AgentJournals.isRegistry(it.space())).toList();
+    Map<JournalName, Supplier<Finding>> found = new HashMap<>();
     try {
       found.putAll(read(names, versions, start));
     } catch (StoreException e) {
-      names.forEach(name -> found.put(name.id(), VersionCache.failing(e)));
+      names.forEach(name -> found.put(name, VersionCache.failing(e)));
     }
     newest = Optional.of(new Findings(time.now(), found));
   }
 
   /** Notes that the versions could not be read, so that the workers report it. */
   public void failed(StoreException reason) {
-    Map<String, Supplier<Finding>> found = new HashMap<>();
+    Map<JournalName, Supplier<Finding>> found = new HashMap<>();
     askedAt.keySet().forEach(agent -> found.put(agent, VersionCache.failing(reason)));
     newest = Optional.of(new Findings(time.now(), found));
   }
 
-  private Map<String, Supplier<Finding>> read(
+  private Map<JournalName, Supplier<Finding>> read(
       List<JournalName> names, Map<JournalName, Long> versions, Moment start) {
-    Map<String, Supplier<Finding>> found = new HashMap<>();
-    Map<String, Optional<LastRegistration>> readable = new HashMap<>();
+    Map<JournalName, Supplier<Finding>> found = new HashMap<>();
+    Map<JournalName, Optional<LastRegistration>> readable = new HashMap<>();
     journals
         .read(names, versions)
         .forEach(
             (name, result) -> {
               try {
-                readable.put(name.id(), result.get());
+                readable.put(name, result.get());
               } catch (StoreException e) {
-                found.put(name.id(), VersionCache.failing(e));
+                found.put(name, VersionCache.failing(e));
               }
             });
     SignsOfLifeReader sessions = new SignsOfLifeReader(store);

@@ -75,7 +75,7 @@ public final class Notifications implements Peers, Runnable {
 
   private volatile boolean stopped;
   private volatile @Nullable Notifier notifier;
-  private volatile @Nullable Consumer<String> agentListener;
+  private volatile @Nullable Consumer<JournalName> agentListener;
   private volatile @Nullable LongSupplier sweeper;
   private volatile long wakesAt;
   private volatile boolean expectedSooner;
@@ -182,7 +182,7 @@ public final class Notifications implements Peers, Runnable {
   }
 
   @Override
-  public void listenForAgents(Consumer<String> listener) {
+  public void listenForAgents(Consumer<JournalName> listener) {
     if (agentListener == null) {
       listenTo(AgentJournals.SPACE);
     }
@@ -425,13 +425,13 @@ public final class Notifications implements Peers, Runnable {
 
   private void wakeWorker(JournalName changed) {
     SyncPointWorker worker = workers.get(changed);
-    Consumer<String> agents = agentListener;
+    Consumer<JournalName> agents = agentListener;
     if (worker == null) {
       Runnable listener = signals.get(changed);
       if (listener != null) {
         listener.run();
-      } else if (agents != null && changed.space().equals(AgentJournals.SPACE)) {
-        agents.accept(changed.id());
+      } else if (agents != null && AgentJournals.isRegistry(changed.space())) {
+        agents.accept(changed);
       }
     } else if (isDue(worker, ticker.nanos())) {
       worker.poll();

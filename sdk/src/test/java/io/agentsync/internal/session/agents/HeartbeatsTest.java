@@ -1,5 +1,6 @@
 package io.agentsync.internal.session.agents;
 
+import io.agentsync.internal.follow.AgentJournals;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -49,17 +50,17 @@ class HeartbeatsTest {
     assertThat(heartbeats.round()).isEmpty();
     assertThat(session.notes).isEmpty();
     assertThat(woken).isZero();
-    assertThat(heartbeats.record("stranger", () -> true)).isFalse();
+    assertThat(heartbeats.record(AgentJournals.of("stranger"), () -> true)).isFalse();
   }
 
   @Test
   void r03_heartbeatsAreWrittenTogetherAtMostOnceASecond() {
     hold("a", 0);
     hold("b", 1);
-    assertThat(heartbeats.record("a", () -> true)).isTrue();
+    assertThat(heartbeats.record(AgentJournals.of("a"), () -> true)).isTrue();
     heartbeats.round();
-    heartbeats.record("a", () -> true);
-    heartbeats.record("b", () -> true);
+    heartbeats.record(AgentJournals.of("a"), () -> true);
+    heartbeats.record(AgentJournals.of("b"), () -> true);
 
     assertThat(woken).isEqualTo(2);
     assertThat(heartbeats.round()).hasValue(SECOND);
@@ -74,7 +75,7 @@ class HeartbeatsTest {
   @Test
   void r03_aWaitingAgentHasAutomaticHeartbeatsThatTellWhere() {
     hold("a", 0);
-    heartbeats.waitAt(this, "a", "p");
+    heartbeats.waitAt(this, AgentJournals.of("a"), "p");
     assertThat(heartbeats.round()).hasValue(Duration.ofSeconds(10));
     assertThat(last(0).waitsAt()).hasValue("p");
 
@@ -83,14 +84,14 @@ class HeartbeatsTest {
     assertThat(last(0).count()).isEqualTo(2);
 
     time.advance(SECOND);
-    heartbeats.stopWaiting(this, "a");
+    heartbeats.stopWaiting(this, AgentJournals.of("a"));
     assertThat(heartbeats.round()).isEmpty();
     assertThat(last(0).waitsAt()).isEmpty();
   }
 
   @Test
   void r03_anAgentThatIsRegisteredWhileItWaitsHasThemToo() {
-    heartbeats.waitAt(this, "a", "p");
+    heartbeats.waitAt(this, AgentJournals.of("a"), "p");
     assertThat(heartbeats.round()).isEmpty();
     hold("a", 0);
 
@@ -102,10 +103,10 @@ class HeartbeatsTest {
   @Test
   void r03_automaticHeartbeatsAreWrittenTogether() {
     hold("a", 0);
-    heartbeats.setAutomatic("a", true);
+    heartbeats.setAutomatic(AgentJournals.of("a"), true);
     time.advance(Duration.ofSeconds(4));
     hold("b", 1);
-    heartbeats.setAutomatic("b", true);
+    heartbeats.setAutomatic(AgentJournals.of("b"), true);
     time.advance(Duration.ofSeconds(6));
 
     assertThat(heartbeats.round()).hasValue(Duration.ofSeconds(10));
@@ -116,9 +117,9 @@ class HeartbeatsTest {
   @Test
   void r03_automaticHeartbeatsEndWithTheExecution() {
     hold("a", 0);
-    heartbeats.setAutomatic("a", true);
+    heartbeats.setAutomatic(AgentJournals.of("a"), true);
     heartbeats.round();
-    heartbeats.setAutomatic("a", false);
+    heartbeats.setAutomatic(AgentJournals.of("a"), false);
 
     time.advance(Duration.ofSeconds(10));
     assertThat(heartbeats.round()).isEmpty();
@@ -128,7 +129,7 @@ class HeartbeatsTest {
   @Test
   void r03_heartbeatsThatCouldNotBeWrittenAreWrittenAgain() {
     hold("a", 0);
-    heartbeats.record("a", () -> true);
+    heartbeats.record(AgentJournals.of("a"), () -> true);
     session.failing = true;
     assertThatThrownBy(heartbeats::round).isInstanceOf(StoreException.class);
     session.failing = false;
@@ -143,16 +144,16 @@ class HeartbeatsTest {
   void r01_aRegistrationIsReadAgainAfterANotificationAndAfterAMinute() {
     hold("a", 0);
     List<String> asked = new ArrayList<>();
-    heartbeats.record("a", () -> asked.add("at once"));
-    heartbeats.doubt("a");
-    heartbeats.record("a", () -> asked.add("after a notification"));
-    heartbeats.record("a", () -> asked.add("again"));
+    heartbeats.record(AgentJournals.of("a"), () -> asked.add("at once"));
+    heartbeats.doubt(AgentJournals.of("a"));
+    heartbeats.record(AgentJournals.of("a"), () -> asked.add("after a notification"));
+    heartbeats.record(AgentJournals.of("a"), () -> asked.add("again"));
     time.advance(Duration.ofMinutes(1));
-    heartbeats.record("a", () -> asked.add("after a minute"));
+    heartbeats.record(AgentJournals.of("a"), () -> asked.add("after a minute"));
 
     assertThat(asked).containsExactly("after a notification", "after a minute");
-    heartbeats.doubt("a");
-    assertThat(heartbeats.record("a", () -> false)).isFalse();
+    heartbeats.doubt(AgentJournals.of("a"));
+    assertThat(heartbeats.record(AgentJournals.of("a"), () -> false)).isFalse();
   }
 
   @Test
@@ -200,7 +201,7 @@ class HeartbeatsTest {
             profile,
             time.now()));
     Registration registration = fold.registration().orElseThrow();
-    heartbeats.hold(agent, registration);
+    heartbeats.hold(AgentJournals.of(agent), registration);
   }
 
   private CellHeartbeat last(int slot) {

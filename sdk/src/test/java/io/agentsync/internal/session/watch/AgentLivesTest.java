@@ -1,5 +1,6 @@
 package io.agentsync.internal.session.watch;
 
+import io.agentsync.internal.follow.AgentJournals;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.agentsync.internal.session.ManualClock;
@@ -17,17 +18,17 @@ class AgentLivesTest {
 
   @Test
   void theRegistryIsReadOnceForAllSyncPoints() {
-    lives.of("a", time.now());
-    lives.of("a", time.now());
+    lives.of(AgentJournals.of("a"), time.now());
+    lives.of(AgentJournals.of("a"), time.now());
 
     assertThat(store.calls("open")).isEqualTo(1);
   }
 
   @Test
   void theRegistryIsReadAgainASecondLater() {
-    lives.of("a", time.now());
+    lives.of(AgentJournals.of("a"), time.now());
     time.advance(Duration.ofSeconds(1));
-    lives.of("a", time.now());
+    lives.of(AgentJournals.of("a"), time.now());
 
     assertThat(store.calls("open")).isEqualTo(2);
   }

@@ -1,5 +1,6 @@
 package io.agentsync.internal.session.watch;
 
+import io.agentsync.internal.follow.AgentJournals;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.agentsync.internal.registry.AgentFailure;
@@ -54,8 +55,8 @@ class LostAgentMonitorTest {
   @Test
   void sp13_withFailFast_anAgentThatHadDiedBeforeIsLost_butNotOneThatHadLeft() {
     die("b");
-    live("c").agents.deregister("c");
-    lives.of("c", time.now());
+    live("c").agents.deregister(AgentJournals.of("c"));
+    lives.of(AgentJournals.of("c"), time.now());
     time.advance(GRACE);
     Generation open = waitingFor("b", "c");
     time.advance(GRACE);
@@ -252,7 +253,7 @@ class LostAgentMonitorTest {
   @Test
   void r06_aPassedOnFailureGivesALaterWaitItsWholeGrace() {
     fail("b", JOB, Optional.of("q"));
-    lives.of("b", time.now());
+    lives.of(AgentJournals.of("b"), time.now());
     time.advance(GRACE);
     Generation open = waitingFor("b");
     time.advance(GRACE.minusMillis(1));
@@ -274,7 +275,7 @@ class LostAgentMonitorTest {
   private void fail(String agent, Optional<String> run, Optional<String> passedOn) {
     live(agent)
         .agents
-        .deregisterIfHeld(agent, Optional.of(new AgentFailure("E: boom", run, passedOn)));
+        .deregisterIfHeld(AgentJournals.of(agent), Optional.of(new AgentFailure("E: boom", run, passedOn)));
     time.advance(Duration.ofMillis(1));
   }
 
@@ -296,7 +297,7 @@ class LostAgentMonitorTest {
   /** Lets an agent die, and this process notice it. */
   private void die(String agent) {
     live(agent).close();
-    lives.of(agent, time.now());
+    lives.of(AgentJournals.of(agent), time.now());
   }
 
   /** Opens a generation as a worker does, with an arrival of agent a. */

@@ -137,12 +137,12 @@ class JournalRotationTest {
   void j08_theJournalOfADeregisteredAgentIsNotRotated() {
     try (TestRegistry registry = new TestRegistry(store.plain(), time)) {
       registry.register("a");
-      registry.agents.deregister("a");
+      registry.agents.deregister(AgentJournals.of("a"));
       new AgentTransaction(store.plain(), AgentJournals.of("a"), time, new OperationIds("x"), SHORT)
           .run(UpdateAgent.beat());
     }
 
-    assertThat(new AgentLives(store.plain(), time, Ticker.SYSTEM).of("a", time.now()).state())
+    assertThat(new AgentLives(store.plain(), time, Ticker.SYSTEM).of(AgentJournals.of("a"), time.now()).state())
         .isEqualTo(AgentLives.AgentLife.State.DEREGISTERED);
   }
 
