@@ -1,5 +1,6 @@
 package io.agentsync.admin;
 
+import io.agentsync.internal.follow.JobJournals;
 import io.agentsync.model.InvalidRequestException;
 import io.agentsync.internal.clock.StoreClock;
 import io.agentsync.internal.codec.RejectionText;
@@ -357,10 +358,13 @@ public final class StoreAdmin {
 
   private CleanupReport cleanup(CleanupOptions options, Optional<Duration> uncollected) {
     Arguments.require("options", options);
-    List<Space> spaces = spaces();
+    if (space.inJob() && JobJournals.spaces(job().id()).stream().allMatch(it -> store.tombstones(it).isEmpty())) {
+ job().requireKnown();
+ }
+ List<Space> spaces = space.run().isPresent() ? List.of(space) : combined.spaces(space.kind());
     // A script may have written journals by hand, without a store around them.
     return store.exists() || spaces.stream().anyMatch(any -> !combined.list(any).isEmpty())
-        ? new StoreCleanup(store, spaces, options, uncollected, handle::session, time.now()).run()
+        ? new StoreCleanup(store, scope(), spaces, options, uncollected, handle::session, time).run()
         : new CleanupReport(options.dryRun(), List.of(), List.of(), List.of(), List.of());
   }
 
@@ -487,7 +491,7 @@ public final class StoreAdmin {
   }
 
   private StoreCheck check() {
-    return new StoreCheck(store, space.kind(), clock);
+    return new StoreCheck(store, SyncSpaces.SYNC_POINTS, clock);
   }
 
   private List<Space> spaces() {

@@ -1,5 +1,6 @@
 package io.agentsync.internal.follow;
 
+import io.agentsync.journal.JournalStore.StoreLock;
 import java.util.ArrayList;
 import io.agentsync.internal.view.StoreView;
 import io.agentsync.internal.view.SyncSpaces;
@@ -140,6 +141,15 @@ if (created.isEmpty()) { try (Journal entry = store.create(CURRENT.journal(job))
     try (Journal journal = store.create(list)) {
       journal.append(records.stream().map(JobRecordCodec::encode).toList());
       makeDurable(store, journal);
+    }
+  }
+
+  /** Deletes some of these journals. */
+  public static void delete(JournalStore store, List<JournalName> names) {
+    if (!names.isEmpty()) {
+      try (StoreLock lock = store.lock(JournalFollower.REMOVAL, JournalFollower.LOCK_TIMEOUT)) {
+        store.deleteJournals(names);
+      }
     }
   }
 

@@ -1,5 +1,9 @@
 package io.agentsync.internal.inspect;
 
+import io.agentsync.internal.follow.JournalReader;
+import io.agentsync.internal.follow.AgentJournals;
+import io.agentsync.internal.syncpoint.JobRecord;
+import io.agentsync.internal.follow.JobJournals;
 import io.agentsync.internal.clock.StoreClock;
 import io.agentsync.internal.follow.SyncPointJournals;
 import io.agentsync.internal.machine.PlatformLimits;
@@ -52,7 +56,8 @@ public record StoreCheck(JournalStore store, String kind, TimeSource time) {
     StoreView view = StoreView.of(store).whole();
     checks.add(tombstones(view));
     sharedIds(view).ifPresent(checks::add);
-    checks.add(sessions());
+    jobs(view).ifPresent(checks::add);
+ checks.add(sessions());
     checks.add(
         readable(
             "agents",
@@ -155,14 +160,14 @@ public record StoreCheck(JournalStore store, String kind, TimeSource time) {
   }
 
   private List<Space> spaces(StoreView view) {
-    return Stream.of(kind, SyncSpaces.GATHERS).flatMap(it -> view.spaces(it).stream()).toList();
+    return Stream.of(kind, SyncSpaces.GATHERS, SyncSpaces.JOB_POINTS, SyncSpaces.JOB_GATHERS).flatMap(it -> view.spaces(it).stream()).toList();
   }
 
   /** Finds the IDs that both kinds use, which only a race or an older version allows (G-1). */
   private Optional<Check> sharedIds(StoreView view) {
     List<JournalName> shared = new ArrayList<>();
     try {
-      for (Space space : view.spaces(SyncSpaces.GATHERS)) {
+      for (Space space : Stream.of(SyncSpaces.GATHERS, SyncSpaces.JOB_GATHERS).flatMap(it -> view.spaces(it).stream()).toList()) {
         Space points = SyncSpaces.syncPoints(space);
         Set<JournalName> used = new TreeSet<>(view.list(points));
         used.addAll(view.tombstones(points));
@@ -209,6 +214,28 @@ public record StoreCheck(JournalStore store, String kind, TimeSource time) {
         "all readable (%d checked)".formatted(known),
         problems,
         "restore the tombstone from a backup; without it, generation numbers restart at 1");
+  }
+
+  /** Checks the journals that describe jobs, and those of their agents; empty if there are none. */
+  private static Optional<Check> jobs(StoreView view) {
+    List<Problem> problems = new ArrayList<>();
+    List<JournalName> names = new ArrayList<>();
+    String found = "";
+    try {
+      Stream.concat(Stream.of(JobJournals.CURRENT, JobJournals.CANCELED, JobJournals.PAST), view.spaces(AgentJournals.OF_JOBS).stream()).forEach(space -> names.addAll(view.list(space, problems::add)));
+      StoreView batch = view.prefetch(names);
+      for (JournalName name : names) {
+        if (name.space().inJob()) {
+          new JournalReader<>(AgentJournals.KIND, batch).read(name).ifPresent(it -> problems.addAll(it.problems()));
+        } else {
+          List<JobRecord> unused = JobJournals.read(batch, name, problems::add);
+        }
+      }
+      found = "all readable (%d current, %d in the history)".formatted(JobJournals.current(batch).size(), JobJournals.past(batch).size());
+    } catch (StoreException e) {
+      problems.add(new Problem(e.place(), e.reason()));
+    }
+    return names.isEmpty() && problems.isEmpty() ? Optional.empty() : Optional.of(readable("jobs", found, problems, "find out which other program is writing to the store; if a cancellation is damaged, cancel the job again"));
   }
 
   private Check sessions() {

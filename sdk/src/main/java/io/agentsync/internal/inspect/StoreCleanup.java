@@ -1,5 +1,9 @@
 package io.agentsync.internal.inspect;
 
+import io.agentsync.model.TimeSource;
+import io.agentsync.internal.follow.JobJournals;
+import io.agentsync.model.text.Scope;
+import io.agentsync.model.StoreUnreachableException;
 import io.agentsync.internal.follow.AgentJournals;
 import io.agentsync.internal.follow.JournalFollower;
 import io.agentsync.internal.follow.JournalKind;
@@ -48,7 +52,7 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
- * Implements {@code sync-diag cleanup}: removes finished sync points and gathers, stale agents, old
+ * Implements {@code sync-diag cleanup}: removes finished sync points, gathers and jobs, stale agents, old
  * history, and whatever dead processes have left behind (W-3).
  *
  * <p>A cleanup can run while agents are using the store. It never removes an open sync point or
@@ -76,7 +80,8 @@ public final class StoreCleanup {
   private final Moment now;
   private final Map<JournalName, Generation> ended = new LinkedHashMap<>();
   private final CleanupLog log = new CleanupLog();
-  private final Set<String> warnings = new LinkedHashSet<>();
+  private final Scope scope;
+ private final JobCleanup jobs;
 
   /** Prepares a cleanup that keeps all uncollected gathers. */
   public StoreCleanup(
@@ -85,23 +90,21 @@ public final class StoreCleanup {
       CleanupOptions options,
       Supplier<StoreSession> session,
       Moment now) {
-    this(store, spaces, options, Optional.empty(), session, now);
+    this(store, Scope.NONE, spaces, options, Optional.empty(), session, () -> now);
   }
 
   /**
    * Prepares a cleanup.
    *
-   * @param spaces the spaces of the sync points. The gathers of their runs are included.
+   * @param scope a job, to touch nothing else; a run, to touch no job; or neither
+ * @param spaces the spaces of the sync points outside jobs. The gathers of their runs are included.
    * @param uncollectedOlderThan the age from which uncollected gathers are removed, if any
    * @param session gives the session of this process, once something has to be written
    */
   public StoreCleanup(
-      JournalStore store,
-      List<Space> spaces,
-      CleanupOptions options,
-      Optional<Duration> uncollectedOlderThan,
-      Supplier<StoreSession> session,
-      Moment now) {
+      JournalStore store, Scope scope, List<Space> spaces, CleanupOptions options, Optional<Duration> uncollectedOlderThan, Supplier<StoreSession> session, TimeSource time) {
+ this.now = time.now();
+ this.scope = scope;
     this.store = store;
     this.current = StoreView.of(store);
     this.spaces.addAll(spaces);
@@ -110,7 +113,7 @@ public final class StoreCleanup {
     this.options = options;
     this.session = session;
     this.together = new GroupRemoval(store, session);
-    this.now = now;
+    this.jobs = new JobCleanup(store, options, uncollected, this::keep, time, log);
   }
 
   /**
@@ -119,8 +122,11 @@ public final class StoreCleanup {
    * @throws StoreBusyException if another process runs a cleanup
    */
   public CleanupReport run() {
-    if (options.dryRun()) {
-      pruneHistory();
+    if (scope.isJob() && options.dryRun()) {
+ cleanOneJob();
+ } else if (scope.isJob()) {
+ try (StoreLock lock = store.lock(LOCK, Duration.ZERO)) { cleanOneJob(); }
+ } else if (options.dryRun()) { pruneHistory();
       clean();
     } else {
       try (StoreLock lock = store.lock(LOCK, Duration.ZERO)) {
@@ -144,7 +150,7 @@ public final class StoreCleanup {
         log.removed,
         log.skipped,
         log.problems.stream().distinct().toList(),
-        List.copyOf(warnings));
+        List.copyOf(log.warnings));
   }
 
   /** Deletes old history. Runs in use keep theirs for the usual time, whatever the options say. */
@@ -168,7 +174,7 @@ public final class StoreCleanup {
     try {
       PrunedHistory pruned = store.prune(age, where, options.dryRun());
       pruned.deleted().forEach(file -> log.removed(Kind.LEFTOVER, file, reason));
-      warnings.addAll(pruned.warnings());
+      log.warnings.addAll(pruned.warnings());
     } catch (StoreException e) {
       log.problem(e);
     }
@@ -189,32 +195,42 @@ public final class StoreCleanup {
       }
     }
     removeEnded();
-    new AgentCleanup(
+ agents().clean();
+ log.attempt(scope.run().isPresent() ? jobs::keepSessions : this::cleanJobs);
+ }
+
+ private void cleanOneJob() {
+   log.attempt(this::cleanJobs);
+   if (options.staleAgents().isPresent() && log.removed.isEmpty() && JobJournals.isCurrent(current, scope.job().orElseThrow())) {
+     agents().in(scope).clean();
+   }
+ }
+
+ private void cleanJobs() {
+   jobs.run(scope.job(), options.historyOlderThan().orElse(HISTORY_AGE));
+ }
+
+ private AgentCleanup agents() {
+ return new AgentCleanup(
             store,
             () -> session.get().agents(),
             together,
             options.staleAgents(),
             options.dryRun(),
             now,
-            log)
-        .clean();
+            log);
   }
 
   private void clean(JournalName name, Reading<SyncPoint> reading) {
     log.problems.addAll(reading.problems());
     Generation newest = reading.state().newest().orElse(null);
-    if (newest instanceof Gather gather && isUncollected(gather)) {
+    if (newest instanceof Gather gather && uncollected.contains(gather)) {
       cleanUncollected(name, gather);
     } else if (newest != null && newest.open()) {
       keep(name, newest);
     } else if (newest != null && wanted(newest)) {
       remove(name, newest);
     }
-  }
-
-  /** Returns whether a gather is left uncollected, as opposed to collected or in progress. */
-  private boolean isUncollected(Gather gather) {
-    return gather.open() ? uncollected.unattended(gather) : !gather.collected();
   }
 
   private void cleanUncollected(JournalName name, Gather gather) {
@@ -254,7 +270,7 @@ public final class StoreCleanup {
         return;
       }
       String then = options.dryRun() ? " and would be ended" : " and has now been ended";
-      log.skipped(Kind.SYNC_POINT, name.id(), why + then);
+      log.skipped(Kind.SYNC_POINT, name.id(), why + then + (name.space().inJob() ? inRun(name) : ""));
     }
   }
 
@@ -304,7 +320,7 @@ public final class StoreCleanup {
 
   /** Returns the words that name the run of a journal, with a leading space, if it has a run. */
   static String inRun(JournalName name) {
-    return name.space().run().map(it -> " in run " + it).orElse("");
+    return name.space().run().map(it -> (name.space().inJob() ? " in job " : " in run ") + it).orElse("");
   }
 
   private void removeSessions(List<SessionInfo> sessions) {
@@ -378,7 +394,7 @@ public final class StoreCleanup {
     }
   }
 
-  private static boolean beganBefore(SessionInfo trace, Moment removal) {
+  static boolean beganBefore(SessionInfo trace, Moment removal) {
     return trace
         .began()
         .map(began -> !began.comparableWith(removal) || began.nanos() - removal.nanos() <= 0)
@@ -391,6 +407,7 @@ public final class StoreCleanup {
     final List<Item> removed = new ArrayList<>();
     final List<Item> skipped = new ArrayList<>();
     final List<Problem> problems = new ArrayList<>();
+ final Set<String> warnings = new LinkedHashSet<>();
 
     /** The sessions that journals still refer to. */
     final Set<String> sessionsInUse = new HashSet<>();
@@ -404,6 +421,21 @@ public final class StoreCleanup {
 
     void skipped(Kind kind, String id, String reason) {
       skipped.add(new Item(kind, id, reason));
+    }
+
+    void skippedJob(String job, String reason) {
+      skipped(Kind.SYNC_POINT, "job " + job, reason);
+    }
+
+    /** Runs a step whose failure need not stop the others. An outage would fail them all, one by one. */
+    void attempt(Runnable step) {
+      try {
+        step.run();
+      } catch (StoreUnreachableException e) {
+        throw e;
+      } catch (StoreException e) {
+        unreadJournal(e);
+      }
     }
 
     void problem(StoreException e) {

@@ -1,5 +1,6 @@
 package io.agentsync.internal.inspect;
 
+import io.agentsync.internal.syncpoint.Generation;
 import io.agentsync.internal.syncpoint.Deadline;
 import io.agentsync.internal.syncpoint.End;
 import io.agentsync.internal.syncpoint.Gather;
@@ -17,8 +18,13 @@ import java.util.Optional;
  */
 record UncollectedGathers(JournalStore store, Optional<Duration> maxAge, Moment now) {
 
+  /** Returns whether a generation is a gather that is left uncollected, as opposed to collected or in progress. */
+  boolean contains(Generation newest) {
+    return newest instanceof Gather gather && (gather.open() ? unattended(gather) : !gather.collected());
+  }
+
   /** Returns whether an open gather has neither a running deadline nor a lead that is waiting. */
-  boolean unattended(Gather open) {
+  private boolean unattended(Gather open) {
     return open.deadlines().stream().allMatch(this::passedInAnotherBoot)
         && open.claims().stream()
             .flatMap(claim -> claim.session().stream())
@@ -39,8 +45,15 @@ record UncollectedGathers(JournalStore store, Optional<Duration> maxAge, Moment 
 
   /** Says that a gather is uncollected, and for how long it has not changed. */
   String describe(Gather gather, String run) {
-    return "no lead has collected this gather%s; its last record is %s old"
-        .formatted(run, Durations.format(Duration.ofSeconds(age(gather).toSeconds())));
+    return words(gather, "this gather" + run);
+  }
+
+  String describeInJob(Gather gather, String id) {
+    return words(gather, "the gather " + id);
+  }
+
+  private String words(Gather gather, String subject) {
+    return "no lead has collected %s; its last record is %s old".formatted(subject, Durations.format(Duration.ofSeconds(age(gather).toSeconds())));
   }
 
   private Duration age(Gather gather) {

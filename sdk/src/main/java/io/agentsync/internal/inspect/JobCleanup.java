@@ -1,0 +1,194 @@
+package io.agentsync.internal.inspect;
+
+import java.util.Set;
+import io.agentsync.model.Durations;
+import java.util.function.Predicate;
+import java.util.Objects;
+import java.util.ArrayList;
+import io.agentsync.model.CleanupOptions;
+import java.util.TreeSet;
+import io.agentsync.internal.view.StoreView;
+import io.agentsync.internal.inspect.StoreCleanup.CleanupLog;
+import io.agentsync.internal.syncpoint.Generation;
+import java.util.Optional;
+import io.agentsync.model.TimeSource;
+import java.util.LinkedHashMap;
+import java.time.temporal.ChronoUnit;
+import io.agentsync.journal.JournalStore;
+import io.agentsync.model.Moment;
+import java.util.function.BiConsumer;
+import java.util.stream.Collectors;
+import java.time.Duration;
+import io.agentsync.journal.JournalName;
+import java.util.Map;
+import java.util.List;
+import io.agentsync.internal.follow.JobJournals;
+import io.agentsync.internal.syncpoint.Barrier;
+import io.agentsync.internal.syncpoint.JobRecord.Past;
+import io.agentsync.model.CleanupReport.Kind;
+/**
+ * The part of a cleanup that concerns jobs (JOB-8). A job passes through three stages:
+ *
+ * <ol>
+ *   <li>It is current, until {@link FinishedJobs} selects it.
+ *   <li>It is listed in {@link PastJobs}, until it expires and {@link JobRemoval} removes its journals.
+ *   <li>It is listed nowhere and has no journals, and {@link JobRemains} deletes the rest.
+ * </ol>
+ *
+ * <p>The store alone shows a job's stage, so a cleanup may be killed at any point. A job that is
+ * listed nowhere but has journals has lost its entry, and gets it back.
+ */
+final class JobCleanup {
+
+  private final JournalStore store;
+  private final CleanupOptions options;
+  private final FinishedJobs finished;
+  private final JobRemoval removal;
+  private final BiConsumer<JournalName, Generation> keepOpen;
+  private final Moment now;
+  private final CleanupLog log;
+
+  /**
+   * Prepares the cleanup.
+   *
+   * @param keepOpen ends a generation if it is overdue
+   */
+  JobCleanup(JournalStore store, CleanupOptions options, UncollectedGathers uncollected, BiConsumer<JournalName, Generation> keepOpen, TimeSource time, CleanupLog log) {
+    this.store = store;
+    this.options = options;
+    this.now = uncollected.now();
+    this.finished = new FinishedJobs(options, uncollected, now, log);
+    this.removal = new JobRemoval(store, time);
+    this.keepOpen = keepOpen;
+    this.log = log;
+  }
+
+  /** Only notes the sessions that current jobs refer to, for the cleanup of a run. */
+  void keepSessions() {
+    for (List<String> group : JobContents.groups(JobJournals.current(StoreView.of(store)))) {
+      JobContents.readAll(store, group, log).forEach(this::keepSessions);
+    }
+  }
+
+  private void keepSessions(JobContents job) {
+    job.sessions().forEach(log.sessionsInUse::add);
+  }
+
+  /** Cleans up one job, or all. */
+  void run(Optional<String> only, Duration historyAge) {
+    Predicate<String> selected = job -> only.map(job::equals).orElse(true);
+    StoreView view = only.isPresent() ? StoreView.of(store) : StoreView.of(store).whole();
+    Set<String> unlisted = new TreeSet<>(only.map(Set::of).orElseGet(() -> JobRemains.allJobs(view)));
+    Set<String> current = new TreeSet<>(JobJournals.current(view).stream().filter(selected).toList());
+    PastJobs past = new PastJobs(store, now.wall(), log);
+    unlisted.removeIf(job -> current.contains(job) || past.contains(job));
+    List<String> removed = new ArrayList<>();
+    for (String job : unlisted) {
+      log.attempt(() -> {
+        if (JobContents.journals(view, job).isEmpty()) {
+          removed.add(job);
+        } else {
+          restore(job, past);
+          current.add(job);
+        }
+      });
+    }
+    current.forEach(past::drop);
+    JobContents.groups(current).forEach(group -> archive(group, past));
+    Map<String, Past> expired = past.expired(historyAge, selected, log.warnings::add);
+    for (List<String> group : JobContents.groups(expired.keySet())) {
+      for (String job : expire(group, expired, past)) {
+        log.removed(Kind.LEFTOVER, "job " + job, "older than " + Durations.format(historyAge));
+        removed.add(job);
+      }
+    }
+    if (!options.dryRun()) {
+      JobContents.groups(removed).forEach(new JobRemains(store, log)::delete);
+      past.save(only.isEmpty());
+    }
+  }
+
+  private void archive(List<String> group, PastJobs past) {
+    List<JobContents> jobs = JobContents.readAll(store, group, log);
+    JobLives lives = new JobLives(store, jobs, now);
+    Map<String, String> reasons = new LinkedHashMap<>();
+    for (JobContents job : jobs) {
+      log.attempt(() -> {
+        Optional<String> reason = finished.reason(job, lives);
+        if (reason.isEmpty()) {
+          keep(job);
+          return;
+        }
+        if (!options.dryRun()) {
+          removal.releaseAgents(job);
+        }
+        past.add(job);
+        reasons.put(job.id(), reason.get());
+      });
+    }
+    if (!options.dryRun() && !reasons.isEmpty()) {
+      past.flush();
+      unlist(jobs.stream().filter(it -> reasons.containsKey(it.id())).toList(), past);
+    }
+    reasons.keySet().removeIf(job -> !past.contains(job));
+    reasons.forEach((job, reason) -> log.removed(Kind.SYNC_POINT, "job " + job, reason));
+  }
+
+  private void keep(JobContents job) {
+    keepSessions(job);
+    // In a canceled job, a timeout would blame the missing agents.
+    if (job.cancellation().isEmpty()) {
+      job.waits().forEach((name, point) -> point.open().filter(it -> !finished.uncollected().contains(it)).ifPresent(it -> keepOpen.accept(name, it)));
+    }
+  }
+
+  /** Deletes the entries, and restores those that a call has relied on since the jobs were read. */
+  private void unlist(List<JobContents> jobs, PastJobs past) {
+    List<String> ids = jobs.stream().map(JobContents::id).toList();
+    JobJournals.delete(store, ids.stream().map(JobJournals.CURRENT::journal).toList());
+    Map<String, Map<JournalName, String>> marks = JobContents.readAll(store, ids, log).stream().collect(Collectors.toMap(JobContents::id, JobContents::marks));
+    jobs.stream().filter(it -> !it.marks().equals(marks.get(it.id()))).forEach(it -> usedAgain(it, past));
+  }
+
+  /** Returns the jobs whose journals have been removed. */
+  private List<String> expire(List<String> group, Map<String, Past> lines, PastJobs past) {
+    List<JobContents> jobs = JobContents.readAll(store, group, log);
+    JobLives lives = new JobLives(store, jobs, now);
+    List<String> removed = new ArrayList<>();
+    for (JobContents job : jobs) {
+      log.attempt(() -> {
+        if (isUnused(job, Objects.requireNonNull(lines.get(job.id())), lives) && (options.dryRun() || remove(job))) {
+          past.drop(job.id());
+          removed.add(job.id());
+        } else {
+          usedAgain(job, past);
+        }
+      });
+    }
+    return removed;
+  }
+
+  private static boolean isUnused(JobContents job, Past line, JobLives lives) {
+    return !job.lastUse().truncatedTo(ChronoUnit.MILLIS).isAfter(line.used())
+        && !lives.anyWaiting(job)
+        && lives.runningAgent(job).isEmpty()
+        && (job.cancellation().isPresent() || job.newest().noneMatch(it -> it.open() && it instanceof Barrier));
+  }
+
+  private boolean remove(JobContents job) {
+    return !JobJournals.isCurrent(StoreView.of(store), job.id()) && removal.remove(job);
+  }
+
+  private void usedAgain(JobContents job, PastJobs past) {
+    keepSessions(job);
+    restore(job.id(), past);
+    log.skippedJob(job.id(), "it is in use again");
+  }
+
+  private void restore(String job, PastJobs past) {
+    if (!options.dryRun()) {
+      JobJournals.enter(store, job, now.wall());
+    }
+    past.drop(job);
+  }
+}

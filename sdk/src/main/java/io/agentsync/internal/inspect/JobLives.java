@@ -1,0 +1,54 @@
+package io.agentsync.internal.inspect;
+
+import java.util.Set;
+import io.agentsync.journal.SessionState;
+import io.agentsync.internal.registry.AgentLiveness;
+import io.agentsync.journal.JournalStore.Life;
+import io.agentsync.internal.follow.SignsOfLifeReader;
+import io.agentsync.journal.JournalStore;
+import io.agentsync.model.Moment;
+import java.util.stream.Collectors;
+import io.agentsync.model.Liveness;
+import io.agentsync.internal.registry.SignsOfLife;
+import io.agentsync.internal.registry.Registration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+/** Finds out whether any process is still at work in some jobs. It reads their sessions together. */
+final class JobLives {
+
+  private final Map<String, SessionState> sessions;
+  private final SignsOfLifeReader signs;
+  private final Moment now;
+
+  JobLives(JournalStore store, List<JobContents> jobs, Moment now) {
+    Set<String> ids = jobs.stream().flatMap(JobContents::sessions).collect(Collectors.toSet());
+    this.sessions = ids.isEmpty() ? Map.of() : store.readSessions(ids);
+    this.signs = new SignsOfLifeReader(store);
+    this.now = now;
+  }
+
+  boolean anyWaiting(JobContents job) {
+    return job.waitingSessions().anyMatch(this::mayLive);
+  }
+
+  /** Returns the name of an agent that may be running. */
+  Optional<String> runningAgent(JobContents job) {
+    return job.agents().entrySet().stream().filter(it -> it.getValue().registration().filter(this::mayRun).isPresent()).map(it -> it.getKey().id()).findFirst();
+  }
+
+  private boolean mayRun(Registration agent) {
+    if (agent.session().isPresent()) {
+      return mayLive(agent.session().get());
+    }
+    SignsOfLife found = signs.probe(agent);
+    Liveness liveness = AgentLiveness.of(agent, found, now).liveness();
+    return found.provenAlive() || liveness == Liveness.ALIVE || liveness == Liveness.LATE;
+  }
+
+  /** A version without jobs deletes dead sessions even though a job refers to them. */
+  private boolean mayLive(String session) {
+    SessionState state = sessions.get(session);
+    return state != null && state.info().life() != Life.DEAD;
+  }
+}
