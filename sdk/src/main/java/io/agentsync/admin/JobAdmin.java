@@ -1,5 +1,11 @@
 package io.agentsync.admin;
 
+import io.agentsync.model.Gathered;
+import java.util.function.Function;
+import io.agentsync.internal.follow.SyncPointReader;
+import io.agentsync.internal.follow.SyncPointJournals;
+import io.agentsync.internal.syncpoint.GatherSnapshot;
+import io.agentsync.internal.diagnosis.GatherOutcomes;
 import io.agentsync.internal.session.StoreHandle;
 import io.agentsync.model.Arguments;
 import java.util.Optional;
@@ -29,11 +35,15 @@ public final class JobAdmin {
 
   private final StoreView store;
   private final StoreHandle handle;
-  private final String id;
+  private final TimeSource time;
+ private final Function<GatherSnapshot, GatherOutcomes> explain;
+ private final String id;
   private final JobCanceling canceling;
   private final JobReopening reopening;
 
-  JobAdmin(JournalStore store, StoreHandle handle, TimeSource time, String id, String operator) {
+  JobAdmin(JournalStore store, StoreHandle handle, TimeSource time, String id, String operator, Function<GatherSnapshot, GatherOutcomes> explain) {
+ this.time = time;
+ this.explain = explain;
     this.store = StoreView.of(store);
     this.handle = handle;
     this.id = id;
@@ -110,8 +120,18 @@ public final class JobAdmin {
    * @param listener called at most once, on a library thread that it must not block
    */
   public StopWatcher watch(Optional<String> gatherId, Consumer<Stop> listener) {
-    Space gathers = SyncSpaces.gathers(Scope.ofJob(id));
-    Optional<JournalName> gather = gatherId.map(it -> gathers.journal(Names.require("gather ID", it)));
-    return handle.session().jobs().watch(id, gather, listener);
-  }
+    return handle.session().jobs().watch(id, gatherId.map(this::gather), listener);
+ }
+
+ /** Returns the outcome of one attempt of a gather; empty if that attempt is open or unknown. */
+ public Optional<Gathered<Object>> outcome(String gatherId, long attempt) {
+   return new SyncPointReader(SyncPointJournals.KIND, store).read(gather(gatherId))
+     .flatMap(reading -> reading.state().attempt(attempt))
+     .map(it -> explain.apply(GatherSnapshot.of(gatherId, Optional.of(id), it, time.now())))
+     .flatMap(it -> it.result().map(result -> new Gathered<>(result, it.status(), Object.class)));
+ }
+
+ private JournalName gather(String gatherId) {
+   return SyncSpaces.gathers(Scope.ofJob(id)).journal(Names.require("gather ID", gatherId));
+}
 }

@@ -136,7 +136,7 @@ public final class StoreAdmin {
    */
   public JobAdmin job() {
     String id = scope().job().orElseThrow(() -> new InvalidRequestException("This call needs a job. Specify one with --job, AGENT_SYNC_JOB or job(...)."));
-    return new JobAdmin(store, handle, time, id, operator);
+    return new JobAdmin(store, handle, time, id, operator, this::explain);
   }
 
   /** Returns the surveys, diagnoses and repairs in their typed form. */

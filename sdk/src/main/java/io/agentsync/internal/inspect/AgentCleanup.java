@@ -1,5 +1,6 @@
 package io.agentsync.internal.inspect;
 
+import io.agentsync.model.text.Scope;
 import io.agentsync.internal.follow.AgentJournals;
 import io.agentsync.internal.follow.JournalReader;
 import io.agentsync.internal.follow.SignsOfLifeReader;
@@ -44,7 +45,8 @@ public final class AgentCleanup {
   private final boolean dryRun;
   private final Moment now;
   private final CleanupLog log;
-  private final StartedWorkers started;
+  private final Scope scope;
+ private final StartedWorkers started;
 
   /**
    * Prepares a cleanup.
@@ -58,7 +60,7 @@ public final class AgentCleanup {
       GroupRemoval together,
       Duration maxAge,
       Moment now) {
-    this(store, agents, together, Optional.of(maxAge), false, now, new CleanupLog());
+    this(store, Scope.NONE, agents, together, Optional.of(maxAge), false, now, new CleanupLog());
   }
 
   /**
@@ -67,10 +69,7 @@ public final class AgentCleanup {
    * @param maxAge as above; empty to remove none
    */
   AgentCleanup(
-      JournalStore store,
-      Supplier<RegisteredAgents> agents,
-      GroupRemoval together,
-      Optional<Duration> maxAge,
+      JournalStore store, Scope scope, Supplier<RegisteredAgents> agents, GroupRemoval together, Optional<Duration> maxAge,
       boolean dryRun,
       Moment now,
       CleanupLog log) {
@@ -82,8 +81,13 @@ public final class AgentCleanup {
     this.dryRun = dryRun;
     this.now = now;
     this.log = log;
-    this.started = new StartedWorkers(current, log::unreadJournal);
-  }
+    this.scope = scope;
+ this.started = new StartedWorkers(current, scope, log::unreadJournal); }
+
+ /** Returns the same cleanup for the registry that a scope uses. */
+ public AgentCleanup in(Scope other) {
+   return new AgentCleanup(store, other, agents, together, maxAge, dryRun, now, log);
+ }
 
   /**
    * Runs the cleanup.
@@ -100,7 +104,7 @@ public final class AgentCleanup {
 
   void clean() {
     StoreView view = current.whole();
-    for (List<JournalName> names : current.groups(AgentJournals.all(view, stray -> {}), AT_ONCE)) {
+    for (List<JournalName> names : current.groups(AgentJournals.all(view, scope, stray -> {}), AT_ONCE)) {
       Map<JournalName, AgentState> stale = findStale(read(view.prefetch(names), names));
       for (List<JournalName> group : current.groups(stale.keySet(), GroupRemoval.SIZE)) {
         Map<JournalName, AgentState> states = new LinkedHashMap<>();
@@ -108,8 +112,8 @@ public final class AgentCleanup {
         remove(states);
       }
     }
-    if (!dryRun) {
-      new ActivityCleanup(store).run();
+    // The activity of a job's agents is deleted with the job.
+ if (!dryRun && !scope.isJob()) { new ActivityCleanup(store).run();
     }
   }
 

@@ -202,7 +202,7 @@ public final class StoreCleanup {
  private void cleanOneJob() {
    log.attempt(this::cleanJobs);
    if (options.staleAgents().isPresent() && log.removed.isEmpty() && JobJournals.isCurrent(current, scope.job().orElseThrow())) {
-     agents().in(scope).clean();
+     agents().clean();
    }
  }
 
@@ -211,8 +211,7 @@ public final class StoreCleanup {
  }
 
  private AgentCleanup agents() {
- return new AgentCleanup(
-            store,
+ return new AgentCleanup(store, scope,
             () -> session.get().agents(),
             together,
             options.staleAgents(),

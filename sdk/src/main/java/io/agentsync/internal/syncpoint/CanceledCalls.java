@@ -1,5 +1,6 @@
 package io.agentsync.internal.syncpoint;
 
+import java.util.Set;
 import io.agentsync.internal.syncpoint.JoinOperation.FindGeneration;
 import java.util.Optional;
 import io.agentsync.model.Moment;
@@ -41,9 +42,9 @@ public record CanceledCalls(CancelOperation cancel, SyncPoint point, Moment now)
   private @Nullable Object resultOf(Operation<?> call, UnaryOperator<SyncResult> explain) {
     if (call instanceof WatchOperation watch && watch.number() == point.nextNumber()) {
       // No agent will open the generation that this observer is waiting for.
-      Optional<SyncResult> result = point.newestSpec().map(spec -> SyncResults.of(watch.syncId(), barrier(spec))).map(explain);
-      return result.isPresent() ? result : null;
-    }
+      Spec spec = point.newestSpec().orElseGet(() -> Spec.ofWorkers(Set.of(), Duration.ZERO));
+ return Optional.of(explain.apply(SyncResults.of(watch.syncId(), barrier(spec))));
+}
     if (!needsCheck(call)) {
       return null;
     }

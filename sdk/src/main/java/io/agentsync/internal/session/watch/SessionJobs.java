@@ -69,10 +69,17 @@ public final class SessionJobs {
 
   /** Makes a job current, unless it is canceled. This takes one request if the job is current already. */
   public void enter(String job) {
-    Standing unused = check(job, List.of());
+    enter(job, check(job, List.of()));
+ }
+
+ /** Does the same for a job that has just been checked. */
+ public void enter(String job, Standing found) {
+   if (found.cancellation().isEmpty() && !found.used().contains(JobJournals.CURRENT.journal(job))) {
+     JobJournals.enter(context.store(), job, context.time().now().wall());
+   }
   }
 
-  /** Like {@link #enter}, and finds out with the same request whether other names are in use. */
+  /** Finds out with one request whether a job is current or canceled, and whether other names are in use. */
   public Standing check(String job, List<JournalName> others) {
     JournalName entry = JobJournals.CURRENT.journal(job);
     JournalName canceled = JobJournals.CANCELED.journal(job);
@@ -87,12 +94,8 @@ public final class SessionJobs {
         used.add(it.name());
       }
     });
-    if (!found.isEmpty()) {
-      canceled(found.get(0));
-    } else if (!used.contains(entry)) {
-      JobJournals.enter(context.store(), job, context.time().now().wall());
-    }
-    return new Standing(found.stream().findFirst(), used);
+    found.forEach(this::canceled);
+return new Standing(found.stream().findFirst(), used);
   }
 
   /** Begins to watch a job, and one of its gathers if given. The listener is called at most once. */

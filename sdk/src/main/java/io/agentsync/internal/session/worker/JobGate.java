@@ -1,5 +1,6 @@
 package io.agentsync.internal.session.worker;
 
+import io.agentsync.internal.syncpoint.WatchOperation;
 import io.agentsync.model.StoreUnreachableException;
 import io.agentsync.internal.syncpoint.CanceledCalls;
 import java.util.ArrayList;
@@ -35,6 +36,7 @@ final class JobGate {
   private final List<PendingOperation<?>> unchecked = new ArrayList<>();
   private SessionJobs.@Nullable Watcher watcher;
   private @Nullable CancelOperation cancel;
+ private boolean otherKindHasId;
 
   JobGate(SessionJobs jobs, JournalName point, SharedIds sharedIds, SyncPointWorker worker) {
     this.jobs = jobs;
@@ -46,7 +48,7 @@ final class JobGate {
 
   /** Notes a new call, before its first step. */
   void add(PendingOperation<?> call) {
-    if (job != null && CanceledCalls.needsCheck(call.operation())) {
+    if (job != null && (CanceledCalls.needsCheck(call.operation()) || observes(call))) {
       unchecked.add(call);
     }
   }
@@ -66,8 +68,10 @@ final class JobGate {
     try {
       List<JournalName> rivals = sharedIds.toCheck();
       SessionJobs.Standing standing = jobs.check(job, rivals);
-      sharedIds.foundFree(rivals.stream().anyMatch(it -> !standing.used().contains(it)));
+      otherKindHasId = rivals.stream().anyMatch(standing.used()::contains);
+ sharedIds.foundFree(!rivals.isEmpty() && !otherKindHasId);
       standing.cancellation().ifPresent(this::canceledBy);
+ if (!unchecked.stream().allMatch(JobGate::observes)) { jobs.enter(job, standing); }
     } catch (StoreUnreachableException e) {
       throw e;
     } catch (StoreException e) {
@@ -77,7 +81,11 @@ final class JobGate {
     unchecked.clear();
   }
 
-  private void canceledBy(Cancellation cancellation) {
+  private static boolean observes(PendingOperation<?> call) {
+ return call.operation() instanceof WatchOperation;
+ }
+
+ private void canceledBy(Cancellation cancellation) {
     cancel = SessionJobs.ending(cancellation);
   }
 
@@ -88,7 +96,8 @@ final class JobGate {
 
   /** Returns the result of a call that the job refuses. */
   <T> Optional<T> refusal(Operation<T> call, SyncPoint state, Moment now) {
-    if (cancel == null) {
+    // An observer looks for a sync point first, and then for the gather.
+ if (cancel == null || (otherKindHasId && call instanceof WatchOperation)) {
       return Optional.empty();
     }
     Cancellation by = cancel.cancellation();
