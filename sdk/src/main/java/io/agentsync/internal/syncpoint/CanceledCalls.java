@@ -70,7 +70,7 @@ public record CanceledCalls(CancelOperation cancel, SyncPoint point, Moment now)
 
   private Answer gather(LeadOperation.Request lead) {
     Lead call = new Lead(OP, lead.lead(), lead.session(), lead.plan(), now);
-    Gather refused = new Gather(call); refused.lead(call); aborted(refused);
+    Gather refused = aborted(point.gather().orElseGet(() -> new Gather(call)).copyFor(call));
     return new Answer(GatherSnapshot.of(lead.id(), lead.run(), refused, now), Optional.empty(), false, false, false);
   }
 
