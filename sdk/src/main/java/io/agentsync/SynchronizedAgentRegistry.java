@@ -477,7 +477,7 @@ return leaseOwner.session().leaseAll(leaseOwner, profiles);
     Duration age = CleanupOptions.requireAge(maxAge);
     GroupRemoval together = new GroupRemoval(store, sessionHandle::session);
     return storeExists()
-        ? new AgentCleanup(store, this::agentsOfSession, together, age, time.now()).run()
+        ? new AgentCleanup(store, this::agentsOfSession, together, age, time.now()).in(leaseOwner.scope()).run()
         : 0;
   }
 

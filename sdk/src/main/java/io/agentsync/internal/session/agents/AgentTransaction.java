@@ -1,5 +1,6 @@
 package io.agentsync.internal.session.agents;
 
+import io.agentsync.internal.registry.SignsOfLife;
 import java.util.Set;
 import java.util.Optional;
 import io.agentsync.internal.registry.Registration;
