@@ -277,7 +277,7 @@ class RegistrationTest {
   @Test
   void r01_theEndOfAnExecutionDoesNotChangeAnAgentThatWasTakenOver() {
     AgentLease lease =
-        AgentLease.take(one.agents, new OngoingWork(Ticker.SYSTEM), "a", any -> PROFILE);
+        AgentLease.takeAll(one.agents, new OngoingWork(Ticker.SYSTEM), new StoreHandle(store.plain(), time, Duration.ZERO, Optional.empty()), Map.of("a", any -> PROFILE)).get(0);
     other.agents.deregister(AgentJournals.of("a"));
     Registration taken = other.register("a");
 
