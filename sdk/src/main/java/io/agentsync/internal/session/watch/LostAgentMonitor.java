@@ -1,12 +1,12 @@
 package io.agentsync.internal.session.watch;
 
-import io.agentsync.internal.follow.AgentJournals;
 import io.agentsync.internal.diagnosis.reason.EndedAgent.PassedOn;
 import io.agentsync.internal.diagnosis.reason.RootCause;
 import io.agentsync.internal.diagnosis.reason.StoredReasons;
 import io.agentsync.internal.diagnosis.reason.Traits.Trait;
 import io.agentsync.internal.diagnosis.rules.FailedBlockRules;
 import io.agentsync.internal.diagnosis.rules.JournalCauses;
+import io.agentsync.internal.follow.AgentJournals;
 import io.agentsync.internal.follow.SignsOfLifeReader;
 import io.agentsync.internal.registry.Assignment;
 import io.agentsync.internal.session.context.OperationIds;
@@ -51,7 +51,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Checks the registry to find out whether a generation is waiting for an agent that is gone
- * (SP-13), or whose block has thrown (R-6).
+ * (SP-13), whose block has thrown (R-6), or that has failed in its job (JOB-7).
  */
 final class LostAgentMonitor {
 
@@ -76,7 +76,13 @@ final class LostAgentMonitor {
   private static final long TOO_SHORT_NANOS = Duration.ofMillis(1_500).toNanos();
 
   /** The proof that an agent is gone, and the exception that it ended with, if that counts here. */
-  private record Loss(String evidence, Optional<RootCause> thrown) {}
+  record Loss(String evidence, Optional<RootCause> thrown) {
+    static Loss ofBlock(String agent, FailedBlock failed) {
+      RootCause cause =
+          FailedBlockRules.cause(agent, failed.thrown(), failed.at().wall(), failed.action());
+      return new Loss(Lost.THREW + failed.thrown().error(), Optional.of(cause));
+    }
+  }
 
   private final Ticker ticker;
   private final AgentLives lives;
@@ -95,6 +101,7 @@ final class LostAgentMonitor {
   private @Nullable Arrive beginning;
 
   private boolean unreadable;
+  private Optional<JobFailures> earlier = Optional.empty();
 
   LostAgentMonitor(AgentLives lives, Ticker ticker, JournalName name, LongSupplier spareNanos) {
     this.name = name;
@@ -150,9 +157,11 @@ final class LostAgentMonitor {
     noteAlive(awaited, lead.at());
   }
 
-  private JournalName journalOf(String agent) { return AgentJournals.at(name, agent); }
+  private JournalName journalOf(String agent) {
+    return AgentJournals.at(name, agent);
+  }
 
-private boolean isNoted(Arrive arrival) {
+  private boolean isNoted(Arrive arrival) {
     return beginning != null
         && beginning.generation() == arrival.generation()
         && !hasPassed(PAUSE, beginning.at(), arrival.at());
@@ -160,7 +169,10 @@ private boolean isNoted(Arrive arrival) {
 
   private void noteAlive(Set<String> agents, Moment now) {
     if (lives.watched().isActive()) {
-      lives.noteAllAlive(agents.stream().map(this::journalOf).collect(Collectors.toSet()), now, spareNanos.getAsLong() - TOO_SHORT_NANOS);
+      lives.noteAllAlive(
+          agents.stream().map(this::journalOf).collect(Collectors.toSet()),
+          now,
+          spareNanos.getAsLong() - TOO_SHORT_NANOS);
       return;
     }
     long end = ticker.nanos() + LONGEST_DELAY.toNanos();
@@ -200,10 +212,7 @@ private boolean isNoted(Arrive arrival) {
    */
   Optional<Lost> lost(
       Generation open, Duration grace, boolean failFast, OperationIds ids, Moment now) {
-    if (!open.nonce().equals(nonce)) {
-      nonce = open.nonce();
-      suspects.clear();
-    }
+    follow(open);
     try {
       Set<String> next = lives.watched().isActive() ? open.missing() : nextMissing(open);
       suspects.removeAll(next);
@@ -211,7 +220,9 @@ private boolean isNoted(Arrive arrival) {
       suspects.retainAll(open.missing());
       // Suspects of an earlier check may have come back since.
       Map<String, Loss> gone =
-          open.hopelessWithout(suspects) ? gone(open, suspects, grace, failFast, now) : Map.of();
+          open.hopelessWithout(suspects)
+              ? stillGone(open, suspects, grace, failFast, now)
+              : Map.of();
       unreadable = false;
       return open.hopelessWithout(gone.keySet())
           ? Optional.of(record(open, gone, ids.next(), now))
@@ -224,12 +235,16 @@ private boolean isNoted(Arrive arrival) {
 
   /** Returns a record for each awaited worker that has been gone for the grace period (G-6). */
   List<Lose> lostWorkers(Gather open, Duration grace, OperationIds ids, Moment now) {
+    follow(open);
     List<Lose> lost = new ArrayList<>();
     try {
       Set<String> next = lives.watched().isActive() ? open.missing() : nextMissing(open);
       Map<String, Loss> gone = gone(open, next, grace, false, now);
       // A child of the command may have taken over the worker's name, and have ended since.
       gone.keySet().removeIf(it -> open.supervisorOf(it).filter(lives::isAlive).isPresent());
+      if (earlier.isPresent() && !gone.isEmpty()) {
+        gone = stillGone(open, gone.keySet(), grace, false, now);
+      }
       gone.forEach(
           (worker, loss) ->
               lost.add(
@@ -245,6 +260,23 @@ private boolean isNoted(Arrive arrival) {
       noteUnreadable(e);
     }
     return lost;
+  }
+
+  /** Starts over if another generation has opened. */
+  private void follow(Generation open) {
+    if (!open.nonce().equals(nonce)) {
+      nonce = open.nonce();
+      suspects.clear();
+      if (name.space().inJob()) {
+        earlier = Optional.of(new JobFailures(lives.store(), name));
+      }
+    }
+  }
+
+  private Map<String, Loss> stillGone(
+      Generation open, Set<String> agents, Duration grace, boolean failFast, Moment now) {
+    earlier.ifPresent(JobFailures::confirm);
+    return gone(open, agents, grace, failFast, now);
   }
 
   private void noteUnreadable(StoreException e) {
@@ -316,10 +348,17 @@ private boolean isNoted(Arrive arrival) {
         life = lives.of(journalOf(agent), opened, own);
       }
       FailedBlock failed = life.failure().orElse(null);
+      if (failed != null && start.isEmpty() && isFromEarlierAttempt(failed, open)) {
+        continue;
+      }
+      Optional<Loss> failure = Optional.empty();
       if (failed != null && endsWait(failed, grace, asOf, opened, own)) {
-        RootCause thrown =
-            FailedBlockRules.cause(agent, failed.thrown(), failed.at().wall(), failed.action());
-        gone.put(agent, new Loss(Lost.THREW + failed.thrown().error(), Optional.of(thrown)));
+        failure = Optional.of(Loss.ofBlock(agent, failed));
+      } else if (earlier.isPresent() && hasWaited(grace, asOf, opened, own)) {
+        failure = earlier.get().of(agent, life, grace, asOf);
+      }
+      if (failure.isPresent()) {
+        gone.put(agent, failure.get());
       } else if (((life.livedAfter() && !endedOtherWork(life))
               || start.isPresent()
               || (failFast && life.state() == AgentLife.State.DEAD))
@@ -348,7 +387,8 @@ private boolean isNoted(Arrive arrival) {
   }
 
   /**
-   * Returns whether the exception of a block ends a wait (R-6).
+   * Returns whether the exception of a block ends a wait (R-6). In a job, {@link JobFailures}
+   * judges those from before the wait.
    *
    * @param began when the wait began, by one or more clocks
    */
@@ -363,10 +403,21 @@ private boolean isNoted(Arrive arrival) {
     // Without the grace period, the agents of a restarted team would fail each other forever.
     // And a worker that failed in one round would be lost in the next before it could start.
     return run.isPresent()
+        && !name.space().inJob()
         && ((failed.thrown().passedOn().isEmpty() && !SyncSpaces.isGather(name))
-            || Stream.of(began)
-                .flatMap(start -> start.ageAt(now).stream())
-                .anyMatch(waited -> waited.compareTo(grace) >= 0));
+            || hasWaited(grace, now, began));
+  }
+
+  private static boolean hasWaited(Duration time, Moment now, Moment... began) {
+    return Stream.of(began)
+        .flatMap(start -> start.ageAt(now).stream())
+        .anyMatch(waited -> waited.compareTo(time) >= 0);
+  }
+
+  private static boolean isFromEarlierAttempt(FailedBlock failed, Generation open) {
+    return open instanceof Gather
+        && open.number() > Gather.NUMBER
+        && !JobTraces.isAfter(failed.at(), open.openedAt());
   }
 
   private Lost record(Generation open, Map<String, Loss> gone, String id, Moment now) {
