@@ -1,12 +1,11 @@
 package io.agentsync;
 
-import io.agentsync.model.text.Scope;
 import io.agentsync.admin.StoreAdmin;
 import io.agentsync.model.Cause;
+import io.agentsync.model.text.Scope;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 
@@ -14,7 +13,7 @@ import java.util.function.Function;
  * Finds the causes that listeners are notified of. A synchronizer without a run covers the whole
  * store. One with a run covers that run, and each run in which one of its views is waiting.
  */
-final class PolledRuns  {
+final class PolledRuns {
 
   private final Scope own;
   private final StoreAdmin ownAdmin;
@@ -30,14 +29,17 @@ final class PolledRuns  {
   }
 
   /** Returns an observer that has a scope polled while a view is waiting there. */
-WaitObserver observerOf(Scope scope) {
-return (syncId, agent, run) -> {
-if (own.run().isEmpty() || run.isEmpty() || scope.equals(own)) { return (result, failure) -> {}; }
-waits.merge(scope, 1, Integer::sum);
-return (result, failure) -> waits.merge(scope, -1, Integer::sum);
-}; }
+  WaitObserver observerOf(Scope scope) {
+    return (syncId, agent, run) -> {
+      if (own.run().isEmpty() || run.isEmpty() || scope.equals(own)) {
+        return (result, failure) -> {};
+      }
+      waits.merge(scope, 1, Integer::sum);
+      return (result, failure) -> waits.merge(scope, -1, Integer::sum);
+    };
+  }
 
-/** Reads the current causes from the store. */
+  /** Reads the current causes from the store. */
   List<Cause> causes() {
     List<Cause> causes = new ArrayList<>(ownAdmin.survey().causes());
     for (Scope run : List.copyOf(waits.keySet())) {

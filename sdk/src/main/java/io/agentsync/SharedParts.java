@@ -43,7 +43,7 @@ final class SharedParts {
 
   private final Supplier<Audience> findAudience;
   private final String operator;
-private final @Nullable PolledRuns polled;
+  private final @Nullable PolledRuns polled;
   private final Optional<ListenerThread> listener;
 
   /** The waits of a read-only client, which has no session that could end them, by their stop. */
@@ -70,19 +70,24 @@ private final @Nullable PolledRuns polled;
     this.findAudience = findAudience;
     this.operator = settings.operator();
     this.observers = List.copyOf(settings.observers);
-this.polled = listener.isPresent() ? new PolledRuns(scope, other -> admin(other, handle)) : null;
-if (polled != null) { listener.get().watchCauses(polled::causes, time); }
-}
+    this.polled =
+        listener.isPresent() ? new PolledRuns(scope, other -> admin(other, handle)) : null;
+    if (polled != null) {
+      listener.get().watchCauses(polled::causes, time);
+    }
+  }
 
-/** Returns the observers of the waits in a scope. */
-List<WaitObserver> observers(Scope scope) {
-if (polled == null) { return observers; }
-List<WaitObserver> all = new ArrayList<>(observers);
-all.add(polled.observerOf(scope));
-return all;
-}
+  /** Returns the observers of the waits in a scope. */
+  List<WaitObserver> observers(Scope scope) {
+    if (polled == null) {
+      return observers;
+    }
+    List<WaitObserver> all = new ArrayList<>(observers);
+    all.add(polled.observerOf(scope));
+    return all;
+  }
 
-/** Returns the registry, in which {@code owner} owns the agents that it executes. */
+  /** Returns the registry, in which {@code owner} owns the agents that it executes. */
   synchronized SynchronizedAgentRegistry registry(Optional<String> run, StoreHandle owner) {
     if (registry == null) {
       registry = new SynchronizedAgentRegistry(store, time, handle, false);

@@ -1,8 +1,5 @@
 package io.agentsync;
 
-import io.agentsync.model.text.Scope;
-import io.agentsync.internal.view.SyncSpaces;
-import io.agentsync.journal.JournalName;
 import io.agentsync.internal.follow.ActivityLog;
 import io.agentsync.internal.follow.ActivityReader;
 import io.agentsync.internal.follow.AgentJournals;
@@ -17,9 +14,12 @@ import io.agentsync.internal.registry.Registration;
 import io.agentsync.internal.sampling.CommandSampler;
 import io.agentsync.internal.sampling.Survivors;
 import io.agentsync.internal.session.StoreHandle;
+import io.agentsync.internal.view.SyncSpaces;
+import io.agentsync.journal.JournalName;
 import io.agentsync.journal.JournalStore;
 import io.agentsync.model.AgentActivity;
 import io.agentsync.model.TimeSource;
+import io.agentsync.model.text.Scope;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.Collections;
@@ -38,7 +38,7 @@ final class StartedCommands {
   private final StoreHandle handle;
   private final TimeSource time;
   private final Map<Process, Command> commands;
-private final Scope scope;
+  private final Scope scope;
 
   /**
    * A command that was started.
@@ -47,25 +47,42 @@ private final Scope scope;
    * @param started the earliest time at which a descendant can have started
    */
   private record Command(
-      JournalName agent, Registered target, CommandSampler sampler, Set<String> marks, long started) {
+      JournalName agent,
+      Registered target,
+      CommandSampler sampler,
+      Set<String> marks,
+      long started) {
 
     Optional<ProcessUsage> survivor() {
       return Survivors.find(ProcessProbe.ofPlatform(), sampler.lastSeen(), marks, started);
     }
   }
 
-  StartedCommands(JournalStore store, StoreHandle handle, TimeSource time) { this(store, handle, time, handle.scope(), Collections.synchronizedMap(new WeakHashMap<>())); }
+  StartedCommands(JournalStore store, StoreHandle handle, TimeSource time) {
+    this(store, handle, time, handle.scope(), Collections.synchronizedMap(new WeakHashMap<>()));
+  }
 
-private StartedCommands(JournalStore store, StoreHandle handle, TimeSource time, Scope scope, Map<Process, Command> commands) { this.scope = scope; this.commands = commands; this.store = store;
+  private StartedCommands(
+      JournalStore store,
+      StoreHandle handle,
+      TimeSource time,
+      Scope scope,
+      Map<Process, Command> commands) {
+    this.scope = scope;
+    this.commands = commands;
+    this.store = store;
     this.handle = handle;
     this.time = time;
   }
 
   /** Returns a view that starts its commands as the agents of another scope. */
-StartedCommands in(Scope other) { return new StartedCommands(store, handle, time, other, commands); }
+  StartedCommands in(Scope other) {
+    return new StartedCommands(store, handle, time, other, commands);
+  }
 
-Process start(String name, Profile profile, ProcessBuilder builder) throws IOException { JournalName agent = AgentJournals.of(scope, name);
-scope.job().ifPresent(handle.session().jobs()::enter);
+  Process start(String name, Profile profile, ProcessBuilder builder) throws IOException {
+    JournalName agent = AgentJournals.of(scope, name);
+    scope.job().ifPresent(handle.session().jobs()::enter);
     return follow(agent, handle.session().agents().start(agent, profile, builder), builder);
   }
 
@@ -73,7 +90,7 @@ scope.job().ifPresent(handle.session().jobs()::enter);
   Process supervise(String name, Profile profile, ProcessBuilder builder, Runnable registered)
       throws IOException {
     JournalName agent = AgentJournals.of(scope, name);
-Optional<AgentProcess> self = ProcessTable.describe(ProcessHandle.current().pid());
+    Optional<AgentProcess> self = ProcessTable.describe(ProcessHandle.current().pid());
     handle.session().agents().hold(agent, self, profile::or);
     registered.run();
     return follow(agent, builder.start(), builder);
@@ -98,7 +115,8 @@ Optional<AgentProcess> self = ProcessTable.describe(ProcessHandle.current().pid(
   }
 
   /**
-   * Returns the variables that name the agent, its store and its job, if the command has been given the first two.
+   * Returns the variables that name the agent, its store and its job, if the command has been given
+   * the first two.
    */
   private static Set<String> marks(JournalName agent, ProcessBuilder builder) {
     Map<String, String> variables = builder.environment();
@@ -106,7 +124,7 @@ Optional<AgentProcess> self = ProcessTable.describe(ProcessHandle.current().pid(
     if (agent.id().equals(variables.get(AGENT_VARIABLE))
         && variables.containsKey(StoreLocation.VARIABLE)) {
       marks.add(AGENT_VARIABLE + "=" + agent.id());
-marks.add(RunName.JOB_VARIABLE + "=" + variables.getOrDefault(RunName.JOB_VARIABLE, ""));
+      marks.add(RunName.JOB_VARIABLE + "=" + variables.getOrDefault(RunName.JOB_VARIABLE, ""));
       marks.add(StoreLocation.VARIABLE + "=" + variables.get(StoreLocation.VARIABLE));
     }
     return marks;
@@ -162,7 +180,8 @@ marks.add(RunName.JOB_VARIABLE + "=" + variables.getOrDefault(RunName.JOB_VARIAB
 
     @Override
     public boolean hasSample() {
-      return new ActivityReader(store, time, SyncSpaces.scopeOf(agent.space())).read(agent.id())
+      return new ActivityReader(store, time, SyncSpaces.scopeOf(agent.space()))
+          .read(agent.id())
           .flatMap(AgentActivity::processes)
           .isPresent();
     }

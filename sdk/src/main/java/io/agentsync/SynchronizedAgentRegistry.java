@@ -1,13 +1,9 @@
 package io.agentsync;
 
-import io.agentsync.model.text.Scope;
-import java.util.LinkedHashMap;
-import java.util.function.UnaryOperator;
-import io.agentsync.internal.follow.AgentJournals;
-import io.agentsync.journal.JournalName;
 import io.agentsync.admin.StoreAdmin;
 import io.agentsync.internal.clock.StoreClock;
 import io.agentsync.internal.follow.ActivityReader;
+import io.agentsync.internal.follow.AgentJournals;
 import io.agentsync.internal.follow.AgentReader;
 import io.agentsync.internal.inspect.AgentCleanup;
 import io.agentsync.internal.machine.ProcessProbe;
@@ -19,6 +15,7 @@ import io.agentsync.internal.session.AgentLease;
 import io.agentsync.internal.session.GroupRemoval;
 import io.agentsync.internal.session.StoreHandle;
 import io.agentsync.internal.session.agents.RegisteredAgents;
+import io.agentsync.journal.JournalName;
 import io.agentsync.journal.JournalStore;
 import io.agentsync.journal.Location;
 import io.agentsync.model.AgentActivity;
@@ -38,15 +35,18 @@ import io.agentsync.model.StoreException;
 import io.agentsync.model.TimeSource;
 import io.agentsync.model.Timeouts;
 import io.agentsync.model.text.FreeText;
+import io.agentsync.model.text.Scope;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -62,7 +62,8 @@ import org.jspecify.annotations.Nullable;
  * {@linkplain io.agentsync.model.Liveness liveness} is what agent-sync observes, and it is {@code
  * DEAD} only if there is proof.
  *
- * <p>Each job has a registry of its own, and all runs share one. The {@code open} methods return the registry of the job in {@code AGENT_SYNC_JOB}, if that variable is set.
+ * <p>Each job has a registry of its own, and all runs share one. The {@code open} methods return
+ * the registry of the job in {@code AGENT_SYNC_JOB}, if that variable is set.
  *
  * <p>A store that does not exist is treated as empty, and the first registration creates it. Any
  * method that accesses the store throws {@link StoreException} if the store fails. This class is
@@ -143,13 +144,13 @@ public final class SynchronizedAgentRegistry implements AutoCloseable {
   private static SynchronizedAgentRegistry find(
       Optional<String> given, Optional<Supplier<String>> password) {
     boolean inJob = !System.getenv().getOrDefault(RunName.JOB_VARIABLE, "").isBlank();
-Scope scope = inJob ? RunName.scope(Scope.NONE, System.getenv()) : Scope.NONE;
-StoreLocation location = StoreLocation.find(given, System.getenv());
+    Scope scope = inJob ? RunName.scope(Scope.NONE, System.getenv()) : Scope.NONE;
+    StoreLocation location = StoreLocation.find(given, System.getenv());
     JournalStore store = location.open(Durability.POWER, password, System.getenv());
     TimeSource time = StoreClock.of(store, SystemTime.INSTANCE);
     boolean sampling = SynchronizerBuilder.samplingIn(System.getenv());
     StoreHandle handle = new StoreHandle(store, time, Duration.ZERO, Optional.empty(), sampling);
-handle.useScope(scope);
+    handle.useScope(scope);
     return new SynchronizedAgentRegistry(store, time, handle, true);
   }
 
@@ -310,7 +311,8 @@ handle.useScope(scope);
     Arguments.require("clientName", clientName);
     Arguments.require("client", client);
     agentsForRegistering()
-        .registerConversation(journalOf(agentId), conversation, clientName, client, assignmentToRun());
+        .registerConversation(
+            journalOf(agentId), conversation, clientName, client, assignmentToRun());
     return registered(agentId);
   }
 
@@ -393,14 +395,17 @@ handle.useScope(scope);
     return leaseOwner.session().lease(leaseOwner, agentId, profile::or);
   }
 
-  /** Registers many agents together, as {@link io.agentsync.internal.session.StoreSession#leaseAll} describes. */
-List<AgentLease> leaseAll(Map<String, Profile> agents) {
-Map<String, UnaryOperator<Profile>> profiles = new LinkedHashMap<>();
-agents.forEach((agent, profile) -> profiles.put(agent, earlier -> profile));
-return leaseOwner.session().leaseAll(leaseOwner, profiles);
-}
+  /**
+   * Registers many agents together, as {@link io.agentsync.internal.session.StoreSession#leaseAll}
+   * describes.
+   */
+  List<AgentLease> leaseAll(Map<String, Profile> agents) {
+    Map<String, UnaryOperator<Profile>> profiles = new LinkedHashMap<>();
+    agents.forEach((agent, profile) -> profiles.put(agent, earlier -> profile));
+    return leaseOwner.session().leaseAll(leaseOwner, profiles);
+  }
 
-/** Returns an agent's entry, or empty if the agent is not registered. */
+  /** Returns an agent's entry, or empty if the agent is not registered. */
   public Optional<AgentInfo> getAgent(String agentId) {
     return reader.info(Names.require("agent ID", agentId));
   }
@@ -410,7 +415,8 @@ return leaseOwner.session().leaseAll(leaseOwner, profiles);
    * registered.
    */
   public Optional<AgentActivity> activity(String agentId) {
-    return new ActivityReader(store, time, leaseOwner.scope()).read(Names.require("agent ID", agentId));
+    return new ActivityReader(store, time, leaseOwner.scope())
+        .read(Names.require("agent ID", agentId));
   }
 
   /**
@@ -477,7 +483,9 @@ return leaseOwner.session().leaseAll(leaseOwner, profiles);
     Duration age = CleanupOptions.requireAge(maxAge);
     GroupRemoval together = new GroupRemoval(store, sessionHandle::session);
     return storeExists()
-        ? new AgentCleanup(store, this::agentsOfSession, together, age, time.now()).in(leaseOwner.scope()).run()
+        ? new AgentCleanup(store, this::agentsOfSession, together, age, time.now())
+            .in(leaseOwner.scope())
+            .run()
         : 0;
   }
 
@@ -505,7 +513,8 @@ return leaseOwner.session().leaseAll(leaseOwner, profiles);
   private boolean update(
       String agentId, AgentStatus status, Optional<String> action, Optional<Duration> expected) {
     Arguments.require("status", status);
-    return isRegistered(agentId) && agentsOfSession().update(journalOf(agentId), status, action, expected);
+    return isRegistered(agentId)
+        && agentsOfSession().update(journalOf(agentId), status, action, expected);
   }
 
   /** Checks first, so that a call for an unknown agent creates neither a store nor a session. */
@@ -527,12 +536,17 @@ return leaseOwner.session().leaseAll(leaseOwner, profiles);
     return run.map(any -> Assignment.in(run));
   }
 
-  private JournalName journalOf(String agentId) { return AgentJournals.of(leaseOwner.scope(), agentId); }
+  private JournalName journalOf(String agentId) {
+    return AgentJournals.of(leaseOwner.scope(), agentId);
+  }
 
-/** A registration makes its job current (JOB-8). */
-private RegisteredAgents agentsForRegistering() { leaseOwner.scope().job().ifPresent(sessionHandle.session().jobs()::enter); return agentsOfSession(); }
+  /** A registration makes its job current (JOB-8). */
+  private RegisteredAgents agentsForRegistering() {
+    leaseOwner.scope().job().ifPresent(sessionHandle.session().jobs()::enter);
+    return agentsOfSession();
+  }
 
-private RegisteredAgents agentsOfSession() {
+  private RegisteredAgents agentsOfSession() {
     return sessionHandle.session().agents();
   }
 

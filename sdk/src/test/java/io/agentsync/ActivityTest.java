@@ -1,6 +1,5 @@
 package io.agentsync;
 
-import io.agentsync.internal.follow.AgentJournals;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.time.Duration.ofMinutes;
 import static java.time.Duration.ofSeconds;
@@ -10,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.agentsync.internal.follow.ActivityJournals;
 import io.agentsync.internal.follow.ActivityLog;
 import io.agentsync.internal.follow.ActivityReader;
+import io.agentsync.internal.follow.AgentJournals;
 import io.agentsync.internal.follow.AgentReader;
 import io.agentsync.internal.registry.ActivitySample;
 import io.agentsync.journal.Engines;

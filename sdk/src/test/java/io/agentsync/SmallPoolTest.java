@@ -1,9 +1,9 @@
 package io.agentsync;
 
-import io.agentsync.internal.follow.AgentJournals;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.agentsync.internal.follow.ActivityLog;
+import io.agentsync.internal.follow.AgentJournals;
 import io.agentsync.internal.registry.ActivitySample;
 import io.agentsync.journal.Engines;
 import io.agentsync.journal.JournalStore;

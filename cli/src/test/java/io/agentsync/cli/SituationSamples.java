@@ -1,7 +1,7 @@
 package io.agentsync.cli;
 
-import io.agentsync.internal.follow.AgentJournals;
 import io.agentsync.internal.follow.ActivityLog;
+import io.agentsync.internal.follow.AgentJournals;
 import io.agentsync.internal.registry.ActivitySample;
 import io.agentsync.journal.Engines;
 import io.agentsync.journal.JournalStore;
@@ -32,7 +32,8 @@ final class SituationSamples {
             java ? Optional.of(thread(step)) : Optional.empty(),
             java ? Optional.empty() : Optional.of(process(step)));
     try (JournalStore store = Engines.open(directory.toString(), Durability.PROCESS)) {
-      new ActivityLog(store, clock).write(AgentJournals.of(agent.agentId()), agent.registeredAt(), sample);
+      new ActivityLog(store, clock)
+          .write(AgentJournals.of(agent.agentId()), agent.registeredAt(), sample);
     }
   }
 

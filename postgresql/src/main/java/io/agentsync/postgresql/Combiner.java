@@ -56,9 +56,12 @@ final class Combiner<Q, R> {
     }
 
     /** Takes the turn, unless an earlier one has run the request. */
-R resultFor(Tables caller) { R known = result; return known != null ? known : caller.call(this).orElseThrow(); }
+    R resultFor(Tables caller) {
+      R known = result;
+      return known != null ? known : caller.call(this).orElseThrow();
+    }
 
-void abandon() {
+    void abandon() {
       abandoned = true;
       queued.remove(this);
     }
@@ -85,13 +88,17 @@ void abandon() {
   }
 
   /** Like {@link #call}, for requests that share their round trips. */
-List<R> callAll(Tables caller, List<Q> requests) {
-List<Turn> turns = requests.stream().map(Turn::new).toList();
-queued.addAll(turns);
-try { return turns.stream().map(turn -> turn.resultFor(caller)).toList(); } finally { turns.forEach(Turn::abandon); }
-}
+  List<R> callAll(Tables caller, List<Q> requests) {
+    List<Turn> turns = requests.stream().map(Turn::new).toList();
+    queued.addAll(turns);
+    try {
+      return turns.stream().map(turn -> turn.resultFor(caller)).toList();
+    } finally {
+      turns.forEach(Turn::abandon);
+    }
+  }
 
-/** Runs a request without waiting for it. */
+  /** Runs a request without waiting for it. */
   void send(Q request) {
     Turn turn = new Turn(request);
     queued.add(turn);

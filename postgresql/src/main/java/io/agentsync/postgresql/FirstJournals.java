@@ -1,21 +1,22 @@
 package io.agentsync.postgresql;
 
-import java.util.List;
-import java.util.Set;
 import io.agentsync.journal.JournalName;
 import java.sql.SQLException;
+import java.util.List;
+import java.util.Set;
 
 /**
- * Creates the first journals of unused names, with their first records, in one transaction. The result for each name is
- * whether it was created. A request brings the journal's ID, so it is safe to repeat.
+ * Creates the first journals of unused names, with their first records, in one transaction. The
+ * result for each name is whether it was created. A request brings the journal's ID, so it is safe
+ * to repeat.
  */
 final class FirstJournals implements Combiner.Batch<FirstJournals.Request, Boolean> {
 
-/**
- * Inserts in the order of the names, so that two processes cannot deadlock. Tombstones are checked in a later statement,
- * which also sees a removal that the insertion has waited for.
- */
-private static final String CREATE =
+  /**
+   * Inserts in the order of the names, so that two processes cannot deadlock. Tombstones are
+   * checked in a later statement, which also sees a removal that the insertion has waited for.
+   */
+  private static final String CREATE =
       """
       INSERT INTO journal (id, kind, run, name)
         SELECT (?::bigint[])[place], k, r, n FROM %s ORDER BY k, r, n
@@ -26,33 +27,44 @@ private static final String CREATE =
         FROM unnest(?::bigint[], ?::bigint[], ?::bytea[]) AS asked (target, token, lines)
         WHERE length(lines) > 0;
       SELECT id FROM journal WHERE id = ANY (?)
-      """.formatted(Holdings.ASKED);
+      """
+          .formatted(Holdings.ASKED);
 
-record Request(JournalName name, Append append) {
-static Request of(JournalName name, List<byte[]> records) { return new Request(name, new Append(Database.newKey(), -1, 0, records)); }
-}
+  record Request(JournalName name, Append append) {
+    static Request of(JournalName name, List<byte[]> records) {
+      return new Request(name, new Append(Database.newKey(), -1, 0, records));
+    }
+  }
 
-private final Database database;
-private final Database.Work<?> beforeWriting;
+  private final Database database;
+  private final Database.Work<?> beforeWriting;
 
-FirstJournals(Database database, Database.Work<?> beforeWriting) { this.database = database; this.beforeWriting = beforeWriting; }
+  FirstJournals(Database database, Database.Work<?> beforeWriting) {
+    this.database = database;
+    this.beforeWriting = beforeWriting;
+  }
 
-@Override
-public boolean hasRoom(List<Request> requests) { return bytes(requests) < database.upload.bytes(); }
+  @Override
+  public boolean hasRoom(List<Request> requests) {
+    return bytes(requests) < database.upload.bytes();
+  }
 
-private static long bytes(List<Request> requests) { return requests.stream().mapToLong(it -> it.append.lines.length).sum(); }
+  private static long bytes(List<Request> requests) {
+    return requests.stream().mapToLong(it -> it.append.lines.length).sum();
+  }
 
-@Override
-public List<Boolean> run(DatabaseConnection connection, List<Request> requests) throws SQLException {
-beforeWriting.run(connection);
-long[] ids = requests.stream().mapToLong(it -> it.append.journal).toArray();
-long[] tokens = requests.stream().mapToLong(it -> it.append.token).toArray();
-byte[][] lines = requests.stream().map(it -> it.append.lines).toArray(byte[][]::new);
-Object[] names = Holdings.parameters(requests.stream().map(Request::name).toList());
-Object[] values = {ids, names[0], names[1], names[2], ids, ids, tokens, lines, ids};
-long start = System.nanoTime();
-Set<Long> created = Set.copyOf(connection.query(CREATE, row -> row.getLong(1), values));
-database.observe(database.upload, bytes(requests), start);
-return requests.stream().map(it -> created.contains(it.append.journal)).toList();
-}
+  @Override
+  public List<Boolean> run(DatabaseConnection connection, List<Request> requests)
+      throws SQLException {
+    beforeWriting.run(connection);
+    long[] ids = requests.stream().mapToLong(it -> it.append.journal).toArray();
+    long[] tokens = requests.stream().mapToLong(it -> it.append.token).toArray();
+    byte[][] lines = requests.stream().map(it -> it.append.lines).toArray(byte[][]::new);
+    Object[] names = Holdings.parameters(requests.stream().map(Request::name).toList());
+    Object[] values = {ids, names[0], names[1], names[2], ids, ids, tokens, lines, ids};
+    long start = System.nanoTime();
+    Set<Long> created = Set.copyOf(connection.query(CREATE, row -> row.getLong(1), values));
+    database.observe(database.upload, bytes(requests), start);
+    return requests.stream().map(it -> created.contains(it.append.journal)).toList();
+  }
 }

@@ -1,14 +1,14 @@
 package io.agentsync.postgresql;
 
-import java.util.HashMap;
-import java.util.ArrayList;
-import java.util.Map;
 import io.agentsync.journal.Entry;
 import io.agentsync.journal.Journal;
 import io.agentsync.journal.JournalName;
 import io.agentsync.model.JournalAlteredException;
 import io.agentsync.model.StoreException;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -97,34 +97,42 @@ final class PostgresJournal implements Journal {
   }
 
   /** Implements {@link io.agentsync.journal.JournalStore#appendAll}. */
-static Map<Journal, AppendResult> appendAll(Tables tables, Map<Journal, List<byte[]>> records) {
-Map<Journal, AppendResult> results = new HashMap<>();
-List<PostgresJournal> together = new ArrayList<>();
-List<Exchange.Request> requests = new ArrayList<>();
-records.forEach((journal, lines) -> {
-PostgresJournal own = (PostgresJournal) journal;
-Append append = own.cursor.append(lines);
-if (lines.isEmpty() || own.isLarge(append)) { results.put(own, own.appendAndRead(lines)); }
-else { together.add(own); requests.add(Exchange.Request.of(append, own.cursor.next(BYTES_AFTER_APPEND))); }
-});
-List<Piece> pieces = tables.shared.exchange.callAll(tables, requests);
-for (int i = 0; i < pieces.size(); i++) {
-PostgresJournal own = together.get(i);
-own.accept(pieces.get(i));
-results.put(own, new AppendResult(own.current, own.reachedEnd ? own.cursor.take() : own.read()));
-}
-return results;
-}
+  static Map<Journal, AppendResult> appendAll(Tables tables, Map<Journal, List<byte[]>> records) {
+    Map<Journal, AppendResult> results = new HashMap<>();
+    List<PostgresJournal> together = new ArrayList<>();
+    List<Exchange.Request> requests = new ArrayList<>();
+    records.forEach(
+        (journal, lines) -> {
+          PostgresJournal own = (PostgresJournal) journal;
+          Append append = own.cursor.append(lines);
+          if (lines.isEmpty() || own.isLarge(append)) {
+            results.put(own, own.appendAndRead(lines));
+          } else {
+            together.add(own);
+            requests.add(Exchange.Request.of(append, own.cursor.next(BYTES_AFTER_APPEND)));
+          }
+        });
+    List<Piece> pieces = tables.shared.exchange.callAll(tables, requests);
+    for (int i = 0; i < pieces.size(); i++) {
+      PostgresJournal own = together.get(i);
+      own.accept(pieces.get(i));
+      results.put(
+          own, new AppendResult(own.current, own.reachedEnd ? own.cursor.take() : own.read()));
+    }
+    return results;
+  }
 
-private boolean isLarge(Append append) {
+  private boolean isLarge(Append append) {
     return append.lines.length > tables.shared.database.upload.bytes();
   }
 
   private void exchange(@Nullable Append append, long mostBytes) {
-    accept(tables.shared.exchange.call(tables, Exchange.Request.of(append, cursor.next(mostBytes)))); }
+    accept(
+        tables.shared.exchange.call(tables, Exchange.Request.of(append, cursor.next(mostBytes))));
+  }
 
-private void accept(Piece piece) {
-if (piece.exists()) {
+  private void accept(Piece piece) {
+    if (piece.exists()) {
       cursor.accept(piece);
     } else if (current && cursor.position() > 0 && tables.lookUp(name()).tombstone().isEmpty()) {
       throw new JournalAlteredException(place());

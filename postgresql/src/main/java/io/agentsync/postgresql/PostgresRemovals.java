@@ -47,9 +47,14 @@ final class PostgresRemovals {
               WHERE sum > greatest(length, 64 << 20))
               """);
 
-  private static final String DELETE_CURRENT = DELETE.formatted("ARRAY(SELECT id FROM journal, " + Holdings.ASKED + Holdings.OF_ASKED + " AND archived IS NULL)");
+  private static final String DELETE_CURRENT =
+      DELETE.formatted(
+          "ARRAY(SELECT id FROM journal, "
+              + Holdings.ASKED
+              + Holdings.OF_ASKED
+              + " AND archived IS NULL)");
 
-private static final String DELETE_TOMBSTONES =
+  private static final String DELETE_TOMBSTONES =
       "DELETE FROM tombstone USING " + Holdings.ASKED + Holdings.OF_ASKED;
 
   private static final String PAGE =
@@ -76,9 +81,11 @@ private static final String DELETE_TOMBSTONES =
     tables.change(REMOVE, journal.id, tombstone, space.kind(), space.run().orElse(""), name.id());
   }
 
-  void deleteJournals(Collection<JournalName> names) { Tables.pages(names).forEach(page -> tables.change(DELETE_CURRENT, Holdings.parameters(page))); }
+  void deleteJournals(Collection<JournalName> names) {
+    Tables.pages(names).forEach(page -> tables.change(DELETE_CURRENT, Holdings.parameters(page)));
+  }
 
-void deleteTombstones(Collection<JournalName> names) {
+  void deleteTombstones(Collection<JournalName> names) {
     Tables.pages(names)
         .forEach(page -> tables.change(DELETE_TOMBSTONES, Holdings.parameters(page)));
   }

@@ -1,7 +1,5 @@
 package io.agentsync.postgresql;
 
-import java.util.ArrayList;
-import java.util.stream.IntStream;
 import io.agentsync.journal.Contents;
 import io.agentsync.journal.Journal;
 import io.agentsync.journal.JournalName;
@@ -17,6 +15,7 @@ import io.agentsync.model.Check;
 import io.agentsync.model.Durability;
 import io.agentsync.model.Moment;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -27,6 +26,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.stream.IntStream;
 
 /**
  * A store in one PostgreSQL schema. All stores that a process opens at the same location share two
@@ -112,18 +112,24 @@ final class PostgresStore implements JournalStore, StoreCheckup {
 
   @Override
   public List<Journal> createNew(Map<JournalName, List<byte[]>> records) {
-List<FirstJournals.Request> requests = new ArrayList<>();
-records.forEach((name, lines) -> requests.add(FirstJournals.Request.of(name, lines)));
-requests.removeIf(it -> it.append().lines.length > shared.database.upload.bytes());
-List<Boolean> created = shared.firstJournals.callAll(tables, requests);
-return IntStream.range(0, requests.size()).filter(created::get).mapToObj(requests::get).<Journal>map(it -> new PostgresJournal(tables, it.name(), it.append().journal)).toList();
-}
+    List<FirstJournals.Request> requests = new ArrayList<>();
+    records.forEach((name, lines) -> requests.add(FirstJournals.Request.of(name, lines)));
+    requests.removeIf(it -> it.append().lines.length > shared.database.upload.bytes());
+    List<Boolean> created = shared.firstJournals.callAll(tables, requests);
+    return IntStream.range(0, requests.size())
+        .filter(created::get)
+        .mapToObj(requests::get)
+        .<Journal>map(it -> new PostgresJournal(tables, it.name(), it.append().journal))
+        .toList();
+  }
 
-@Override
-public Map<Journal, Journal.AppendResult> appendAll(Map<Journal, List<byte[]>> records) { return PostgresJournal.appendAll(tables, records); }
+  @Override
+  public Map<Journal, Journal.AppendResult> appendAll(Map<Journal, List<byte[]>> records) {
+    return PostgresJournal.appendAll(tables, records);
+  }
 
-@Override
-public Optional<List<Listing>> listAll(String kind) {
+  @Override
+  public Optional<List<Listing>> listAll(String kind) {
     return Optional.of(names.listAll(kind));
   }
 
@@ -189,10 +195,12 @@ public Optional<List<Listing>> listAll(String kind) {
   }
 
   @Override
-  public void deleteJournals(Collection<JournalName> wanted) { removals.deleteJournals(wanted); }
+  public void deleteJournals(Collection<JournalName> wanted) {
+    removals.deleteJournals(wanted);
+  }
 
-@Override
-public void deleteTombstone(JournalName name) {
+  @Override
+  public void deleteTombstone(JournalName name) {
     deleteTombstones(List.of(name));
   }
 

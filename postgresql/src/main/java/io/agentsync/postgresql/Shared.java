@@ -18,7 +18,7 @@ final class Shared {
   final Combiner<Exchange.Request, Piece> exchange;
   final Combiner<JournalName, Holdings> lookups;
   final Combiner<JournalName, Optional<Long>> creations;
-final Combiner<FirstJournals.Request, Boolean> firstJournals;
+  final Combiner<FirstJournals.Request, Boolean> firstJournals;
 
   /** The settings in use by a {@link LargeAppend}. Accessed only on the database thread. */
   final BitSet stagedParts = new BitSet();
@@ -32,7 +32,7 @@ final Combiner<FirstJournals.Request, Boolean> firstJournals;
     exchange = new Combiner<>(database, new Exchange(database, this::prepareToWrite));
     lookups = new Combiner<>(database, (connection, names) -> lookUp(connection, names, false));
     creations = new Combiner<>(database, new Creation(this::prepareToWrite));
-firstJournals = new Combiner<>(database, new FirstJournals(database, this::prepareToWrite));
+    firstJournals = new Combiner<>(database, new FirstJournals(database, this::prepareToWrite));
   }
 
   /** Creates the tables and replaces expired sessions, if necessary. */

@@ -1,6 +1,5 @@
 package io.agentsync.journal;
 
-import java.util.HashSet;
 import io.agentsync.model.Durability;
 import io.agentsync.model.Moment;
 import io.agentsync.model.Problem;
@@ -10,6 +9,7 @@ import io.agentsync.model.StoreUnreachableException;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -163,27 +163,30 @@ public interface JournalStore extends AutoCloseable {
    */
   Journal create(JournalName name);
 
-/**
- * Creates journals together with their first records, under names that have neither a journal nor
- * a tombstone. Each journal appears atomically with its records. This is an optional shortcut for
- * remote engines: an engine may skip any name, and the caller then uses {@link #create}.
- *
- * <p>If the call throws an exception, any of the journals may have been created.
- *
- * @param records the first records of each journal, possibly none
- * @return the journals that this call has created, positioned at their first record. The caller must close them.
- */
-default List<Journal> createNew(Map<JournalName, List<byte[]>> records) { return List.of(); }
+  /**
+   * Creates journals together with their first records, under names that have neither a journal nor
+   * a tombstone. Each journal appears atomically with its records. This is an optional shortcut for
+   * remote engines: an engine may skip any name, and the caller then uses {@link #create}.
+   *
+   * <p>If the call throws an exception, any of the journals may have been created.
+   *
+   * @param records the first records of each journal, possibly none
+   * @return the journals that this call has created, positioned at their first record. The caller
+   *     must close them.
+   */
+  default List<Journal> createNew(Map<JournalName, List<byte[]>> records) {
+    return List.of();
+  }
 
-/**
- * Calls {@link Journal#appendAndRead} on journals of this store, in any order and not atomically. An engine that
- * overrides {@link #createNew} should do this in a few requests.
- */
-default Map<Journal, Journal.AppendResult> appendAll(Map<Journal, List<byte[]>> records) {
-Map<Journal, Journal.AppendResult> results = new HashMap<>();
-records.forEach((journal, lines) -> results.put(journal, journal.appendAndRead(lines)));
-return results;
-}
+  /**
+   * Calls {@link Journal#appendAndRead} on journals of this store, in any order and not atomically.
+   * An engine that overrides {@link #createNew} should do this in a few requests.
+   */
+  default Map<Journal, Journal.AppendResult> appendAll(Map<Journal, List<byte[]>> records) {
+    Map<Journal, Journal.AppendResult> results = new HashMap<>();
+    records.forEach((journal, lines) -> results.put(journal, journal.appendAndRead(lines)));
+    return results;
+  }
 
   /**
    * Returns the tombstone that the most recent {@link #remove} left under the given name, or an
@@ -270,21 +273,31 @@ return results;
 
   /** Calls {@link #deleteTombstone} for each name. A remote engine does this in a few requests. */
   default void deleteTombstones(Collection<JournalName> names) {
-    names.forEach(this::deleteTombstone); }
+    names.forEach(this::deleteTombstone);
+  }
 
-/**
- * Deletes the current journals of the given names, and adds neither history nor tombstones. A name need not exist. This is only for spaces
- * whose history no reader needs, and whose writers can afford to lose a record. The caller must hold the {@linkplain #lock lock} for removals.
- */
-default void deleteJournals(Collection<JournalName> names) {
-Set<Space> spaces = new HashSet<>();
-for (JournalName name : names) {
-spaces.add(name.space());
-open(name).ifPresent(journal -> { try (journal) { remove(journal, new byte[] {'{', '}'}); } });
-}
-deleteTombstones(names);
-if (!spaces.isEmpty()) { prune(Duration.ZERO, spaces::contains, false); }
-}
+  /**
+   * Deletes the current journals of the given names, and adds neither history nor tombstones. A
+   * name need not exist. This is only for spaces whose history no reader needs, and whose writers
+   * can afford to lose a record. The caller must hold the {@linkplain #lock lock} for removals.
+   */
+  default void deleteJournals(Collection<JournalName> names) {
+    Set<Space> spaces = new HashSet<>();
+    for (JournalName name : names) {
+      spaces.add(name.space());
+      open(name)
+          .ifPresent(
+              journal -> {
+                try (journal) {
+                  remove(journal, new byte[] {'{', '}'});
+                }
+              });
+    }
+    deleteTombstones(names);
+    if (!spaces.isEmpty()) {
+      prune(Duration.ZERO, spaces::contains, false);
+    }
+  }
 
   /**
    * Acquires a lock that only one thread, across all processes, can hold at a time. The lock is

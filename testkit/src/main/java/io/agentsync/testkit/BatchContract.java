@@ -25,6 +25,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -258,6 +259,75 @@ public interface BatchContract extends StoreOpener {
       assertThat(names)
           .filteredOn(name -> store.tombstone(name).isPresent())
           .containsExactly(inRun("day"));
+    }
+  }
+
+  /** An engine may skip a name, but then leaves nothing under it. */
+  @Test
+  default void createNew_writesTheRecordsOfTheJournalsThatItReturns() {
+    try (JournalStore store = open()) {
+      List<Journal> created = store.createNew(Map.of(POINT, Records.of("one", "two")));
+
+      assertThat(store.list(Records.SPACE)).isEqualTo(created.stream().map(Journal::name).toList());
+      for (Journal journal : created) {
+        try (journal) {
+          assertThat(Records.readOn(journal)).containsExactly("one", "two");
+        }
+      }
+    }
+  }
+
+  /** A name with a journal or a tombstone stays as it is. */
+  @Test
+  default void createNew_skipsNamesThatHaveBeenUsed() {
+    try (JournalStore store = open();
+        Journal existing = store.create(POINT)) {
+      removed(store, inRun("night"), "one");
+
+      assertThat(
+              store.createNew(Map.of(POINT, Records.of("new"), inRun("night"), Records.of("new"))))
+          .isEmpty();
+      assertThat(existing.read()).isEmpty();
+      assertThat(store.open(inRun("night"))).isEmpty();
+    }
+  }
+
+  /** Each journal gets its own records, after those of other writers. */
+  @Test
+  default void appendAll_appendsToEachJournalAndReadsIt() {
+    try (JournalStore store = open();
+        Journal day = store.create(inRun("day"));
+        Journal night = store.create(inRun("night"))) {
+      Records.append(store, inRun("night"), "earlier");
+      Map<Journal, List<String>> read = new LinkedHashMap<>();
+
+      store
+          .appendAll(Map.of(day, Records.of("sun"), night, Records.of("moon")))
+          .forEach(
+              (journal, result) ->
+                  read.put(
+                      journal,
+                      Stream.concat(
+                              result.entries().stream().map(it -> Records.text(it.bytes())),
+                              Records.readOn(journal).stream())
+                          .toList()));
+
+      assertThat(read).isEqualTo(Map.of(day, List.of("sun"), night, List.of("earlier", "moon")));
+    }
+  }
+
+  /** Other journals in the space stay. */
+  @Test
+  default void deleteJournals_leavesNoTraceOfTheGivenOnes() {
+    try (JournalStore store = open()) {
+      Records.append(store, POINT, "one");
+      Records.append(store, Records.point("kept"), "two");
+
+      store.deleteJournals(List.of(POINT, Records.point("absent")));
+
+      assertThat(store.list(Records.SPACE)).containsExactly(Records.point("kept"));
+      assertThat(store.tombstones(Records.SPACE)).isEmpty();
+      assertThat(store.archived(Records.SPACE)).isEmpty();
     }
   }
 

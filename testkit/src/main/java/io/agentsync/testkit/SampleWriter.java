@@ -1,9 +1,9 @@
 package io.agentsync.testkit;
 
-import io.agentsync.internal.follow.AgentJournals;
 import io.agentsync.AgentSynchronizer;
 import io.agentsync.internal.follow.ActivityJournals;
 import io.agentsync.internal.follow.ActivityLog;
+import io.agentsync.internal.follow.AgentJournals;
 import io.agentsync.internal.machine.SystemTime;
 import io.agentsync.internal.registry.ActivitySample;
 import io.agentsync.journal.Engines;

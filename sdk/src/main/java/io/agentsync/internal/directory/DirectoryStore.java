@@ -305,10 +305,12 @@ final class DirectoryStore implements JournalStore, StoreCheckup {
   }
 
   @Override
-  public void deleteJournals(Collection<JournalName> wanted) { wanted.forEach(name -> StateFiles.delete(layout.journal(name))); }
+  public void deleteJournals(Collection<JournalName> wanted) {
+    wanted.forEach(name -> StateFiles.delete(layout.journal(name)));
+  }
 
-@Override
-public void deleteTombstone(JournalName name) {
+  @Override
+  public void deleteTombstone(JournalName name) {
     StateFiles.delete(layout.tombstone(name));
   }
 

@@ -1,10 +1,10 @@
 package io.agentsync.internal.follow;
 
-import io.agentsync.internal.view.SyncSpaces;
 import io.agentsync.internal.codec.ActivityRecordCodec;
 import io.agentsync.internal.codec.DamagedRecordException;
 import io.agentsync.internal.registry.ActivityRecord;
 import io.agentsync.internal.view.StoreView;
+import io.agentsync.internal.view.SyncSpaces;
 import io.agentsync.journal.Entry;
 import io.agentsync.journal.Journal;
 import io.agentsync.journal.JournalName;
@@ -43,9 +43,11 @@ public final class ActivityJournals {
   }
 
   /** Returns the activity journal that belongs to an agent's own journal. */
-static JournalName of(JournalName agent) { return in(SyncSpaces.scopeOf(agent.space())).journal(agent.id()); }
+  static JournalName of(JournalName agent) {
+    return in(SyncSpaces.scopeOf(agent.space())).journal(agent.id());
+  }
 
-/** Returns the sorted IDs of the agents that have a journal, or only a tombstone. */
+  /** Returns the sorted IDs of the agents that have a journal, or only a tombstone. */
   public static Set<String> agents(JournalStore store) {
     return agents(StoreView.of(store), Scope.NONE);
   }
@@ -77,11 +79,13 @@ static JournalName of(JournalName agent) { return in(SyncSpaces.scopeOf(agent.sp
 
   /** Deletes the archived journals, which no reader needs. */
   public static void deleteHistory(JournalStore store) {
-    deleteHistory(store, SPACE); }
+    deleteHistory(store, SPACE);
+  }
 
-/** Does the same for all jobs too, if the given space has any history. */
-static void deleteHistory(JournalStore store, Space rotated) {
-if (!store.archived(rotated).isEmpty()) { store.prune(Duration.ZERO, it -> it.equals(SPACE) || it.kind().equals(OF_JOBS), false);
+  /** Does the same for all jobs too, if the given space has any history. */
+  static void deleteHistory(JournalStore store, Space rotated) {
+    if (!store.archived(rotated).isEmpty()) {
+      store.prune(Duration.ZERO, it -> it.equals(SPACE) || it.kind().equals(OF_JOBS), false);
     }
   }
 

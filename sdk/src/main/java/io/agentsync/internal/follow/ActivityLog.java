@@ -1,6 +1,5 @@
 package io.agentsync.internal.follow;
 
-import io.agentsync.journal.Space;
 import io.agentsync.internal.codec.ActivityRecordCodec;
 import io.agentsync.internal.registry.ActivityRecord;
 import io.agentsync.internal.registry.ActivityRecord.Sampled;
@@ -10,6 +9,7 @@ import io.agentsync.journal.Journal;
 import io.agentsync.journal.JournalName;
 import io.agentsync.journal.JournalStore;
 import io.agentsync.journal.JournalStore.StoreLock;
+import io.agentsync.journal.Space;
 import io.agentsync.model.AgentSyncException;
 import io.agentsync.model.Moment;
 import io.agentsync.model.TimeSource;
@@ -80,8 +80,7 @@ public final class ActivityLog {
   /** Appends a record, and returns whether that succeeded. */
   public boolean append(JournalName agent, ActivityRecord record) {
     try {
-      return append(
-          ActivityJournals.of(agent), List.of(ActivityRecordCodec.encode(record)));
+      return append(ActivityJournals.of(agent), List.of(ActivityRecordCodec.encode(record)));
     } catch (RuntimeException e) {
       LOG.debug("The activity of agent {} could not be recorded.", agent, e);
       return false;

@@ -1,6 +1,5 @@
 package io.agentsync.internal.follow;
 
-import io.agentsync.model.text.Scope;
 import io.agentsync.internal.machine.ProcessTable;
 import io.agentsync.internal.registry.ActivityRecord;
 import io.agentsync.internal.registry.RecordedActivity;
@@ -11,6 +10,7 @@ import io.agentsync.model.AgentActivity;
 import io.agentsync.model.AgentInfo;
 import io.agentsync.model.StoreException;
 import io.agentsync.model.TimeSource;
+import io.agentsync.model.text.Scope;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.Collections;
@@ -40,7 +40,7 @@ public final class ActivityReader {
 
   private final StoreView store;
   private final TimeSource time;
-private final Scope scope;
+  private final Scope scope;
   private final AgentReader agents;
   private final Map<String, List<ActivityRecord>> records = new HashMap<>();
   private final Map<String, Optional<Registration>> registrations = new HashMap<>();
@@ -52,12 +52,17 @@ private final Scope scope;
     this(StoreView.of(store), time);
   }
 
-  public ActivityReader(StoreView store, TimeSource time) { this(store, time, Scope.NONE); }
+  public ActivityReader(StoreView store, TimeSource time) {
+    this(store, time, Scope.NONE);
+  }
 
-public ActivityReader(JournalStore store, TimeSource time, Scope scope) { this(StoreView.of(store), time, scope); }
+  public ActivityReader(JournalStore store, TimeSource time, Scope scope) {
+    this(StoreView.of(store), time, scope);
+  }
 
-/** Reads the agents of a job, or else the agents that all runs share. */
-public ActivityReader(StoreView store, TimeSource time, Scope scope) { this.scope = scope;
+  /** Reads the agents of a job, or else the agents that all runs share. */
+  public ActivityReader(StoreView store, TimeSource time, Scope scope) {
+    this.scope = scope;
     this.store = store;
     this.time = time;
     this.agents = new AgentReader(store, time, scope);
@@ -94,9 +99,11 @@ public ActivityReader(StoreView store, TimeSource time, Scope scope) { this.scop
   }
 
   private Map<String, List<ActivityRecord>> readTogether(List<String> ids) {
-    StoreView batch = store.prefetch(ids.stream().map(ActivityJournals.in(scope)::journal).toList());
+    StoreView batch =
+        store.prefetch(ids.stream().map(ActivityJournals.in(scope)::journal).toList());
     Map<String, List<ActivityRecord>> found = new HashMap<>();
-    ids.forEach(id -> found.put(id, readRecords(id, () -> ActivityJournals.read(batch, scope, id))));
+    ids.forEach(
+        id -> found.put(id, readRecords(id, () -> ActivityJournals.read(batch, scope, id))));
     return found;
   }
 
@@ -153,7 +160,8 @@ public ActivityReader(StoreView store, TimeSource time, Scope scope) { this.scop
   private List<OptionalLong> versions() {
     try {
       return List.of(
-          store.version(ActivityJournals.in(scope).kind()), store.version(AgentJournals.in(scope).kind()));
+          store.version(ActivityJournals.in(scope).kind()),
+          store.version(AgentJournals.in(scope).kind()));
     } catch (StoreException e) {
       return List.of(OptionalLong.empty());
     }

@@ -1,6 +1,5 @@
 package io.agentsync.internal.follow;
 
-import io.agentsync.internal.view.SyncSpaces;
 import io.agentsync.internal.codec.AgentRecordCodec;
 import io.agentsync.internal.codec.DamagedRecordException;
 import io.agentsync.internal.codec.UnknownFormatException;
@@ -8,6 +7,7 @@ import io.agentsync.internal.registry.AgentRecord;
 import io.agentsync.internal.registry.AgentRecord.Head;
 import io.agentsync.internal.registry.AgentState;
 import io.agentsync.internal.view.StoreView;
+import io.agentsync.internal.view.SyncSpaces;
 import io.agentsync.journal.JournalName;
 import io.agentsync.journal.Space;
 import io.agentsync.model.Problem;
@@ -30,16 +30,24 @@ public enum AgentJournals implements JournalKind<AgentRecord, AgentState> {
   }
 
   /** Returns the journal of an agent outside jobs. */
-public static JournalName of(String agent) { return SPACE.journal(agent); }
+  public static JournalName of(String agent) {
+    return SPACE.journal(agent);
+  }
 
-/** Returns the journal of an agent, which also identifies the agent in the store. */
-public static JournalName of(Scope scope, String agent) { return in(scope).journal(agent); }
+  /** Returns the journal of an agent, which also identifies the agent in the store. */
+  public static JournalName of(Scope scope, String agent) {
+    return in(scope).journal(agent);
+  }
 
-/** Returns the journal of an agent that takes part in a sync point or gather. */
-public static JournalName at(JournalName point, String agent) { return of(SyncSpaces.scopeOf(point.space()), agent); }
+  /** Returns the journal of an agent that takes part in a sync point or gather. */
+  public static JournalName at(JournalName point, String agent) {
+    return of(SyncSpaces.scopeOf(point.space()), agent);
+  }
 
-/** Returns whether a space holds agents, in a job or outside. */
-public static boolean isRegistry(Space space) { return space.equals(SPACE) || space.kind().equals(OF_JOBS); }
+  /** Returns whether a space holds agents, in a job or outside. */
+  public static boolean isRegistry(Space space) {
+    return space.equals(SPACE) || space.kind().equals(OF_JOBS);
+  }
 
   /**
    * Returns the journals of all agents, sorted, including agents that have only a tombstone left.
@@ -47,13 +55,15 @@ public static boolean isRegistry(Space space) { return space.equals(SPACE) || sp
    * @param strays receives what looks like a journal there but is not one
    */
   public static Collection<JournalName> all(StoreView store, Consumer<Problem> strays) {
-    return all(store, Scope.NONE, strays); }
+    return all(store, Scope.NONE, strays);
+  }
 
-/** Returns the same for the registry that a scope uses. */
-public static Collection<JournalName> all(StoreView store, Scope scope, Consumer<Problem> strays) {
-Set<JournalName> names = new TreeSet<>(store.tombstones(in(scope)));
-names.addAll(store.list(in(scope), strays));
-return names;
+  /** Returns the same for the registry that a scope uses. */
+  public static Collection<JournalName> all(
+      StoreView store, Scope scope, Consumer<Problem> strays) {
+    Set<JournalName> names = new TreeSet<>(store.tombstones(in(scope)));
+    names.addAll(store.list(in(scope), strays));
+    return names;
   }
 
   @Override

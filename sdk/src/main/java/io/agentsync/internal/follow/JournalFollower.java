@@ -1,6 +1,5 @@
 package io.agentsync.internal.follow;
 
-import java.util.Map;
 import io.agentsync.internal.state.JournalState;
 import io.agentsync.journal.Journal;
 import io.agentsync.journal.JournalName;
@@ -10,6 +9,7 @@ import io.agentsync.model.StoreException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -155,8 +155,12 @@ public final class JournalFollower<R, S extends JournalState<R>> {
    */
   public void appendAndRead(List<R> records) {
     FoldedJournal<R, S> first = current == null ? createFirst() : null;
-if (first != null) { current = first; currentWhenRead = first.appendAndRead(withHead(records)); return; }
-FoldedJournal<R, S> target = current == null ? create() : current;
+    if (first != null) {
+      current = first;
+      currentWhenRead = first.appendAndRead(withHead(records));
+      return;
+    }
+    FoldedJournal<R, S> target = current == null ? create() : current;
     if (target == null) {
       return;
     }
@@ -166,16 +170,19 @@ FoldedJournal<R, S> target = current == null ? create() : current;
   }
 
   /**
- * Returns a new journal under a name without a tombstone, which therefore cannot be stale; null if the engine has not created one.
- * That saves three requests, or else wastes one, so it is tried only in jobs, where most names are new.
- */
-private @Nullable FoldedJournal<R, S> createFirst() {
-if (!name.space().inJob() || !expected.equals(kind.firstHead())) { return null; }
-List<Journal> created = store.createNew(Map.of(name, List.of()));
-return created.isEmpty() ? null : new FoldedJournal<>(kind, created.get(0), trim);
-}
+   * Returns a new journal under a name without a tombstone, which therefore cannot be stale; null
+   * if the engine has not created one. That saves three requests, or else wastes one, so it is
+   * tried only in jobs, where most names are new.
+   */
+  private @Nullable FoldedJournal<R, S> createFirst() {
+    if (!name.space().inJob() || !expected.equals(kind.firstHead())) {
+      return null;
+    }
+    List<Journal> created = store.createNew(Map.of(name, List.of()));
+    return created.isEmpty() ? null : new FoldedJournal<>(kind, created.get(0), trim);
+  }
 
-/** Returns a new journal; null if another process has written to it. */
+  /** Returns a new journal; null if another process has written to it. */
   private @Nullable FoldedJournal<R, S> create() {
     FoldedJournal<R, S> created = new FoldedJournal<>(kind, store.create(name), trim);
     created.readOn();

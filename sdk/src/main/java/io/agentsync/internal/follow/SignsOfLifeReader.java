@@ -1,6 +1,5 @@
 package io.agentsync.internal.follow;
 
-import java.time.Duration;
 import io.agentsync.internal.codec.AgentRecordCodec;
 import io.agentsync.internal.machine.ProcessTable;
 import io.agentsync.internal.registry.Registration;
@@ -15,6 +14,7 @@ import io.agentsync.journal.JournalStore.SessionInfo;
 import io.agentsync.journal.SessionState;
 import io.agentsync.model.StoreException;
 import io.agentsync.model.StoreUnreachableException;
+import java.time.Duration;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -131,8 +131,10 @@ public final class SignsOfLifeReader {
         .filter(slot -> slot < cells.size())
         .flatMap(slot -> AgentRecordCodec.decode(cells.get(slot), registration.lastSeen().domain()))
         .filter(heartbeat -> heartbeat.agent().equals(agent))
-// The slot's previous user may have had the same name in another job.
-.filter(heartbeat -> registration.since().until(heartbeat.at()).filter(Duration::isNegative).isEmpty());
+        // The slot's previous user may have had the same name in another job.
+        .filter(
+            heartbeat ->
+                registration.since().until(heartbeat.at()).filter(Duration::isNegative).isEmpty());
   }
 
   /** Returns the processes of the sessions that are alive. */

@@ -241,8 +241,13 @@ final class LinuxProbe implements ProcessProbe {
     return found;
   }
 
-/** A variable that is not set counts as empty. */
-private static boolean hasAll(List<String> environment, Set<String> variables) {
-return variables.stream().allMatch(it -> environment.contains(it) || (it.indexOf('=') == it.length() - 1 && environment.stream().noneMatch(set -> set.startsWith(it))));
-}
+  /** A variable that is not set counts as empty. */
+  private static boolean hasAll(List<String> environment, Set<String> variables) {
+    return variables.stream()
+        .allMatch(
+            it ->
+                environment.contains(it)
+                    || (it.indexOf('=') == it.length() - 1
+                        && environment.stream().noneMatch(set -> set.startsWith(it))));
+  }
 }

@@ -1,6 +1,5 @@
 package io.agentsync.internal.memory;
 
-import java.util.Collection;
 import io.agentsync.internal.engine.OldJournal;
 import io.agentsync.internal.engine.QueuedNotifier;
 import io.agentsync.internal.thread.Threads;
@@ -17,6 +16,7 @@ import io.agentsync.model.Moment;
 import io.agentsync.model.StoreBusyException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -148,10 +148,12 @@ final class MemoryStore implements JournalStore {
   }
 
   @Override
-  public void deleteJournals(Collection<JournalName> wanted) { wanted.forEach(journals::remove); }
+  public void deleteJournals(Collection<JournalName> wanted) {
+    wanted.forEach(journals::remove);
+  }
 
-@Override
-public void deleteTombstone(JournalName name) {
+  @Override
+  public void deleteTombstone(JournalName name) {
     tombstones.remove(name);
   }
 

@@ -60,11 +60,21 @@ public record RegisterAgent(
   }
 
   /** Returns the record with which a session registers an agent that has no journal yet. */
-public static Register first(UnaryOperator<Profile> profile, Holder holder, Moment now, String op) {
-return new Register(op, 1, Optional.empty(), Optional.of(holder.session()), Optional.of(holder.slot()), Optional.empty(), profile.apply(Profile.NONE), now);
-}
+  public static Register first(
+      UnaryOperator<Profile> profile, Holder holder, Moment now, String op) {
+    return new Register(
+        op,
+        1,
+        Optional.empty(),
+        Optional.of(holder.session()),
+        Optional.of(holder.slot()),
+        Optional.empty(),
+        profile.apply(Profile.NONE),
+        now);
+  }
 
-@Override public Step<Registration> next(AgentState agent, Moment now, String freshOp) {
+  @Override
+  public Step<Registration> next(AgentState agent, Moment now, String freshOp) {
     if (written.isPresent()) {
       Register mine = written.get();
       return switch (agent.fate(mine.op())) {

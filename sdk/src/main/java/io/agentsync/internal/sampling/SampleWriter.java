@@ -1,7 +1,7 @@
 package io.agentsync.internal.sampling;
 
-import io.agentsync.journal.JournalName;
 import io.agentsync.internal.registry.ActivitySample;
+import io.agentsync.journal.JournalName;
 import io.agentsync.model.TimeSource;
 import java.time.Duration;
 import java.util.function.BiPredicate;

@@ -1,7 +1,7 @@
 package io.agentsync.internal.sampling;
 
-import io.agentsync.journal.JournalName;
 import io.agentsync.internal.registry.ActivitySample;
+import io.agentsync.journal.JournalName;
 import io.agentsync.model.TimeSource;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -29,7 +29,8 @@ public final class SampledAgents {
     this(time, log, ThreadSampler.OF_THIS_JVM);
   }
 
-  SampledAgents(TimeSource time, BiPredicate<JournalName, ActivitySample> log, ThreadSampler sampler) {
+  SampledAgents(
+      TimeSource time, BiPredicate<JournalName, ActivitySample> log, ThreadSampler sampler) {
     this.time = time;
     this.writer = new SampleWriter(time, log);
     this.sampler = sampler;

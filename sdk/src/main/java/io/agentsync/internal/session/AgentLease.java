@@ -1,27 +1,27 @@
 package io.agentsync.internal.session;
 
-import java.util.HashMap;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Objects;
-import java.util.Map;
-import java.util.Collection;
-import java.util.LinkedHashMap;
-import java.util.stream.Collectors;
-import io.agentsync.internal.registry.Registration;
 import io.agentsync.internal.follow.AgentJournals;
-import io.agentsync.journal.JournalName;
 import io.agentsync.internal.registry.AgentFailure;
 import io.agentsync.internal.registry.Profile;
+import io.agentsync.internal.registry.Registration;
 import io.agentsync.internal.session.OngoingWork.Withdrawable;
 import io.agentsync.internal.session.agents.RegisteredAgents;
+import io.agentsync.journal.JournalName;
 import io.agentsync.model.AgentStatus;
 import io.agentsync.model.AgentSyncException;
 import io.agentsync.model.StoreUnreachableException;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -40,12 +40,18 @@ public final class AgentLease implements Withdrawable, AutoCloseable {
   private final OngoingWork work;
   private final JournalName agent;
   private final AgentStatus before;
-private final boolean sampling;
+  private final boolean sampling;
   private final ReentrantLock lock = new ReentrantLock();
   private volatile boolean registered = true;
   private volatile boolean withdrawn;
 
-  private AgentLease(RegisteredAgents agents, OngoingWork work, JournalName agent, AgentStatus before, boolean sampling) { this.sampling = sampling;
+  private AgentLease(
+      RegisteredAgents agents,
+      OngoingWork work,
+      JournalName agent,
+      AgentStatus before,
+      boolean sampling) {
+    this.sampling = sampling;
     this.agents = agents;
     this.work = work;
     this.agent = agent;
@@ -58,49 +64,77 @@ private final boolean sampling;
    * @throws io.agentsync.model.AgentConflictException if one is being executed in this process
    *     already, or another process holds it
    */
-  static List<AgentLease> takeAll(RegisteredAgents agents, OngoingWork work, StoreHandle owner, Map<String, UnaryOperator<Profile>> profiles) {
-Map<JournalName, UnaryOperator<Profile>> named = new LinkedHashMap<>();
-profiles.forEach((agent, profile) -> named.put(AgentJournals.of(owner.scope(), agent), profile));
-Map<JournalName, Registration> made = agents.leaseAll(named);
-List<AgentLease> leases = new ArrayList<>();
-for (JournalName agent : named.keySet()) {
-AgentStatus before = Objects.requireNonNull(made.get(agent)).status();
-AgentLease lease = new AgentLease(agents, work, agent, before, owner.sampling());
-work.begin(lease, owner);
-work.withdrawIfOver(lease, owner);
-leases.add(lease);
-}
-return leases;
-}
+  static List<AgentLease> takeAll(
+      RegisteredAgents agents,
+      OngoingWork work,
+      StoreHandle owner,
+      Map<String, UnaryOperator<Profile>> profiles) {
+    Map<JournalName, UnaryOperator<Profile>> named = new LinkedHashMap<>();
+    profiles.forEach(
+        (agent, profile) -> named.put(AgentJournals.of(owner.scope(), agent), profile));
+    Map<JournalName, Registration> made = agents.leaseAll(named);
+    List<AgentLease> leases = new ArrayList<>();
+    for (JournalName agent : named.keySet()) {
+      AgentStatus before = Objects.requireNonNull(made.get(agent)).status();
+      AgentLease lease = new AgentLease(agents, work, agent, before, owner.sampling());
+      work.begin(lease, owner);
+      work.withdrawIfOver(lease, owner);
+      leases.add(lease);
+    }
+    return leases;
+  }
 
-/** Updates agents of one session together, before they have begun to work. */
-public static void updateAll(Collection<AgentLease> leases, AgentStatus status, String action) {
-if (!leases.isEmpty()) {
-leases.iterator().next().agents.updateAllIfHeld(leases.stream().filter(it -> it.registered).map(it -> it.agent).toList(), status, action);
-}}
+  /** Updates agents of one session together, before they have begun to work. */
+  public static void updateAll(Collection<AgentLease> leases, AgentStatus status, String action) {
+    if (!leases.isEmpty()) {
+      leases
+          .iterator()
+          .next()
+          .agents
+          .updateAllIfHeld(
+              leases.stream().filter(it -> it.registered).map(it -> it.agent).toList(),
+              status,
+              action);
+    }
+  }
 
-/** Deregisters agents of one session together, each with its failure if it has one. */
-public static void deregisterAll(Map<AgentLease, Optional<AgentFailure>> leases) {
-Map<JournalName, Optional<AgentFailure>> failures = new HashMap<>();
-leases.forEach((lease, failure) -> { if (lease.registered) { failures.put(lease.agent, failure); } });
-if (!failures.isEmpty()) {
-leases.keySet().iterator().next().agents.deregisterAllIfHeld(failures);
-leases.keySet().forEach(lease -> lease.registered = false);
-}}
+  /** Deregisters agents of one session together, each with its failure if it has one. */
+  public static void deregisterAll(Map<AgentLease, Optional<AgentFailure>> leases) {
+    Map<JournalName, Optional<AgentFailure>> failures = new HashMap<>();
+    leases.forEach(
+        (lease, failure) -> {
+          if (lease.registered) {
+            failures.put(lease.agent, failure);
+          }
+        });
+    if (!failures.isEmpty()) {
+      leases.keySet().iterator().next().agents.deregisterAllIfHeld(failures);
+      leases.keySet().forEach(lease -> lease.registered = false);
+    }
+  }
 
-/** Deregisters agents of one session together, and closes their leases. */
-public static void closeAll(Collection<AgentLease> leases) {
-try { deregisterAll(leases.stream().collect(Collectors.toMap(it -> it, it -> Optional.empty()))); }
-finally { leases.forEach(AgentLease::close); }
-}
+  /** Deregisters agents of one session together, and closes their leases. */
+  public static void closeAll(Collection<AgentLease> leases) {
+    try {
+      deregisterAll(leases.stream().collect(Collectors.toMap(it -> it, it -> Optional.empty())));
+    } finally {
+      leases.forEach(AgentLease::close);
+    }
+  }
 
-/** Samples the calling thread as this agent, unless sampling is turned off. */
-public void beginSampling() { if (sampling && registered) { agents.sample(agent); } }
+  /** Samples the calling thread as this agent, unless sampling is turned off. */
+  public void beginSampling() {
+    if (sampling && registered) {
+      agents.sample(agent);
+    }
+  }
 
-/** Stops sampling, so that the thread can go on to other work. */
-public void endSampling() { agents.stopSampling(agent); }
+  /** Stops sampling, so that the thread can go on to other work. */
+  public void endSampling() {
+    agents.stopSampling(agent);
+  }
 
-/** Makes the agent active, if its last execution has left another status. */
+  /** Makes the agent active, if its last execution has left another status. */
   public void activate() {
     if (before != AgentStatus.ACTIVE) {
       update(AgentStatus.ACTIVE, "running again");
@@ -168,5 +202,7 @@ public void endSampling() { agents.stopSampling(agent); }
     agents.endLease(agent);
   }
 
-private String label() { return agent.id() + agent.space().run().map(job -> " of job " + job).orElse(""); }
+  private String label() {
+    return agent.id() + agent.space().run().map(job -> " of job " + job).orElse("");
+  }
 }

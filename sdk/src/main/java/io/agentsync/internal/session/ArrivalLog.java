@@ -1,8 +1,5 @@
 package io.agentsync.internal.session;
 
-import io.agentsync.model.text.Scope;
-import io.agentsync.internal.view.RecentlyUsed;
-import java.util.Collections;
 import io.agentsync.internal.codec.RejectionText;
 import io.agentsync.internal.follow.ActivityLog;
 import io.agentsync.internal.follow.AgentJournals;
@@ -11,6 +8,7 @@ import io.agentsync.internal.registry.ActivityRecord;
 import io.agentsync.internal.registry.ActivityRecord.Arrived;
 import io.agentsync.internal.registry.ActivityRecord.Rejected;
 import io.agentsync.internal.thread.Threads;
+import io.agentsync.internal.view.RecentlyUsed;
 import io.agentsync.internal.view.StoreView;
 import io.agentsync.journal.JournalName;
 import io.agentsync.journal.JournalStore;
@@ -19,13 +17,14 @@ import io.agentsync.model.Names;
 import io.agentsync.model.SyncResult;
 import io.agentsync.model.TimeSource;
 import io.agentsync.model.UnknownSyncPointException;
+import io.agentsync.model.text.Scope;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -63,21 +62,37 @@ public final class ArrivalLog {
   private final TimeSource time;
   private final StoreHandle handle;
   private final Scope scope;
-private final Set<JournalName> followed;
-private final Set<JournalName> rejected;
-private volatile @Nullable ActivityLog log;
+  private final Set<JournalName> followed;
+  private final Set<JournalName> rejected;
+  private volatile @Nullable ActivityLog log;
 
   public ArrivalLog(JournalStore store, TimeSource time, StoreHandle handle) {
     this.store = store;
     this.time = time;
-    this.handle = handle; this.scope = handle.scope(); this.followed = Collections.newSetFromMap(RecentlyUsed.map()); this.rejected = Collections.newSetFromMap(RecentlyUsed.map()); }
+    this.handle = handle;
+    this.scope = handle.scope();
+    this.followed = Collections.newSetFromMap(RecentlyUsed.map());
+    this.rejected = Collections.newSetFromMap(RecentlyUsed.map());
+  }
 
-private ArrivalLog(ArrivalLog shared, Scope scope) { this.store = shared.store; this.time = shared.time; this.handle = shared.handle; this.scope = scope; this.followed = shared.followed; this.rejected = shared.rejected; this.log = shared.log(); }
+  private ArrivalLog(ArrivalLog shared, Scope scope) {
+    this.store = shared.store;
+    this.time = shared.time;
+    this.handle = shared.handle;
+    this.scope = scope;
+    this.followed = shared.followed;
+    this.rejected = shared.rejected;
+    this.log = shared.log();
+  }
 
-/** Returns the same log for the agents that a scope uses. */
-public ArrivalLog in(Scope other) { return other.job().equals(scope.job()) ? this : new ArrivalLog(this, other); }
+  /** Returns the same log for the agents that a scope uses. */
+  public ArrivalLog in(Scope other) {
+    return other.job().equals(scope.job()) ? this : new ArrivalLog(this, other);
+  }
 
-private JournalName journalOf(String agent) { return AgentJournals.of(scope, agent); }
+  private JournalName journalOf(String agent) {
+    return AgentJournals.of(scope, agent);
+  }
 
   /** Records every arrival of an agent that another process may have registered. */
   public void follow(String agent) {

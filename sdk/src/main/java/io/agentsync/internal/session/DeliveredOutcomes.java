@@ -1,16 +1,16 @@
 package io.agentsync.internal.session;
 
-import io.agentsync.model.text.Scope;
-import io.agentsync.internal.view.SyncSpaces;
 import io.agentsync.internal.clock.StoreClock;
 import io.agentsync.internal.syncpoint.AfterGeneration;
 import io.agentsync.internal.syncpoint.Lookback;
 import io.agentsync.internal.syncpoint.NamedRound;
 import io.agentsync.internal.syncpoint.SinceAgentBegan;
+import io.agentsync.internal.view.SyncSpaces;
 import io.agentsync.journal.JournalName;
 import io.agentsync.journal.Space;
 import io.agentsync.model.Moment;
 import io.agentsync.model.SyncOptions;
+import io.agentsync.model.text.Scope;
 import java.lang.ref.WeakReference;
 import java.util.LinkedHashSet;
 import java.util.Map;
@@ -33,9 +33,9 @@ final class DeliveredOutcomes {
   static final int RECENT_RUNS = 10_000;
 
   /** A job that has only used gathers has no outcomes here, so few such jobs are remembered. */
-private static final int RECENT_JOBS_WITHOUT_OUTCOMES = 64;
+  private static final int RECENT_JOBS_WITHOUT_OUTCOMES = 64;
 
-private record AgentAtPoint(JournalName point, String agent) {
+  private record AgentAtPoint(JournalName point, String agent) {
     @Override
     public boolean equals(Object other) {
       return other instanceof AgentAtPoint key
@@ -72,7 +72,7 @@ private record AgentAtPoint(JournalName point, String agent) {
   private final Map<RunKey, WeakReference<Run>> runs = new WeakHashMap<>();
 
   private final Set<Run> recent = new LinkedHashSet<>();
-private final Set<Run> recentWithoutOutcomes = new LinkedHashSet<>();
+  private final Set<Run> recentWithoutOutcomes = new LinkedHashSet<>();
 
   DeliveredOutcomes(Moment began) {
     this(began, null);
@@ -139,12 +139,17 @@ private final Set<Run> recentWithoutOutcomes = new LinkedHashSet<>();
   }
 
   /** Returns an object that keeps a run from being forgotten for as long as it is reachable. */
-  Object hold(Scope run) { return use(run, false); }
+  Object hold(Scope run) {
+    return use(run, false);
+  }
 
-private Run use(Scope scope, boolean arriving) { return scope.run().isPresent() ? useRun(scope, arriving) : noRun; }
+  private Run use(Scope scope, boolean arriving) {
+    return scope.run().isPresent() ? useRun(scope, arriving) : noRun;
+  }
 
-private synchronized Run useRun(Scope scope, boolean arriving) { RunKey key = new RunKey(scope);
-WeakReference<Run> known = runs.get(key);
+  private synchronized Run useRun(Scope scope, boolean arriving) {
+    RunKey key = new RunKey(scope);
+    WeakReference<Run> known = runs.get(key);
     Run run = known == null ? null : known.get();
     if (run == null) {
       run = new Run(key);
@@ -152,12 +157,23 @@ WeakReference<Run> known = runs.get(key);
       runs.remove(key);
       runs.put(run.key, new WeakReference<>(run));
     }
-    if (scope.isJob() && !arriving && run.told.isEmpty()) { remember(run, recentWithoutOutcomes, RECENT_JOBS_WITHOUT_OUTCOMES); } else { remember(run, recent, RECENT_RUNS); }
-return run; }
+    if (scope.isJob() && !arriving && run.told.isEmpty()) {
+      remember(run, recentWithoutOutcomes, RECENT_JOBS_WITHOUT_OUTCOMES);
+    } else {
+      remember(run, recent, RECENT_RUNS);
+    }
+    return run;
+  }
 
-private static void remember(Run run, Set<Run> among, int most) { among.remove(run); among.add(run); if (among.size() > most) { among.remove(among.iterator().next()); } }
+  private static void remember(Run run, Set<Run> among, int most) {
+    among.remove(run);
+    among.add(run);
+    if (among.size() > most) {
+      among.remove(among.iterator().next());
+    }
+  }
 
-Told of(JournalName point, String agent) {
+  Told of(JournalName point, String agent) {
     Run run = use(SyncSpaces.scopeOf(point.space()), true);
     Beginning since =
         run.beginnings.isEmpty()
@@ -180,6 +196,8 @@ Told of(JournalName point, String agent) {
 
   /** Forgets what an agent has received at the sync points of a run, or of no run. */
   void beginAnew(Space run, String agent, Moment now) {
-    use(SyncSpaces.scopeOf(run), false).beginnings.put(new AgentInRun(run, agent), new Beginning(now, clock));
+    use(SyncSpaces.scopeOf(run), false)
+        .beginnings
+        .put(new AgentInRun(run, agent), new Beginning(now, clock));
   }
 }

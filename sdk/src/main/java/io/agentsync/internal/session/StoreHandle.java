@@ -203,7 +203,7 @@ public final class StoreHandle implements OngoingWork.Owner {
       if (mine == null) {
         mine = root == this ? beginSession() : root.session();
         outcomesOfRun = mine.holdRun(scope);
-session = mine;
+        session = mine;
         mine.causeListeners().addAll(causeListeners);
       }
       return mine;

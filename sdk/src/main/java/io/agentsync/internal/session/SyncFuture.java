@@ -1,13 +1,13 @@
 package io.agentsync.internal.session;
 
 import io.agentsync.internal.follow.AgentJournals;
-import io.agentsync.journal.JournalName;
 import io.agentsync.internal.session.OngoingWork.Withdrawable;
 import io.agentsync.internal.session.worker.Notifications;
 import io.agentsync.internal.session.worker.PendingOperation;
 import io.agentsync.internal.session.worker.SyncPointWorker;
 import io.agentsync.internal.syncpoint.JoinOperation.FindGeneration;
 import io.agentsync.internal.syncpoint.JoinRequest;
+import io.agentsync.journal.JournalName;
 import io.agentsync.model.AgentSyncException;
 import io.agentsync.model.Moment;
 import io.agentsync.model.SyncOptions;
@@ -48,7 +48,7 @@ public final class SyncFuture extends AwaitedFuture<SyncResult>
   private final CallContext context;
   private final StoreHandle owner;
   private final String agent;
-private final JournalName registered;
+  private final JournalName registered;
   private final DeliveredOutcomes.Told told;
   private final Moment start;
   private final SyncPointWorker worker;
@@ -83,7 +83,7 @@ private final JournalName registered;
     this.owner = owner;
     this.agent = request.agent();
     this.registered = AgentJournals.at(worker.point(), agent);
-this.told = told;
+    this.told = told;
     this.caller = caller;
     this.operation =
         new PendingOperation<>(
@@ -102,7 +102,8 @@ this.told = told;
     context.work().begin(this, owner);
     context.notifications().beginWaiting();
     try {
-      context.agents().waitAt(this, registered, worker.point().id()); if (caller != null) {
+      context.agents().waitAt(this, registered, worker.point().id());
+      if (caller != null) {
         worker.enqueue(operation);
       } else {
         worker.submit(operation);

@@ -1,8 +1,8 @@
 package io.agentsync.internal.sampling;
 
-import io.agentsync.internal.follow.AgentJournals;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.agentsync.internal.follow.AgentJournals;
 import io.agentsync.internal.machine.SystemTime;
 import java.net.URL;
 import java.net.URLClassLoader;

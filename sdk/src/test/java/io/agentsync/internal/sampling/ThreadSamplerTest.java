@@ -1,10 +1,10 @@
 package io.agentsync.internal.sampling;
 
-import io.agentsync.internal.follow.AgentJournals;
-import io.agentsync.journal.JournalName;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.agentsync.internal.follow.AgentJournals;
 import io.agentsync.internal.registry.ActivitySample;
+import io.agentsync.journal.JournalName;
 import io.agentsync.model.ManualTime;
 import io.agentsync.model.ThreadEvidence;
 import io.agentsync.model.ThreadEvidence.State;
@@ -462,7 +462,8 @@ class ThreadSamplerTest {
   }
 
   /** Skips a repeated sample, as the real log does. */
-  private boolean write(JournalName name, ActivitySample sample) { String agent = name.id();
+  private boolean write(JournalName name, ActivitySample sample) {
+    String agent = name.id();
     if (storeFails) {
       failedWrites++;
       return false;

@@ -1,9 +1,9 @@
 package io.agentsync.internal.session;
 
-import io.agentsync.internal.follow.AgentJournals;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.agentsync.internal.follow.AgentJournals;
 import io.agentsync.internal.follow.AgentReader;
 import io.agentsync.internal.inspect.AgentCleanup;
 import io.agentsync.internal.machine.ProcessTable;
@@ -111,7 +111,9 @@ class AgentStartTest {
     registry.agents.registerUnattended(AgentJournals.of("a"), profile);
     started.add(
         registry.agents.start(
-            AgentJournals.of("a"), new Profile("", Set.of(), Map.of()), new ProcessBuilder("sleep", "60")));
+            AgentJournals.of("a"),
+            new Profile("", Set.of(), Map.of()),
+            new ProcessBuilder("sleep", "60")));
 
     assertThat(info().role()).isEqualTo("role");
     assertThat(info().syncCapabilities()).containsExactly("x");
@@ -159,7 +161,8 @@ class AgentStartTest {
   }
 
   private Process start(String... command) throws IOException {
-    Process process = registry.agents.start(AgentJournals.of("a"), PROFILE, new ProcessBuilder(command));
+    Process process =
+        registry.agents.start(AgentJournals.of("a"), PROFILE, new ProcessBuilder(command));
     started.add(process);
     return process;
   }

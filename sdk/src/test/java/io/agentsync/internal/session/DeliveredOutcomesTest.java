@@ -1,11 +1,11 @@
 package io.agentsync.internal.session;
 
-import io.agentsync.model.text.Scope;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.agentsync.internal.syncpoint.SinceAgentBegan;
 import io.agentsync.journal.Space;
 import io.agentsync.model.SyncOptions;
+import io.agentsync.model.text.Scope;
 import java.lang.ref.Reference;
 import java.lang.ref.WeakReference;
 import java.util.Optional;

@@ -1,9 +1,9 @@
 package io.agentsync.internal.session;
 
-import io.agentsync.internal.follow.AgentJournals;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.agentsync.AgentSynchronizer;
+import io.agentsync.internal.follow.AgentJournals;
 import io.agentsync.model.ManualTime;
 import io.agentsync.model.SyncOptions;
 import io.agentsync.model.SyncOutcome;

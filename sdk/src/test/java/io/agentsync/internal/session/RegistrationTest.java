@@ -244,7 +244,9 @@ class RegistrationTest {
     one.register("a");
     one.agents.update(AgentJournals.of("a"), AgentStatus.ERROR, Optional.of("x".repeat(60_000)));
     for (int i = 0; i < 6; i++) {
-      assertThat(one.agents.update(AgentJournals.of("a"), AgentStatus.SYNCING, Optional.of(i + "x".repeat(60_000))))
+      assertThat(
+              one.agents.update(
+                  AgentJournals.of("a"), AgentStatus.SYNCING, Optional.of(i + "x".repeat(60_000))))
           .isTrue();
     }
 
@@ -277,7 +279,12 @@ class RegistrationTest {
   @Test
   void r01_theEndOfAnExecutionDoesNotChangeAnAgentThatWasTakenOver() {
     AgentLease lease =
-        AgentLease.takeAll(one.agents, new OngoingWork(Ticker.SYSTEM), new StoreHandle(store.plain(), time, Duration.ZERO, Optional.empty()), Map.of("a", any -> PROFILE)).get(0);
+        AgentLease.takeAll(
+                one.agents,
+                new OngoingWork(Ticker.SYSTEM),
+                new StoreHandle(store.plain(), time, Duration.ZERO, Optional.empty()),
+                Map.of("a", any -> PROFILE))
+            .get(0);
     other.agents.deregister(AgentJournals.of("a"));
     Registration taken = other.register("a");
 
@@ -369,7 +376,10 @@ class RegistrationTest {
     time.advance(SECOND);
     assertThat(lives.of(AgentJournals.of("a"), time.now()).goneSince()).hasValue(seen);
     assertThat(lives.of(AgentJournals.of("a"), time.now()).livedAfter()).isFalse();
-    assertThat(new AgentLives(store.plain(), time, Ticker.SYSTEM).of(AgentJournals.of("a"), before).livedAfter())
+    assertThat(
+            new AgentLives(store.plain(), time, Ticker.SYSTEM)
+                .of(AgentJournals.of("a"), before)
+                .livedAfter())
         .isTrue();
   }
 
@@ -379,7 +389,9 @@ class RegistrationTest {
     Moment opening = time.now();
     one.register("a");
     one.agents.deregister(AgentJournals.of("a"));
-    assertThat(lives.of(AgentJournals.of("a"), opening)).extracting(AgentLife::state, AgentLife::goneSince, AgentLife::livedAfter).containsExactly(AgentLife.State.DEREGISTERED, Optional.of(time.now()), true);
+    assertThat(lives.of(AgentJournals.of("a"), opening))
+        .extracting(AgentLife::state, AgentLife::goneSince, AgentLife::livedAfter)
+        .containsExactly(AgentLife.State.DEREGISTERED, Optional.of(time.now()), true);
 
     one.register("a");
     assertThat(lives.of(AgentJournals.of("a"), opening).goneSince()).isEmpty();

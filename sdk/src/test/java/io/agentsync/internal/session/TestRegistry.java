@@ -1,7 +1,7 @@
 package io.agentsync.internal.session;
 
-import io.agentsync.internal.follow.AgentJournals;
 import io.agentsync.internal.follow.ActivityLog;
+import io.agentsync.internal.follow.AgentJournals;
 import io.agentsync.internal.registry.Profile;
 import io.agentsync.internal.registry.Registration;
 import io.agentsync.internal.session.agents.RegisteredAgents;

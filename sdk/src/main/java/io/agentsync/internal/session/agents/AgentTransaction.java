@@ -1,10 +1,5 @@
 package io.agentsync.internal.session.agents;
 
-import io.agentsync.internal.registry.SignsOfLife;
-import java.util.Set;
-import java.util.Optional;
-import io.agentsync.internal.registry.Registration;
-import io.agentsync.internal.registry.SignsOfLife.SessionLife;
 import io.agentsync.internal.follow.AgentJournals;
 import io.agentsync.internal.follow.JournalFollower;
 import io.agentsync.internal.follow.SignsOfLifeReader;
@@ -12,6 +7,9 @@ import io.agentsync.internal.registry.AgentOperation;
 import io.agentsync.internal.registry.AgentOperation.Step;
 import io.agentsync.internal.registry.AgentRecord;
 import io.agentsync.internal.registry.AgentState;
+import io.agentsync.internal.registry.Registration;
+import io.agentsync.internal.registry.SignsOfLife;
+import io.agentsync.internal.registry.SignsOfLife.SessionLife;
 import io.agentsync.internal.session.context.OperationIds;
 import io.agentsync.journal.JournalName;
 import io.agentsync.journal.JournalStore;
@@ -21,6 +19,8 @@ import io.agentsync.model.StoreException;
 import io.agentsync.model.TimeSource;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -132,17 +132,30 @@ public final class AgentTransaction {
   }
 
   /**
- * A cleanup by a version without jobs deletes the dead sessions that only jobs refer to. So in a job, a session of which nothing is left does not keep its agents (JOB-1).
- */
-private SignsOfLife signsOf(Registration held) {
-SignsOfLife signs = new SignsOfLifeReader(store).of(agent.id(), held);
-boolean deleted = agent.space().inJob() && signs.life().equals(Optional.of(SessionLife.UNKNOWN)) && held.session().filter(this::isDeleted).isPresent();
-return deleted ? new SignsOfLife(Optional.of(SessionLife.DEAD), signs.process(), signs.heartbeat(), signs.named(), signs.oneMachine()) : signs;
-}
+   * A cleanup by a version without jobs deletes the dead sessions that only jobs refer to. So in a
+   * job, a session of which nothing is left does not keep its agents (JOB-1).
+   */
+  private SignsOfLife signsOf(Registration held) {
+    SignsOfLife signs = new SignsOfLifeReader(store).of(agent.id(), held);
+    boolean deleted =
+        agent.space().inJob()
+            && signs.life().equals(Optional.of(SessionLife.UNKNOWN))
+            && held.session().filter(this::isDeleted).isPresent();
+    return deleted
+        ? new SignsOfLife(
+            Optional.of(SessionLife.DEAD),
+            signs.process(),
+            signs.heartbeat(),
+            signs.named(),
+            signs.oneMachine())
+        : signs;
+  }
 
-private boolean isDeleted(String session) { return store.readSessions(Set.of(session)).isEmpty() && store.notes(session).isEmpty(); }
+  private boolean isDeleted(String session) {
+    return store.readSessions(Set.of(session)).isEmpty() && store.notes(session).isEmpty();
+  }
 
-/** After a failure the record may have been written anyway; if not, the operation asks again. */
+  /** After a failure the record may have been written anyway; if not, the operation asks again. */
   private void append(AgentRecord record) {
     if (appendFailure != null) {
       throw appendFailure;

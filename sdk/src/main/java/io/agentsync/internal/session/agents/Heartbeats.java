@@ -1,12 +1,12 @@
 package io.agentsync.internal.session.agents;
 
-import io.agentsync.journal.JournalName;
 import io.agentsync.internal.codec.AgentRecordCodec;
 import io.agentsync.internal.registry.AgentLiveness;
 import io.agentsync.internal.registry.Registration;
 import io.agentsync.internal.registry.SignsOfLife.CellHeartbeat;
 import io.agentsync.internal.thread.BestEffort;
 import io.agentsync.internal.thread.Threads;
+import io.agentsync.journal.JournalName;
 import io.agentsync.journal.JournalStore.Session;
 import io.agentsync.model.Moment;
 import io.agentsync.model.StoreUnreachableException;

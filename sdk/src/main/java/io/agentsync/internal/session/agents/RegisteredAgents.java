@@ -1,14 +1,5 @@
 package io.agentsync.internal.session.agents;
 
-import java.util.HashMap;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.function.Consumer;
-import java.util.Objects;
-import java.util.Map;
-import java.util.Collection;
-import java.util.stream.Collectors;
-import io.agentsync.internal.registry.AgentRecord.Register;
 import io.agentsync.internal.clock.StoreClock;
 import io.agentsync.internal.follow.ActivityLog;
 import io.agentsync.internal.follow.AgentJournals;
@@ -22,6 +13,7 @@ import io.agentsync.internal.registry.AgentFailure;
 import io.agentsync.internal.registry.AgentOperation;
 import io.agentsync.internal.registry.AgentProcess;
 import io.agentsync.internal.registry.AgentRecord;
+import io.agentsync.internal.registry.AgentRecord.Register;
 import io.agentsync.internal.registry.AgentState;
 import io.agentsync.internal.registry.Assignment;
 import io.agentsync.internal.registry.Profile;
@@ -46,13 +38,21 @@ import io.agentsync.model.Proposal;
 import io.agentsync.model.TimeSource;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -82,7 +82,7 @@ public final class RegisteredAgents {
   private final long longestJournal;
   private final JournalReader<AgentRecord, AgentState> reader;
   private final Peers peers;
-private final AgentBatches batches;
+  private final AgentBatches batches;
   private final SlotPool slots = new SlotPool();
   private final Heartbeats heartbeats;
   private final ActivityLog activityLog;
@@ -116,7 +116,7 @@ private final AgentBatches batches;
     this.ids = context.ids();
     this.longestJournal = context.limits().longestAgentJournal();
     this.peers = peers;
-this.batches = new AgentBatches(store);
+    this.batches = new AgentBatches(store);
     this.reader = new JournalReader<>(AgentJournals.KIND, store);
     this.heartbeats =
         new Heartbeats(
@@ -162,7 +162,8 @@ this.batches = new AgentBatches(store);
   /** Registers an agent that no process holds: each process may speak for it. */
   public Registration registerUnattended(JournalName agent, Profile profile) {
     arrivals.addUnheld(agent);
-    return run(agent, RegisterAgent.of(agent.id(), location(agent), Optional.empty(), any -> profile));
+    return run(
+        agent, RegisterAgent.of(agent.id(), location(agent), Optional.empty(), any -> profile));
   }
 
   /**
@@ -190,7 +191,8 @@ this.batches = new AgentBatches(store);
    *
    * @throws IOException if the process cannot be started; the agent is not registered then
    */
-  public Process start(JournalName agent, Profile profile, ProcessBuilder command) throws IOException {
+  public Process start(JournalName agent, Profile profile, ProcessBuilder command)
+      throws IOException {
     Optional<AgentProcess> self = ProcessTable.describe(ProcessHandle.current().pid());
     register(agent, self.map(AgentProcess::asStarter), profile::or);
     Process started;
@@ -239,55 +241,74 @@ this.batches = new AgentBatches(store);
    *     session
    */
   public Registration lease(JournalName agent, UnaryOperator<Profile> profile) {
-return Objects.requireNonNull(leaseAll(Map.of(agent, profile)).get(agent)); }
+    return Objects.requireNonNull(leaseAll(Map.of(agent, profile)).get(agent));
+  }
 
-/** Like {@link #lease}, for many agents together. If one is refused, none stays registered. */
-public Map<JournalName, Registration> leaseAll(Map<JournalName, UnaryOperator<Profile>> profiles) {
-List<JournalName> reserved = new ArrayList<>();
-Map<JournalName, Registration> made = new ConcurrentHashMap<>();
-try {
-for (JournalName agent : profiles.keySet()) {
-if (!executed.add(agent)) { throw executedAlready(agent); }
-reserved.add(agent);
-}
-made.putAll(holdNew(profiles));
-batches.forEachExcept(profiles, made.keySet(), (agent, profile) -> made.put(agent, hold(agent, Optional.empty(), profile)));
-reserved.forEach(this::sendHeartbeats);
-return made;
-} catch (RuntimeException | Error e) {
-try {
-deregisterAllIfHeld(made.keySet().stream().collect(Collectors.toMap(it -> it, it -> Optional.empty())));
-} catch (AgentSyncException further) {
-LOG.warn("The agents {} could not be deregistered after a failed registration.", made.keySet(), further);
-} finally { reserved.forEach(executed::remove); }
-throw e;
-}
-}
+  /** Like {@link #lease}, for many agents together. If one is refused, none stays registered. */
+  public Map<JournalName, Registration> leaseAll(
+      Map<JournalName, UnaryOperator<Profile>> profiles) {
+    List<JournalName> reserved = new ArrayList<>();
+    Map<JournalName, Registration> made = new ConcurrentHashMap<>();
+    try {
+      for (JournalName agent : profiles.keySet()) {
+        if (!executed.add(agent)) {
+          throw executedAlready(agent);
+        }
+        reserved.add(agent);
+      }
+      made.putAll(holdNew(profiles));
+      batches.forEachExcept(
+          profiles,
+          made.keySet(),
+          (agent, profile) -> made.put(agent, hold(agent, Optional.empty(), profile)));
+      reserved.forEach(this::sendHeartbeats);
+      return made;
+    } catch (RuntimeException | Error e) {
+      try {
+        deregisterAllIfHeld(
+            made.keySet().stream().collect(Collectors.toMap(it -> it, it -> Optional.empty())));
+      } catch (AgentSyncException further) {
+        LOG.warn(
+            "The agents {} could not be deregistered after a failed registration.",
+            made.keySet(),
+            further);
+      } finally {
+        reserved.forEach(executed::remove);
+      }
+      throw e;
+    }
+  }
 
-/** Registers the agents that are new in their jobs with one request, if the engine can. */
-private Map<JournalName, Registration> holdNew(Map<JournalName, UnaryOperator<Profile>> profiles) {
-moveToPresentSession();
-Map<JournalName, Register> records = new HashMap<>();
-try {
-profiles.forEach((agent, profile) -> {
-if (batches.mayCreate(agent)) {
-records.put(agent, RegisterAgent.first(profile, new Holder(session.id(), slots.take()), time.now(), ids.next()));
-}});
-Map<JournalName, Registration> made = batches.create(records);
-records.keySet().removeAll(made.keySet());
-made.forEach(this::beginHolding);
-return made;
-} finally {
-records.values().forEach(unused -> unused.slot().ifPresent(slots::free));
-}
-}
+  /** Registers the agents that are new in their jobs with one request, if the engine can. */
+  private Map<JournalName, Registration> holdNew(
+      Map<JournalName, UnaryOperator<Profile>> profiles) {
+    moveToPresentSession();
+    Map<JournalName, Register> records = new HashMap<>();
+    try {
+      profiles.forEach(
+          (agent, profile) -> {
+            if (batches.mayCreate(agent)) {
+              records.put(
+                  agent,
+                  RegisterAgent.first(
+                      profile, new Holder(session.id(), slots.take()), time.now(), ids.next()));
+            }
+          });
+      Map<JournalName, Registration> made = batches.create(records);
+      records.keySet().removeAll(made.keySet());
+      made.forEach(this::beginHolding);
+      return made;
+    } finally {
+      records.values().forEach(unused -> unused.slot().ifPresent(slots::free));
+    }
+  }
 
-private void beginHolding(JournalName agent, Registration made) {
-peers.listenForAgents(heartbeats::doubt);
-heartbeats.hold(agent, made);
-}
+  private void beginHolding(JournalName agent, Registration made) {
+    peers.listenForAgents(heartbeats::doubt);
+    heartbeats.hold(agent, made);
+  }
 
-/** Samples an agent that the calling thread has just registered as held by this session. */
+  /** Samples an agent that the calling thread has just registered as held by this session. */
   public void sample(JournalName agent) {
     // Threads run in real time, so samples would make a test with its own clock unpredictable.
     if (time == SystemTime.INSTANCE || time instanceof StoreClock) {
@@ -317,7 +338,10 @@ heartbeats.hold(agent, made);
   private AgentConflictException executedAlready(JournalName agent) {
     Moment since = heartbeats.held(agent).map(Registration::since).orElseGet(time::now);
     return AgentConflictException.executedAlready(
-        agent.id(), location(agent), new SignsOfLifeReader(store).process(session.id()), since.wall());
+        agent.id(),
+        location(agent),
+        new SignsOfLifeReader(store).process(session.id()),
+        since.wall());
   }
 
   /** Updates the status and the action of an agent; returns whether it is registered. */
@@ -409,31 +433,40 @@ heartbeats.hold(agent, made);
 
   /** Ends the registration of an agent, if this session holds it. */
   public void deregisterIfHeld(JournalName agent, Optional<AgentFailure> failure) {
-    deregisterAllIfHeld(Map.of(agent, failure)); }
+    deregisterAllIfHeld(Map.of(agent, failure));
+  }
 
-/** Does the same for many agents together. */
-public void deregisterAllIfHeld(Map<JournalName, Optional<AgentFailure>> failures) {
-Map<JournalName, UpdateAgent> updates = new HashMap<>();
-failures.forEach((agent, failure) -> updates.put(agent, UpdateAgent.deregister(failure)));
-runAllIfHeld(updates, this::release);
-}
+  /** Does the same for many agents together. */
+  public void deregisterAllIfHeld(Map<JournalName, Optional<AgentFailure>> failures) {
+    Map<JournalName, UpdateAgent> updates = new HashMap<>();
+    failures.forEach((agent, failure) -> updates.put(agent, UpdateAgent.deregister(failure)));
+    runAllIfHeld(updates, this::release);
+  }
 
-/** Gives a status to many agents that this session holds, and that have not begun to work. */
-public void updateAllIfHeld(Collection<JournalName> agents, AgentStatus status, String action) {
-UpdateAgent update = UpdateAgent.status(status, Optional.of(action));
-runAllIfHeld(agents.stream().collect(Collectors.toMap(it -> it, it -> update)), sampled::registeredAgain);
-}
+  /** Gives a status to many agents that this session holds, and that have not begun to work. */
+  public void updateAllIfHeld(Collection<JournalName> agents, AgentStatus status, String action) {
+    UpdateAgent update = UpdateAgent.status(status, Optional.of(action));
+    runAllIfHeld(
+        agents.stream().collect(Collectors.toMap(it -> it, it -> update)),
+        sampled::registeredAgain);
+  }
 
-private void runAllIfHeld(Map<JournalName, UpdateAgent> updates, Consumer<JournalName> afterward) {
-if (updates.isEmpty()) { return; }
-moveToPresentSession();
-Set<JournalName> done = batches.update(updates, heartbeats::held, time.now(), ids);
-done.forEach(afterward);
-batches.forEachExcept(updates, done, (agent, update) -> {
-run(agent, update.ifHeldBy(session.id()));
-afterward.accept(agent);
-});
-}
+  private void runAllIfHeld(
+      Map<JournalName, UpdateAgent> updates, Consumer<JournalName> afterward) {
+    if (updates.isEmpty()) {
+      return;
+    }
+    moveToPresentSession();
+    Set<JournalName> done = batches.update(updates, heartbeats::held, time.now(), ids);
+    done.forEach(afterward);
+    batches.forEachExcept(
+        updates,
+        done,
+        (agent, update) -> {
+          run(agent, update.ifHeldBy(session.id()));
+          afterward.accept(agent);
+        });
+  }
 
   /**
    * Removes an agent if it is wanted.
@@ -513,7 +546,10 @@ afterward.accept(agent);
       sampled.registeredAgain(agent);
     } catch (AgentConflictException e) {
       LOG.warn(
-          "Another process took over agent {} in {} after this process's session expired.", agent.id(), location(agent), e);
+          "Another process took over agent {} in {} after this process's session expired.",
+          agent.id(),
+          location(agent),
+          e);
       release(agent);
     }
   }
@@ -530,9 +566,12 @@ afterward.accept(agent);
     return reader.read(agent).flatMap(reading -> reading.state().registration());
   }
 
-  private String location(JournalName agent) { return agent.space().in(store.location()); }
+  private String location(JournalName agent) {
+    return agent.space().in(store.location());
+  }
 
-private void release(JournalName agent) { batches.forget(agent);
+  private void release(JournalName agent) {
+    batches.forget(agent);
     arrivals.forget(agent);
     stopSampling(agent);
     heartbeats.release(agent).flatMap(Registration::slot).ifPresent(slots::free);

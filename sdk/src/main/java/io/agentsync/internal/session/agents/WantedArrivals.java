@@ -1,10 +1,9 @@
 package io.agentsync.internal.session.agents;
 
 import io.agentsync.internal.view.RecentlyUsed;
-import java.util.Collections;
 import io.agentsync.journal.JournalName;
+import java.util.Collections;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 
 /** The agents of one session whose arrivals the {@code ArrivalLog} has to write. */
 public final class WantedArrivals {

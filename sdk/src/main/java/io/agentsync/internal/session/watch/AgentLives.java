@@ -7,7 +7,6 @@ import io.agentsync.internal.registry.AgentFailure;
 import io.agentsync.internal.registry.AgentLiveness;
 import io.agentsync.internal.registry.AgentRecord.Deregister;
 import io.agentsync.internal.registry.AgentState;
-import io.agentsync.internal.registry.Assignment;
 import io.agentsync.internal.registry.Registration;
 import io.agentsync.internal.registry.SignsOfLife;
 import io.agentsync.internal.session.context.Ticker;
@@ -59,9 +58,11 @@ public final class AgentLives {
     this.watched = new WatchedAgents(store, time, ticker, this);
   }
 
-  JournalStore store() { return store; }
+  JournalStore store() {
+    return store;
+  }
 
-public WatchedAgents watched() {
+  public WatchedAgents watched() {
     return watched;
   }
 
@@ -101,12 +102,7 @@ public WatchedAgents watched() {
     AgentLife during(Moment... since) {
       boolean livedAfter = lived.stream().anyMatch(moment -> after(since, moment));
       return new AgentLife(
-          life.state(),
-          life.goneSince(),
-          livedAfter,
-          life.evidence(),
-          life.failure(),
-          life.last());
+          life.state(), life.goneSince(), livedAfter, life.evidence(), life.failure(), life.last());
     }
   }
 
@@ -347,8 +343,7 @@ public WatchedAgents watched() {
     }
 
     AgentLife with(Optional<FailedBlock> block, Registration newest) {
-      return new AgentLife(
-          state, goneSince, livedAfter, evidence, block, Optional.of(newest));
+      return new AgentLife(state, goneSince, livedAfter, evidence, block, Optional.of(newest));
     }
   }
 }

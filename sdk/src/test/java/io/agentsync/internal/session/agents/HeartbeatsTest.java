@@ -1,11 +1,11 @@
 package io.agentsync.internal.session.agents;
 
-import io.agentsync.internal.follow.AgentJournals;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.agentsync.internal.codec.AgentRecordCodec;
+import io.agentsync.internal.follow.AgentJournals;
 import io.agentsync.internal.registry.AgentRecord.Register;
 import io.agentsync.internal.registry.AgentState;
 import io.agentsync.internal.registry.Profile;

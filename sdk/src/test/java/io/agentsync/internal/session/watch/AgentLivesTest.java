@@ -1,8 +1,8 @@
 package io.agentsync.internal.session.watch;
 
-import io.agentsync.internal.follow.AgentJournals;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.agentsync.internal.follow.AgentJournals;
 import io.agentsync.internal.session.ManualClock;
 import io.agentsync.internal.session.ScriptedStore;
 import io.agentsync.internal.session.context.Ticker;

@@ -1,8 +1,8 @@
 package io.agentsync.internal.session.watch;
 
-import io.agentsync.internal.follow.AgentJournals;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.agentsync.internal.follow.AgentJournals;
 import io.agentsync.internal.registry.AgentFailure;
 import io.agentsync.internal.session.ManualClock;
 import io.agentsync.internal.session.ScriptedStore;
@@ -275,7 +275,8 @@ class LostAgentMonitorTest {
   private void fail(String agent, Optional<String> run, Optional<String> passedOn) {
     live(agent)
         .agents
-        .deregisterIfHeld(AgentJournals.of(agent), Optional.of(new AgentFailure("E: boom", run, passedOn)));
+        .deregisterIfHeld(
+            AgentJournals.of(agent), Optional.of(new AgentFailure("E: boom", run, passedOn)));
     time.advance(Duration.ofMillis(1));
   }
 

@@ -142,7 +142,10 @@ class JournalRotationTest {
           .run(UpdateAgent.beat());
     }
 
-    assertThat(new AgentLives(store.plain(), time, Ticker.SYSTEM).of(AgentJournals.of("a"), time.now()).state())
+    assertThat(
+            new AgentLives(store.plain(), time, Ticker.SYSTEM)
+                .of(AgentJournals.of("a"), time.now())
+                .state())
         .isEqualTo(AgentLives.AgentLife.State.DEREGISTERED);
   }
 
