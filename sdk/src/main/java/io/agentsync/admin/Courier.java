@@ -1,7 +1,5 @@
 package io.agentsync.admin;
 
-import java.util.stream.IntStream;
-import java.util.List;
 import io.agentsync.internal.codec.GatherRecordCodec;
 import io.agentsync.internal.diagnosis.FailedWaits.Failure;
 import io.agentsync.internal.diagnosis.reason.StoredReasons;
@@ -31,9 +29,11 @@ import io.agentsync.model.text.Scope;
 import io.agentsync.model.text.StoredPayload;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -109,15 +109,25 @@ public final class Courier {
     return started(session, session.run(route.gather(), start));
   }
 
-  /** Records the starts of several workers of one gather with one append, and returns their receipts in order. */
+  /**
+   * Records the starts of several workers of one gather with one append, and returns their receipts
+   * in order.
+   */
   public static List<Delivery> startAll(List<Courier> couriers) {
     if (couriers.isEmpty()) {
       return List.of();
     }
     Route route = couriers.get(0).route;
     StoreSession session = route.handle().session();
-    List<Receipt> receipts = session.runAll(route.gather(), couriers.stream().map(it -> DeliverOperation.of(it.worker, it.scope, Optional.empty())).toList());
-    return IntStream.range(0, couriers.size()).mapToObj(i -> couriers.get(i).started(session, receipts.get(i))).toList();
+    List<Receipt> receipts =
+        session.runAll(
+            route.gather(),
+            couriers.stream()
+                .map(it -> DeliverOperation.of(it.worker, it.scope, Optional.empty()))
+                .toList());
+    return IntStream.range(0, couriers.size())
+        .mapToObj(i -> couriers.get(i).started(session, receipts.get(i)))
+        .toList();
   }
 
   private Delivery started(StoreSession session, Receipt receipt) {
@@ -205,13 +215,16 @@ public final class Courier {
     DeliverOperation operation =
         DeliverOperation.of(worker, scope, Optional.of(content)).withId(session.newOperationId());
     boolean followsStart = session.gatherDeadlines().isWorking(route.gather(), worker);
- Receipt receipt; try {
+    Receipt receipt;
+    try {
       receipt = retries.run(() -> session.run(route.gather(), operation));
     } finally {
       session.gatherDeadlines().finished(route.gather(), worker);
     }
-    if (scope.isJob() && !followsStart) { enterJob(session); }
- if (retries.wereNeeded()) {
+    if (scope.isJob() && !followsStart) {
+      enterJob(session);
+    }
+    if (retries.wereNeeded()) {
       notes.accept("The delivery of %s to \"%s\" has now reached the store.".formatted(worker, id));
     }
     receipt
@@ -230,7 +243,9 @@ public final class Courier {
     try {
       session.jobs().enter(job);
     } catch (StoreException e) {
-      notes.accept("The delivery of %s has reached the store, but reports may omit job %s until its next call. Cause: %s".formatted(worker, job, e.getMessage()));
+      notes.accept(
+          "The delivery of %s has reached the store, but reports may omit job %s until its next call. Cause: %s"
+              .formatted(worker, job, e.getMessage()));
     }
   }
 

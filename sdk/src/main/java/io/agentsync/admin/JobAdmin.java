@@ -1,49 +1,58 @@
 package io.agentsync.admin;
 
-import io.agentsync.model.Gathered;
-import java.util.function.Function;
-import io.agentsync.internal.follow.SyncPointReader;
-import io.agentsync.internal.follow.SyncPointJournals;
-import io.agentsync.internal.syncpoint.GatherSnapshot;
 import io.agentsync.internal.diagnosis.GatherOutcomes;
-import io.agentsync.internal.session.StoreHandle;
-import io.agentsync.model.Arguments;
-import java.util.Optional;
-import io.agentsync.model.text.FreeText;
-import io.agentsync.model.text.Scope;
-import io.agentsync.internal.view.StoreView;
-import io.agentsync.model.report.Stop;
-import io.agentsync.internal.view.SyncSpaces;
-import io.agentsync.journal.Space;
+import io.agentsync.internal.follow.JobJournals;
+import io.agentsync.internal.follow.SyncPointJournals;
+import io.agentsync.internal.follow.SyncPointReader;
+import io.agentsync.internal.inspect.JobCanceling;
 import io.agentsync.internal.inspect.JobReopening;
-import io.agentsync.model.report.ReopenReport;
+import io.agentsync.internal.session.StoreHandle;
+import io.agentsync.internal.syncpoint.GatherSnapshot;
+import io.agentsync.internal.view.StoreView;
+import io.agentsync.internal.view.SyncSpaces;
+import io.agentsync.journal.JournalName;
+import io.agentsync.journal.JournalStore;
+import io.agentsync.model.Arguments;
+import io.agentsync.model.Gathered;
 import io.agentsync.model.InvalidRequestException;
 import io.agentsync.model.Names;
-import io.agentsync.model.TimeSource;
 import io.agentsync.model.NearNames;
+import io.agentsync.model.TimeSource;
 import io.agentsync.model.report.CancelReport;
-import io.agentsync.internal.follow.JobJournals;
-import java.util.function.Consumer;
 import io.agentsync.model.report.Cancellation;
+import io.agentsync.model.report.ReopenReport;
+import io.agentsync.model.report.Stop;
 import io.agentsync.model.report.StopWatcher;
-import io.agentsync.internal.inspect.JobCanceling;
-import io.agentsync.journal.JournalStore;
-import io.agentsync.journal.JournalName;
+import io.agentsync.model.text.FreeText;
+import io.agentsync.model.text.Scope;
 import java.util.List;
-/** Cancels, reopens and watches one job, for both the SDK and {@code sync-diag}. This class is thread-safe. */
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Function;
+
+/**
+ * Cancels, reopens and watches one job, for both the SDK and {@code sync-diag}. This class is
+ * thread-safe.
+ */
 public final class JobAdmin {
 
   private final StoreView store;
   private final StoreHandle handle;
   private final TimeSource time;
- private final Function<GatherSnapshot, GatherOutcomes> explain;
- private final String id;
+  private final Function<GatherSnapshot, GatherOutcomes> explain;
+  private final String id;
   private final JobCanceling canceling;
   private final JobReopening reopening;
 
-  JobAdmin(JournalStore store, StoreHandle handle, TimeSource time, String id, String operator, Function<GatherSnapshot, GatherOutcomes> explain) {
- this.time = time;
- this.explain = explain;
+  JobAdmin(
+      JournalStore store,
+      StoreHandle handle,
+      TimeSource time,
+      String id,
+      String operator,
+      Function<GatherSnapshot, GatherOutcomes> explain) {
+    this.time = time;
+    this.explain = explain;
     this.store = StoreView.of(store);
     this.handle = handle;
     this.id = id;
@@ -68,7 +77,14 @@ public final class JobAdmin {
   public void requireKnown() {
     if (!exists()) {
       List<String> near = NearNames.of(id, JobJournals.current(store));
-      throw new InvalidRequestException("There is no job \"%s\" in %s%s".formatted(id, store.location(), near.isEmpty() ? ". Check the job's ID and the store." : NearNames.question(near)));
+      throw new InvalidRequestException(
+          "There is no job \"%s\" in %s%s"
+              .formatted(
+                  id,
+                  store.location(),
+                  near.isEmpty()
+                      ? ". Check the job's ID and the store."
+                      : NearNames.question(near)));
     }
   }
 
@@ -93,7 +109,10 @@ public final class JobAdmin {
   }
 
   private static Optional<String> stored(Optional<String> reason) {
-    return Arguments.require("reason", reason).map(String::strip).filter(it -> !it.isEmpty()).map(FreeText::reason);
+    return Arguments.require("reason", reason)
+        .map(String::strip)
+        .filter(it -> !it.isEmpty())
+        .map(FreeText::reason);
   }
 
   /**
@@ -107,31 +126,35 @@ public final class JobAdmin {
     requireKnown();
     Optional<Cancellation> canceled = cancellation();
     if (canceled.isPresent()) {
-      throw new InvalidRequestException("Job %s in %s was canceled by %s, so it cannot be reopened. Start a job with a new ID.".formatted(id, store.location(), canceled.get().actor()));
+      throw new InvalidRequestException(
+          "Job %s in %s was canceled by %s, so it cannot be reopened. Start a job with a new ID."
+              .formatted(id, store.location(), canceled.get().actor()));
     }
     return reopening.run(gatherId, dryRun);
   }
 
   /**
    * Watches for the cancellation of the job, and for the end of a gather if one is given. What this
-   * process does from now on is noticed immediately, and anything else after about a second. An outage
-   * of the store is never a reason to stop. The caller must close the watch.
+   * process does from now on is noticed immediately, and anything else after about a second. An
+   * outage of the store is never a reason to stop. The caller must close the watch.
    *
    * @param listener called at most once, on a library thread that it must not block
    */
   public StopWatcher watch(Optional<String> gatherId, Consumer<Stop> listener) {
     return handle.session().jobs().watch(id, gatherId.map(this::gather), listener);
- }
+  }
 
- /** Returns the outcome of one attempt of a gather; empty if that attempt is open or unknown. */
- public Optional<Gathered<Object>> outcome(String gatherId, long attempt) {
-   return new SyncPointReader(SyncPointJournals.KIND, store).read(gather(gatherId))
-     .flatMap(reading -> reading.state().attempt(attempt))
-     .map(it -> explain.apply(GatherSnapshot.of(gatherId, Optional.of(id), it, time.now())))
-     .flatMap(it -> it.result().map(result -> new Gathered<>(result, it.status(), Object.class)));
- }
+  /** Returns the outcome of one attempt of a gather; empty if that attempt is open or unknown. */
+  public Optional<Gathered<Object>> outcome(String gatherId, long attempt) {
+    return new SyncPointReader(SyncPointJournals.KIND, store)
+        .read(gather(gatherId))
+        .flatMap(reading -> reading.state().attempt(attempt))
+        .map(it -> explain.apply(GatherSnapshot.of(gatherId, Optional.of(id), it, time.now())))
+        .flatMap(
+            it -> it.result().map(result -> new Gathered<>(result, it.status(), Object.class)));
+  }
 
- private JournalName gather(String gatherId) {
-   return SyncSpaces.gathers(Scope.ofJob(id)).journal(Names.require("gather ID", gatherId));
-}
+  private JournalName gather(String gatherId) {
+    return SyncSpaces.gathers(Scope.ofJob(id)).journal(Names.require("gather ID", gatherId));
+  }
 }

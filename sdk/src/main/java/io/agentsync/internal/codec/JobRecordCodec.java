@@ -1,11 +1,12 @@
 package io.agentsync.internal.codec;
 
-import io.agentsync.model.Names;
 import io.agentsync.internal.syncpoint.JobRecord;
 import io.agentsync.internal.syncpoint.JobRecord.Cancel;
-import io.agentsync.internal.syncpoint.JobRecord.Past;
-import io.agentsync.internal.syncpoint.JobRecord.Current;
 import io.agentsync.internal.syncpoint.JobRecord.Checked;
+import io.agentsync.internal.syncpoint.JobRecord.Current;
+import io.agentsync.internal.syncpoint.JobRecord.Past;
+import io.agentsync.model.Names;
+
 /** Converts the records that describe jobs as a whole to JSON and back. */
 public final class JobRecordCodec {
 
@@ -15,7 +16,10 @@ public final class JobRecordCodec {
   public static byte[] encode(JobRecord record) {
     FieldWriter out = new FieldWriter();
     if (record instanceof Cancel it) {
-      out.put("kind", "cancel").put("op", it.op()).put("actor", it.actor()).put("reason", it.reason());
+      out.put("kind", "cancel")
+          .put("op", it.op())
+          .put("actor", it.actor())
+          .put("reason", it.reason());
     } else if (record instanceof Past it) {
       out.put("kind", "past").put("job", it.job()).put("used", Timestamps.write(it.used()));
     } else {
@@ -29,7 +33,8 @@ public final class JobRecordCodec {
     FieldReader in = FieldReader.of(Json.read(line));
     return switch (in.text("kind")) {
       case "current" -> new Current(in.time("at"));
-      case "cancel" -> new Cancel(in.id("op"), in.text("actor"), in.optionalText("reason"), in.time("at"));
+      case "cancel" ->
+          new Cancel(in.id("op"), in.text("actor"), in.optionalText("reason"), in.time("at"));
       case "past" -> new Past(job(in), in.time("used"), in.time("at"));
       case "checked" -> new Checked(in.time("at"));
       default -> throw new DamagedRecordException("is of an unknown kind");

@@ -1,32 +1,33 @@
 package io.agentsync.internal.follow;
 
-import io.agentsync.journal.JournalStore.StoreLock;
-import java.util.ArrayList;
+import io.agentsync.internal.codec.DamagedRecordException;
+import io.agentsync.internal.codec.JobRecordCodec;
+import io.agentsync.internal.syncpoint.JobRecord;
+import io.agentsync.internal.syncpoint.JobRecord.Cancel;
+import io.agentsync.internal.syncpoint.JobRecord.Current;
+import io.agentsync.internal.syncpoint.JobRecord.Past;
 import io.agentsync.internal.view.StoreView;
 import io.agentsync.internal.view.SyncSpaces;
 import io.agentsync.journal.Journal;
-import java.util.TreeMap;
+import io.agentsync.journal.JournalName;
+import io.agentsync.journal.JournalStore;
+import io.agentsync.journal.JournalStore.StoreLock;
+import io.agentsync.journal.Space;
+import io.agentsync.model.Durability;
+import io.agentsync.model.Problem;
 import io.agentsync.model.StoreException;
 import io.agentsync.model.report.Cancellation;
 import java.time.Instant;
-import io.agentsync.internal.syncpoint.JobRecord;
-import java.util.TreeSet;
-import io.agentsync.model.Durability;
-import io.agentsync.internal.codec.DamagedRecordException;
-import java.util.Optional;
-import io.agentsync.model.Problem;
-import io.agentsync.journal.Space;
-import java.util.Map;
-import java.util.Set;
-import java.util.function.Predicate;
-import java.util.function.Consumer;
-import io.agentsync.journal.JournalStore;
-import io.agentsync.internal.codec.JobRecordCodec;
-import io.agentsync.journal.JournalName;
+import java.util.ArrayList;
 import java.util.List;
-import io.agentsync.internal.syncpoint.JobRecord.Cancel;
-import io.agentsync.internal.syncpoint.JobRecord.Past;
-import io.agentsync.internal.syncpoint.JobRecord.Current;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+
 /** The journals that say which jobs are current, canceled or in the history (JOB-5, JOB-8). */
 public final class JobJournals {
 
@@ -39,7 +40,12 @@ public final class JobJournals {
   public static final Space PAST = Space.of("pastjobs");
 
   /** The kinds of the spaces that each job has. */
-  public static final List<String> KINDS = List.of(SyncSpaces.JOB_GATHERS, SyncSpaces.JOB_POINTS, AgentJournals.OF_JOBS, ActivityJournals.OF_JOBS);
+  public static final List<String> KINDS =
+      List.of(
+          SyncSpaces.JOB_GATHERS,
+          SyncSpaces.JOB_POINTS,
+          AgentJournals.OF_JOBS,
+          ActivityJournals.OF_JOBS);
 
   private JobJournals() {}
 
@@ -60,7 +66,9 @@ public final class JobJournals {
     return entry.isPresent();
   }
 
-  /** Returns the sorted IDs of the jobs that are in the history, and have not become current again. */
+  /**
+   * Returns the sorted IDs of the jobs that are in the history, and have not become current again.
+   */
   public static List<String> past(StoreView store) {
     List<JournalName> lists = store.list(PAST);
     StoreView batch = store.prefetch(lists);
@@ -88,7 +96,8 @@ public final class JobJournals {
   /** Returns the cancellation of a job, if it has one. */
   public static Optional<Cancellation> cancellation(StoreView store, String job) {
     JournalName name = CANCELED.journal(job);
-    return firstCancel(read(store.prefetch(List.of(name)), name, damage -> {})).map(it -> it.of(job));
+    return firstCancel(read(store.prefetch(List.of(name)), name, damage -> {}))
+        .map(it -> it.of(job));
   }
 
   /** Returns the cancellation in an open journal of {@link #CANCELED}. */
@@ -103,7 +112,8 @@ public final class JobJournals {
 
   /** Returns the cancellations of some jobs, by ID. */
   public static Map<String, Cancellation> cancellations(StoreView store, Predicate<String> jobs) {
-    List<JournalName> names = store.list(CANCELED).stream().filter(it -> jobs.test(it.id())).toList();
+    List<JournalName> names =
+        store.list(CANCELED).stream().filter(it -> jobs.test(it.id())).toList();
     StoreView batch = store.prefetch(names);
     Map<String, Cancellation> found = new TreeMap<>();
     names.forEach(name -> cancellation(batch, name.id()).ifPresent(it -> found.put(name.id(), it)));
@@ -114,14 +124,25 @@ public final class JobJournals {
     return records.stream().filter(Cancel.class::isInstance).map(Cancel.class::cast).findFirst();
   }
 
-  /** Gives a job its entry in the index. The entry need not be durable, because a cleanup restores it. */
+  /**
+   * Gives a job its entry in the index. The entry need not be durable, because a cleanup restores
+   * it.
+   */
   public static void enter(JournalStore store, String job, Instant now) {
     List<byte[]> record = List.of(JobRecordCodec.encode(new Current(now)));
-List<Journal> created = store.createNew(Map.of(CURRENT.journal(job), record));
-created.forEach(Journal::close);
-if (created.isEmpty()) { try (Journal entry = store.create(CURRENT.journal(job))) { entry.appendUnconfirmed(record); } } }
+    List<Journal> created = store.createNew(Map.of(CURRENT.journal(job), record));
+    created.forEach(Journal::close);
+    if (created.isEmpty()) {
+      try (Journal entry = store.create(CURRENT.journal(job))) {
+        entry.appendUnconfirmed(record);
+      }
+    }
+  }
 
-/** Cancels a job unless it is canceled already, and returns the record that counts once that is durable. */
+  /**
+   * Cancels a job unless it is canceled already, and returns the record that counts once that is
+   * durable.
+   */
   public static Cancel cancel(JournalStore store, String job, Cancel record) {
     try (Journal journal = store.create(CANCELED.journal(job))) {
       for (int tries = 0; tries < JournalFollower.MOST_APPENDS; tries++) {
@@ -132,12 +153,16 @@ if (created.isEmpty()) { try (Journal entry = store.create(CURRENT.journal(job))
         }
         journal.append(List.of(JobRecordCodec.encode(record)));
       }
-      throw new StoreException(journal.place(), "does not keep the cancellation; check whether another program is writing to it", null);
+      throw new StoreException(
+          journal.place(),
+          "does not keep the cancellation; check whether another program is writing to it",
+          null);
     }
   }
 
   /** Appends records to a list in {@link #PAST}, and makes them durable. */
-  public static void append(JournalStore store, JournalName list, List<? extends JobRecord> records) {
+  public static void append(
+      JournalStore store, JournalName list, List<? extends JobRecord> records) {
     try (Journal journal = store.create(list)) {
       journal.append(records.stream().map(JobRecordCodec::encode).toList());
       makeDurable(store, journal);

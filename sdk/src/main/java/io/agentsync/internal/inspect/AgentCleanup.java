@@ -1,6 +1,5 @@
 package io.agentsync.internal.inspect;
 
-import io.agentsync.model.text.Scope;
 import io.agentsync.internal.follow.AgentJournals;
 import io.agentsync.internal.follow.JournalReader;
 import io.agentsync.internal.follow.SignsOfLifeReader;
@@ -20,6 +19,7 @@ import io.agentsync.journal.JournalStore.StoreLock;
 import io.agentsync.model.CleanupReport.Kind;
 import io.agentsync.model.Moment;
 import io.agentsync.model.StoreException;
+import io.agentsync.model.text.Scope;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -46,7 +46,7 @@ public final class AgentCleanup {
   private final Moment now;
   private final CleanupLog log;
   private final Scope scope;
- private final StartedWorkers started;
+  private final StartedWorkers started;
 
   /**
    * Prepares a cleanup.
@@ -69,7 +69,11 @@ public final class AgentCleanup {
    * @param maxAge as above; empty to remove none
    */
   AgentCleanup(
-      JournalStore store, Scope scope, Supplier<RegisteredAgents> agents, GroupRemoval together, Optional<Duration> maxAge,
+      JournalStore store,
+      Scope scope,
+      Supplier<RegisteredAgents> agents,
+      GroupRemoval together,
+      Optional<Duration> maxAge,
       boolean dryRun,
       Moment now,
       CleanupLog log) {
@@ -82,12 +86,13 @@ public final class AgentCleanup {
     this.now = now;
     this.log = log;
     this.scope = scope;
- this.started = new StartedWorkers(current, scope, log::unreadJournal); }
+    this.started = new StartedWorkers(current, scope, log::unreadJournal);
+  }
 
- /** Returns the same cleanup for the registry that a scope uses. */
- public AgentCleanup in(Scope other) {
-   return new AgentCleanup(store, other, agents, together, maxAge, dryRun, now, log);
- }
+  /** Returns the same cleanup for the registry that a scope uses. */
+  public AgentCleanup in(Scope other) {
+    return new AgentCleanup(store, other, agents, together, maxAge, dryRun, now, log);
+  }
 
   /**
    * Runs the cleanup.
@@ -104,7 +109,8 @@ public final class AgentCleanup {
 
   void clean() {
     StoreView view = current.whole();
-    for (List<JournalName> names : current.groups(AgentJournals.all(view, scope, stray -> {}), AT_ONCE)) {
+    for (List<JournalName> names :
+        current.groups(AgentJournals.all(view, scope, stray -> {}), AT_ONCE)) {
       Map<JournalName, AgentState> stale = findStale(read(view.prefetch(names), names));
       for (List<JournalName> group : current.groups(stale.keySet(), GroupRemoval.SIZE)) {
         Map<JournalName, AgentState> states = new LinkedHashMap<>();
@@ -113,7 +119,8 @@ public final class AgentCleanup {
       }
     }
     // The activity of a job's agents is deleted with the job.
- if (!dryRun && !scope.isJob()) { new ActivityCleanup(store).run();
+    if (!dryRun && !scope.isJob()) {
+      new ActivityCleanup(store).run();
     }
   }
 

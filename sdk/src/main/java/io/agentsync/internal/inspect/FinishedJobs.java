@@ -1,22 +1,26 @@
 package io.agentsync.internal.inspect;
 
-import io.agentsync.internal.syncpoint.Gather;
-import io.agentsync.model.SyncState;
-import io.agentsync.internal.registry.AgentState;
-import io.agentsync.model.Moment;
-import io.agentsync.model.CleanupOptions;
-import java.time.Instant;
-import java.time.Duration;
-import io.agentsync.internal.registry.AgentRecord.Deregister;
-import io.agentsync.journal.JournalName;
-import io.agentsync.internal.syncpoint.End;
-import io.agentsync.internal.syncpoint.SyncPoint;
 import io.agentsync.internal.inspect.StoreCleanup.CleanupLog;
+import io.agentsync.internal.registry.AgentRecord.Deregister;
+import io.agentsync.internal.registry.AgentState;
+import io.agentsync.internal.syncpoint.End;
+import io.agentsync.internal.syncpoint.Gather;
 import io.agentsync.internal.syncpoint.Generation;
+import io.agentsync.internal.syncpoint.SyncPoint;
+import io.agentsync.journal.JournalName;
+import io.agentsync.model.CleanupOptions;
+import io.agentsync.model.Moment;
+import io.agentsync.model.SyncState;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
-/** Decides which current jobs a cleanup moves to the history (JOB-8), and reports why others stay. */
-record FinishedJobs(CleanupOptions options, UncollectedGathers uncollected, Moment now, CleanupLog log) {
+
+/**
+ * Decides which current jobs a cleanup moves to the history (JOB-8), and reports why others stay.
+ */
+record FinishedJobs(
+    CleanupOptions options, UncollectedGathers uncollected, Moment now, CleanupLog log) {
 
   /** Keeps a job whose first call has made the entry, and is about to write its first record. */
   private static final Duration TO_BEGIN = Duration.ofMinutes(1);
@@ -27,7 +31,8 @@ record FinishedJobs(CleanupOptions options, UncollectedGathers uncollected, Mome
       return Optional.empty();
     }
     Optional<String> running = lives.runningAgent(job);
-    Optional<String> reason = job.cancellation().isPresent() ? ofCanceled(job) : ofOther(job, running.isPresent());
+    Optional<String> reason =
+        job.cancellation().isPresent() ? ofCanceled(job) : ofOther(job, running.isPresent());
     if (reason.isPresent() && running.isPresent()) {
       log.skippedJob(job.id(), "its agent %s may still be running".formatted(running.get()));
       return Optional.empty();
@@ -36,7 +41,9 @@ record FinishedJobs(CleanupOptions options, UncollectedGathers uncollected, Mome
   }
 
   private Optional<String> ofCanceled(JobContents job) {
-    return job.cancellation().filter(any -> isWanted(job, SyncState.COMPLETED)).map(it -> "it was canceled by " + it.actor());
+    return job.cancellation()
+        .filter(any -> isWanted(job, SyncState.COMPLETED))
+        .map(it -> "it was canceled by " + it.actor());
   }
 
   private Optional<String> ofOther(JobContents job, boolean anyRunning) {
@@ -53,16 +60,20 @@ record FinishedJobs(CleanupOptions options, UncollectedGathers uncollected, Mome
       return ofEnded(job, job.agents().values().stream().anyMatch(FinishedJobs::hasFailed));
     }
     Duration age = age(job.entered().orElse(Instant.EPOCH));
-    return age.compareTo(TO_BEGIN) >= 0 && isOld(age) ? Optional.of("it is empty") : Optional.empty();
+    return age.compareTo(TO_BEGIN) >= 0 && isOld(age)
+        ? Optional.of("it is empty")
+        : Optional.empty();
   }
 
   /** An agent that is still registered, but not running, has died. */
   private static boolean hasFailed(AgentState agent) {
-    return agent.registration().filter(it -> !it.endsWithClient()).isPresent() || agent.deregistered().flatMap(Deregister::failure).isPresent();
+    return agent.registration().filter(it -> !it.endsWithClient()).isPresent()
+        || agent.deregistered().flatMap(Deregister::failure).isPresent();
   }
 
   private Optional<String> ofEnded(JobContents job, boolean failed) {
-    return Optional.of(failed ? "it has failed" : "it has completed").filter(any -> isWanted(job, failed ? SyncState.ERROR : SyncState.COMPLETED));
+    return Optional.of(failed ? "it has failed" : "it has completed")
+        .filter(any -> isWanted(job, failed ? SyncState.ERROR : SyncState.COMPLETED));
   }
 
   /** An uncollected gather goes by its own age, whatever its state (G-9). */
@@ -79,7 +90,13 @@ record FinishedJobs(CleanupOptions options, UncollectedGathers uncollected, Mome
         reason = Optional.of(words);
       }
     }
-    boolean othersWanted = job.newest().filter(it -> !uncollected.contains(it)).allMatch(it -> endedLongAgo(it) && (it.completed() || options.states().contains(SyncState.ERROR)));
+    boolean othersWanted =
+        job.newest()
+            .filter(it -> !uncollected.contains(it))
+            .allMatch(
+                it ->
+                    endedLongAgo(it)
+                        && (it.completed() || options.states().contains(SyncState.ERROR)));
     return othersWanted ? reason : Optional.empty();
   }
 
@@ -87,7 +104,9 @@ record FinishedJobs(CleanupOptions options, UncollectedGathers uncollected, Mome
     return options.states().contains(state)
         && job.cancellation().stream().allMatch(it -> isOld(age(it.at())))
         && job.newest().allMatch(this::endedLongAgo)
-        && job.agents().values().stream().flatMap(it -> it.changes().stream()).allMatch(it -> isOld(it.at().elapsedUntil(now)));
+        && job.agents().values().stream()
+            .flatMap(it -> it.changes().stream())
+            .allMatch(it -> isOld(it.at().elapsedUntil(now)));
   }
 
   private boolean endedLongAgo(Generation generation) {

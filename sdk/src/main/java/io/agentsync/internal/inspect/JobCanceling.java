@@ -1,43 +1,52 @@
 package io.agentsync.internal.inspect;
 
-import io.agentsync.model.StoreUnreachableException;
-import io.agentsync.internal.session.StoreHandle;
-import java.util.ArrayList;
-import java.util.Optional;
-import io.agentsync.model.Problem;
-import io.agentsync.model.text.Scope;
-import io.agentsync.internal.session.StoreSession;
-import io.agentsync.internal.view.StoreView;
-import io.agentsync.internal.session.watch.SessionJobs;
-import io.agentsync.internal.view.SyncSpaces;
+import io.agentsync.internal.follow.JobJournals;
 import io.agentsync.internal.follow.SyncPointReader;
-import java.util.Map;
+import io.agentsync.internal.session.StoreHandle;
+import io.agentsync.internal.session.StoreSession;
+import io.agentsync.internal.session.watch.SessionJobs;
 import io.agentsync.internal.syncpoint.Generation;
-import java.util.LinkedHashMap;
+import io.agentsync.internal.syncpoint.JobRecord.Cancel;
+import io.agentsync.internal.view.StoreView;
+import io.agentsync.internal.view.SyncSpaces;
+import io.agentsync.journal.JournalName;
+import io.agentsync.journal.JournalStore;
+import io.agentsync.model.Problem;
+import io.agentsync.model.StoreException;
+import io.agentsync.model.StoreUnreachableException;
 import io.agentsync.model.TimeSource;
 import io.agentsync.model.report.CancelReport;
-import io.agentsync.model.StoreException;
-import io.agentsync.internal.follow.JobJournals;
-import java.util.Comparator;
-import io.agentsync.model.report.Cancellation;
-import io.agentsync.journal.JournalStore;
-import io.agentsync.journal.JournalName;
-import java.util.List;
-import io.agentsync.internal.syncpoint.JobRecord.Cancel;
 import io.agentsync.model.report.CancelReport.EndedWait;
+import io.agentsync.model.report.Cancellation;
+import io.agentsync.model.text.Scope;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 
 /** Cancels a job in the name of an operator, or previews that (JOB-5). */
-public record JobCanceling(JournalStore store, StoreHandle handle, TimeSource time, String job, String operator) {
+public record JobCanceling(
+    JournalStore store, StoreHandle handle, TimeSource time, String job, String operator) {
 
   /** Returns what {@link #cancel} would do, and writes nothing. */
   public CancelReport preview(Optional<String> reason) {
     Optional<Cancellation> earlier = JobJournals.cancellation(StoreView.of(store), job);
     List<Problem> problems = new ArrayList<>();
     List<EndedWait> open = List.copyOf(openWaits(problems).values());
-    return new CancelReport(earlier.orElseGet(() -> new Cancellation(job, operator, reason, time.now().wall())), earlier.isPresent(), true, open, problems);
+    return new CancelReport(
+        earlier.orElseGet(() -> new Cancellation(job, operator, reason, time.now().wall())),
+        earlier.isPresent(),
+        true,
+        open,
+        problems);
   }
 
-  /** Records the cancellation and aborts the open waits, including any that an earlier caller has left. */
+  /**
+   * Records the cancellation and aborts the open waits, including any that an earlier caller has
+   * left.
+   */
   public CancelReport cancel(Optional<String> reason) {
     StoreSession session = handle.session();
     session.jobs().enter(job);
@@ -52,10 +61,14 @@ public record JobCanceling(JournalStore store, StoreHandle handle, TimeSource ti
       session.jobs().canceled(first.of(job));
     }
     List<EndedWait> ended = new ArrayList<>();
-    open.forEach((name, wait) -> attempt(problems, () -> {
-      session.run(name, SessionJobs.ending(first.of(job)));
-      ended.add(wait);
-    }));
+    open.forEach(
+        (name, wait) ->
+            attempt(
+                problems,
+                () -> {
+                  session.run(name, SessionJobs.ending(first.of(job)));
+                  ended.add(wait);
+                }));
     return new CancelReport(first.of(job), !first.op().equals(own.op()), false, ended, problems);
   }
 
@@ -67,7 +80,13 @@ public record JobCanceling(JournalStore store, StoreHandle handle, TimeSource ti
     SyncPointReader reader = new SyncPointReader(StoreView.of(store).prefetch(names));
     Map<JournalName, EndedWait> open = new LinkedHashMap<>();
     for (JournalName name : names) {
-      attempt(problems, () -> reader.read(name).flatMap(it -> it.state().open()).ifPresent(it -> open.put(name, ended(name, it))));
+      attempt(
+          problems,
+          () ->
+              reader
+                  .read(name)
+                  .flatMap(it -> it.state().open())
+                  .ifPresent(it -> open.put(name, ended(name, it))));
     }
     return open;
   }

@@ -1,37 +1,39 @@
 package io.agentsync.internal.inspect;
 
-import java.util.Set;
-import io.agentsync.model.Durations;
-import java.util.function.Predicate;
-import java.util.Objects;
-import java.util.ArrayList;
-import io.agentsync.model.CleanupOptions;
-import java.util.TreeSet;
-import io.agentsync.internal.view.StoreView;
-import io.agentsync.internal.inspect.StoreCleanup.CleanupLog;
-import io.agentsync.internal.syncpoint.Generation;
-import java.util.Optional;
-import io.agentsync.model.TimeSource;
-import java.util.LinkedHashMap;
-import java.time.temporal.ChronoUnit;
-import io.agentsync.journal.JournalStore;
-import io.agentsync.model.Moment;
-import java.util.function.BiConsumer;
-import java.util.stream.Collectors;
-import java.time.Duration;
-import io.agentsync.journal.JournalName;
-import java.util.Map;
-import java.util.List;
 import io.agentsync.internal.follow.JobJournals;
+import io.agentsync.internal.inspect.StoreCleanup.CleanupLog;
 import io.agentsync.internal.syncpoint.Barrier;
+import io.agentsync.internal.syncpoint.Generation;
 import io.agentsync.internal.syncpoint.JobRecord.Past;
+import io.agentsync.internal.view.StoreView;
+import io.agentsync.journal.JournalName;
+import io.agentsync.journal.JournalStore;
+import io.agentsync.model.CleanupOptions;
 import io.agentsync.model.CleanupReport.Kind;
+import io.agentsync.model.Durations;
+import io.agentsync.model.Moment;
+import io.agentsync.model.TimeSource;
+import java.time.Duration;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.BiConsumer;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+
 /**
  * The part of a cleanup that concerns jobs (JOB-8). A job passes through three stages:
  *
  * <ol>
  *   <li>It is current, until {@link FinishedJobs} selects it.
- *   <li>It is listed in {@link PastJobs}, until it expires and {@link JobRemoval} removes its journals.
+ *   <li>It is listed in {@link PastJobs}, until it expires and {@link JobRemoval} removes its
+ *       journals.
  *   <li>It is listed nowhere and has no journals, and {@link JobRemains} deletes the rest.
  * </ol>
  *
@@ -53,7 +55,13 @@ final class JobCleanup {
    *
    * @param keepOpen ends a generation if it is overdue
    */
-  JobCleanup(JournalStore store, CleanupOptions options, UncollectedGathers uncollected, BiConsumer<JournalName, Generation> keepOpen, TimeSource time, CleanupLog log) {
+  JobCleanup(
+      JournalStore store,
+      CleanupOptions options,
+      UncollectedGathers uncollected,
+      BiConsumer<JournalName, Generation> keepOpen,
+      TimeSource time,
+      CleanupLog log) {
     this.store = store;
     this.options = options;
     this.now = uncollected.now();
@@ -78,20 +86,23 @@ final class JobCleanup {
   void run(Optional<String> only, Duration historyAge) {
     Predicate<String> selected = job -> only.map(job::equals).orElse(true);
     StoreView view = only.isPresent() ? StoreView.of(store) : StoreView.of(store).whole();
-    Set<String> unlisted = new TreeSet<>(only.map(Set::of).orElseGet(() -> JobRemains.allJobs(view)));
-    Set<String> current = new TreeSet<>(JobJournals.current(view).stream().filter(selected).toList());
+    Set<String> unlisted =
+        new TreeSet<>(only.map(Set::of).orElseGet(() -> JobRemains.allJobs(view)));
+    Set<String> current =
+        new TreeSet<>(JobJournals.current(view).stream().filter(selected).toList());
     PastJobs past = new PastJobs(store, now.wall(), log);
     unlisted.removeIf(job -> current.contains(job) || past.contains(job));
     List<String> removed = new ArrayList<>();
     for (String job : unlisted) {
-      log.attempt(() -> {
-        if (JobContents.journals(view, job).isEmpty()) {
-          removed.add(job);
-        } else {
-          restore(job, past);
-          current.add(job);
-        }
-      });
+      log.attempt(
+          () -> {
+            if (JobContents.journals(view, job).isEmpty()) {
+              removed.add(job);
+            } else {
+              restore(job, past);
+              current.add(job);
+            }
+          });
     }
     current.forEach(past::drop);
     JobContents.groups(current).forEach(group -> archive(group, past));
@@ -113,18 +124,19 @@ final class JobCleanup {
     JobLives lives = new JobLives(store, jobs, now);
     Map<String, String> reasons = new LinkedHashMap<>();
     for (JobContents job : jobs) {
-      log.attempt(() -> {
-        Optional<String> reason = finished.reason(job, lives);
-        if (reason.isEmpty()) {
-          keep(job);
-          return;
-        }
-        if (!options.dryRun()) {
-          removal.releaseAgents(job);
-        }
-        past.add(job);
-        reasons.put(job.id(), reason.get());
-      });
+      log.attempt(
+          () -> {
+            Optional<String> reason = finished.reason(job, lives);
+            if (reason.isEmpty()) {
+              keep(job);
+              return;
+            }
+            if (!options.dryRun()) {
+              removal.releaseAgents(job);
+            }
+            past.add(job);
+            reasons.put(job.id(), reason.get());
+          });
     }
     if (!options.dryRun() && !reasons.isEmpty()) {
       past.flush();
@@ -138,7 +150,13 @@ final class JobCleanup {
     keepSessions(job);
     // In a canceled job, a timeout would blame the missing agents.
     if (job.cancellation().isEmpty()) {
-      job.waits().forEach((name, point) -> point.open().filter(it -> !finished.uncollected().contains(it)).ifPresent(it -> keepOpen.accept(name, it)));
+      job.waits()
+          .forEach(
+              (name, point) ->
+                  point
+                      .open()
+                      .filter(it -> !finished.uncollected().contains(it))
+                      .ifPresent(it -> keepOpen.accept(name, it)));
     }
   }
 
@@ -146,8 +164,12 @@ final class JobCleanup {
   private void unlist(List<JobContents> jobs, PastJobs past) {
     List<String> ids = jobs.stream().map(JobContents::id).toList();
     JobJournals.delete(store, ids.stream().map(JobJournals.CURRENT::journal).toList());
-    Map<String, Map<JournalName, String>> marks = JobContents.readAll(store, ids, log).stream().collect(Collectors.toMap(JobContents::id, JobContents::marks));
-    jobs.stream().filter(it -> !it.marks().equals(marks.get(it.id()))).forEach(it -> usedAgain(it, past));
+    Map<String, Map<JournalName, String>> marks =
+        JobContents.readAll(store, ids, log).stream()
+            .collect(Collectors.toMap(JobContents::id, JobContents::marks));
+    jobs.stream()
+        .filter(it -> !it.marks().equals(marks.get(it.id())))
+        .forEach(it -> usedAgain(it, past));
   }
 
   /** Returns the jobs whose journals have been removed. */
@@ -156,14 +178,16 @@ final class JobCleanup {
     JobLives lives = new JobLives(store, jobs, now);
     List<String> removed = new ArrayList<>();
     for (JobContents job : jobs) {
-      log.attempt(() -> {
-        if (isUnused(job, Objects.requireNonNull(lines.get(job.id())), lives) && (options.dryRun() || remove(job))) {
-          past.drop(job.id());
-          removed.add(job.id());
-        } else {
-          usedAgain(job, past);
-        }
-      });
+      log.attempt(
+          () -> {
+            if (isUnused(job, Objects.requireNonNull(lines.get(job.id())), lives)
+                && (options.dryRun() || remove(job))) {
+              past.drop(job.id());
+              removed.add(job.id());
+            } else {
+              usedAgain(job, past);
+            }
+          });
     }
     return removed;
   }
@@ -172,7 +196,8 @@ final class JobCleanup {
     return !job.lastUse().truncatedTo(ChronoUnit.MILLIS).isAfter(line.used())
         && !lives.anyWaiting(job)
         && lives.runningAgent(job).isEmpty()
-        && (job.cancellation().isPresent() || job.newest().noneMatch(it -> it.open() && it instanceof Barrier));
+        && (job.cancellation().isPresent()
+            || job.newest().noneMatch(it -> it.open() && it instanceof Barrier));
   }
 
   private boolean remove(JobContents job) {

@@ -1,42 +1,48 @@
 package io.agentsync.internal.inspect;
 
-import io.agentsync.model.StoreException;
-import io.agentsync.internal.follow.JournalReader;
-import java.util.ArrayList;
-import io.agentsync.internal.registry.AgentState;
-import java.time.Instant;
-import java.util.HashMap;
-import java.util.stream.Stream;
-import io.agentsync.internal.view.StoreView;
-import io.agentsync.model.report.Cancellation;
-import io.agentsync.internal.inspect.StoreCleanup.CleanupLog;
-import io.agentsync.internal.syncpoint.Generation;
-import java.util.stream.IntStream;
-import java.util.Optional;
-import java.util.Collections;
 import io.agentsync.internal.follow.AgentJournals;
-import java.util.LinkedHashMap;
-import io.agentsync.internal.syncpoint.Gather;
-import io.agentsync.internal.follow.SyncPointReader;
-import io.agentsync.internal.syncpoint.JobRecord;
-import io.agentsync.journal.JournalStore;
-import io.agentsync.internal.view.SyncSpaces;
-import io.agentsync.model.Problem;
-import io.agentsync.internal.registry.Registration;
-import io.agentsync.journal.JournalName;
-import java.util.List;
-import io.agentsync.internal.syncpoint.SyncPoint;
 import io.agentsync.internal.follow.JobJournals;
+import io.agentsync.internal.follow.JournalReader;
+import io.agentsync.internal.follow.SyncPointReader;
+import io.agentsync.internal.inspect.StoreCleanup.CleanupLog;
+import io.agentsync.internal.registry.AgentState;
+import io.agentsync.internal.registry.Registration;
 import io.agentsync.internal.state.JournalState;
-import java.util.Map;
+import io.agentsync.internal.syncpoint.Gather;
+import io.agentsync.internal.syncpoint.Generation;
+import io.agentsync.internal.syncpoint.JobRecord;
+import io.agentsync.internal.syncpoint.SyncPoint;
+import io.agentsync.internal.view.StoreView;
+import io.agentsync.internal.view.SyncSpaces;
+import io.agentsync.journal.JournalName;
+import io.agentsync.journal.JournalStore;
+import io.agentsync.model.Problem;
+import io.agentsync.model.StoreException;
+import io.agentsync.model.report.Cancellation;
 import io.agentsync.model.text.Scope;
+import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
 /**
  * What a cleanup has read of one job. A journal in which nothing counts has a blank state.
  *
  * @param entered when the job got its entry in the index, if that is recorded
  */
-record JobContents(String id, Optional<Instant> entered, Optional<Cancellation> cancellation, Map<JournalName, SyncPoint> waits, Map<JournalName, AgentState> agents) {
+record JobContents(
+    String id,
+    Optional<Instant> entered,
+    Optional<Cancellation> cancellation,
+    Map<JournalName, SyncPoint> waits,
+    Map<JournalName, AgentState> agents) {
 
   /** Bounds the number of jobs that are in memory at the same time. */
   private static final int AT_ONCE = 2_000;
@@ -44,7 +50,9 @@ record JobContents(String id, Optional<Instant> entered, Optional<Cancellation> 
   /** Divides jobs into the groups that are read together. */
   static List<List<String>> groups(Collection<String> jobs) {
     List<String> all = List.copyOf(jobs);
-    return IntStream.iterate(0, from -> from < all.size(), from -> from + AT_ONCE).mapToObj(from -> all.subList(from, Math.min(all.size(), from + AT_ONCE))).toList();
+    return IntStream.iterate(0, from -> from < all.size(), from -> from + AT_ONCE)
+        .mapToObj(from -> all.subList(from, Math.min(all.size(), from + AT_ONCE)))
+        .toList();
   }
 
   /** Returns a new view for reading some jobs. It lists the whole store unless they are few. */
@@ -55,7 +63,10 @@ record JobContents(String id, Optional<Instant> entered, Optional<Cancellation> 
   /** Returns the journals of a job's sync points, gathers and agents. */
   static List<JournalName> journals(StoreView view, String job) {
     Scope scope = Scope.ofJob(job);
-    return Stream.of(SyncSpaces.syncPoints(scope), SyncSpaces.gathers(scope), AgentJournals.in(scope)).flatMap(space -> view.list(space).stream()).toList();
+    return Stream.of(
+            SyncSpaces.syncPoints(scope), SyncSpaces.gathers(scope), AgentJournals.in(scope))
+        .flatMap(space -> view.list(space).stream())
+        .toList();
   }
 
   /** Reads jobs together. Those that cannot be read are reported and omitted. */
@@ -74,21 +85,36 @@ record JobContents(String id, Optional<Instant> entered, Optional<Cancellation> 
     return found;
   }
 
-  private static JobContents read(StoreView view, String job, List<JournalName> names, CleanupLog log) {
+  private static JobContents read(
+      StoreView view, String job, List<JournalName> names, CleanupLog log) {
     Map<JournalName, SyncPoint> waits = new LinkedHashMap<>();
     Map<JournalName, AgentState> agents = new LinkedHashMap<>();
     for (JournalName name : names) {
       if (name.space().kind().equals(AgentJournals.OF_JOBS)) {
-        agents.put(name, new JournalReader<>(AgentJournals.KIND, view).read(name).map(it -> state(it, log)).orElseGet(AgentState::new));
+        agents.put(
+            name,
+            new JournalReader<>(AgentJournals.KIND, view)
+                .read(name)
+                .map(it -> state(it, log))
+                .orElseGet(AgentState::new));
       } else {
-        waits.put(name, new SyncPointReader(view).read(name).map(it -> state(it, log)).orElseGet(SyncPoint::new));
+        waits.put(
+            name,
+            new SyncPointReader(view)
+                .read(name)
+                .map(it -> state(it, log))
+                .orElseGet(SyncPoint::new));
       }
     }
-    Optional<Instant> entered = JobJournals.read(view, JobJournals.CURRENT.journal(job), log.problems::add).stream().map(JobRecord::at).findFirst();
+    Optional<Instant> entered =
+        JobJournals.read(view, JobJournals.CURRENT.journal(job), log.problems::add).stream()
+            .map(JobRecord::at)
+            .findFirst();
     return new JobContents(job, entered, JobJournals.cancellation(view, job), waits, agents);
   }
 
-  private static <S extends JournalState<?>> S state(JournalReader.Reading<S> reading, CleanupLog log) {
+  private static <S extends JournalState<?>> S state(
+      JournalReader.Reading<S> reading, CleanupLog log) {
     if (!reading.state().known() && !reading.problems().isEmpty()) {
       Problem first = reading.problems().get(0);
       throw new StoreException(first.path(), first.reason(), null);
@@ -104,19 +130,29 @@ record JobContents(String id, Optional<Instant> entered, Optional<Cancellation> 
 
   /** Returns the sessions that have arrived in open waits. */
   Stream<String> waitingSessions() {
-    return newest().filter(Generation::open).flatMap(it -> it.claims().stream()).flatMap(it -> it.session().stream());
+    return newest()
+        .filter(Generation::open)
+        .flatMap(it -> it.claims().stream())
+        .flatMap(it -> it.session().stream());
   }
 
   /** Returns the sessions that the job refers to. */
   Stream<String> sessions() {
-    return Stream.concat(waitingSessions(), agents.values().stream().flatMap(it -> it.registration().flatMap(Registration::session).stream()));
+    return Stream.concat(
+        waitingSessions(),
+        agents.values().stream()
+            .flatMap(it -> it.registration().flatMap(Registration::session).stream()));
   }
 
   /** Returns when an agent or operator last used the job. What a cleanup writes does not count. */
   Instant lastUse() {
     List<Instant> times = new ArrayList<>(List.of(Instant.EPOCH));
-    newest().forEach(it -> times.add(it.asGather().map(Gather::changedAt).orElse(it.openedAt()).wall()));
-    agents.values().forEach(agent -> agent.newest().ifPresent(it -> times.add(it.lastSeen().wall())));
+    newest()
+        .forEach(
+            it -> times.add(it.asGather().map(Gather::changedAt).orElse(it.openedAt()).wall()));
+    agents
+        .values()
+        .forEach(agent -> agent.newest().ifPresent(it -> times.add(it.lastSeen().wall())));
     cancellation.ifPresent(it -> times.add(it.at()));
     return Collections.max(times);
   }
@@ -125,11 +161,15 @@ record JobContents(String id, Optional<Instant> entered, Optional<Cancellation> 
   Map<JournalName, String> marks() {
     Map<JournalName, String> marks = new HashMap<>();
     waits.forEach((name, point) -> marks.put(name, mark(point)));
-    agents.forEach((name, agent) -> marks.put(name, agent.newest().map(Registration::op).orElse("")));
+    agents.forEach(
+        (name, agent) -> marks.put(name, agent.newest().map(Registration::op).orElse("")));
     return marks;
   }
 
   static String mark(SyncPoint point) {
-    return point.newest().map(it -> it.asGather().map(Gather::lastOp).orElse(it.nonce())).orElse("");
+    return point
+        .newest()
+        .map(it -> it.asGather().map(Gather::lastOp).orElse(it.nonce()))
+        .orElse("");
   }
 }

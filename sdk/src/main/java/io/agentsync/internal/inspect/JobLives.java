@@ -1,20 +1,23 @@
 package io.agentsync.internal.inspect;
 
-import java.util.Set;
-import io.agentsync.journal.SessionState;
-import io.agentsync.internal.registry.AgentLiveness;
-import io.agentsync.journal.JournalStore.Life;
 import io.agentsync.internal.follow.SignsOfLifeReader;
-import io.agentsync.journal.JournalStore;
-import io.agentsync.model.Moment;
-import java.util.stream.Collectors;
-import io.agentsync.model.Liveness;
-import io.agentsync.internal.registry.SignsOfLife;
+import io.agentsync.internal.registry.AgentLiveness;
 import io.agentsync.internal.registry.Registration;
+import io.agentsync.internal.registry.SignsOfLife;
+import io.agentsync.journal.JournalStore;
+import io.agentsync.journal.JournalStore.Life;
+import io.agentsync.journal.SessionState;
+import io.agentsync.model.Liveness;
+import io.agentsync.model.Moment;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-/** Finds out whether any process is still at work in some jobs. It reads their sessions together. */
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * Finds out whether any process is still at work in some jobs. It reads their sessions together.
+ */
 final class JobLives {
 
   private final Map<String, SessionState> sessions;
@@ -34,7 +37,10 @@ final class JobLives {
 
   /** Returns the name of an agent that may be running. */
   Optional<String> runningAgent(JobContents job) {
-    return job.agents().entrySet().stream().filter(it -> it.getValue().registration().filter(this::mayRun).isPresent()).map(it -> it.getKey().id()).findFirst();
+    return job.agents().entrySet().stream()
+        .filter(it -> it.getValue().registration().filter(this::mayRun).isPresent())
+        .map(it -> it.getKey().id())
+        .findFirst();
   }
 
   private boolean mayRun(Registration agent) {

@@ -1,29 +1,30 @@
 package io.agentsync.internal.inspect;
 
-import java.util.Set;
-import io.agentsync.internal.follow.AgentJournals;
-import java.util.HashSet;
-import io.agentsync.journal.Space;
-import io.agentsync.journal.JournalStore.Life;
-import io.agentsync.internal.follow.JournalFollower;
-import io.agentsync.journal.JournalStore;
-import java.util.ArrayList;
-import io.agentsync.model.Moment;
-import io.agentsync.internal.follow.JournalKind;
-import java.util.TreeSet;
-import java.time.Duration;
-import io.agentsync.journal.JournalName;
-import io.agentsync.internal.view.StoreView;
-import java.util.List;
-import io.agentsync.internal.follow.JobJournals;
-import io.agentsync.internal.inspect.StoreCleanup.CleanupLog;
-import io.agentsync.journal.JournalStore.SessionInfo;
-import io.agentsync.internal.state.JournalState;
-import io.agentsync.internal.follow.SyncPointJournals;
 import io.agentsync.internal.follow.ActivityJournals;
+import io.agentsync.internal.follow.AgentJournals;
+import io.agentsync.internal.follow.JobJournals;
+import io.agentsync.internal.follow.JournalFollower;
+import io.agentsync.internal.follow.JournalKind;
+import io.agentsync.internal.follow.SyncPointJournals;
+import io.agentsync.internal.inspect.StoreCleanup.CleanupLog;
+import io.agentsync.internal.state.JournalState;
+import io.agentsync.internal.view.StoreView;
+import io.agentsync.journal.JournalName;
+import io.agentsync.journal.JournalStore;
+import io.agentsync.journal.JournalStore.Life;
+import io.agentsync.journal.JournalStore.SessionInfo;
 import io.agentsync.journal.JournalStore.StoreLock;
+import io.agentsync.journal.Space;
+import io.agentsync.model.Moment;
 import io.agentsync.model.text.Scope;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+
 /**
  * Deletes what is left of jobs whose journals have been removed: the history, the samples, the
  * tombstones that no running process needs (J-7), and the cancellation last (JOB-8).
@@ -33,7 +34,8 @@ record JobRemains(JournalStore store, CleanupLog log) {
   /** Returns the jobs of which the store holds anything besides a line in the index or a list. */
   static Set<String> allJobs(StoreView view) {
     Set<String> jobs = new TreeSet<>();
-    JobJournals.KINDS.forEach(kind -> view.spaces(kind).forEach(it -> it.run().ifPresent(jobs::add)));
+    JobJournals.KINDS.forEach(
+        kind -> view.spaces(kind).forEach(it -> it.run().ifPresent(jobs::add)));
     view.list(JobJournals.CANCELED).forEach(it -> jobs.add(it.id()));
     return jobs;
   }
@@ -44,12 +46,15 @@ record JobRemains(JournalStore store, CleanupLog log) {
     Set<Space> withHistory = new HashSet<>();
     List<String> jobs = new ArrayList<>();
     for (String job : candidates) {
-      log.attempt(() -> {
-        if (isUnused(view, job)) {
-          JobJournals.spaces(job).stream().filter(it -> !view.archived(it).isEmpty()).forEach(withHistory::add);
-          jobs.add(job);
-        }
-      });
+      log.attempt(
+          () -> {
+            if (isUnused(view, job)) {
+              JobJournals.spaces(job).stream()
+                  .filter(it -> !view.archived(it).isEmpty())
+                  .forEach(withHistory::add);
+              jobs.add(job);
+            }
+          });
     }
     if (!withHistory.isEmpty()) {
       store.prune(Duration.ZERO, withHistory::contains, false);
@@ -64,38 +69,50 @@ record JobRemains(JournalStore store, CleanupLog log) {
   }
 
   private void deleteTombstones(List<String> jobs) {
-    // The lock keeps removals from leaving new tombstones, so a session that begins later has seen them all.
-    List<SessionInfo> running = store.sessions().stream().filter(it -> it.life() != Life.DEAD).toList();
+    // The lock keeps removals from leaving new tombstones, so a session that begins later has seen
+    // them all.
+    List<SessionInfo> running =
+        store.sessions().stream().filter(it -> it.life() != Life.DEAD).toList();
     StoreView view = JobContents.viewFor(store, jobs);
     List<JournalName> tombstones = new ArrayList<>();
     List<JournalName> journals = new ArrayList<>();
     for (String job : jobs) {
-      log.attempt(() -> {
-        if (!isUnused(view, job)) {
-          return;
-        }
-        journals.addAll(view.list(ActivityJournals.in(Scope.ofJob(job))));
-        List<JournalName> its = JobJournals.spaces(job).stream().flatMap(it -> view.tombstones(it).stream()).toList();
-        if (its.stream().noneMatch(it -> isNeeded(view, it, running))) {
-          tombstones.addAll(its);
-          journals.add(JobJournals.CANCELED.journal(job));
-        }
-      });
+      log.attempt(
+          () -> {
+            if (!isUnused(view, job)) {
+              return;
+            }
+            journals.addAll(view.list(ActivityJournals.in(Scope.ofJob(job))));
+            List<JournalName> its =
+                JobJournals.spaces(job).stream()
+                    .flatMap(it -> view.tombstones(it).stream())
+                    .toList();
+            if (its.stream().noneMatch(it -> isNeeded(view, it, running))) {
+              tombstones.addAll(its);
+              journals.add(JobJournals.CANCELED.journal(job));
+            }
+          });
     }
     store.deleteTombstones(tombstones);
     store.deleteJournals(journals);
   }
 
-  private static boolean isNeeded(StoreView view, JournalName tombstone, List<SessionInfo> running) {
+  private static boolean isNeeded(
+      StoreView view, JournalName tombstone, List<SessionInfo> running) {
     String kind = tombstone.space().kind();
     if (running.isEmpty() || kind.equals(ActivityJournals.OF_JOBS)) {
       return false;
     }
-    Optional<Moment> removal = kind.equals(AgentJournals.OF_JOBS) ? removal(AgentJournals.KIND, view, tombstone) : removal(SyncPointJournals.KIND, view, tombstone);
-    return removal.isEmpty() || running.stream().anyMatch(it -> StoreCleanup.beganBefore(it, removal.get()));
+    Optional<Moment> removal =
+        kind.equals(AgentJournals.OF_JOBS)
+            ? removal(AgentJournals.KIND, view, tombstone)
+            : removal(SyncPointJournals.KIND, view, tombstone);
+    return removal.isEmpty()
+        || running.stream().anyMatch(it -> StoreCleanup.beganBefore(it, removal.get()));
   }
 
-  private static <R, S extends JournalState<R>> Optional<Moment> removal(JournalKind<R, S> kind, StoreView view, JournalName name) {
+  private static <R, S extends JournalState<R>> Optional<Moment> removal(
+      JournalKind<R, S> kind, StoreView view, JournalName name) {
     return kind.head(kind.expectedHead(view, name)).at();
   }
 }

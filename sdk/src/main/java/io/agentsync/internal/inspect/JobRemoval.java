@@ -1,35 +1,35 @@
 package io.agentsync.internal.inspect;
 
-import java.util.Set;
-import io.agentsync.internal.syncpoint.SyncRecord;
-import io.agentsync.internal.syncpoint.CompletionRule;
+import io.agentsync.internal.follow.AgentJournals;
+import io.agentsync.internal.follow.JournalFollower;
+import io.agentsync.internal.follow.JournalKind;
+import io.agentsync.internal.follow.SyncPointJournals;
+import io.agentsync.internal.registry.AgentRecord;
+import io.agentsync.internal.registry.AgentRecord.Deregister;
 import io.agentsync.internal.registry.AgentState;
+import io.agentsync.internal.registry.Registration;
+import io.agentsync.internal.state.JournalState;
+import io.agentsync.internal.syncpoint.CompletionRule;
+import io.agentsync.internal.syncpoint.Gather;
 import io.agentsync.internal.syncpoint.GatherRecord.Discard;
-import io.agentsync.internal.syncpoint.Spec;
 import io.agentsync.internal.syncpoint.Generation;
+import io.agentsync.internal.syncpoint.Spec;
+import io.agentsync.internal.syncpoint.SyncPoint;
+import io.agentsync.internal.syncpoint.SyncRecord;
+import io.agentsync.internal.syncpoint.SyncRecord.Abort;
+import io.agentsync.internal.syncpoint.SyncRecord.Declare;
+import io.agentsync.internal.syncpoint.SyncRecord.Removed;
+import io.agentsync.journal.JournalName;
+import io.agentsync.journal.JournalStore;
+import io.agentsync.model.Durability;
+import io.agentsync.model.TimeSource;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.function.BooleanSupplier;
-import java.util.Optional;
 import java.util.function.Consumer;
-import io.agentsync.internal.follow.AgentJournals;
-import io.agentsync.model.TimeSource;
-import io.agentsync.model.Durability;
-import io.agentsync.internal.syncpoint.Gather;
-import io.agentsync.internal.syncpoint.SyncRecord.Declare;
-import io.agentsync.internal.follow.JournalFollower;
-import io.agentsync.journal.JournalStore;
-import io.agentsync.internal.registry.AgentRecord;
-import io.agentsync.internal.follow.JournalKind;
-import java.time.Duration;
-import io.agentsync.internal.registry.AgentRecord.Deregister;
-import io.agentsync.internal.registry.Registration;
-import io.agentsync.journal.JournalName;
-import java.util.List;
-import io.agentsync.internal.syncpoint.SyncPoint;
-import io.agentsync.internal.state.JournalState;
-import io.agentsync.internal.syncpoint.SyncRecord.Abort;
-import io.agentsync.internal.follow.SyncPointJournals;
-import io.agentsync.internal.syncpoint.SyncRecord.Removed;
 
 /**
  * Writes a cleanup's records into the journals of jobs. Each record is ignored if an agent has come
@@ -44,11 +44,18 @@ record JobRemoval(JournalStore store, TimeSource time) {
    * would prove that the names are free (R-1).
    */
   void releaseAgents(JobContents job) {
-    job.agents().forEach((name, agent) -> agent.registration().filter(it -> it.session().isPresent()).ifPresent(it -> release(name, it)));
+    job.agents()
+        .forEach(
+            (name, agent) ->
+                agent
+                    .registration()
+                    .filter(it -> it.session().isPresent())
+                    .ifPresent(it -> release(name, it)));
   }
 
   private void release(JournalName name, Registration dead) {
-    JournalFollower<AgentRecord, AgentState> journal = new JournalFollower<>(AgentJournals.KIND, store, name);
+    JournalFollower<AgentRecord, AgentState> journal =
+        new JournalFollower<>(AgentJournals.KIND, store, name);
     try {
       journal.readOn();
       journal.appendAndRead(List.of(new Deregister(newOp(), dead.op(), time.now())));
@@ -60,18 +67,31 @@ record JobRemoval(JournalStore store, TimeSource time) {
     }
   }
 
-  /** Removes the journals of a job as in J-7, the results last. Stops and returns false if one has changed. */
+  /**
+   * Removes the journals of a job as in J-7, the results last. Stops and returns false if one has
+   * changed.
+   */
   boolean remove(JobContents job) {
     return job.agents().entrySet().stream().allMatch(it -> removeAgent(it.getKey(), it.getValue()))
         && job.waits().entrySet().stream().allMatch(it -> removeWait(it.getKey(), it.getValue()));
   }
 
   private boolean removeAgent(JournalName name, AgentState seen) {
-    return remove(AgentJournals.KIND, name, journal -> journal.state().closing(false, it -> it.last().equals(seen.last()), newOp(), time.now()).ifPresent(it -> journal.appendAndRead(List.of(it))));
+    return remove(
+        AgentJournals.KIND,
+        name,
+        journal ->
+            journal
+                .state()
+                .closing(false, it -> it.last().equals(seen.last()), newOp(), time.now())
+                .ifPresent(it -> journal.appendAndRead(List.of(it))));
   }
 
   private boolean removeWait(JournalName name, SyncPoint seen) {
-    return remove(SyncPointJournals.WITHOUT_PAYLOADS, name, journal -> close(journal, JobContents.mark(seen)));
+    return remove(
+        SyncPointJournals.WITHOUT_PAYLOADS,
+        name,
+        journal -> close(journal, JobContents.mark(seen)));
   }
 
   private void close(JournalFollower<SyncRecord, SyncPoint> journal, String mark) {
@@ -82,23 +102,36 @@ record JobRemoval(JournalStore store, TimeSource time) {
     }
     BooleanSupplier unchanged = () -> JobContents.mark(journal.state()).equals(mark);
     if (newest.open() && unchanged.getAsBoolean()) {
-      journal.appendAndRead(List.of(newest instanceof Gather gather ? new Discard(newOp(), gather.lastOp(), time.now()) : abort(newest.number(), newest.nonce())));
+      journal.appendAndRead(
+          List.of(
+              newest instanceof Gather gather
+                  ? new Discard(newOp(), gather.lastOp(), time.now())
+                  : abort(newest.number(), newest.nonce())));
     }
-    journal.state().closing(false, any -> unchanged.getAsBoolean(), newOp(), time.now()).ifPresent(it -> journal.appendAndRead(List.of(it)));
+    journal
+        .state()
+        .closing(false, any -> unchanged.getAsBoolean(), newOp(), time.now())
+        .ifPresent(it -> journal.appendAndRead(List.of(it)));
   }
 
-  /** Only a journal with an ended generation can be closed, so one without a generation gets one. */
+  /**
+   * Only a journal with an ended generation can be closed, so one without a generation gets one.
+   */
   private List<SyncRecord> closingBlank(long number) {
     String nonce = newOp();
     Spec spec = new Spec(Set.of(ACTOR), CompletionRule.ALL, Duration.ofSeconds(1));
-    return List.of(new Declare(nonce, number, spec, time.now()), abort(number, nonce), new Removed(newOp(), number, nonce, false, time.now()));
+    return List.of(
+        new Declare(nonce, number, spec, time.now()),
+        abort(number, nonce),
+        new Removed(newOp(), number, nonce, false, time.now()));
   }
 
   private Abort abort(long number, String nonce) {
     return new Abort(newOp(), number, nonce, ACTOR, Optional.of("the job has expired"), time.now());
   }
 
-  private <R, S extends JournalState<R>> boolean remove(JournalKind<R, S> kind, JournalName name, Consumer<JournalFollower<R, S>> close) {
+  private <R, S extends JournalState<R>> boolean remove(
+      JournalKind<R, S> kind, JournalName name, Consumer<JournalFollower<R, S>> close) {
     JournalFollower<R, S> journal = new JournalFollower<>(kind, store, name);
     try {
       // This also completes a removal whose process was killed.

@@ -1,51 +1,60 @@
 package io.agentsync.internal.inspect;
 
-import io.agentsync.internal.session.StoreHandle;
-import io.agentsync.internal.syncpoint.ReopenOperation;
-import io.agentsync.journal.JournalStore.Life;
-import io.agentsync.model.text.Phrases;
-import io.agentsync.internal.view.StoreView;
-import io.agentsync.model.Moment;
-import io.agentsync.internal.syncpoint.SyncPoint;
-import io.agentsync.internal.view.SyncSpaces;
 import io.agentsync.internal.follow.JournalReader;
-import io.agentsync.model.Names;
-import io.agentsync.model.TimeSource;
-import io.agentsync.model.StoreException;
-import java.util.TreeSet;
-import io.agentsync.journal.JournalName;
-import java.util.Optional;
-import io.agentsync.model.Problem;
-import io.agentsync.model.text.Scope;
-import io.agentsync.journal.Space;
-import io.agentsync.model.report.ReopenReport;
-import io.agentsync.internal.syncpoint.DeadlineClock;
-import java.util.Set;
-import io.agentsync.model.InvalidRequestException;
-import io.agentsync.journal.JournalStore;
 import io.agentsync.internal.follow.SyncPointReader;
-import java.util.List;
+import io.agentsync.internal.session.StoreHandle;
+import io.agentsync.internal.syncpoint.DeadlineClock;
 import io.agentsync.internal.syncpoint.Gather;
 import io.agentsync.internal.syncpoint.Operation.Step;
+import io.agentsync.internal.syncpoint.ReopenOperation;
 import io.agentsync.internal.syncpoint.ReopenOperation.Result;
+import io.agentsync.internal.syncpoint.SyncPoint;
+import io.agentsync.internal.view.StoreView;
+import io.agentsync.internal.view.SyncSpaces;
+import io.agentsync.journal.JournalName;
+import io.agentsync.journal.JournalStore;
+import io.agentsync.journal.JournalStore.Life;
+import io.agentsync.journal.Space;
+import io.agentsync.model.InvalidRequestException;
+import io.agentsync.model.Moment;
+import io.agentsync.model.Names;
+import io.agentsync.model.Problem;
+import io.agentsync.model.StoreException;
+import io.agentsync.model.TimeSource;
+import io.agentsync.model.report.ReopenReport;
 import io.agentsync.model.report.ReopenReport.Effect;
 import io.agentsync.model.report.ReopenReport.Item;
+import io.agentsync.model.text.Phrases;
+import io.agentsync.model.text.Scope;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 
-/** Gives the failed gathers of a job a new attempt in the name of an operator, or previews that (JOB-4). */
-public record JobReopening(JournalStore store, StoreHandle handle, TimeSource time, String job, String operator) {
+/**
+ * Gives the failed gathers of a job a new attempt in the name of an operator, or previews that
+ * (JOB-4).
+ */
+public record JobReopening(
+    JournalStore store, StoreHandle handle, TimeSource time, String job, String operator) {
 
   private static final String PREVIEW = "preview";
 
   /** What to do to one gather, and what that would lead to. */
-  private record Plan(JournalName name, ReopenOperation operation, Set<String> workers, Result expected) {}
+  private record Plan(
+      JournalName name, ReopenOperation operation, Set<String> workers, Result expected) {}
 
   /** Reopens one gather, or all that have failed. Nothing is written unless all can be read. */
   public ReopenReport run(Optional<String> gatherId, boolean dryRun) {
     List<JournalName> names = select(gatherId);
     StoreView batch = StoreView.of(store).prefetch(names);
-    List<Plan> plans = names.stream().flatMap(it -> plan(batch, it, gatherId.isPresent()).stream()).toList();
+    List<Plan> plans =
+        names.stream().flatMap(it -> plan(batch, it, gatherId.isPresent()).stream()).toList();
     List<Item> expected = plans.stream().map(it -> item(it, it.expected())).toList();
-    if (dryRun || expected.stream().map(Item::effect).noneMatch(it -> it == Effect.REOPENED || it == Effect.ALREADY_OPEN)) {
+    if (dryRun
+        || expected.stream()
+            .map(Item::effect)
+            .noneMatch(it -> it == Effect.REOPENED || it == Effect.ALREADY_OPEN)) {
       return new ReopenReport(job, dryRun, expected);
     }
     handle.session().jobs().enter(job);
@@ -64,10 +73,16 @@ public record JobReopening(JournalStore store, StoreHandle handle, TimeSource ti
     }
     String place = space.in(store.location());
     if (SyncSpaces.isUsed(store, SyncSpaces.syncPoint(wanted))) {
-      throw new InvalidRequestException("\"%s\" in %s is a sync point, and only a gather can be reopened. To retry it, restart its agents.".formatted(wanted.id(), place));
+      throw new InvalidRequestException(
+          "\"%s\" in %s is a sync point, and only a gather can be reopened. To retry it, restart its agents."
+              .formatted(wanted.id(), place));
     }
-    String known = all.isEmpty() ? "The job has no gathers." : "The job has %s.".formatted(Phrases.some(all.stream().map(JournalName::id).toList()));
-    throw new InvalidRequestException("There is no gather \"%s\" in %s. %s".formatted(wanted.id(), place, known));
+    String known =
+        all.isEmpty()
+            ? "The job has no gathers."
+            : "The job has %s.".formatted(Phrases.some(all.stream().map(JournalName::id).toList()));
+    throw new InvalidRequestException(
+        "There is no gather \"%s\" in %s. %s".formatted(wanted.id(), place, known));
   }
 
   /** Takes the steps on a copy of the state that no other process sees. */
@@ -78,8 +93,14 @@ public record JobReopening(JournalStore store, StoreHandle handle, TimeSource ti
       return Optional.empty();
     }
     Moment now = time.now();
-    ReopenOperation operation = ReopenOperation.of(operator, partial, isUnattended(newest) ? Optional.of(newest.lastOp()) : Optional.empty());
-    new DeadlineClock().judge(newest, now).ifPresent(passed -> point.accept(newest.endAtDeadline(passed, PREVIEW + "-timeout", now)));
+    ReopenOperation operation =
+        ReopenOperation.of(
+            operator,
+            partial,
+            isUnattended(newest) ? Optional.of(newest.lastOp()) : Optional.empty());
+    new DeadlineClock()
+        .judge(newest, now)
+        .ifPresent(passed -> point.accept(newest.endAtDeadline(passed, PREVIEW + "-timeout", now)));
     Step<Result> step = operation.next(point, now, PREVIEW);
     if (step instanceof Step.Append<Result> append) {
       point.accept(append.record());
@@ -103,7 +124,10 @@ public record JobReopening(JournalStore store, StoreHandle handle, TimeSource ti
   }
 
   private boolean isUnattended(Gather gather) {
-    return gather.open() && gather.claims().stream().flatMap(claim -> claim.session().stream()).noneMatch(session -> store.probe(session) == Life.ALIVE);
+    return gather.open()
+        && gather.claims().stream()
+            .flatMap(claim -> claim.session().stream())
+            .noneMatch(session -> store.probe(session) == Life.ALIVE);
   }
 
   private Item apply(Plan plan) {
@@ -116,21 +140,33 @@ public record JobReopening(JournalStore store, StoreHandle handle, TimeSource ti
     }
     // If a record has counted since the gather was read, the decision has to be made again.
     return plan(StoreView.of(store), plan.name(), plan.operation().partial())
-        .filter(next -> result.effect() == ReopenOperation.Effect.ALREADY_OPEN && !next.operation().equals(plan.operation()))
+        .filter(
+            next ->
+                result.effect() == ReopenOperation.Effect.ALREADY_OPEN
+                    && !next.operation().equals(plan.operation()))
         .map(this::apply)
         .orElseGet(() -> item(plan, result));
   }
 
   private Item item(Plan plan, Result result) {
-    Effect effect = switch (result.effect()) {
-      case REOPENED -> Effect.REOPENED;
-      case ALREADY_OPEN -> Effect.ALREADY_OPEN;
-      case PARTIAL -> Effect.PARTIAL;
-      case COMPLETE -> Effect.COMPLETE;
-      case GONE -> throw new InvalidRequestException("A cleanup has just deleted job %s in %s, so it cannot be reopened. Start a job with a new ID.".formatted(job, store.location()));
-    };
+    Effect effect =
+        switch (result.effect()) {
+          case REOPENED -> Effect.REOPENED;
+          case ALREADY_OPEN -> Effect.ALREADY_OPEN;
+          case PARTIAL -> Effect.PARTIAL;
+          case COMPLETE -> Effect.COMPLETE;
+          case GONE ->
+              throw new InvalidRequestException(
+                  "A cleanup has just deleted job %s in %s, so it cannot be reopened. Start a job with a new ID."
+                      .formatted(job, store.location()));
+        };
     Set<String> remaining = new TreeSet<>(plan.workers());
     remaining.removeAll(result.succeeded());
-    return new Item(plan.name().id(), effect, result.attempt(), Names.sorted(result.succeeded()), Names.sorted(remaining));
+    return new Item(
+        plan.name().id(),
+        effect,
+        result.attempt(),
+        Names.sorted(result.succeeded()),
+        Names.sorted(remaining));
   }
 }

@@ -1,30 +1,31 @@
 package io.agentsync.internal.inspect;
 
-import java.util.function.Consumer;
-import java.util.Set;
-import java.util.LinkedHashMap;
-import java.util.HashSet;
-import java.util.function.Predicate;
-import java.util.Comparator;
-import io.agentsync.journal.Retention;
-import io.agentsync.internal.syncpoint.JobRecord;
-import io.agentsync.journal.JournalStore;
-import java.util.TreeMap;
-import java.time.Instant;
-import java.util.stream.Collectors;
-import java.time.Duration;
-import java.util.stream.Stream;
-import io.agentsync.journal.JournalName;
-import io.agentsync.internal.view.StoreView;
-import java.util.List;
-import io.agentsync.internal.inspect.StoreCleanup.CleanupLog;
 import io.agentsync.internal.follow.JobJournals;
-import java.util.Map;
-import java.util.UUID;
-import java.util.Optional;
-import io.agentsync.internal.syncpoint.JobRecord.Past;
+import io.agentsync.internal.inspect.StoreCleanup.CleanupLog;
+import io.agentsync.internal.syncpoint.JobRecord;
 import io.agentsync.internal.syncpoint.JobRecord.Checked;
+import io.agentsync.internal.syncpoint.JobRecord.Past;
+import io.agentsync.internal.view.StoreView;
+import io.agentsync.journal.JournalName;
+import io.agentsync.journal.JournalStore;
+import io.agentsync.journal.Retention;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.UUID;
 import java.util.function.BinaryOperator;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
 /**
  * The lists of the jobs in the history, as one cleanup changes them. A cleanup adds at most one new
  * list, and deletes an old one only after it has copied the lines that still count.
@@ -45,7 +46,7 @@ final class PastJobs {
   private final Map<JournalName, List<JobRecord>> lists = new LinkedHashMap<>();
   private final Map<String, Past> jobs = new TreeMap<>();
   private final Set<JournalName> damaged = new HashSet<>();
- private JournalName own = newList();
+  private JournalName own = newList();
 
   /** Reads the lists. */
   PastJobs(JournalStore store, Instant now, CleanupLog log) {
@@ -54,10 +55,15 @@ final class PastJobs {
     List<JournalName> names = store.list(JobJournals.PAST);
     StoreView batch = StoreView.of(store).prefetch(names);
     for (JournalName name : names) {
-      lists.put(name, JobJournals.read(batch, name, problem -> {
-        log.problems.add(problem);
-        damaged.add(name);
-      }));
+      lists.put(
+          name,
+          JobJournals.read(
+              batch,
+              name,
+              problem -> {
+                log.problems.add(problem);
+                damaged.add(name);
+              }));
     }
     Comparator<Past> order = Comparator.comparing(Past::used).thenComparing(Past::at);
     stored(Past.class).forEach(it -> jobs.merge(it.job(), it, BinaryOperator.maxBy(order)));
@@ -81,12 +87,16 @@ final class PastJobs {
     jobs.remove(job);
   }
 
-  /** Returns the selected jobs that have reached an age. If the clock may have jumped, their age starts over (W-3). */
+  /**
+   * Returns the selected jobs that have reached an age. If the clock may have jumped, their age
+   * starts over (W-3).
+   */
   Map<String, Past> expired(Duration age, Predicate<String> selected, Consumer<String> warnings) {
     List<Past> lines = jobs.values().stream().filter(it -> selected.test(it.job())).toList();
     List<Instant> dates = lines.stream().map(this::date).toList();
     Instant first = dates.stream().min(Comparator.naturalOrder()).orElse(now);
-    Retention retention = new Retention(age, lastCheck().filter(first::isBefore).orElse(first), dates, now);
+    Retention retention =
+        new Retention(age, lastCheck().filter(first::isBefore).orElse(first), dates, now);
     Map<String, Past> expired = new TreeMap<>();
     for (Past line : lines) {
       Retention.Fate fate = retention.of(date(line), true);
@@ -101,7 +111,9 @@ final class PastJobs {
   }
 
   private Instant date(JobRecord record) {
-    return record.at().isAfter(now) && record.at().isBefore(now.plus(TOLERANCE)) ? now : record.at();
+    return record.at().isAfter(now) && record.at().isBefore(now.plus(TOLERANCE))
+        ? now
+        : record.at();
   }
 
   private Optional<Instant> lastCheck() {
@@ -119,7 +131,10 @@ final class PastJobs {
 
   private void append(JournalName list, List<? extends JobRecord> records) {
     JobJournals.append(store, list, records);
-    lists.merge(list, List.copyOf(records), (old, more) -> Stream.concat(old.stream(), more.stream()).toList());
+    lists.merge(
+        list,
+        List.copyOf(records),
+        (old, more) -> Stream.concat(old.stream(), more.stream()).toList());
   }
 
   /**
@@ -129,21 +144,35 @@ final class PastJobs {
    */
   void save(boolean allChecked) {
     Optional<Instant> checked = allChecked ? Optional.of(now) : lastCheck();
-    List<JournalName> outdated = lists.entrySet().stream().filter(it -> isOutdated(it.getKey(), it.getValue(), allChecked)).map(Map.Entry::getKey).toList();
+    List<JournalName> outdated =
+        lists.entrySet().stream()
+            .filter(it -> isOutdated(it.getKey(), it.getValue(), allChecked))
+            .map(Map.Entry::getKey)
+            .toList();
     outdated.forEach(lists::remove);
     if (outdated.contains(own)) {
       own = newList();
     }
     flush();
     // After the new dates: if this process is killed before, the next cleanup is in doubt too.
-    checked.filter(at -> !lists.isEmpty() && lastCheck().filter(at.minus(BETWEEN_CHECKS)::isBefore).isEmpty()).ifPresent(at -> append(lists.keySet().iterator().next(), List.of(new Checked(at))));
+    checked
+        .filter(
+            at ->
+                !lists.isEmpty()
+                    && lastCheck().filter(at.minus(BETWEEN_CHECKS)::isBefore).isEmpty())
+        .ifPresent(at -> append(lists.keySet().iterator().next(), List.of(new Checked(at))));
     JobJournals.delete(store, outdated);
   }
 
   private boolean isOutdated(JournalName list, List<JobRecord> records, boolean allChecked) {
     return damaged.contains(list)
         || records.stream().noneMatch(Past.class::isInstance)
-        || records.stream().anyMatch(it -> it instanceof Past line ? !line.equals(jobs.get(line.job())) : allChecked && date(it).isAfter(now));
+        || records.stream()
+            .anyMatch(
+                it ->
+                    it instanceof Past line
+                        ? !line.equals(jobs.get(line.job()))
+                        : allChecked && date(it).isAfter(now));
   }
 
   private static JournalName newList() {

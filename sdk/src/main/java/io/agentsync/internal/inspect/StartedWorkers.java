@@ -1,12 +1,12 @@
 package io.agentsync.internal.inspect;
 
-import io.agentsync.model.text.Scope;
 import io.agentsync.internal.follow.SyncPointReader;
 import io.agentsync.internal.syncpoint.Gather;
 import io.agentsync.internal.view.StoreView;
 import io.agentsync.internal.view.SyncSpaces;
 import io.agentsync.journal.JournalName;
 import io.agentsync.model.StoreException;
+import io.agentsync.model.text.Scope;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -15,19 +15,19 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the workers that have started in an open gather of a job, or else of any run, and have not delivered. A lead
- * needs their registry entries to prove that they are lost (G-6). The gathers are read on first
- * use. This class is not thread-safe.
+ * Finds the workers that have started in an open gather of a job, or else of any run, and have not
+ * delivered. A lead needs their registry entries to prove that they are lost (G-6). The gathers are
+ * read on first use. This class is not thread-safe.
  */
 final class StartedWorkers {
 
   private final StoreView store;
- private final Scope scope;
+  private final Scope scope;
   private final Consumer<StoreException> unreadable;
   private @Nullable Map<String, JournalName> gathers;
 
   StartedWorkers(StoreView store, Scope scope, Consumer<StoreException> unreadable) {
- this.scope = scope;
+    this.scope = scope;
     this.store = store;
     this.unreadable = unreadable;
   }
@@ -43,7 +43,11 @@ final class StartedWorkers {
   private Map<String, JournalName> read() {
     StoreView view = store.whole();
     List<JournalName> names =
-        scope.isJob() ? store.list(SyncSpaces.gathers(scope)) : view.spaces(SyncSpaces.GATHERS).stream().flatMap(run -> view.list(run).stream()).toList();
+        scope.isJob()
+            ? store.list(SyncSpaces.gathers(scope))
+            : view.spaces(SyncSpaces.GATHERS).stream()
+                .flatMap(run -> view.list(run).stream())
+                .toList();
     SyncPointReader reader = new SyncPointReader(view.prefetch(names));
     Map<String, JournalName> found = new HashMap<>();
     for (JournalName name : names) {

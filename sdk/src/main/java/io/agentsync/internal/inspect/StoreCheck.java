@@ -1,13 +1,13 @@
 package io.agentsync.internal.inspect;
 
-import io.agentsync.internal.follow.JournalReader;
-import io.agentsync.internal.follow.AgentJournals;
-import io.agentsync.internal.syncpoint.JobRecord;
-import io.agentsync.internal.follow.JobJournals;
 import io.agentsync.internal.clock.StoreClock;
+import io.agentsync.internal.follow.AgentJournals;
+import io.agentsync.internal.follow.JobJournals;
+import io.agentsync.internal.follow.JournalReader;
 import io.agentsync.internal.follow.SyncPointJournals;
 import io.agentsync.internal.machine.PlatformLimits;
 import io.agentsync.internal.machine.SystemTime;
+import io.agentsync.internal.syncpoint.JobRecord;
 import io.agentsync.internal.syncpoint.SyncPoint;
 import io.agentsync.internal.view.StoreView;
 import io.agentsync.internal.view.SyncSpaces;
@@ -57,7 +57,7 @@ public record StoreCheck(JournalStore store, String kind, TimeSource time) {
     checks.add(tombstones(view));
     sharedIds(view).ifPresent(checks::add);
     jobs(view).ifPresent(checks::add);
- checks.add(sessions());
+    checks.add(sessions());
     checks.add(
         readable(
             "agents",
@@ -160,14 +160,19 @@ public record StoreCheck(JournalStore store, String kind, TimeSource time) {
   }
 
   private List<Space> spaces(StoreView view) {
-    return Stream.of(kind, SyncSpaces.GATHERS, SyncSpaces.JOB_POINTS, SyncSpaces.JOB_GATHERS).flatMap(it -> view.spaces(it).stream()).toList();
+    return Stream.of(kind, SyncSpaces.GATHERS, SyncSpaces.JOB_POINTS, SyncSpaces.JOB_GATHERS)
+        .flatMap(it -> view.spaces(it).stream())
+        .toList();
   }
 
   /** Finds the IDs that both kinds use, which only a race or an older version allows (G-1). */
   private Optional<Check> sharedIds(StoreView view) {
     List<JournalName> shared = new ArrayList<>();
     try {
-      for (Space space : Stream.of(SyncSpaces.GATHERS, SyncSpaces.JOB_GATHERS).flatMap(it -> view.spaces(it).stream()).toList()) {
+      for (Space space :
+          Stream.of(SyncSpaces.GATHERS, SyncSpaces.JOB_GATHERS)
+              .flatMap(it -> view.spaces(it).stream())
+              .toList()) {
         Space points = SyncSpaces.syncPoints(space);
         Set<JournalName> used = new TreeSet<>(view.list(points));
         used.addAll(view.tombstones(points));
@@ -222,20 +227,34 @@ public record StoreCheck(JournalStore store, String kind, TimeSource time) {
     List<JournalName> names = new ArrayList<>();
     String found = "";
     try {
-      Stream.concat(Stream.of(JobJournals.CURRENT, JobJournals.CANCELED, JobJournals.PAST), view.spaces(AgentJournals.OF_JOBS).stream()).forEach(space -> names.addAll(view.list(space, problems::add)));
+      Stream.concat(
+              Stream.of(JobJournals.CURRENT, JobJournals.CANCELED, JobJournals.PAST),
+              view.spaces(AgentJournals.OF_JOBS).stream())
+          .forEach(space -> names.addAll(view.list(space, problems::add)));
       StoreView batch = view.prefetch(names);
       for (JournalName name : names) {
         if (name.space().inJob()) {
-          new JournalReader<>(AgentJournals.KIND, batch).read(name).ifPresent(it -> problems.addAll(it.problems()));
+          new JournalReader<>(AgentJournals.KIND, batch)
+              .read(name)
+              .ifPresent(it -> problems.addAll(it.problems()));
         } else {
           List<JobRecord> unused = JobJournals.read(batch, name, problems::add);
         }
       }
-      found = "all readable (%d current, %d in the history)".formatted(JobJournals.current(batch).size(), JobJournals.past(batch).size());
+      found =
+          "all readable (%d current, %d in the history)"
+              .formatted(JobJournals.current(batch).size(), JobJournals.past(batch).size());
     } catch (StoreException e) {
       problems.add(new Problem(e.place(), e.reason()));
     }
-    return names.isEmpty() && problems.isEmpty() ? Optional.empty() : Optional.of(readable("jobs", found, problems, "find out which other program is writing to the store; if a cancellation is damaged, cancel the job again"));
+    return names.isEmpty() && problems.isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            readable(
+                "jobs",
+                found,
+                problems,
+                "find out which other program is writing to the store; if a cancellation is damaged, cancel the job again"));
   }
 
   private Check sessions() {

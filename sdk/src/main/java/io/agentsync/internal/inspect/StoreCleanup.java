@@ -1,10 +1,7 @@
 package io.agentsync.internal.inspect;
 
-import io.agentsync.model.TimeSource;
-import io.agentsync.internal.follow.JobJournals;
-import io.agentsync.model.text.Scope;
-import io.agentsync.model.StoreUnreachableException;
 import io.agentsync.internal.follow.AgentJournals;
+import io.agentsync.internal.follow.JobJournals;
 import io.agentsync.internal.follow.JournalFollower;
 import io.agentsync.internal.follow.JournalKind;
 import io.agentsync.internal.follow.JournalReader.Reading;
@@ -38,7 +35,10 @@ import io.agentsync.model.Moment;
 import io.agentsync.model.Problem;
 import io.agentsync.model.StoreBusyException;
 import io.agentsync.model.StoreException;
+import io.agentsync.model.StoreUnreachableException;
 import io.agentsync.model.SyncOutcome;
+import io.agentsync.model.TimeSource;
+import io.agentsync.model.text.Scope;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -52,8 +52,8 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
- * Implements {@code sync-diag cleanup}: removes finished sync points, gathers and jobs, stale agents, old
- * history, and whatever dead processes have left behind (W-3).
+ * Implements {@code sync-diag cleanup}: removes finished sync points, gathers and jobs, stale
+ * agents, old history, and whatever dead processes have left behind (W-3).
  *
  * <p>A cleanup can run while agents are using the store. It never removes an open sync point or
  * anything that it cannot read, and it checks each sync point and agent again as it removes it.
@@ -81,7 +81,7 @@ public final class StoreCleanup {
   private final Map<JournalName, Generation> ended = new LinkedHashMap<>();
   private final CleanupLog log = new CleanupLog();
   private final Scope scope;
- private final JobCleanup jobs;
+  private final JobCleanup jobs;
 
   /** Prepares a cleanup that keeps all uncollected gathers. */
   public StoreCleanup(
@@ -97,14 +97,21 @@ public final class StoreCleanup {
    * Prepares a cleanup.
    *
    * @param scope a job, to touch nothing else; a run, to touch no job; or neither
- * @param spaces the spaces of the sync points outside jobs. The gathers of their runs are included.
+   * @param spaces the spaces of the sync points outside jobs. The gathers of their runs are
+   *     included.
    * @param uncollectedOlderThan the age from which uncollected gathers are removed, if any
    * @param session gives the session of this process, once something has to be written
    */
   public StoreCleanup(
-      JournalStore store, Scope scope, List<Space> spaces, CleanupOptions options, Optional<Duration> uncollectedOlderThan, Supplier<StoreSession> session, TimeSource time) {
- this.now = time.now();
- this.scope = scope;
+      JournalStore store,
+      Scope scope,
+      List<Space> spaces,
+      CleanupOptions options,
+      Optional<Duration> uncollectedOlderThan,
+      Supplier<StoreSession> session,
+      TimeSource time) {
+    this.now = time.now();
+    this.scope = scope;
     this.store = store;
     this.current = StoreView.of(store);
     this.spaces.addAll(spaces);
@@ -123,10 +130,13 @@ public final class StoreCleanup {
    */
   public CleanupReport run() {
     if (scope.isJob() && options.dryRun()) {
- cleanOneJob();
- } else if (scope.isJob()) {
- try (StoreLock lock = store.lock(LOCK, Duration.ZERO)) { cleanOneJob(); }
- } else if (options.dryRun()) { pruneHistory();
+      cleanOneJob();
+    } else if (scope.isJob()) {
+      try (StoreLock lock = store.lock(LOCK, Duration.ZERO)) {
+        cleanOneJob();
+      }
+    } else if (options.dryRun()) {
+      pruneHistory();
       clean();
     } else {
       try (StoreLock lock = store.lock(LOCK, Duration.ZERO)) {
@@ -195,29 +205,33 @@ public final class StoreCleanup {
       }
     }
     removeEnded();
- agents().clean();
- log.attempt(scope.run().isPresent() ? jobs::keepSessions : this::cleanJobs);
- }
+    agents().clean();
+    log.attempt(scope.run().isPresent() ? jobs::keepSessions : this::cleanJobs);
+  }
 
- private void cleanOneJob() {
-   log.attempt(this::cleanJobs);
-   if (options.staleAgents().isPresent() && log.removed.isEmpty() && JobJournals.isCurrent(current, scope.job().orElseThrow())) {
-     agents().clean();
-   }
- }
+  private void cleanOneJob() {
+    log.attempt(this::cleanJobs);
+    if (options.staleAgents().isPresent()
+        && log.removed.isEmpty()
+        && JobJournals.isCurrent(current, scope.job().orElseThrow())) {
+      agents().clean();
+    }
+  }
 
- private void cleanJobs() {
-   jobs.run(scope.job(), options.historyOlderThan().orElse(HISTORY_AGE));
- }
+  private void cleanJobs() {
+    jobs.run(scope.job(), options.historyOlderThan().orElse(HISTORY_AGE));
+  }
 
- private AgentCleanup agents() {
- return new AgentCleanup(store, scope,
-            () -> session.get().agents(),
-            together,
-            options.staleAgents(),
-            options.dryRun(),
-            now,
-            log);
+  private AgentCleanup agents() {
+    return new AgentCleanup(
+        store,
+        scope,
+        () -> session.get().agents(),
+        together,
+        options.staleAgents(),
+        options.dryRun(),
+        now,
+        log);
   }
 
   private void clean(JournalName name, Reading<SyncPoint> reading) {
@@ -269,7 +283,8 @@ public final class StoreCleanup {
         return;
       }
       String then = options.dryRun() ? " and would be ended" : " and has now been ended";
-      log.skipped(Kind.SYNC_POINT, name.id(), why + then + (name.space().inJob() ? inRun(name) : ""));
+      log.skipped(
+          Kind.SYNC_POINT, name.id(), why + then + (name.space().inJob() ? inRun(name) : ""));
     }
   }
 
@@ -319,7 +334,10 @@ public final class StoreCleanup {
 
   /** Returns the words that name the run of a journal, with a leading space, if it has a run. */
   static String inRun(JournalName name) {
-    return name.space().run().map(it -> (name.space().inJob() ? " in job " : " in run ") + it).orElse("");
+    return name.space()
+        .run()
+        .map(it -> (name.space().inJob() ? " in job " : " in run ") + it)
+        .orElse("");
   }
 
   private void removeSessions(List<SessionInfo> sessions) {
@@ -406,7 +424,7 @@ public final class StoreCleanup {
     final List<Item> removed = new ArrayList<>();
     final List<Item> skipped = new ArrayList<>();
     final List<Problem> problems = new ArrayList<>();
- final Set<String> warnings = new LinkedHashSet<>();
+    final Set<String> warnings = new LinkedHashSet<>();
 
     /** The sessions that journals still refer to. */
     final Set<String> sessionsInUse = new HashSet<>();
@@ -426,7 +444,10 @@ public final class StoreCleanup {
       skipped(Kind.SYNC_POINT, "job " + job, reason);
     }
 
-    /** Runs a step whose failure need not stop the others. An outage would fail them all, one by one. */
+    /**
+     * Runs a step whose failure need not stop the others. An outage would fail them all, one by
+     * one.
+     */
     void attempt(Runnable step) {
       try {
         step.run();

@@ -1,9 +1,9 @@
 package io.agentsync.internal.inspect;
 
-import io.agentsync.internal.syncpoint.Generation;
 import io.agentsync.internal.syncpoint.Deadline;
 import io.agentsync.internal.syncpoint.End;
 import io.agentsync.internal.syncpoint.Gather;
+import io.agentsync.internal.syncpoint.Generation;
 import io.agentsync.journal.JournalStore;
 import io.agentsync.journal.JournalStore.Life;
 import io.agentsync.model.Durations;
@@ -18,9 +18,13 @@ import java.util.Optional;
  */
 record UncollectedGathers(JournalStore store, Optional<Duration> maxAge, Moment now) {
 
-  /** Returns whether a generation is a gather that is left uncollected, as opposed to collected or in progress. */
+  /**
+   * Returns whether a generation is a gather that is left uncollected, as opposed to collected or
+   * in progress.
+   */
   boolean contains(Generation newest) {
-    return newest instanceof Gather gather && (gather.open() ? unattended(gather) : !gather.collected());
+    return newest instanceof Gather gather
+        && (gather.open() ? unattended(gather) : !gather.collected());
   }
 
   /** Returns whether an open gather has neither a running deadline nor a lead that is waiting. */
@@ -53,7 +57,8 @@ record UncollectedGathers(JournalStore store, Optional<Duration> maxAge, Moment 
   }
 
   private String words(Gather gather, String subject) {
-    return "no lead has collected %s; its last record is %s old".formatted(subject, Durations.format(Duration.ofSeconds(age(gather).toSeconds())));
+    return "no lead has collected %s; its last record is %s old"
+        .formatted(subject, Durations.format(Duration.ofSeconds(age(gather).toSeconds())));
   }
 
   private Duration age(Gather gather) {

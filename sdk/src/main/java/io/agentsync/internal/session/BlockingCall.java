@@ -1,6 +1,5 @@
 package io.agentsync.internal.session;
 
-import java.util.List;
 import io.agentsync.internal.session.OngoingWork.Withdrawable;
 import io.agentsync.internal.session.worker.Notifications;
 import io.agentsync.internal.session.worker.PendingOperation;
@@ -8,6 +7,7 @@ import io.agentsync.internal.session.worker.SyncPointWorker;
 import io.agentsync.internal.syncpoint.Operation;
 import io.agentsync.model.AgentSyncException;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -67,8 +67,12 @@ final class BlockingCall<T> implements Withdrawable, PendingOperation.Sink<T> {
   }
 
   /** Like {@link #run}, for operations whose records share an append. */
-  static <T> List<T> runAll(SyncPointWorker worker, List<? extends Operation<T>> operations, Notifications notifications) {
-    List<BlockingCall<T>> calls = operations.stream().map(it -> new BlockingCall<T>(worker, it)).toList();
+  static <T> List<T> runAll(
+      SyncPointWorker worker,
+      List<? extends Operation<T>> operations,
+      Notifications notifications) {
+    List<BlockingCall<T>> calls =
+        operations.stream().map(it -> new BlockingCall<T>(worker, it)).toList();
     notifications.beginWaiting();
     try {
       worker.submitAll(calls.stream().map(it -> it.operation).toList());

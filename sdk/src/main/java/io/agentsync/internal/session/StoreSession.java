@@ -1,14 +1,10 @@
 package io.agentsync.internal.session;
 
-import io.agentsync.model.text.Scope;
-import io.agentsync.internal.follow.AgentJournals;
-import java.util.Map;
-import io.agentsync.internal.session.watch.SessionJobs;
-import java.util.List;
 import io.agentsync.internal.clock.StoreClock;
 import io.agentsync.internal.codec.SyncRecordCodec;
 import io.agentsync.internal.evidence.WaitExplainer;
 import io.agentsync.internal.follow.ActivityLog;
+import io.agentsync.internal.follow.AgentJournals;
 import io.agentsync.internal.registry.Profile;
 import io.agentsync.internal.session.agents.RegisteredAgents;
 import io.agentsync.internal.session.context.ClockInquiries;
@@ -20,6 +16,7 @@ import io.agentsync.internal.session.watch.AgentLives;
 import io.agentsync.internal.session.watch.CauseListeners;
 import io.agentsync.internal.session.watch.DeadlockScanner;
 import io.agentsync.internal.session.watch.Monitors;
+import io.agentsync.internal.session.watch.SessionJobs;
 import io.agentsync.internal.session.worker.Notifications;
 import io.agentsync.internal.session.worker.StoreMode;
 import io.agentsync.internal.session.worker.SyncPointWorker;
@@ -50,8 +47,11 @@ import io.agentsync.model.SyncOptions;
 import io.agentsync.model.SyncResult;
 import io.agentsync.model.SyncStatus;
 import io.agentsync.model.TimeSource;
+import io.agentsync.model.text.Scope;
 import io.agentsync.model.text.StoredPayload;
 import java.time.Duration;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -81,7 +81,7 @@ public final class StoreSession {
   public final SyncPointWorkers workers;
 
   private final SessionJobs jobs;
- private final OngoingWork work;
+  private final OngoingWork work;
   private final RegisteredAgents agents;
   private final ActivityLog activityLog;
   private final DeadlockScanner deadlocks;
@@ -124,7 +124,7 @@ public final class StoreSession {
     this.context = SessionContext.of(store, signOfLife, time, ticker, limits);
 
     this.jobs = new SessionJobs(context);
- ConcurrentMap<JournalName, SyncPointWorker> inUse = new ConcurrentHashMap<>();
+    ConcurrentMap<JournalName, SyncPointWorker> inUse = new ConcurrentHashMap<>();
     AgentLives lives = new AgentLives(context.store(), time, ticker);
     StoreMode mode = StoreMode.of(context, inUse.values(), lives.watched());
     this.notifications = new Notifications(store, context, inUse, mode);
@@ -178,7 +178,9 @@ public final class StoreSession {
   }
 
   /** Returns what checks and watches the jobs of this process. */
-  public SessionJobs jobs() { return jobs; }
+  public SessionJobs jobs() {
+    return jobs;
+  }
 
   /** Returns the deadlines of the gathers that this process is working for. */
   public GatherDeadlines gatherDeadlines() {
@@ -209,13 +211,20 @@ public final class StoreSession {
    *     already, or another process holds it
    */
   public AgentLease lease(StoreHandle owner, String agent, UnaryOperator<Profile> profile) {
-owner.scope().job().ifPresent(jobs()::enter);
-AgentLease lease = leaseAll(owner, Map.of(agent, profile)).get(0);
-lease.beginSampling();
-return lease; }
+    owner.scope().job().ifPresent(jobs()::enter);
+    AgentLease lease = leaseAll(owner, Map.of(agent, profile)).get(0);
+    lease.beginSampling();
+    return lease;
+  }
 
-/** Registers many agents together. Unlike {@link #lease}, this neither samples them nor makes their job current. */
-public List<AgentLease> leaseAll(StoreHandle owner, Map<String, UnaryOperator<Profile>> profiles) { return AgentLease.takeAll(agents, work, owner, profiles); }
+  /**
+   * Registers many agents together. Unlike {@link #lease}, this neither samples them nor makes
+   * their job current.
+   */
+  public List<AgentLease> leaseAll(
+      StoreHandle owner, Map<String, UnaryOperator<Profile>> profiles) {
+    return AgentLease.takeAll(agents, work, owner, profiles);
+  }
 
   /** Forgets which outcomes an agent has received in a run, as if its process had just started. */
   public void beginAnew(Space run, String agent) {
@@ -457,7 +466,7 @@ public List<AgentLease> leaseAll(StoreHandle owner, Map<String, UnaryOperator<Pr
           all.run(clock::stop);
         }
         all.run(jobs::close);
- all.run(notifications::stop);
+        all.run(notifications::stop);
         all.run(deadlocks::close);
         all.run(explainer::close);
         all.run(gatherDeadlines::close);

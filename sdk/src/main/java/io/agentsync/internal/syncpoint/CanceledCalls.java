@@ -1,16 +1,16 @@
 package io.agentsync.internal.syncpoint;
 
-import java.util.Set;
+import io.agentsync.internal.syncpoint.GatherRecord.Lead;
 import io.agentsync.internal.syncpoint.JoinOperation.FindGeneration;
-import java.util.Optional;
+import io.agentsync.internal.syncpoint.LeadOperation.Answer;
+import io.agentsync.model.Delivery;
 import io.agentsync.model.Moment;
 import io.agentsync.model.SyncResult;
-import java.util.function.UnaryOperator;
-import io.agentsync.model.Delivery;
-import org.jspecify.annotations.Nullable;
-import io.agentsync.internal.syncpoint.GatherRecord.Lead;
 import java.time.Duration;
-import io.agentsync.internal.syncpoint.LeadOperation.Answer;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Answers the calls that a canceled job refuses (JOB-5). Nothing is written: each call gets the
@@ -20,13 +20,18 @@ public record CanceledCalls(CancelOperation cancel, SyncPoint point, Moment now)
 
   private static final String OP = "refused";
 
-  /** Returns whether an operation has yet to arrive, declare, lead or start, so that its job has to be checked. */
+  /**
+   * Returns whether an operation has yet to arrive, declare, lead or start, so that its job has to
+   * be checked.
+   */
   public static boolean needsCheck(Operation<?> call) {
     return call instanceof FindGeneration
         || (call instanceof ArriveOperation arrive && needsCheck(arrive.join()))
         || (call instanceof DeclareOperation declare && declare.written().isEmpty())
         || (call instanceof LeadOperation lead && lead.written().isEmpty() && lead.attempt() == 0)
-        || (call instanceof DeliverOperation start && start.content().isEmpty() && start.written().isEmpty());
+        || (call instanceof DeliverOperation start
+            && start.content().isEmpty()
+            && start.written().isEmpty());
   }
 
   /**
@@ -43,8 +48,8 @@ public record CanceledCalls(CancelOperation cancel, SyncPoint point, Moment now)
     if (call instanceof WatchOperation watch && watch.number() == point.nextNumber()) {
       // No agent will open the generation that this observer is waiting for.
       Spec spec = point.newestSpec().orElseGet(() -> Spec.ofWorkers(Set.of(), Duration.ZERO));
- return Optional.of(explain.apply(SyncResults.of(watch.syncId(), barrier(spec))));
-}
+      return Optional.of(explain.apply(SyncResults.of(watch.syncId(), barrier(spec))));
+    }
     if (!needsCheck(call)) {
       return null;
     }
@@ -65,17 +70,26 @@ public record CanceledCalls(CancelOperation cancel, SyncPoint point, Moment now)
 
   /** A lead that resumes its wait gets the outcome of the attempt that it joined (JOB-4). */
   private boolean resumes(LeadOperation.Request lead) {
-    return lead.resumes() && point.gather().filter(it -> !it.open() && it.hasLed(lead.lead())).isPresent();
+    return lead.resumes()
+        && point.gather().filter(it -> !it.open() && it.hasLed(lead.lead())).isPresent();
   }
 
   private Answer gather(LeadOperation.Request lead) {
     Lead call = new Lead(OP, lead.lead(), lead.session(), lead.plan(), now);
     Gather refused = aborted(point.gather().orElseGet(() -> new Gather(call)).copyFor(call));
-    return new Answer(GatherSnapshot.of(lead.id(), lead.run(), refused, now), Optional.empty(), false, false, false);
+    return new Answer(
+        GatherSnapshot.of(lead.id(), lead.run(), refused, now),
+        Optional.empty(),
+        false,
+        false,
+        false);
   }
 
   private Barrier barrier(JoinRequest call) {
-    return barrier(call.view().or(point::newestSpec).orElseGet(() -> Spec.ofWorkers(call.expected(), Duration.ZERO)));
+    return barrier(
+        call.view()
+            .or(point::newestSpec)
+            .orElseGet(() -> Spec.ofWorkers(call.expected(), Duration.ZERO)));
   }
 
   private Barrier barrier(Spec spec) {

@@ -1,8 +1,9 @@
 package io.agentsync.internal.syncpoint;
 
+import io.agentsync.model.report.Cancellation;
 import java.time.Instant;
 import java.util.Optional;
-import io.agentsync.model.report.Cancellation;
+
 /** A record of the journals that describe jobs as a whole. These journals have no head. */
 public sealed interface JobRecord {
 

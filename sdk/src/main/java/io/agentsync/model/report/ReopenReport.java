@@ -1,7 +1,8 @@
 package io.agentsync.model.report;
 
-import java.util.Set;
 import java.util.List;
+import java.util.Set;
+
 /**
  * What reopening a job did or, in a dry run, would do (JOB-4).
  *
@@ -26,7 +27,8 @@ public record ReopenReport(String job, boolean dryRun, List<Item> gathers) {
    * @param succeeded the workers whose results are kept
    * @param remaining the workers without a result, as far as their names are known
    */
-  public record Item(String id, Effect effect, long attempt, Set<String> succeeded, Set<String> remaining) {}
+  public record Item(
+      String id, Effect effect, long attempt, Set<String> succeeded, Set<String> remaining) {}
 
   /** Returns the IDs of the gathers that got a new attempt. */
   public List<String> reopened() {

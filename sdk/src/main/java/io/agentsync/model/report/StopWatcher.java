@@ -1,6 +1,7 @@
 package io.agentsync.model.report;
 
 import java.util.Optional;
+
 /** Finds out when a worker is no longer needed. Any thread may use it. */
 public interface StopWatcher extends AutoCloseable {
 

@@ -1,32 +1,33 @@
 package io.agentsync.internal.session.watch;
 
-import io.agentsync.model.StoreUnreachableException;
+import io.agentsync.internal.follow.JobJournals;
+import io.agentsync.internal.follow.JournalFollower;
+import io.agentsync.internal.follow.JournalReader;
+import io.agentsync.internal.follow.SyncPointJournals;
+import io.agentsync.internal.follow.SyncPointReader;
 import io.agentsync.internal.session.context.SessionContext;
 import io.agentsync.internal.syncpoint.End;
-import java.util.LinkedHashSet;
-import io.agentsync.internal.follow.SyncPointJournals;
-import io.agentsync.internal.view.StoreView;
+import io.agentsync.internal.syncpoint.Gather;
 import io.agentsync.internal.syncpoint.SyncPoint;
-import io.agentsync.internal.view.SyncSpaces;
-import io.agentsync.internal.follow.JournalReader;
-import org.slf4j.LoggerFactory;
-import java.util.HashMap;
-import io.agentsync.model.StoreException;
-import io.agentsync.model.report.Cancellation;
-import io.agentsync.journal.JournalName;
-import java.util.function.BiConsumer;
 import io.agentsync.internal.syncpoint.SyncRecord;
-import java.util.Optional;
-import java.util.Objects;
-import io.agentsync.internal.follow.JournalFollower;
+import io.agentsync.internal.view.StoreView;
+import io.agentsync.internal.view.SyncSpaces;
+import io.agentsync.journal.JournalName;
+import io.agentsync.model.StoreException;
+import io.agentsync.model.StoreUnreachableException;
+import io.agentsync.model.report.Cancellation;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
-import io.agentsync.internal.follow.JobJournals;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
-import io.agentsync.internal.follow.SyncPointReader;
-import io.agentsync.internal.syncpoint.Gather;
-import java.util.List;
+import org.slf4j.LoggerFactory;
+
 /**
  * Reads the watched jobs and gathers. One request finds out which of them have changed, and those
  * are read together. No results are kept. This class is thread-safe.
@@ -44,23 +45,33 @@ final class JobPoll {
   /** The version at which each name was last found to give no reason to stop. */
   private final Map<JournalName, Long> quiet = new HashMap<>();
 
-  private final Map<JournalName, JournalFollower<SyncRecord, SyncPoint>> longGathers = new HashMap<>();
+  private final Map<JournalName, JournalFollower<SyncRecord, SyncPoint>> longGathers =
+      new HashMap<>();
 
   JobPoll(SessionContext context) {
     this.context = context;
     this.store = StoreView.of(context.store());
   }
 
-  /** Reports the jobs that are canceled and the gathers that have ended, and keeps the other jobs current. */
-  synchronized void run(Set<String> jobs, Set<JournalName> gathers, Consumer<Cancellation> canceled, BiConsumer<JournalName, End> ended) {
+  /**
+   * Reports the jobs that are canceled and the gathers that have ended, and keeps the other jobs
+   * current.
+   */
+  synchronized void run(
+      Set<String> jobs,
+      Set<JournalName> gathers,
+      Consumer<Cancellation> canceled,
+      BiConsumer<JournalName, End> ended) {
     Set<JournalName> names = new LinkedHashSet<>();
     jobs.forEach(job -> names.add(JobJournals.CANCELED.journal(job)));
     names.addAll(gathers);
     jobs.forEach(job -> names.add(JobJournals.CURRENT.journal(job)));
     retain(names);
     Map<JournalName, Long> versions = store.freshVersions(List.copyOf(names));
-    names.removeIf(name -> quiet.containsKey(name) && Objects.equals(quiet.get(name), versions.get(name)));
-    StoreView batch = store.prefetch(names.stream().filter(it -> !longGathers.containsKey(it)).toList());
+    names.removeIf(
+        name -> quiet.containsKey(name) && Objects.equals(quiet.get(name), versions.get(name)));
+    StoreView batch =
+        store.prefetch(names.stream().filter(it -> !longGathers.containsKey(it)).toList());
     for (JournalName name : names) {
       try {
         Runnable noNews = () -> quiet.compute(name, (any, before) -> versions.get(name));
@@ -91,7 +102,9 @@ final class JobPoll {
     }
     Optional<JournalReader.Reading<SyncPoint>> reading = new SyncPointReader(batch).read(gather);
     if (reading.isPresent() && reading.get().bytes() > LONG_BYTES) {
-      longGathers.put(gather, new JournalFollower<>(SyncPointJournals.WITHOUT_PAYLOADS, context.store(), gather));
+      longGathers.put(
+          gather,
+          new JournalFollower<>(SyncPointJournals.WITHOUT_PAYLOADS, context.store(), gather));
     }
     return reading.flatMap(it -> it.state().gather()).flatMap(Gather::end);
   }

@@ -1,38 +1,40 @@
 package io.agentsync.internal.session.watch;
 
-import java.util.concurrent.Future;
-import java.util.stream.Collectors;
-import java.util.ArrayList;
-import io.agentsync.internal.session.context.SessionContext;
-import io.agentsync.internal.syncpoint.End;
-import java.util.LinkedHashSet;
-import java.util.concurrent.TimeUnit;
-import io.agentsync.model.report.Stop;
-import io.agentsync.internal.thread.BestEffort;
 import io.agentsync.internal.diagnosis.reason.StoredReasons;
-import java.util.concurrent.ScheduledExecutorService;
-import org.slf4j.LoggerFactory;
-import org.jspecify.annotations.Nullable;
-import java.util.HashMap;
-import io.agentsync.model.StoreException;
-import io.agentsync.internal.thread.Threads;
-import io.agentsync.model.report.Cancellation;
-import java.util.concurrent.ExecutorService;
-import io.agentsync.internal.syncpoint.CancelOperation;
-import java.util.Optional;
-import java.util.HashSet;
-import java.util.Map;
-import java.util.Set;
 import io.agentsync.internal.follow.JobJournals;
+import io.agentsync.internal.session.context.SessionContext;
 import io.agentsync.internal.session.context.Ticker;
-import java.util.function.Consumer;
-import io.agentsync.model.report.StopWatcher;
-import org.slf4j.Logger;
+import io.agentsync.internal.syncpoint.CancelOperation;
+import io.agentsync.internal.syncpoint.End;
+import io.agentsync.internal.thread.BestEffort;
+import io.agentsync.internal.thread.Threads;
 import io.agentsync.journal.JournalName;
+import io.agentsync.model.StoreException;
+import io.agentsync.model.report.Cancellation;
+import io.agentsync.model.report.Stop;
+import io.agentsync.model.report.StopWatcher;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Future;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
 /**
  * This process's view of its jobs: the check before a call (JOB-5, JOB-8), and the watchers that
- * are told when work is no longer needed (JOB-6). It remembers nothing about a job without watchers.
+ * are told when work is no longer needed (JOB-6). It remembers nothing about a job without
+ * watchers.
  *
  * <p>This class is thread-safe.
  */
@@ -67,19 +69,26 @@ public final class SessionJobs {
     return CancelOperation.of(by, StoredReasons.ofCancellation(by.actor(), by.reason()));
   }
 
-  /** Makes a job current, unless it is canceled. This takes one request if the job is current already. */
+  /**
+   * Makes a job current, unless it is canceled. This takes one request if the job is current
+   * already.
+   */
   public void enter(String job) {
     enter(job, check(job, List.of()));
- }
-
- /** Does the same for a job that has just been checked. */
- public void enter(String job, Standing found) {
-   if (found.cancellation().isEmpty() && !found.used().contains(JobJournals.CURRENT.journal(job))) {
-     JobJournals.enter(context.store(), job, context.time().now().wall());
-   }
   }
 
-  /** Finds out with one request whether a job is current or canceled, and whether other names are in use. */
+  /** Does the same for a job that has just been checked. */
+  public void enter(String job, Standing found) {
+    if (found.cancellation().isEmpty()
+        && !found.used().contains(JobJournals.CURRENT.journal(job))) {
+      JobJournals.enter(context.store(), job, context.time().now().wall());
+    }
+  }
+
+  /**
+   * Finds out with one request whether a job is current or canceled, and whether other names are in
+   * use.
+   */
   public Standing check(String job, List<JournalName> others) {
     JournalName entry = JobJournals.CURRENT.journal(job);
     JournalName canceled = JobJournals.CANCELED.journal(job);
@@ -87,19 +96,28 @@ public final class SessionJobs {
     names.addAll(others);
     Set<JournalName> used = new HashSet<>();
     List<Cancellation> found = new ArrayList<>();
-    context.store().readAll(names, false, it -> {
-      if (it.name().equals(canceled)) {
-        it.journal().flatMap(JobJournals::cancellation).ifPresent(found::add);
-      } else if (it.journal().isPresent() || (it.tombstone().isPresent() && !it.name().equals(entry))) {
-        used.add(it.name());
-      }
-    });
+    context
+        .store()
+        .readAll(
+            names,
+            false,
+            it -> {
+              if (it.name().equals(canceled)) {
+                it.journal().flatMap(JobJournals::cancellation).ifPresent(found::add);
+              } else if (it.journal().isPresent()
+                  || (it.tombstone().isPresent() && !it.name().equals(entry))) {
+                used.add(it.name());
+              }
+            });
     found.forEach(this::canceled);
-return new Standing(found.stream().findFirst(), used);
+    return new Standing(found.stream().findFirst(), used);
   }
 
-  /** Begins to watch a job, and one of its gathers if given. The listener is called at most once. */
-  public synchronized Watcher watch(String job, Optional<JournalName> gather, Consumer<Stop> listener) {
+  /**
+   * Begins to watch a job, and one of its gathers if given. The listener is called at most once.
+   */
+  public synchronized Watcher watch(
+      String job, Optional<JournalName> gather, Consumer<Stop> listener) {
     Watcher watcher = new Watcher(job, gather, listener);
     watchers.computeIfAbsent(job, any -> new LinkedHashSet<>()).add(watcher);
     if (timer == null) {

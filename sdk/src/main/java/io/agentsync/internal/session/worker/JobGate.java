@@ -1,28 +1,29 @@
 package io.agentsync.internal.session.worker;
 
-import io.agentsync.internal.syncpoint.WatchOperation;
-import io.agentsync.model.StoreUnreachableException;
-import io.agentsync.internal.syncpoint.CanceledCalls;
-import java.util.ArrayList;
-import java.util.Optional;
-import io.agentsync.model.Cause;
+import io.agentsync.internal.diagnosis.FailedWaits;
 import io.agentsync.internal.session.watch.SessionJobs;
-import io.agentsync.model.Moment;
+import io.agentsync.internal.syncpoint.CancelOperation;
+import io.agentsync.internal.syncpoint.CanceledCalls;
+import io.agentsync.internal.syncpoint.Gather;
 import io.agentsync.internal.syncpoint.Operation;
 import io.agentsync.internal.syncpoint.SyncPoint;
+import io.agentsync.internal.syncpoint.WatchOperation;
 import io.agentsync.internal.view.SyncSpaces;
-import io.agentsync.internal.syncpoint.CancelOperation;
-import org.jspecify.annotations.Nullable;
-import io.agentsync.internal.syncpoint.Gather;
-import io.agentsync.model.StoreException;
-import io.agentsync.model.report.Cancellation;
-import io.agentsync.internal.diagnosis.FailedWaits;
 import io.agentsync.journal.JournalName;
+import io.agentsync.model.Cause;
+import io.agentsync.model.Moment;
+import io.agentsync.model.StoreException;
+import io.agentsync.model.StoreUnreachableException;
+import io.agentsync.model.report.Cancellation;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
 /**
  * Applies the cancellation of a job to one of its sync points (JOB-5). The check is part of the
- * worker's turn, so it has the same time limits as any other read (SP-12), and the calls of one turn
- * share it. Outside a job, this class does nothing.
+ * worker's turn, so it has the same time limits as any other read (SP-12), and the calls of one
+ * turn share it. Outside a job, this class does nothing.
  *
  * <p>One thread at a time may use this class.
  */
@@ -36,7 +37,7 @@ final class JobGate {
   private final List<PendingOperation<?>> unchecked = new ArrayList<>();
   private SessionJobs.@Nullable Watcher watcher;
   private @Nullable CancelOperation cancel;
- private boolean otherKindHasId;
+  private boolean otherKindHasId;
 
   JobGate(SessionJobs jobs, JournalName point, SharedIds sharedIds, SyncPointWorker worker) {
     this.jobs = jobs;
@@ -69,9 +70,11 @@ final class JobGate {
       List<JournalName> rivals = sharedIds.toCheck();
       SessionJobs.Standing standing = jobs.check(job, rivals);
       otherKindHasId = rivals.stream().anyMatch(standing.used()::contains);
- sharedIds.foundFree(!rivals.isEmpty() && !otherKindHasId);
+      sharedIds.foundFree(!rivals.isEmpty() && !otherKindHasId);
       standing.cancellation().ifPresent(this::canceledBy);
- if (!unchecked.stream().allMatch(JobGate::observes)) { jobs.enter(job, standing); }
+      if (!unchecked.stream().allMatch(JobGate::observes)) {
+        jobs.enter(job, standing);
+      }
     } catch (StoreUnreachableException e) {
       throw e;
     } catch (StoreException e) {
@@ -82,10 +85,10 @@ final class JobGate {
   }
 
   private static boolean observes(PendingOperation<?> call) {
- return call.operation() instanceof WatchOperation;
- }
+    return call.operation() instanceof WatchOperation;
+  }
 
- private void canceledBy(Cancellation cancellation) {
+  private void canceledBy(Cancellation cancellation) {
     cancel = SessionJobs.ending(cancellation);
   }
 
@@ -97,15 +100,18 @@ final class JobGate {
   /** Returns the result of a call that the job refuses. */
   <T> Optional<T> refusal(Operation<T> call, SyncPoint state, Moment now) {
     // An observer looks for a sync point first, and then for the gather.
- if (cancel == null || (otherKindHasId && call instanceof WatchOperation)) {
+    if (cancel == null || (otherKindHasId && call instanceof WatchOperation)) {
       return Optional.empty();
     }
     Cancellation by = cancel.cancellation();
-    Cause cause = FailedWaits.ofCancellation(point.id(), by.job(), by.actor(), by.reason(), by.at());
+    Cause cause =
+        FailedWaits.ofCancellation(point.id(), by.job(), by.actor(), by.reason(), by.at());
     return new CanceledCalls(cancel, state, now).answer(call, result -> result.withCause(cause));
   }
 
-  /** Tells the workers in this process if their gather, which has just been read, has ended (JOB-6). */
+  /**
+   * Tells the workers in this process if their gather, which has just been read, has ended (JOB-6).
+   */
   void afterReading(SyncPoint state) {
     if (job != null) {
       state.gather().flatMap(Gather::end).ifPresent(end -> jobs.ended(point, end));

@@ -47,7 +47,7 @@ final class OperationRunner implements LocalOperations {
   private final OperationIds ids;
   private final SharedIds sharedIds;
   private final KeptResults results;
- private final JobGate job;
+  private final JobGate job;
   private final List<PendingOperation<?>> submitted =
       Collections.synchronizedList(new ArrayList<>());
   private final List<PendingOperation<?>> cancelled =
@@ -74,8 +74,9 @@ final class OperationRunner implements LocalOperations {
       WaitCauses causes,
       OperationIds ids,
       SharedIds sharedIds,
-      KeptResults results, JobGate job) {
- this.job = job;
+      KeptResults results,
+      JobGate job) {
+    this.job = job;
     this.results = results;
     this.sharedIds = sharedIds;
     this.causes = causes;
@@ -88,10 +89,13 @@ final class OperationRunner implements LocalOperations {
 
   /** Adds an operation by the next {@link #takeRequests}. */
   void submit(PendingOperation<?> operation) {
-    submitted.add(operation); }
+    submitted.add(operation);
+  }
 
   /** Adds operations atomically, so that they take their first steps in the same turn. */
-  void submitAll(List<? extends PendingOperation<?>> operations) { submitted.addAll(operations); }
+  void submitAll(List<? extends PendingOperation<?>> operations) {
+    submitted.addAll(operations);
+  }
 
   /** Returns whether an operation waits for {@link #takeRequests}. Any thread may ask. */
   boolean anySubmitted() {
@@ -125,20 +129,33 @@ final class OperationRunner implements LocalOperations {
     }
   }
 
-  private void takeSubmitted() { while (!submitted.isEmpty()) { takeNext(); } }
-
-/** Lets the deliveries that were submitted during a read share the append that follows it. Their place in the journal decides their receipts. */
-void takeDeliveries() {
-while (!submitted.isEmpty() && submitted.get(0).operation() instanceof DeliverOperation delivery && delivery.scope().isJob() && delivery.content().isPresent()) { takeNext(); } }
-
-private void takeNext() {
-// An error must not lose an operation: it leaves its queue only when it is in its place.
-
-      results.add(submitted.get(0));
- job.add(submitted.get(0));
-      active.add(submitted.get(0));
-      submitted.remove(0);
+  private void takeSubmitted() {
+    while (!submitted.isEmpty()) {
+      takeNext();
     }
+  }
+
+  /**
+   * Lets the deliveries that were submitted during a read share the append that follows it. Their
+   * place in the journal decides their receipts.
+   */
+  void takeDeliveries() {
+    while (!submitted.isEmpty()
+        && submitted.get(0).operation() instanceof DeliverOperation delivery
+        && delivery.scope().isJob()
+        && delivery.content().isPresent()) {
+      takeNext();
+    }
+  }
+
+  private void takeNext() {
+    // An error must not lose an operation: it leaves its queue only when it is in its place.
+
+    results.add(submitted.get(0));
+    job.add(submitted.get(0));
+    active.add(submitted.get(0));
+    submitted.remove(0);
+  }
 
   private void giveUp(PendingOperation<?> operation) {
     List<PendingOperation<?>> others = waitingFor(operation.waitsFor());
@@ -287,7 +304,10 @@ private void takeNext() {
         return null;
       }
       Optional<T> refusal = job.refusal(operation.operation(), point, now);
- Step<T> step = refusal.isPresent() ? new Step.Done<>(refusal.get()) : past.next(operation.operation(), point, now, unusedId());
+      Step<T> step =
+          refusal.isPresent()
+              ? new Step.Done<>(refusal.get())
+              : past.next(operation.operation(), point, now, unusedId());
       if (step instanceof Step.Append<T> append) {
         unusedId = null;
         prepareAppend(operation, append.record());

@@ -1,6 +1,5 @@
 package io.agentsync.internal.session.worker;
 
-import java.util.List;
 import io.agentsync.internal.follow.JournalFollower;
 import io.agentsync.internal.syncpoint.SyncPoint;
 import io.agentsync.internal.syncpoint.SyncRecord;
@@ -9,6 +8,7 @@ import io.agentsync.journal.JournalName;
 import io.agentsync.journal.JournalStore;
 import io.agentsync.model.InvalidRequestException;
 import io.agentsync.model.text.WaitKind;
+import java.util.List;
 
 /**
  * Keeps a sync point from beginning under the ID of a gather, and the reverse (G-1). This class is
@@ -23,7 +23,7 @@ final class SharedIds {
   /** Lets the records of one append share a check. */
   private int checkedOpening = -1;
 
- private boolean foundFree;
+  private boolean foundFree;
 
   SharedIds(JournalStore store, JournalName name, JournalFollower<SyncRecord, SyncPoint> journal) {
     this.store = store;
@@ -49,9 +49,14 @@ final class SharedIds {
     checkedOpening = journal.openings();
   }
 
-  /** Returns the other kind's name if {@link #requireFree} may have to read it, so that another request can include it. */
+  /**
+   * Returns the other kind's name if {@link #requireFree} may have to read it, so that another
+   * request can include it.
+   */
   List<JournalName> toCheck() {
-    return journal.state().nextNumber() > 1 ? List.of() : List.of(SyncSpaces.isGather(name) ? SyncSpaces.syncPoint(name) : SyncSpaces.gather(name));
+    return journal.state().nextNumber() > 1
+        ? List.of()
+        : List.of(SyncSpaces.isGather(name) ? SyncSpaces.syncPoint(name) : SyncSpaces.gather(name));
   }
 
   /** Notes whether such a request has found that name unused in this turn. */

@@ -1,19 +1,19 @@
 package io.agentsync.internal.session.worker;
 
-import io.agentsync.internal.session.watch.SessionJobs;
-import io.agentsync.internal.session.context.OperationIds;
-import io.agentsync.internal.syncpoint.CancelOperation;
 import static io.agentsync.internal.session.worker.Turns.LONG_LOCK_WAIT;
 import static io.agentsync.internal.session.worker.Turns.SHORT_LOCK_WAIT;
 
 import io.agentsync.internal.follow.JournalFollower;
 import io.agentsync.internal.follow.SyncPointJournals;
 import io.agentsync.internal.follow.SyncPointReader;
+import io.agentsync.internal.session.context.OperationIds;
 import io.agentsync.internal.session.context.SessionContext;
 import io.agentsync.internal.session.context.Ticker;
 import io.agentsync.internal.session.watch.GenerationMonitor;
 import io.agentsync.internal.session.watch.Monitors;
+import io.agentsync.internal.session.watch.SessionJobs;
 import io.agentsync.internal.session.watch.WaitCauses;
+import io.agentsync.internal.syncpoint.CancelOperation;
 import io.agentsync.internal.syncpoint.DeadlineClock;
 import io.agentsync.internal.syncpoint.Generation;
 import io.agentsync.internal.syncpoint.SyncPoint;
@@ -76,8 +76,8 @@ public final class SyncPointWorker {
   private final JournalFollower<SyncRecord, SyncPoint> journal;
   private final OperationRunner operations;
   private final GenerationMonitor monitor;
- private final JobGate job;
- private final OperationIds ids;
+  private final JobGate job;
+  private final OperationIds ids;
   private final OutcomePublisher outcomes;
   private final JournalRotation rotation;
   final StoreOutage outage;
@@ -116,7 +116,8 @@ public final class SyncPointWorker {
       SessionContext context,
       JournalName point,
       StoreMode mode,
-      Monitors monitors, SessionJobs jobs,
+      Monitors monitors,
+      SessionJobs jobs,
       Notifications notifications,
       Consumer<JournalName> journalOpened) {
     this.store = context.store();
@@ -137,8 +138,8 @@ public final class SyncPointWorker {
     this.appender = new BatchAppender(journal, monitor);
     SharedIds sharedIds = new SharedIds(store, point, journal);
     this.job = new JobGate(jobs, point, sharedIds, this);
- this.ids = context.ids();
- this.operations =
+    this.ids = context.ids();
+    this.operations =
         new OperationRunner(
             journal, outcomes, rotation, past, causes, ids, sharedIds, results, job);
     this.outage = new StoreOutage(journal, operations, monitor.deadlines());
@@ -292,7 +293,7 @@ public final class SyncPointWorker {
   private void work(boolean longWait) {
     try {
       job.check(operations);
- boolean news = notified.getAndSet(false);
+      boolean news = notified.getAndSet(false);
       boolean onlyNotified = news && !operations.anyActive();
       boolean mustRead = news || checkCurrent || operations.anyActive() || isOverdue();
       RecordBatch batch = arrivalsBeforeReading();
@@ -300,7 +301,7 @@ public final class SyncPointWorker {
         now = time.now();
       } else if (batch.isEmpty()) {
         readJournal(onlyNotified);
-operations.takeDeliveries();
+        operations.takeDeliveries();
       }
       justRead = mustRead;
       do {
@@ -321,7 +322,9 @@ operations.takeDeliveries();
         batch = operations.step(time.now());
       } while (!batch.isEmpty());
       operations.streamResults();
- if (mustRead) { job.afterReading(journal.state()); }
+      if (mustRead) {
+        job.afterReading(journal.state());
+      }
       if (!operations.anyActive() && !operations.anyReading()) {
         journal.state().outline(outcomes.settled());
         past.dropUnclaimed();
@@ -339,7 +342,9 @@ operations.takeDeliveries();
    * generation has ended meanwhile, the record is ignored, and the agent arrives again.
    */
   private RecordBatch arrivalsBeforeReading() {
-    if (!justRead || job.cancel() != null || checkCurrent
+    if (!justRead
+        || job.cancel() != null
+        || checkCurrent
         || !operations.anyActive()
         || !journal.inUse()
         || rotation.isDue()) {
@@ -388,16 +393,18 @@ operations.takeDeliveries();
     }
   }
 
-  /** Ends the open generation if its job is canceled, it is overdue, or it can no longer complete. */
+  /**
+   * Ends the open generation if its job is canceled, it is overdue, or it can no longer complete.
+   */
   private void endGenerationIfDue() {
     Generation open = isIdle() ? null : journal.state().open().orElse(null);
     CancelOperation cancel = job.cancel();
- if (open != null && cancel != null) {
-   journal.appendAndRead(List.of(cancel.abort(open, ids.next(), now)));
-   now = time.now();
-   return;
- }
- List<SyncRecord> due = open == null ? List.of() : monitor.dueRecords(open, operations, now);
+    if (open != null && cancel != null) {
+      journal.appendAndRead(List.of(cancel.abort(open, ids.next(), now)));
+      now = time.now();
+      return;
+    }
+    List<SyncRecord> due = open == null ? List.of() : monitor.dueRecords(open, operations, now);
     if (open != null && !due.isEmpty()) {
       journal.appendAndRead(due.stream().map(it -> outage.explain(it, open, now)).toList());
       now = time.now();
@@ -432,7 +439,7 @@ operations.takeDeliveries();
       nextPoll = Math.min(ticker.nanos() + pause, nextPoll);
     }
     turns.afterTurn(journal.state(), outage);
- job.afterTurn(!operations.isEmpty());
+    job.afterTurn(!operations.isEmpty());
   }
 
   /**

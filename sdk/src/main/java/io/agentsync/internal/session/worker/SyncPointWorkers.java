@@ -1,9 +1,9 @@
 package io.agentsync.internal.session.worker;
 
-import io.agentsync.internal.session.watch.SessionJobs;
 import io.agentsync.internal.session.context.SessionContext;
 import io.agentsync.internal.session.context.Ticker;
 import io.agentsync.internal.session.watch.Monitors;
+import io.agentsync.internal.session.watch.SessionJobs;
 import io.agentsync.internal.session.worker.SyncPointWorker.Release;
 import io.agentsync.journal.JournalName;
 import io.agentsync.model.StoreException;
@@ -41,7 +41,7 @@ public final class SyncPointWorkers {
   private final Ticker ticker;
   private final StoreMode mode;
   private final Monitors monitors;
- private final SessionJobs jobs;
+  private final SessionJobs jobs;
   private final Notifications notifications;
   private final Map<JournalName, SyncPointWorker> all;
   private final Queue<JournalName> opened = new LinkedBlockingQueue<>();
@@ -60,14 +60,15 @@ public final class SyncPointWorkers {
       SessionContext context,
       ConcurrentMap<JournalName, SyncPointWorker> all,
       StoreMode mode,
-      Monitors monitors, SessionJobs jobs,
+      Monitors monitors,
+      SessionJobs jobs,
       Notifications notifications) {
     this.context = context;
     this.ticker = context.ticker();
     this.all = all;
     this.mode = mode;
     this.monitors = monitors;
- this.jobs = jobs;
+    this.jobs = jobs;
     this.notifications = notifications;
     this.betweenSweeps = context.limits().betweenSweeps().toNanos();
     this.lastSweep = ticker.nanos();
@@ -89,7 +90,8 @@ public final class SyncPointWorkers {
       SyncPointWorker worker = all.get(point);
       if (worker == null) {
         SyncPointWorker created =
-            new SyncPointWorker(context, point, mode, monitors, jobs, notifications, this::journalOpened);
+            new SyncPointWorker(
+                context, point, mode, monitors, jobs, notifications, this::journalOpened);
         notifications.listenTo(point.space());
         if (all.putIfAbsent(point, created) != null) {
           notifications.stopListeningTo(point.space());
