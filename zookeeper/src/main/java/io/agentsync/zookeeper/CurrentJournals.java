@@ -4,6 +4,9 @@ import io.agentsync.journal.JournalName;
 import io.agentsync.model.StoreUnreachableException;
 import io.agentsync.zookeeper.ZnodeRequest.Znode;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
@@ -16,6 +19,9 @@ import org.apache.zookeeper.KeeperException.NodeExistsException;
 final class CurrentJournals {
 
   private static final int MAX_ABSENT = 1000;
+
+  /** Leaves room for two records of each journal in one transaction. */
+  private static final int DELETED_AT_ONCE = 40;
 
   private final EnsembleClient client;
   private final Znodes znodes;
@@ -72,6 +78,40 @@ final class CurrentJournals {
       }
       createUnlessExists(name);
     }
+  }
+
+  /**
+   * Deletes short journals that have no history, many in each transaction.
+   *
+   * @return the names that have to be deleted one by one instead
+   */
+  List<JournalName> deleteShort(Collection<JournalName> names) {
+    ReadBatch batch = new ReadBatch(client);
+    names.forEach(name -> batch.addData(paths.currentJournal(name)));
+    batch.send();
+    List<ZooKeeperJournal> found =
+        names.stream()
+            .flatMap(
+                name -> batch.data(paths.currentJournal(name)).map(it -> named(name, it)).stream())
+            .toList();
+    found.forEach(journal -> batch.addChildren(journal.path()));
+    batch.send();
+    List<JournalName> left = new ArrayList<>();
+    for (List<ZooKeeperJournal> some : Znodes.portions(found, DELETED_AT_ONCE)) {
+      List<String> all = new ArrayList<>();
+      for (ZooKeeperJournal journal : some) {
+        all.addAll(batch.childPaths(journal.path()));
+        all.addAll(
+            List.of(
+                journal.path(),
+                paths.journals(journal.name()),
+                paths.currentJournal(journal.name())));
+      }
+      if (!znodes.deleteAtomically(all)) {
+        some.forEach(journal -> left.add(journal.name()));
+      }
+    }
+    return left;
   }
 
   /** Returns an archived journal by its token. */

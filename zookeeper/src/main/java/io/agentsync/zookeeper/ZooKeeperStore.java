@@ -202,6 +202,16 @@ final class ZooKeeperStore implements JournalStore, StoreCheckup {
     znodes.delete(paths.tombstone(name));
   }
 
+  @Override
+  public void deleteTombstones(Collection<JournalName> names) {
+    znodes.deleteEach(names.stream().map(paths::tombstone).toList());
+  }
+
+  @Override
+  public void deleteJournals(Collection<JournalName> names) {
+    JournalStore.super.deleteJournals(journals.deleteShort(names));
+  }
+
   private List<JournalName> names(Space space, String path) {
     return ZnodePaths.names(space, znodes.children(path));
   }
