@@ -108,7 +108,16 @@ class KeptResultsTest {
     GatherPlan plan = new GatherPlan(BOTH.keySet(), 2, Optional.empty(), TestProcess.TIMEOUT);
     return process.run(
         LeadOperation.of(
-            new Request("p", Optional.of("job"), "store", name, Optional.of("s"), plan, false)));
+            new Request(
+                "p",
+                Optional.of("job"),
+                "store",
+                name,
+                Optional.of("s"),
+                plan,
+                false,
+                false,
+                false)));
   }
 
   private static Map<String, Object> resultsOf(RecordingSink<Optional<Answer>> lead) {
