@@ -6,6 +6,7 @@ import io.agentsync.model.ArrivalStatus;
 import io.agentsync.model.Delivery;
 import io.agentsync.model.InvalidRequestException;
 import io.agentsync.model.Names;
+import io.agentsync.model.ResultType;
 import io.agentsync.model.SyncFailedException;
 import io.agentsync.model.SyncOptions;
 import io.agentsync.model.SyncResult;
@@ -65,8 +66,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p><b>Registration.</b> From {@link Builder#join} until {@link #close}, the agent is listed in
  * the {@linkplain SynchronizedAgentRegistry registry}, which shows whether it is running and where
- * it is waiting. Only one agent at a time can use a given name in a store. This applies within a
- * process and across runs as well.
+ * it is waiting. Only one agent at a time can use a given name in a {@linkplain SyncJob job}. The
+ * agents outside jobs share one set of names, even across runs.
  *
  * <p>This class is thread-safe. The {@linkplain io.agentsync package documentation} explains
  * generations, deadlines, outcomes and runs.
@@ -78,12 +79,11 @@ public final class Agent implements AutoCloseable {
   private final Set<String> others;
   private final JoinedAgent joined;
 
-  private Agent(Builder settings, Optional<String> gatherId) {
-    this.synchronizer = settings.synchronizer;
-    this.name = settings.name;
-    this.others = settings.others;
-    this.joined =
-        JoinedAgent.join(synchronizer, name, settings.role, settings.capabilities, gatherId);
+  Agent(AgentSynchronizer synchronizer, String name, Set<String> others, JoinedAgent joined) {
+    this.synchronizer = synchronizer;
+    this.name = name;
+    this.others = others;
+    this.joined = joined;
   }
 
   /** The work of an agent, which may throw a checked exception {@code E}. */
@@ -132,9 +132,25 @@ public final class Agent implements AutoCloseable {
    * @param type the class of every worker's result, such as a record, or {@code Object.class}
    */
   public <T> Gathering<T> gather(String gatherId, Class<T> type) {
+    return gather(gatherId, ResultType.of(type));
+  }
+
+  /** Like {@link #gather(String, Class)}, for generic results such as {@code List<Finding>}. */
+  public <T> Gathering<T> gather(String gatherId, ResultType<T> type) {
     joined.requireOpen();
-    Gathers gathers = synchronizer.gathers();
-    return new Gathering<>(gathers, gathers.name(gatherId), name, type, joined::cancelOnClose);
+    return synchronizer.gathers().gather(gatherId, name, type, joined.waits);
+  }
+
+  /**
+   * Returns false once this agent is closed, its {@linkplain SyncJob job} is canceled or, for the
+   * block of a worker in a job, its gather has ended. Only the first call may read the store, so
+   * this can be called in a loop. A change by another process is noticed after about a second.
+   *
+   * <p>To give up after this has returned false, throw any exception or return null, and nothing is
+   * delivered. Any other value is stored as the worker's finished result.
+   */
+  public boolean isNeeded() {
+    return joined.isNeeded();
   }
 
   /**
@@ -143,7 +159,7 @@ public final class Agent implements AutoCloseable {
    */
   public Delivery deliver(String gatherId, @Nullable Object result) {
     joined.requireOpen();
-    return WorkerBlock.logged(synchronizer.gathers().deliver(gatherId, name, result));
+    return WorkerBlock.logged(synchronizer.lasting().gathers().deliver(gatherId, name, result));
   }
 
   /**
@@ -178,8 +194,8 @@ public final class Agent implements AutoCloseable {
   }
 
   /**
-   * Configures and registers an {@link Agent}. Obtain a builder from {@link
-   * AgentSynchronizer#agent}. This class is not thread-safe.
+   * Configures and registers an {@link Agent}. Obtain a builder from {@link SyncJob#agent} or
+   * {@link AgentSynchronizer#agent}. This class is not thread-safe.
    */
   public static final class Builder {
     private final AgentSynchronizer synchronizer;
@@ -260,7 +276,8 @@ public final class Agent implements AutoCloseable {
      * Runs a block as a worker, and delivers its result to a {@linkplain Gathering gather} without
      * waiting for the lead. If the block throws, the exception is delivered as the worker's failure
      * and then rethrown. If an earlier result of this worker already counts, the block is not run.
-     * A receipt other than {@code RECORDED} is also logged as a warning.
+     * Nor is it run in a job that is canceled or whose gather has ended, where the receipt is
+     * {@code LATE}. A receipt other than {@code RECORDED} is also logged as a warning.
      *
      * <p>If the block returns a {@code Future} or a {@code CompletionStage}, this method waits for
      * it, and delivers its value or its failure. A checked exception is rethrown inside a {@code
@@ -270,10 +287,13 @@ public final class Agent implements AutoCloseable {
         throws E, InterruptedException {
       Names.require("gather ID", gatherId);
       Arguments.require("block", block);
-      Agent worker = new Agent(this, Optional.of(gatherId));
-      return worker.joined.<Delivery, E>runAndClose(
-          worker,
-          me -> new WorkerBlock(synchronizer.gathers(), gatherId, me.joined).run(me, block));
+      // Closing a job discards no result, so a worker that has begun outlives the job's view.
+      AgentSynchronizer owner = synchronizer.isClosed() ? synchronizer : synchronizer.lasting();
+      Agent worker = register(owner, Optional.of(gatherId));
+      JoinedAgent joined = worker.joined;
+      WorkerBlock work =
+          new WorkerBlock(owner.gathers(), gatherId, name, joined.need, joined::failure);
+      return joined.<Delivery, E>runAndClose(worker, me -> work.<E>run(() -> block.call(me)));
     }
 
     /**
@@ -284,7 +304,12 @@ public final class Agent implements AutoCloseable {
      * @throws io.agentsync.model.AgentConflictException if another agent is using the name
      */
     public Agent join() {
-      return new Agent(this, Optional.empty());
+      return register(synchronizer, Optional.empty());
+    }
+
+    private Agent register(AgentSynchronizer owner, Optional<String> gatherId) {
+      return new Agent(
+          owner, name, others, JoinedAgent.join(owner, name, role, capabilities, gatherId));
     }
   }
 

@@ -2,18 +2,23 @@ package io.agentsync;
 
 import static io.agentsync.Failures.inSpiteOf;
 
+import io.agentsync.internal.registry.AgentFailure;
 import io.agentsync.internal.session.AgentLease;
 import io.agentsync.model.AgentConflictException;
 import io.agentsync.model.AgentStatus;
 import io.agentsync.model.AgentSyncException;
+import io.agentsync.model.Delivery;
+import io.agentsync.model.Names;
 import io.agentsync.model.SyncResult;
 import io.agentsync.model.text.FreeText;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -44,6 +49,15 @@ final class AgentExecution {
   private final AgentSynchronizer synchronizer;
   private final RememberedResults results;
   private final Consumer<AgentConflictException> refusals;
+  final AgentWaits gathers;
+  private final Need ofJob;
+
+  /** One for each gather that the agent is working for. */
+  private final List<Need> ofGathers = new CopyOnWriteArrayList<>();
+
+  /** What a worker has thrown in order to give up. */
+  private volatile @Nullable Throwable givingUp;
+
   private Stage stage = Stage.VALIDATION;
   private volatile @Nullable AgentLease lease;
   private volatile boolean failed;
@@ -63,12 +77,16 @@ final class AgentExecution {
     this.synchronizer = synchronizer;
     this.results = results;
     this.refusals = refusals;
+    this.gathers = new AgentWaits(synchronizer);
+    this.ofJob = new WatchedNeed(synchronizer, Optional.empty());
   }
 
   Map<String, Object> run() throws Exception {
     try {
       return takeStages();
     } finally {
+      ofJob.close();
+      gathers.close();
       if (lease != null) {
         lease.close();
       }
@@ -81,6 +99,47 @@ final class AgentExecution {
     if (held != null && !failed) {
       held.update(AgentStatus.ACTIVE, FreeText.action(action), expected);
     }
+  }
+
+  boolean isNeeded() {
+    List<Need> needs = List.copyOf(ofGathers);
+    return needs.isEmpty() ? ofJob.isNeeded() : needs.stream().anyMatch(Need::isNeeded);
+  }
+
+  Delivery deliver(String gatherId, Callable<?> work) throws Exception {
+    AgentSynchronizer owner = synchronizer.isClosed() ? synchronizer : synchronizer.lasting();
+    Need need = new WatchedNeed(synchronizer, Optional.of(Names.require("gather ID", gatherId)));
+    ofGathers.add(need);
+    try {
+      return new WorkerBlock(
+              owner.gathers(),
+              gatherId,
+              agent.getName(),
+              need,
+              thrown -> failureOfWorker(thrown, need))
+          .run(work::call);
+    } finally {
+      ofGathers.remove(need);
+      need.close();
+    }
+  }
+
+  private Optional<AgentFailure> failureOfWorker(Throwable thrown, Need need) {
+    if (need.wasStopped()) {
+      givingUp = thrown;
+    }
+    return wasStopped(thrown)
+        ? Optional.empty()
+        : Optional.of(Failures.ofBlock(thrown, synchronizer.run()));
+  }
+
+  private boolean wasStopped(Throwable thrown) {
+    AgentLease held = lease;
+    return (held != null && held.stopped())
+        || ofJob.wasStopped()
+        || thrown.equals(givingUp)
+        || Failures.isInterrupt(thrown)
+        || Failures.isCancellation(thrown, synchronizer.scope());
   }
 
   private Map<String, Object> takeStages() throws Exception {
@@ -148,11 +207,13 @@ final class AgentExecution {
   private void endWith(Throwable failure) {
     failed = true;
     inSpiteOf(failure, results::withdrawAll);
+    inSpiteOf(failure, gathers::close);
     inSpiteOf(failure, () -> updateRegistry(failure));
   }
 
   /**
-   * Deregisters an agent that was stopped. One that failed stays registered, for operators to see.
+   * Deregisters an agent that was stopped. Outside a job, one that failed stays registered, for
+   * operators to see.
    */
   private void updateRegistry(Throwable failure) {
     if (stage == Stage.REGISTRATION) {
@@ -160,8 +221,11 @@ final class AgentExecution {
       return;
     }
     AgentLease held = lease == null ? register() : lease;
-    if (held.stopped() || Failures.isInterrupt(failure)) {
+    if (wasStopped(failure)) {
       held.deregister();
+    } else if (synchronizer.scope().isJob()) {
+      // A service would otherwise hold the agent forever. The failure stays on record (JOB-7).
+      held.deregister(Optional.of(Failures.ofBlock(failure, synchronizer.run())));
     } else {
       String action = "%s failed: %s".formatted(stage.label, failure);
       held.update(AgentStatus.ERROR, FreeText.truncate(action, Failures.LONGEST_TEXT));

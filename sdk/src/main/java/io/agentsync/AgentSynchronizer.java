@@ -1,6 +1,7 @@
 package io.agentsync;
 
 import io.agentsync.admin.StoreAdmin;
+import io.agentsync.internal.session.ArrivalLog;
 import io.agentsync.internal.session.ArrivalLog.Call;
 import io.agentsync.internal.session.StoreHandle;
 import io.agentsync.internal.session.StoreSession;
@@ -57,13 +58,13 @@ import org.jspecify.annotations.Nullable;
  * {@linkplain io.agentsync package documentation} explains these concepts and compares the three
  * styles of API.
  *
- * <p><b>Creating agents.</b> Most programs open one synchronizer and use it to create an {@link
- * Agent}:
+ * <p><b>Creating agents.</b> Most programs open one synchronizer, open a {@link SyncJob} for each
+ * piece of work, and create their {@link Agent}s in that job:
  *
  * <pre>{@code
- * try (AgentSynchronizer sync =
- *         AgentSynchronizer.builder().store(Path.of("shared-state")).run("nightly-42").build();
- *     Agent builder = sync.agent("builder").with("tester").join()) {
+ * try (AgentSynchronizer sync = AgentSynchronizer.open(Path.of("shared-state"));
+ *     SyncJob job = sync.job("nightly-42");
+ *     Agent builder = job.agent("builder").with("tester").join()) {
  *   builder.meet("built");
  * }
  * }</pre>
@@ -107,6 +108,7 @@ public final class AgentSynchronizer implements AutoCloseable {
   private final Space space;
   private final ExpectedSpecs specs;
   private final ObservedWaits waits;
+  final ArrivalLog arrivals;
 
   // Created lazily, because most agents never need them.
   private @Nullable SynchronizedAgentRegistry registry;
@@ -122,8 +124,9 @@ public final class AgentSynchronizer implements AutoCloseable {
     this.shared = shared;
     this.handle = view ? shared.handle.view(scope) : shared.handle;
     this.space = SyncSpaces.syncPoints(scope);
+    this.arrivals = shared.arrivals.in(scope);
     this.specs = new ExpectedSpecs(run);
-    this.waits = new ObservedWaits(shared.observers, run);
+    this.waits = new ObservedWaits(shared.observers(scope), run);
   }
 
   /** Opens the default store, which is chosen as described in {@link StoreLocation}. */
@@ -187,6 +190,15 @@ public final class AgentSynchronizer implements AutoCloseable {
     return new AgentSynchronizer(shared, scope, true);
   }
 
+  /** Returns, in a job, a view that stays open when this one is closed. */
+  AgentSynchronizer lasting() {
+    return scope().isJob() ? in(scope()) : this;
+  }
+
+  boolean isClosed() {
+    return handle.isClosed();
+  }
+
   Scope scope() {
     return handle.scope();
   }
@@ -196,7 +208,10 @@ public final class AgentSynchronizer implements AutoCloseable {
     return shared.store.location();
   }
 
-  /** Returns the name of the {@linkplain SynchronizerBuilder#run run}, or empty if none is set. */
+  /**
+   * Returns the name of the {@linkplain SynchronizerBuilder#run run} or the ID of the job, or empty
+   * if neither is set.
+   */
   public Optional<String> run() {
     return space.run();
   }
@@ -206,7 +221,10 @@ public final class AgentSynchronizer implements AutoCloseable {
     return admin().locationExists();
   }
 
-  /** Returns the agent registry of this store. It is closed when this synchronizer is closed. */
+  /**
+   * Returns the agent registry of this store or, in a job, of that job. It is closed when this
+   * synchronizer is closed.
+   */
   public SynchronizedAgentRegistry registry() {
     synchronized (handle) {
       if (registry == null) {
@@ -357,7 +375,7 @@ public final class AgentSynchronizer implements AutoCloseable {
           Optional<Spec> expected = spec.get();
           return session().join(handle, point, agent, expected, options);
         };
-    return waits.async(syncId, agent, () -> shared.arrivals.join(syncId, agent, call));
+    return waits.async(syncId, agent, () -> arrivals.join(syncId, agent, call));
   }
 
   private Optional<Spec> expecting(String agent, Set<String> agents, SyncOptions options) {
@@ -380,7 +398,7 @@ public final class AgentSynchronizer implements AutoCloseable {
 
   /** Runs a step that prepares an arrival, and records it if the step rejects the arrival. */
   <T> T prepareArrival(String syncId, String agent, Supplier<T> step) {
-    return shared.arrivals.attempt(syncId, agent, step::get);
+    return arrivals.attempt(syncId, agent, step::get);
   }
 
   /**
@@ -424,7 +442,7 @@ public final class AgentSynchronizer implements AutoCloseable {
           return session()
               .joinAndWait(handle, point, agent, expected, options.whileBlocking(), begun);
         };
-    return waits.blocking(syncId, agent, () -> shared.arrivals.meet(syncId, agent, call));
+    return waits.blocking(syncId, agent, () -> arrivals.meet(syncId, agent, call));
   }
 
   /**
@@ -460,7 +478,7 @@ public final class AgentSynchronizer implements AutoCloseable {
    *     could be either a retry or a new arrival; nothing is recorded
    */
   public SyncStatus arrive(String syncId, String agent, Set<String> agents, SyncOptions options) {
-    return shared.arrivals.arrive(
+    return arrivals.arrive(
         syncId,
         agent,
         () -> {
@@ -551,10 +569,12 @@ public final class AgentSynchronizer implements AutoCloseable {
             return shared.await(handle, point, generation, maxWait);
           } catch (UnknownSyncPointException unknown) {
             JournalName gather = SyncSpaces.gather(point);
-            if (generation > Gather.NUMBER || !SyncSpaces.isUsed(shared.store, gather)) {
+            boolean hasAttempts = scope().isJob();
+            if ((generation > Gather.NUMBER && !hasAttempts)
+                || !SyncSpaces.isUsed(shared.store, gather)) {
               throw unknown;
             }
-            return shared.await(handle, gather, Gather.NUMBER, maxWait);
+            return shared.await(handle, gather, hasAttempts ? generation : Gather.NUMBER, maxWait);
           }
         });
   }
@@ -728,7 +748,7 @@ public final class AgentSynchronizer implements AutoCloseable {
    * they left off.
    *
    * @return true if this call removed the sync point, or false if it is open, does not exist, or is
-   *     a gather that no lead has collected
+   *     a gather that no lead has collected or that belongs to a job
    */
   public boolean cleanupSyncPoint(String syncId) {
     return admin().remove(syncId);

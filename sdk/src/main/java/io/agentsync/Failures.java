@@ -4,6 +4,7 @@ import io.agentsync.internal.registry.AgentFailure;
 import io.agentsync.model.SyncFailedException;
 import io.agentsync.model.SyncResult;
 import io.agentsync.model.text.FreeText;
+import io.agentsync.model.text.Scope;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -27,6 +28,17 @@ final class Failures {
   static boolean isInterrupt(Throwable thrown) {
     return Thread.currentThread().isInterrupted()
         || find(InterruptedException.class, thrown).isPresent();
+  }
+
+  /** Returns whether a wait has ended because the agent's own job was canceled. */
+  static boolean isCancellation(Throwable thrown, Scope scope) {
+    return scope.isJob()
+        && find(SyncFailedException.class, thrown)
+            .map(SyncFailedException::result)
+            .filter(SyncResult::canceled)
+            .flatMap(SyncResult::cause)
+            .filter(cause -> cause.run().equals(scope.run()))
+            .isPresent();
   }
 
   /** Describes the exception of a block. */

@@ -1,11 +1,13 @@
 package io.agentsync;
 
+import io.agentsync.internal.codec.GatherRecordCodec;
 import io.agentsync.internal.diagnosis.GatherOutcomes;
 import io.agentsync.internal.session.LeadCall;
 import io.agentsync.internal.syncpoint.EndRules;
 import io.agentsync.internal.syncpoint.GatherPlan;
 import io.agentsync.internal.syncpoint.LeadOperation.Answer;
 import io.agentsync.internal.syncpoint.LeadOperation.Request;
+import io.agentsync.internal.syncpoint.Success;
 import io.agentsync.journal.JournalName;
 import io.agentsync.model.AgentSyncException;
 import io.agentsync.model.Arguments;
@@ -16,18 +18,22 @@ import io.agentsync.model.Gathered;
 import io.agentsync.model.InvalidRequestException;
 import io.agentsync.model.Moment;
 import io.agentsync.model.Names;
+import io.agentsync.model.ResultType;
 import io.agentsync.model.SyncOptions;
 import io.agentsync.model.Timeouts;
+import io.agentsync.model.text.Payloads;
 import io.agentsync.model.text.StoredPayload;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
-import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -38,21 +44,25 @@ import org.slf4j.LoggerFactory;
  * does not know the other workers and waits for no one, and it may finish before the lead starts:
  *
  * <pre>{@code
- * sync.agent("researcher-1").deliver("findings", me -> "what it found");
+ * try (SyncJob job = sync.job()) {
+ *   job.agent("researcher").deliver("findings", me -> "what it found");
  *
- * Gathered<String> found =
- *     sync.agent("lead")
- *         .call(me -> me.gather("findings", String.class).from("researcher-1").await());
- * found.values();   // the results, by worker
- * found.failures(); // why each other worker has none
+ *   Gathered<String> found =
+ *       job.agent("lead").call(me -> me.gather("findings", String.class).from("researcher").await());
+ *   found.values();   // the results, by worker
+ *   found.failures(); // why each other worker has none
+ * }
  * }</pre>
  *
  * <p>The gather ends when every worker has delivered, failed or been lost, or at the deadline. One
  * worker's failure never discards the results of the others.
  *
- * <p><b>An ID is used once.</b> Give each job its own {@linkplain AgentSynchronizer#inRun run}, in
- * which a restarted lead gets the same outcome again. In a loop, put the round into the ID. Outside
- * a run, a lead that starts after the end is refused.
+ * <p><b>An ID is used once.</b> In a {@linkplain SyncJob job}, a restarted lead gets the same
+ * outcome again, and {@link SyncJob#reopen()} gives a failed gather another attempt. In a loop, put
+ * the round into the ID: an agent that waits for the same attempt twice is refused. Outside a job
+ * or run, so is any lead that starts after the end.
+ *
+ * <p>If the workers run in the lead's process, {@link FanOut} also starts and stops them.
  *
  * <p>This class is not thread-safe.
  *
@@ -65,8 +75,8 @@ public final class Gathering<T> {
   private final Gathers gathers;
   private final JournalName name;
   private final String lead;
-  private final Class<T> type;
-  private final Consumer<CompletableFuture<?>> begun;
+  private final ResultType<T> type;
+  private final GatherOwner owner;
   private final SyncOptions.Builder options = SyncOptions.builder();
   private Set<String> workers = Set.of();
   private Optional<Integer> size = Optional.empty();
@@ -78,17 +88,12 @@ public final class Gathering<T> {
   private boolean noWorkers;
   private boolean resumes;
 
-  Gathering(
-      Gathers gathers,
-      JournalName name,
-      String lead,
-      Class<T> type,
-      Consumer<CompletableFuture<?>> begun) {
+  Gathering(Gathers gathers, JournalName name, String lead, ResultType<T> type, GatherOwner owner) {
     this.gathers = gathers;
     this.name = name;
     this.lead = lead;
     this.type = Arguments.require("type", type);
-    this.begun = begun;
+    this.owner = owner;
   }
 
   /** Names the workers. This replaces an earlier call of {@code from} or {@link #expect}. */
@@ -233,15 +238,39 @@ public final class Gathering<T> {
    * Blocks until the gather ends, and returns the results if there are enough of them.
    *
    * @throws GatherFailedException if there are not. It carries the results that did come.
-   * @throws InvalidRequestException if no workers are given or, outside a run, the ID has been used
+   * @throws InvalidRequestException if no workers are given or the ID has been used: by this agent
+   *     in a job, or by anyone outside a run
    * @throws InterruptedException if the thread is interrupted, which leaves the gather open
    */
   public Gathered<T> await() throws InterruptedException {
     Gathered<T> gathered = awaitOutcome();
     if (!gathered.success()) {
-      throw new GatherFailedException(gathered, gathers.synchronizer.admin().adviceOn(name.id()));
+      throw failure(gathered);
     }
     return gathered;
+  }
+
+  GatherFailedException failure(Gathered<T> gathered) {
+    if (gathered.canceled()) {
+      return new GatherFailedException(gathered, "");
+    }
+    List<String> advice = new ArrayList<>();
+    if (name.space().inJob()) {
+      // The message already says what went wrong, but not how to reopen the gather.
+      gathered
+          .result()
+          .cause()
+          .ifPresent(cause -> cause.summary().stream().skip(1).forEach(advice::add));
+    }
+    advice.add(gathers.synchronizer.admin().adviceOn(name.id()).strip());
+    return new GatherFailedException(gathered, String.join("\n", advice));
+  }
+
+  /** Passes a recorded result to the callback, while the waiting thread is busy running workers. */
+  void passOn(String worker, @Nullable Object result) {
+    Object value = Payloads.isNonFinite(result) ? String.valueOf(result) : result;
+    stream.ifPresent(
+        it -> it.pass(new Success(worker, GatherRecordCodec.content(worker, value).result())));
   }
 
   /** Like {@link #await}, but also returns a failed gather, so check {@link Gathered#success}. */
@@ -260,7 +289,7 @@ public final class Gathering<T> {
     return gathers.waits.async(
         name.id(),
         lead,
-        () -> gathers.shared.arrivals.attempt(name.id(), lead, this::leadAsync),
+        () -> gathers.synchronizer.arrivals.attempt(name.id(), lead, this::leadAsync),
         Gathered::result);
   }
 
@@ -278,7 +307,7 @@ public final class Gathering<T> {
     return gathers.waits.gathering(
         name.id(),
         lead,
-        () -> gathers.shared.arrivals.attempt(name.id(), lead, () -> lead(maxWait)));
+        () -> gathers.synchronizer.arrivals.attempt(name.id(), lead, () -> lead(maxWait)));
   }
 
   private Optional<Gathered<T>> lead(Optional<Duration> maxWait) throws InterruptedException {
@@ -313,7 +342,8 @@ public final class Gathering<T> {
 
   private Gathered<T> ofNoWorkers() {
     return GatherOutcomes.ofNoWorkers(
-        name.id(), name.space().run(), gathers.shared.time.now().wall(), type);
+            name.id(), name.space().run(), gathers.shared.time.now().wall(), Object.class)
+        .as(type);
   }
 
   /** Checks the options before it begins a session, so that an invalid call creates no store. */
@@ -331,8 +361,9 @@ public final class Gathering<T> {
             resumes,
             stream.isPresent(),
             stays);
+    owner.prepare(request);
     return new LeadCall(
-        request, settings.lossGrace(), begun, success -> stream.orElseThrow().pass(success));
+        request, settings.lossGrace(), owner::begun, success -> stream.orElseThrow().pass(success));
   }
 
   private Gathered<T> finish(Answer answer, Moment start) {
@@ -341,10 +372,13 @@ public final class Gathering<T> {
             .synchronizer
             .admin()
             .explain(answer.gather())
-            .forLead(lead, answer, start, gathers.shared.time.now(), type);
+            .forLead(lead, answer, start, gathers.shared.time.now(), Object.class)
+            .as(type, owner.order());
+    owner.ended();
     log(gathered);
     gathers.handle.tell(lead, gathered.result());
     stream.ifPresent(it -> it.finish(gathered));
+    owner.collected(gathered.result());
     return gathered;
   }
 

@@ -12,6 +12,7 @@ import io.agentsync.model.GatherStatus;
 import io.agentsync.model.Gathered;
 import io.agentsync.model.InvalidRequestException;
 import io.agentsync.model.Names;
+import io.agentsync.model.ResultType;
 import io.agentsync.model.WorkerFailure;
 import java.io.IOException;
 import java.util.List;
@@ -25,7 +26,8 @@ import org.slf4j.LoggerFactory;
 /**
  * The low-level calls for gathers, which register no agent. Obtain them from {@link
  * AgentSynchronizer#gathers}. Most programs use {@link Agent.Builder#deliver} and {@link
- * Agent#gather} instead, and {@link Gathering} explains the concept.
+ * Agent#gather} instead, and {@link Gathering} explains the concept. For a gather that has been
+ * {@linkplain SyncJob#reopen() reopened}, these calls apply to the newest attempt.
  *
  * <p>This class is thread-safe.
  */
@@ -138,7 +140,16 @@ public final class Gathers {
 
   /** Prepares the wait of a lead, as {@link Agent#gather} does. */
   public <T> Gathering<T> gather(String gatherId, String lead, Class<T> type) {
-    return new Gathering<>(this, name(gatherId), Names.require("agent ID", lead), type, call -> {});
+    return gather(gatherId, lead, ResultType.of(type));
+  }
+
+  /** Like the other form, for generic results such as {@code List<Finding>}. */
+  public <T> Gathering<T> gather(String gatherId, String lead, ResultType<T> type) {
+    return gather(gatherId, lead, type, wait -> {});
+  }
+
+  <T> Gathering<T> gather(String gatherId, String lead, ResultType<T> type, GatherOwner owner) {
+    return new Gathering<>(this, name(gatherId), Names.require("agent ID", lead), type, owner);
   }
 
   /** Returns the state of a gather, even after a cleanup, or empty if there is no such gather. */
@@ -171,7 +182,7 @@ public final class Gathers {
 
   Courier courier(String gatherId, String worker) {
     Courier.Route route =
-        new Courier.Route(shared.store, shared.time, handle, shared.arrivals, name(gatherId));
+        new Courier.Route(shared.store, shared.time, handle, synchronizer.arrivals, name(gatherId));
     return new Courier(route, worker, note -> LOG.warn("{}", note));
   }
 }

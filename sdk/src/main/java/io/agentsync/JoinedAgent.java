@@ -9,7 +9,6 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
@@ -19,10 +18,13 @@ final class JoinedAgent {
   private final AgentSynchronizer synchronizer;
   private final String name;
   private final AgentLease lease;
-  private final Set<CompletableFuture<?>> waiting = ConcurrentHashMap.newKeySet();
+  final AgentWaits waits;
+  final Need need;
   private final AtomicBoolean closed = new AtomicBoolean();
 
-  private JoinedAgent(AgentSynchronizer synchronizer, String name, AgentLease lease) {
+  JoinedAgent(AgentSynchronizer synchronizer, String name, AgentLease lease, Need need) {
+    this.waits = new AgentWaits(synchronizer);
+    this.need = need;
     this.synchronizer = synchronizer;
     this.name = name;
     this.lease = lease;
@@ -38,7 +40,7 @@ final class JoinedAgent {
     try {
       lease.activate();
       synchronizer.beginAnew(name);
-      return new JoinedAgent(synchronizer, name, lease);
+      return new JoinedAgent(synchronizer, name, lease, new WatchedNeed(synchronizer, gatherId));
     } catch (RuntimeException e) {
       lease.close();
       throw e;
@@ -61,12 +63,27 @@ final class JoinedAgent {
 
   /** Returns what to record about an exception; empty if the agent was only stopped. */
   Optional<AgentFailure> failure(Throwable thrown) {
-    return lease.stopped() || Failures.isInterrupt(thrown)
+    return wasStopped(thrown) || Failures.isInterrupt(thrown)
         ? Optional.empty()
         : Optional.of(Failures.ofBlock(thrown, synchronizer.run()));
   }
 
+  /** Returns whether the library had stopped the agent when it threw an exception (JOB-6). */
+  boolean wasStopped(Throwable thrown) {
+    return lease.stopped()
+        || need.wasStopped()
+        || Failures.isCancellation(thrown, synchronizer.scope());
+  }
+
+  boolean isNeeded() {
+    return !closed.get() && need.isNeeded();
+  }
+
   void report(@Nullable String action, Optional<Duration> expected) {
+    if (need.wasStopped()) {
+      // A worker that is about to finish must not lose its result over a progress report.
+      return;
+    }
     requireOpen();
     lease.update(AgentStatus.ACTIVE, FreeText.action(action), expected);
   }
@@ -74,19 +91,20 @@ final class JoinedAgent {
   void close(Optional<AgentFailure> failure) {
     if (closed.compareAndSet(false, true)) {
       try (lease) {
-        waiting.forEach(call -> call.cancel(false));
+        need.close();
+        waits.close();
         lease.deregister(failure);
       }
     }
   }
 
+  /** Marks the agent as closed, and returns whether the caller now has to end its lease. */
+  boolean detach() {
+    return closed.compareAndSet(false, true);
+  }
+
   void cancelOnClose(CompletableFuture<?> call) {
-    waiting.removeIf(CompletableFuture::isDone);
-    waiting.add(call);
-    if (closed.get()) {
-      // close() may have missed it.
-      call.cancel(false);
-    }
+    waits.begun(call);
   }
 
   void requireOpen() {

@@ -3,6 +3,7 @@ package io.agentsync;
 import io.agentsync.internal.syncpoint.Success;
 import io.agentsync.model.AgentSyncException;
 import io.agentsync.model.Gathered;
+import io.agentsync.model.ResultType;
 import io.agentsync.model.text.PayloadReader;
 import io.agentsync.model.text.Payloads;
 import io.agentsync.model.text.StoredPayload;
@@ -27,13 +28,13 @@ final class ResultStream {
   }
 
   /** Returns a stream of the results that can be converted. The outcome reports the others. */
-  static <T> ResultStream of(Class<T> type, BiConsumer<String, ? super T> callback) {
+  static <T> ResultStream of(ResultType<T> type, BiConsumer<String, ? super T> callback) {
     return new ResultStream(
         success ->
             converted(success, type).ifPresent(value -> callback.accept(success.worker(), value)));
   }
 
-  private static <T> Optional<T> converted(Success success, Class<T> type) {
+  private static <T> Optional<T> converted(Success success, ResultType<T> type) {
     try {
       return success
           .result()

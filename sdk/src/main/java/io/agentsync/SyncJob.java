@@ -3,15 +3,40 @@ package io.agentsync;
 import io.agentsync.admin.JobAdmin;
 import io.agentsync.model.InvalidRequestException;
 import io.agentsync.model.Names;
+import io.agentsync.model.ResultType;
 import io.agentsync.model.text.Scope;
+import java.util.Collection;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** One piece of work with its own agents, sync points and gathers. */
+/**
+ * One piece of work, such as a request or a nightly build, with its own agents, sync points and
+ * gathers. Any number of jobs can use the same names at the same time.
+ *
+ * <pre>{@code
+ * List<String> topics = List.of("solar power", "tides", "wind");
+ * try (SyncJob job = sync.job()) {
+ *   Gathered<String> found =
+ *       job.fanOut("findings", topics, String.class, (me, topic) -> "All about " + topic)
+ *           .atLeast(2)
+ *           .within(Duration.ofMinutes(10))
+ *           .await();
+ * }
+ * }</pre>
+ *
+ * <p>The job lives in the store, and this object is only a handle. Another process participates by
+ * opening the same {@link #id} with {@link AgentSynchronizer#job(String)}, or by setting {@code
+ * AGENT_SYNC_JOB}. A program that is restarted with the same ID continues where it stopped. After a
+ * failure, {@link #reopen()} lets it repeat only what failed, and {@link #cancel()} ends the job
+ * from anywhere.
+ *
+ * <p>This class is thread-safe.
+ */
 public final class SyncJob implements AutoCloseable {
 
   private final String id;
   private final AgentSynchronizer view;
+  private final JobFanOuts fanOuts;
 
   /** A second view, for whatever has to work after {@link #close}. */
   private final AgentSynchronizer lasting;
@@ -23,6 +48,7 @@ public final class SyncJob implements AutoCloseable {
     this.id = Names.require("job ID", id);
     this.view = parent.in(Scope.ofJob(id));
     this.lasting = parent.in(Scope.ofJob(id));
+    this.fanOuts = new JobFanOuts(view, lasting);
     this.begun = begun;
   }
 
@@ -37,9 +63,37 @@ public final class SyncJob implements AutoCloseable {
    * @throws InvalidRequestException if the name is not {@linkplain Names valid}
    */
   public Agent.Builder agent(String name) {
+    fanOuts.requireOpen();
     Agent.Builder agent = view.agent(name);
     begun = true;
     return agent;
+  }
+
+  /**
+   * Prepares a {@link FanOut}, which runs a worker for each input and gathers the results.
+   *
+   * @param gatherId names this step of the job. In a loop, put the round into the ID.
+   * @param inputs up to 15,000 objects of any kind, including duplicates and null
+   * @param type the class of the results, which are stored as JSON
+   */
+  public <I extends @Nullable Object, T> FanOut<I, T> fanOut(
+      String gatherId,
+      Collection<? extends I> inputs,
+      Class<T> type,
+      FanOut.Worker<? super I, ? extends T> worker) {
+    return fanOut(gatherId, inputs, ResultType.of(type), worker);
+  }
+
+  /** Like the other form, for generic results such as {@code List<Finding>}. */
+  public <I extends @Nullable Object, T> FanOut<I, T> fanOut(
+      String gatherId,
+      Collection<? extends I> inputs,
+      ResultType<T> type,
+      FanOut.Worker<? super I, ? extends T> worker) {
+    fanOuts.requireOpen();
+    FanOut<I, T> fanOut = new FanOut<>(fanOuts, gatherId, inputs, type, worker);
+    begun = true;
+    return fanOut;
   }
 
   /**
@@ -97,10 +151,16 @@ public final class SyncJob implements AutoCloseable {
     admin().reopen(Optional.of(Names.require("gather ID", gatherId)), false);
   }
 
-  /** Withdraws the waits and the agents that were begun through this object. */
+  /**
+   * Stops the workers of this object's fan-outs, withdraws its waits and deregisters its agents. It
+   * gives the interrupted workers up to a second to return.
+   *
+   * <p>Closing is not canceling: it ends no gather and discards no result. A worker that is inside
+   * {@link Agent.Builder#deliver} keeps running, and so do the agents of other processes.
+   */
   @Override
   public void close() {
-    view.close();
+    fanOuts.close();
   }
 
   @Override

@@ -5,8 +5,10 @@ import io.agentsync.internal.session.SyncFuture;
 import io.agentsync.model.AgentConflictException;
 import io.agentsync.model.AgentSyncException;
 import io.agentsync.model.Arguments;
+import io.agentsync.model.Delivery;
 import io.agentsync.model.InvalidRequestException;
 import io.agentsync.model.Names;
+import io.agentsync.model.ResultType;
 import io.agentsync.model.SyncOptions;
 import io.agentsync.model.SyncResult;
 import io.agentsync.model.Timeouts;
@@ -14,6 +16,7 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
@@ -52,10 +55,15 @@ import org.jspecify.annotations.Nullable;
  * {@link #cleanup} and rethrows the exception, with any later ones added as suppressed exceptions.
  * It then stays registered with the status {@code ERROR} until it is executed again or {@link
  * SynchronizedAgentRegistry#cleanupStaleAgents} removes it. An agent that stops because it is
- * interrupted, its synchronizer is closed or the JVM shuts down is deregistered instead.
+ * interrupted, its synchronizer is closed or the JVM shuts down is deregistered instead. In a job,
+ * a failed agent is deregistered too, and its exception ends the waits that need it.
  *
- * <p>Only one agent at a time can use a given name in a store. A second one fails with {@link
- * AgentConflictException}, unless you call {@link #waitForName}.
+ * <p><b>Jobs and gathers.</b> To put the agent into a job, construct it with {@link
+ * SyncJob#synchronizer}. It can be a worker, with {@link #deliverToGather}, or a lead, with {@link
+ * #gatherAsLead}.
+ *
+ * <p>Only one agent at a time can use a given name in a job, or outside all jobs. A second one
+ * fails with {@link AgentConflictException}, unless you call {@link #waitForName}.
  *
  * <p>This class is thread-safe and works with virtual threads. No method is final, so frameworks
  * such as Spring can proxy it by subclassing.
@@ -207,6 +215,53 @@ public abstract class SynchronizedAgent {
     return overridesSyncWithAgents
         ? SyncFuture.resultOf(syncWithAgents(syncId, agents, blocking), name, syncId)
         : synchronizer.meet(syncId, name, agents, blocking, call -> results.remember(syncId, call));
+  }
+
+  // Like reportDoing, these have long names, so that they do not clash with methods of subclasses.
+
+  /**
+   * Does a piece of work, and delivers its result or its exception to a gather, as {@link
+   * Agent.Builder#deliver} does. The work is skipped if its earlier result counts or, in a job, if
+   * it is no longer needed.
+   *
+   * @throws AgentSyncException if the agent is not executing
+   * @throws Exception if the work throws it
+   */
+  public Delivery deliverToGather(String gatherId, Callable<?> work) throws Exception {
+    return current().deliver(gatherId, Arguments.require("work", work));
+  }
+
+  /**
+   * Prepares to collect the results of workers, as {@link Agent#gather(String, Class)} does.
+   *
+   * @throws AgentSyncException if the agent is not executing
+   */
+  public <T> Gathering<T> gatherAsLead(String gatherId, Class<T> type) {
+    return gatherAsLead(gatherId, ResultType.of(type));
+  }
+
+  /** Like the other form, for generic results such as {@code List<Finding>}. */
+  public <T> Gathering<T> gatherAsLead(String gatherId, ResultType<T> type) {
+    return synchronizer.gathers().gather(gatherId, name, type, current().gathers);
+  }
+
+  /**
+   * Returns whether the agent is executing and {@linkplain Agent#isNeeded still needed}. Inside
+   * {@link #deliverToGather}, that also depends on the gather.
+   */
+  public boolean isNeededByJob() {
+    AgentExecution current = execution;
+    return current != null && current.isNeeded();
+  }
+
+  private AgentExecution current() {
+    AgentExecution current = execution;
+    if (current == null) {
+      throw new AgentSyncException(
+          "Agent \"%s\" is not executing, so it cannot participate in a gather. Make this call from its run() method."
+              .formatted(name));
+    }
+    return current;
   }
 
   private static boolean overridesSyncWithAgents(Class<?> type) {

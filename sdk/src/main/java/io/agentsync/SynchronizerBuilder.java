@@ -79,8 +79,8 @@ public final class SynchronizerBuilder {
   }
 
   /**
-   * Sets the run, which names one execution of a job. The default is the value of {@code
-   * AGENT_SYNC_RUN}, or no run if that is not set.
+   * Sets the run, which names one execution by agents that may outlive it. The default is the value
+   * of {@code AGENT_SYNC_RUN}, or no run if that is not set.
    *
    * <p>Sync points in different runs are independent. A run also remembers its completed
    * generations, so a restarted agent that repeats its calls receives the same outcomes again. Use

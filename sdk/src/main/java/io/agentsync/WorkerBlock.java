@@ -6,42 +6,76 @@ import io.agentsync.model.Delivery;
 import io.agentsync.model.InvalidRequestException;
 import io.agentsync.model.WorkerFailure;
 import java.util.Optional;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Runs the block of a worker, and delivers what it returns or throws. */
-record WorkerBlock(Gathers gathers, String gatherId, JoinedAgent joined) {
+/**
+ * Runs the block of a worker, and delivers what it returns or throws.
+ *
+ * @param failure returns what to record about an exception; empty if the worker was only stopped
+ */
+record WorkerBlock(
+    Gathers gathers,
+    String gatherId,
+    String worker,
+    Need need,
+    Function<Throwable, Optional<AgentFailure>> failure) {
 
   private static final Logger LOG = LoggerFactory.getLogger(WorkerBlock.class);
 
+  interface Work<E extends Exception> {
+    @Nullable Object call() throws E, InterruptedException;
+  }
+
   /** The agent is still registered when it delivers, so that no lead finds it gone before that. */
-  <E extends Exception> Delivery run(Agent worker, Agent.Task<?, E> block)
-      throws E, InterruptedException {
-    Delivery start = gathers.start(gatherId, worker.name());
-    if (start.status() == Delivery.Status.ALREADY_DELIVERED) {
-      return logged(start);
-    }
+  <E extends Exception> Delivery run(Work<E> block) throws E, InterruptedException {
+    Delivery start = gathers.start(gatherId, worker);
+    boolean unneeded =
+        start.status() == Delivery.Status.LATE && gathers.synchronizer.scope().isJob();
+    return unneeded || start.status() == Delivery.Status.ALREADY_DELIVERED
+        ? logged(start)
+        : logged(runStarted(block));
+  }
+
+  /** Does the same for a worker whose start has been recorded. */
+  <E extends Exception> Delivery runStarted(Work<E> block) throws E, InterruptedException {
     Object result;
     try {
-      result = FutureResults.await(block.call(worker));
+      result = FutureResults.await(block.call());
     } catch (Throwable thrown) {
       // A worker that was only stopped may be restarted within the grace period.
-      if (joined.failure(thrown).isPresent()) {
-        deliverFailure(worker, FutureResults.unwrap(thrown));
+      if (failure.apply(thrown).isPresent()) {
+        deliverFailure(FutureResults.unwrap(thrown));
+      } else {
+        giveUp();
       }
       throw thrown;
     }
+    if (result == null && need.wasStopped()) {
+      // As a success, this would keep the worker from running in the next attempt.
+      giveUp();
+      return new Delivery(gatherId, worker, Delivery.Status.LATE);
+    }
     try {
-      return logged(gathers.deliver(gatherId, worker.name(), result));
+      return gathers.deliver(gatherId, worker, result);
     } catch (InvalidRequestException unusable) {
-      deliverFailure(worker, unusable);
+      deliverFailure(unusable);
       throw unusable;
     }
   }
 
-  private void deliverFailure(Agent worker, Throwable thrown) {
-    Courier courier = gathers.courier(gatherId, worker.name());
-    Optional<String> failedWait = joined.failure(thrown).flatMap(AgentFailure::passedOn);
+  private void giveUp() {
+    gathers
+        .handle
+        .present()
+        .ifPresent(session -> session.gatherDeadlines().finished(gathers.name(gatherId), worker));
+  }
+
+  private void deliverFailure(Throwable thrown) {
+    Courier courier = gathers.courier(gatherId, worker);
+    Optional<String> failedWait = failure.apply(thrown).flatMap(AgentFailure::passedOn);
     Failures.inSpiteOf(thrown, () -> failedWait.ifPresent(courier::passOn));
     Failures.inSpiteOf(thrown, () -> logged(courier.fail(WorkerFailure.threw(thrown))));
   }

@@ -55,13 +55,18 @@
  * lead {@linkplain io.agentsync.Agent#gather gathers} the results, along with the reason why each
  * other worker has none. {@link io.agentsync.Gathering} has an example.
  *
- * <h2 id="runs">Runs</h2>
+ * <h2 id="jobs">Jobs</h2>
  *
- * <p>A {@linkplain io.agentsync.SynchronizerBuilder#run run} is an optional name for one execution
- * of a job. Sync points in different runs are independent, even if their IDs are equal. A run also
- * remembers its completed generations: when an agent is restarted and repeats its calls, they
- * return the earlier outcomes immediately, until the agent has caught up with the others. For that
- * reason, give every execution of a job a new run name.
+ * <p>A {@linkplain io.agentsync.SyncJob job} is one piece of work, such as a request, with its own
+ * agents, sync points and gathers. Jobs can overlap, be canceled, and be reopened after a failure.
+ * A job also remembers its completed generations: when an agent is restarted and repeats its calls,
+ * they return the earlier outcomes immediately, until the agent has caught up with the others. For
+ * that reason, give new work a new job. {@link io.agentsync.FanOut} runs a job's workers on threads
+ * and gathers their results in one call.
+ *
+ * <p id="runs">A {@linkplain io.agentsync.SynchronizerBuilder#run run} separates and remembers sync
+ * points in the same way, but has no agents of its own. It suits long-lived agents that participate
+ * in many runs.
  *
  * <h2 id="styles">Which API to use</h2>
  *

@@ -173,7 +173,7 @@ class RunViewTest {
 
     assertThatThrownBy(() -> sync.inRun("two").agent("writer").join())
         .isInstanceOf(AgentConflictException.class)
-        .hasMessageContaining("put the request ID into the name");
+        .hasMessageContaining("give each request its own job");
   }
 
   @Test

@@ -8,9 +8,8 @@ import java.util.Optional;
 public final class AgentConflictException extends AgentSyncException {
   private static final long serialVersionUID = 1L;
 
-  private static final String ACROSS_RUNS =
-      "Names are shared by all runs, so if jobs run at the same time, put the request ID into the"
-          + " name.";
+  private static final String USE_JOBS =
+      "To use the same name in concurrent requests, give each request its own job.";
 
   private final String agentId;
   private final transient Optional<String> process;
@@ -32,7 +31,7 @@ public final class AgentConflictException extends AgentSyncException {
         since,
         ("Agent \"%s\" is already registered in %s (%s): %s. Stop that agent, wait for it to exit,"
                 + " or deregister it. "
-                + ACROSS_RUNS)
+                + USE_JOBS)
             .formatted(agentId, store, holder(process, since), evidence));
   }
 
@@ -53,7 +52,7 @@ public final class AgentConflictException extends AgentSyncException {
         since,
         ("Agent \"%s\" in %s is already running in this process (%s). Wait for it to finish, or"
                 + " give each agent its own name. "
-                + ACROSS_RUNS)
+                + USE_JOBS)
             .formatted(agentId, store, holder(process, since)));
   }
 

@@ -18,7 +18,10 @@ public record Delivery(String gatherId, String worker, Status status) {
     RECORDED,
     /** The worker has delivered a result before, and that result counts instead. */
     ALREADY_DELIVERED,
-    /** The gather had already ended, so no lead gets it. */
+    /**
+     * The gather had already ended, or its job was canceled. A lead gets such a result only if the
+     * gather is in a job and is reopened.
+     */
     LATE,
     /** It is recorded, but the lead did not ask for this worker. */
     UNEXPECTED,
@@ -39,7 +42,7 @@ public record Delivery(String gatherId, String worker, Status status) {
           "%s has already delivered a result to \"%s\", and that result counts."
               .formatted(worker, gatherId);
       case LATE ->
-          "%s is too late: the gather \"%s\" has already ended. If this is a new job, use a new run or a new ID."
+          "%s is too late: the gather \"%s\" has already ended, or its job was canceled. To retry a failed job, reopen it. For new work, use a new job or a new ID."
               .formatted(worker, gatherId);
       case UNEXPECTED ->
           "The lead of \"%s\" did not ask for %s, so its delivery does not count. Check the name for a typo."

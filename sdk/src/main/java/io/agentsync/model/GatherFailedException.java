@@ -23,7 +23,7 @@ public class GatherFailedException extends SyncFailedException {
    * @param advice the text with which the message ends
    */
   public GatherFailedException(Gathered<?> gathered, String advice) {
-    super(message(gathered) + "\n" + advice.strip(), gathered.result());
+    super(message(gathered) + (advice.isBlank() ? "" : "\n" + advice.strip()), gathered.result());
     this.gathered = gathered;
   }
 
@@ -34,12 +34,15 @@ public class GatherFailedException extends SyncFailedException {
 
   /** Returns the results and the failures, with the results converted to the given type. */
   public <T> Gathered<T> gathered(Class<T> type) {
-    return new Gathered<>(
-        gathered.result(), gathered.status(), Arguments.require("type", type), gathered.warnings());
+    return gathered.as(ResultType.of(type));
   }
 
   private static String message(Gathered<?> gathered) {
     SyncResult result = gathered.result();
+    if (gathered.canceled()) {
+      return "The gather \"%s\" ended with ABORTED: %s."
+          .formatted(result.syncId(), result.cause().orElseThrow().message());
+    }
     GatherStatus status = gathered.status();
     StringBuilder text =
         new StringBuilder("The gather \"%s\" ".formatted(result.syncId()))

@@ -1,10 +1,13 @@
 package io.agentsync.model;
 
 import io.agentsync.model.WorkerFailure.Kind;
+import io.agentsync.model.text.PayloadReader;
 import io.agentsync.model.text.Payloads;
 import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 
 /**
@@ -21,6 +24,11 @@ public final class Gathered<T> {
   private final Map<String, WorkerFailure> failures;
   private final List<String> warnings;
 
+  /** The workers of a fan-out, in the order of its inputs; otherwise empty. */
+  private final List<String> order;
+
+  private final List<String> workers;
+
   /**
    * Converts the payloads of a result. One that does not match the type becomes a failure, so that
    * it cannot discard the others.
@@ -31,47 +39,130 @@ public final class Gathered<T> {
 
   /** Like the other constructor, with {@link #warnings}. */
   public Gathered(SyncResult result, GatherStatus status, Class<T> type, List<String> warnings) {
+    this(result, status, ResultType.of(type), warnings, List.of());
+  }
+
+  private Gathered(
+      SyncResult result,
+      GatherStatus status,
+      ResultType<T> type,
+      List<String> warnings,
+      List<String> order) {
     this.warnings = List.copyOf(warnings);
     this.result = result;
     this.status = status;
-    this.failures = new TreeMap<>(status.failures());
-    if (type != Object.class && type != Void.class && result.outcome().ofGeneration()) {
-      WorkerFailure none =
-          WorkerFailure.of(Kind.UNREADABLE, "succeeded, but delivered no " + type.getSimpleName());
+    this.order = List.copyOf(order);
+    this.workers = order.isEmpty() ? List.copyOf(status.point().required()) : this.order;
+    Map<String, WorkerFailure> failed = new TreeMap<>(status.failures());
+    if (!result.outcome().ofGeneration()) {
+      WorkerFailure refused =
+          WorkerFailure.of(Kind.MISSING, "has no result, because the lead's call was refused");
+      order.forEach(worker -> failed.put(worker, refused));
+    } else if (!type.allowsNoResult()) {
+      WorkerFailure none = WorkerFailure.of(Kind.UNREADABLE, "succeeded, but delivered no " + type);
       status.succeeded().stream()
           .filter(worker -> !result.payloads().containsKey(worker))
-          .forEach(worker -> failures.put(worker, none));
+          .forEach(worker -> failed.put(worker, none));
     }
-    this.values = type == Object.class ? unconverted() : converted(type);
+    this.values = type.type().equals(Object.class) ? unconverted() : converted(type, failed);
+    this.failures = ordered(failed);
   }
 
   /** Returns the payloads themselves, which are parsed only if the caller reads them. */
   @SuppressWarnings("unchecked") // T is Object.
   private Map<String, T> unconverted() {
-    return (Map<String, T>) Payloads.of(new TreeMap<>(Payloads.exact(result.payloads())));
+    return (Map<String, T>) Payloads.of(ordered(Payloads.exact(result.payloads())));
   }
 
-  private Map<String, T> converted(Class<T> type) {
-    Map<String, T> converted = new TreeMap<>();
-    for (String worker : result.payloads().keySet()) {
+  private Map<String, T> converted(ResultType<T> type, Map<String, WorkerFailure> failed) {
+    Map<String, T> converted = new LinkedHashMap<>();
+    for (Map.Entry<String, Object> stored : ordered(Payloads.exact(result.payloads())).entrySet()) {
+      String worker = stored.getKey();
+      String what = "The payload of agent %s at %s".formatted(worker, result.syncId());
       try {
-        converted.put(worker, result.payload(worker, type).orElseThrow());
+        converted.put(
+            worker,
+            Optional.ofNullable(
+                    PayloadReader.get().read(type, Payloads.parse(stored.getValue()), what))
+                .orElseThrow(() -> new AgentSyncException(what + " is null as a " + type + ".")));
       } catch (AgentSyncException e) {
-        failures.put(worker, WorkerFailure.of(Kind.UNREADABLE, String.valueOf(e.getMessage())));
+        failed.put(worker, WorkerFailure.of(Kind.UNREADABLE, String.valueOf(e.getMessage())));
       }
     }
     return converted;
   }
 
+  private <V> Map<String, V> ordered(Map<String, V> byWorker) {
+    if (order.isEmpty()) {
+      return new TreeMap<>(byWorker);
+    }
+    Map<String, V> ordered = new LinkedHashMap<>();
+    for (String worker : order) {
+      V value = byWorker.get(worker);
+      if (value != null) {
+        ordered.put(worker, value);
+      }
+    }
+    return ordered;
+  }
+
+  /** Returns the same outcome, with the stored results converted to another type. */
+  public <U> Gathered<U> as(ResultType<U> type) {
+    return as(type, order);
+  }
+
   /**
-   * Returns the results by worker, sorted. A worker that succeeded without a result is among the
-   * {@link #failures}, unless the lead asked for {@code Object} or {@code Void}.
+   * Like the other form, with the workers in the order of a fan-out's inputs. This is only for the
+   * library.
+   *
+   * @hidden
+   */
+  public <U> Gathered<U> as(ResultType<U> type, List<String> inputOrder) {
+    return new Gathered<>(result, status, Arguments.require("type", type), warnings, inputOrder);
+  }
+
+  /**
+   * Returns the names of the workers: in the order of the inputs for a fan-out, and otherwise
+   * sorted.
+   */
+  public List<String> workers() {
+    return workers;
+  }
+
+  /**
+   * Returns the result for the input, or the {@linkplain #workers worker}, at a position.
+   *
+   * @throws IndexOutOfBoundsException if there is no such position
+   */
+  public Optional<T> value(int index) {
+    return Optional.ofNullable(values.get(workers.get(index)));
+  }
+
+  /**
+   * Returns why there is no result for the input, or the {@linkplain #workers worker}, at a
+   * position.
+   *
+   * @throws IndexOutOfBoundsException if there is no such position
+   */
+  public Optional<WorkerFailure> failure(int index) {
+    return Optional.ofNullable(failures.get(workers.get(index)));
+  }
+
+  /** Returns whether the gather was ended or refused because its job was canceled. */
+  public boolean canceled() {
+    return result.canceled();
+  }
+
+  /**
+   * Returns the results by worker, in the order of {@link #workers}. A worker that succeeded
+   * without a result is among the {@link #failures}, unless the lead asked for {@code Object} or
+   * {@code Void}.
    */
   public Map<String, T> values() {
     return Collections.unmodifiableMap(values);
   }
 
-  /** Returns why each of the other workers has no result, sorted by worker. */
+  /** Returns why each of the other workers has no result, in the order of {@link #workers}. */
   public Map<String, WorkerFailure> failures() {
     return Collections.unmodifiableMap(failures);
   }

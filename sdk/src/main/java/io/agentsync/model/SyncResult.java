@@ -117,6 +117,15 @@ public record SyncResult(
                     .read(type, payload, "The payload of agent %s at %s".formatted(agent, syncId)));
   }
 
+  /** Returns whether the outcome is {@code ABORTED} because the job was canceled. */
+  public boolean canceled() {
+    // Every other abort is a failure, and has a higher severity.
+    return outcome == SyncOutcome.ABORTED
+        && cause
+            .filter(it -> it.kind() == CauseKind.ABORTED && it.severity() == Severity.INFO)
+            .isPresent();
+  }
+
   /** Returns a copy of this result with a different waiting time. */
   public SyncResult withWaited(Duration time) {
     return with(time, cause);

@@ -1,5 +1,6 @@
 package io.agentsync.internal.codec;
 
+import io.agentsync.model.ResultType;
 import io.agentsync.model.text.PayloadReader;
 import io.agentsync.model.text.Payloads;
 
@@ -13,5 +14,14 @@ public final class JsonPayloadReader implements PayloadReader {
   public <T> T read(Class<T> type, Object payload, String what) {
     Object plain = Payloads.plain(payload);
     return type.isInstance(plain) ? type.cast(plain) : PayloadMapper.read(type, payload, what);
+  }
+
+  @Override
+  @SuppressWarnings("unchecked") // The value is converted to the type that T stands for.
+  public <T> T read(ResultType<T> type, Object payload, String what) {
+    return (T)
+        (type.type() instanceof Class<?> simple
+            ? read(simple, payload, what)
+            : PayloadMapper.convert(type.type(), payload, what));
   }
 }

@@ -103,18 +103,24 @@ final class PayloadMapper {
   }
 
   /** Converts a payload that was read from a journal. */
+  @SuppressWarnings("unchecked") // Class.cast would refuse the value of a primitive type.
   static <T> T read(Class<T> type, Object payload, String what) {
+    return (T) convert(type, payload, what);
+  }
+
+  /** Like {@link #read}, for a type that may be generic. */
+  static Object convert(Type type, Object payload, String what) {
     try {
-      UnrelatedObjects.refuse(type, payload, () -> Lazy.MAPPER);
+      UnrelatedObjects.refuseWithin(type, payload, () -> Lazy.MAPPER);
       return isThere()
-          ? Lazy.MAPPER.convertValue(payload, type)
-          : type.cast(Objects.requireNonNull(ValueReader.read(type, payload)));
+          ? Lazy.MAPPER.convertValue(payload, Lazy.MAPPER.constructType(type))
+          : Objects.requireNonNull(ValueReader.read(type, payload));
     } catch (UnsupportedOperationException e) {
       throw tooOld(type);
     } catch (JacksonException | IllegalArgumentException | DateTimeException e) {
       throw new AgentSyncException(
           "%s cannot be read as %s: %s."
-              .formatted(what, type.getName(), PayloadErrors.ofReading(e, payload)),
+              .formatted(what, type.getTypeName(), PayloadErrors.ofReading(e, payload)),
           e);
     }
   }
@@ -127,10 +133,10 @@ final class PayloadMapper {
     }
   }
 
-  private static AgentSyncException tooOld(Class<?> type) {
+  private static AgentSyncException tooOld(Type type) {
     return new AgentSyncException(
         "A payload of type %s needs jackson-annotations 2.21 or later, which is not on the class path. Add that version, or use maps, lists, strings, numbers or records."
-            .formatted(type.getName()));
+            .formatted(type.getTypeName()));
   }
 
   /**
@@ -198,11 +204,11 @@ final class PayloadMapper {
       Type[] of = type.getActualTypeArguments();
       if (type.getRawType() == Optional.class) {
         return Optional.ofNullable(read(of[0], value));
-      } else if (value instanceof Collection<?> values) {
+      } else if (of.length == 1 && value instanceof Collection<?> values) {
         List<@Nullable Object> read = new ArrayList<>();
         values.forEach(each -> read.add(read(of[0], each)));
         return type.getRawType() == Set.class ? new LinkedHashSet<>(read) : read;
-      } else if (value instanceof Map<?, ?> fields) {
+      } else if (of.length == 2 && value instanceof Map<?, ?> fields) {
         Map<@Nullable Object, @Nullable Object> read = new LinkedHashMap<>();
         fields.forEach((name, each) -> read.put(read(of[0], name), read(of[1], each)));
         return read;

@@ -1,7 +1,9 @@
 package io.agentsync.internal.codec;
 
 import io.agentsync.model.text.FreeText;
+import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.RecordComponent;
+import java.lang.reflect.Type;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
@@ -25,6 +27,27 @@ final class UnrelatedObjects {
   private static final int LONGEST_LIST = 120;
 
   private UnrelatedObjects() {}
+
+  /** Like {@link #refuse}, and also checks the elements of a generic collection or map. */
+  static void refuseWithin(Type type, @Nullable Object payload, Supplier<JsonMapper> mapper) {
+    if (type instanceof Class<?> simple) {
+      refuse(simple, payload, mapper);
+    } else if (type instanceof ParameterizedType generic
+        && generic.getRawType() instanceof Class<?> raw) {
+      Type[] of = generic.getActualTypeArguments();
+      if (Collection.class.isAssignableFrom(raw)
+          && of.length == 1
+          && payload instanceof List<?> elements) {
+        elements.forEach(each -> refuseWithin(of[0], each, mapper));
+      } else if (Map.class.isAssignableFrom(raw)
+          && of.length == 2
+          && payload instanceof Map<?, ?> entries) {
+        entries.values().forEach(each -> refuseWithin(of[1], each, mapper));
+      } else {
+        refuse(raw, payload, mapper);
+      }
+    }
+  }
 
   /**
    * Checks a payload, or each element if the type is an array.

@@ -1,5 +1,7 @@
 package io.agentsync.model.text;
 
+import io.agentsync.model.ResultType;
+
 /** Converts payloads to objects. This interface keeps the model independent of the JSON library. */
 public interface PayloadReader {
 
@@ -24,4 +26,7 @@ public interface PayloadReader {
    * @throws io.agentsync.model.AgentSyncException if the payload does not match the type
    */
   <T> T read(Class<T> type, Object payload, String what);
+
+  /** Like the other form, for a type that may be generic. */
+  <T> T read(ResultType<T> type, Object payload, String what);
 }

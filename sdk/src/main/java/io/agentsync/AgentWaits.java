@@ -1,0 +1,47 @@
+package io.agentsync;
+
+import io.agentsync.internal.syncpoint.LeadOperation.Request;
+import io.agentsync.model.SyncResult;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+
+/** The pending waits of one agent, and the gathers that it has collected. */
+final class AgentWaits implements GatherOwner {
+
+  private final Set<CompletableFuture<?>> waiting = ConcurrentHashMap.newKeySet();
+  private final CollectedAttempts attempts;
+  private volatile boolean closed;
+
+  AgentWaits(AgentSynchronizer synchronizer) {
+    this.attempts = new CollectedAttempts(synchronizer);
+  }
+
+  @Override
+  public void prepare(Request request) {
+    if (!request.resumes()) {
+      attempts.refuseSecondRound(request.id());
+    }
+  }
+
+  @Override
+  public void begun(CompletableFuture<?> wait) {
+    waiting.removeIf(CompletableFuture::isDone);
+    waiting.add(wait);
+    if (closed) {
+      // close() may have missed it.
+      wait.cancel(false);
+    }
+  }
+
+  @Override
+  public void collected(SyncResult result) {
+    attempts.add(result);
+  }
+
+  /** Withdraws the waits, including any that begin later. */
+  void close() {
+    closed = true;
+    waiting.forEach(wait -> wait.cancel(false));
+  }
+}

@@ -1,0 +1,253 @@
+package io.agentsync;
+
+import io.agentsync.internal.registry.Assignment;
+import io.agentsync.internal.registry.Profile;
+import io.agentsync.internal.session.AgentLease;
+import io.agentsync.internal.thread.Threads;
+import io.agentsync.model.AgentInfo;
+import io.agentsync.model.AgentStatus;
+import io.agentsync.model.report.StopWatcher;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BiConsumer;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The lead and the workers of a fan-out for one attempt, from their registration to their release.
+ */
+final class FanOutTeam implements Need {
+
+  static final int MOST_THREADS = 256;
+
+  /** Bounds the wait for workers that are in the middle of a write. */
+  private static final Duration TO_DELIVER = Duration.ofSeconds(10);
+
+  private final Optional<Executor> executor;
+  private final List<FanOutWorker> workers;
+  private final AgentLease lead;
+  private final WorkerStarts starts;
+  private final WorkerReleases releases = new WorkerReleases();
+  private final StopWatcher watcher;
+  private final AtomicBoolean launched = new AtomicBoolean();
+  private volatile @Nullable Thread submitter;
+  private volatile boolean stopped;
+  private volatile boolean ended;
+  private volatile boolean leadInterrupted;
+
+  /**
+   * Registers all agents, including the queued workers. Otherwise, the lead could lose a queued
+   * worker through a registration that a killed process has left.
+   *
+   * @param tasks the blocks to run, by worker
+   */
+  FanOutTeam(
+      AgentSynchronizer synchronizer,
+      String gatherId,
+      Map<String, Agent.Task<?, ?>> tasks,
+      Optional<Executor> executor) {
+    this.executor = executor;
+    this.starts = new WorkerStarts(synchronizer.gathers(), gatherId, this, tasks.size());
+    List<String> names = List.copyOf(tasks.keySet());
+    List<AgentLease> leases =
+        register(synchronizer, gatherId, names, executor.isPresent() ? 0 : MOST_THREADS);
+    this.lead = leases.get(0);
+    this.workers =
+        IntStream.range(0, names.size())
+            .mapToObj(
+                i ->
+                    new FanOutWorker(
+                        synchronizer,
+                        gatherId,
+                        names.get(i),
+                        leases.get(i + 1),
+                        this,
+                        Objects.requireNonNull(tasks.get(names.get(i)))))
+            .toList();
+    this.watcher = synchronizer.admin().job().watch(Optional.of(gatherId), why -> stop());
+  }
+
+  /** Returns the lease of the lead, followed by the leases of the workers. */
+  private static List<AgentLease> register(
+      AgentSynchronizer synchronizer, String gatherId, List<String> workers, int threads) {
+    Optional<Assignment> toJob = Optional.of(Assignment.in(synchronizer.run()));
+    Optional<Assignment> toGather =
+        Optional.of(new Assignment(synchronizer.run(), Optional.of(gatherId)));
+    Map<String, Profile> profiles = new LinkedHashMap<>();
+    profiles.put(
+        WorkerNames.ofLead(gatherId),
+        SynchronizedAgentRegistry.profile("lead", List.of(), Map.of()).assigned(toJob));
+    for (int i = 0; i < workers.size(); i++) {
+      Map<String, String> mark = i < threads ? Map.of() : Map.of(AgentInfo.QUEUED, gatherId);
+      profiles.put(
+          workers.get(i),
+          SynchronizedAgentRegistry.profile("worker", List.of(), mark).assigned(toGather));
+    }
+    List<AgentLease> leases = synchronizer.registry().leaseAll(profiles);
+    try {
+      AgentLease.updateAll(
+          leases.stream().skip(1L + threads).toList(), AgentStatus.INACTIVE, "queued");
+      return leases;
+    } catch (RuntimeException e) {
+      Failures.inSpiteOf(e, () -> AgentLease.closeAll(leases));
+      throw e;
+    }
+  }
+
+  @Override
+  public boolean isNeeded() {
+    return !stopped && watcher.stop().isEmpty();
+  }
+
+  /**
+   * Hands the workers to their threads, unless that has been done.
+   *
+   * @param inline receives the result of each worker that the executor has run on this thread
+   */
+  void launch(BiConsumer<String, Object> inline) {
+    if (launched.getAndSet(true) || !isNeeded()) {
+      return;
+    }
+    if (executor.isEmpty()) {
+      startThreads();
+      return;
+    }
+    submitter = Thread.currentThread();
+    try {
+      for (FanOutWorker worker : workers) {
+        if (!isNeeded()) {
+          break;
+        }
+        submit(executor.get(), worker).ifPresent(result -> inline.accept(worker.name, result));
+      }
+    } finally {
+      submitter = null;
+    }
+  }
+
+  private void startThreads() {
+    List<FanOutWorker> first = workers.subList(0, Math.min(MOST_THREADS, workers.size()));
+    Queue<FanOutWorker> rest =
+        new ConcurrentLinkedQueue<>(workers.subList(first.size(), workers.size()));
+    starts.startAll(first);
+    for (FanOutWorker worker : first) {
+      Threads.daemon("agent-sync-fan-out", () -> runInTurn(worker, rest)).start();
+    }
+  }
+
+  private void runInTurn(FanOutWorker first, Queue<FanOutWorker> rest) {
+    for (FanOutWorker next = first; next != null; next = rest.poll()) {
+      run(next, () -> {});
+      // An interrupt was meant for the block that has just ended.
+      Thread.interrupted();
+    }
+  }
+
+  private Optional<Object> submit(Executor threads, FanOutWorker worker) {
+    List<Object> inline = new ArrayList<>();
+    try {
+      threads.execute(
+          () -> {
+            if (Thread.currentThread().equals(submitter)) {
+              run(worker, this::interruptLead).ifPresent(inline::add);
+            } else {
+              run(worker, () -> {});
+            }
+          });
+    } catch (RuntimeException rejected) {
+      if (Thread.currentThread().isInterrupted()) {
+        interruptLead();
+      } else if (worker.take()) {
+        worker.fail(rejected);
+        finish(worker);
+      }
+    }
+    return inline.stream().findFirst();
+  }
+
+  /** An interrupt of the thread that is submitting the workers is meant for the lead. */
+  private void interruptLead() {
+    leadInterrupted = true;
+    stop();
+  }
+
+  boolean wasLeadInterrupted() {
+    return leadInterrupted;
+  }
+
+  private Optional<Object> run(FanOutWorker worker, Runnable onInterrupt) {
+    if (!worker.take()) {
+      return Optional.empty();
+    }
+    try {
+      return starts.start(worker) ? worker.run(onInterrupt) : Optional.empty();
+    } catch (CompletionException notStarted) {
+      worker.fail(FutureResults.unwrap(notStarted));
+      return Optional.empty();
+    } finally {
+      finish(worker);
+    }
+  }
+
+  private void finish(FanOutWorker worker) {
+    worker.done.complete(true);
+    releases.releaseSoon(worker);
+  }
+
+  /** Interrupts the running workers and drops the queued ones, without blocking. */
+  void stop() {
+    stopped = true;
+    workers.forEach(FanOutWorker::stop);
+  }
+
+  /**
+   * Stops the workers and frees all names, so that the next attempt need not wait for a block that
+   * ignores its interrupt. Such a block can still deliver its result.
+   */
+  void end() {
+    if (!ended) {
+      stop();
+      watcher.close();
+      awaitWrites();
+      releases.release(workers, Optional.of(lead));
+      ended = true;
+    }
+  }
+
+  /** Waits for the workers that are starting or delivering. */
+  void awaitWrites() {
+    Threads.await(TO_DELIVER.toNanos(), done(it -> !it.isInBlock()));
+  }
+
+  /** Returns a future that completes when the matching workers are done. */
+  CompletableFuture<?> done(Predicate<FanOutWorker> which) {
+    return CompletableFuture.allOf(
+        workers.stream().filter(which).map(it -> it.done).toArray(CompletableFuture<?>[]::new));
+  }
+
+  boolean hasEnded() {
+    return ended;
+  }
+
+  /** Returns whether there is nothing left to stop or to wait for. */
+  boolean isOver() {
+    return ended && workers.stream().allMatch(it -> it.done.isDone());
+  }
+
+  Stream<Throwable> exceptions() {
+    return workers.stream().flatMap(it -> it.thrown().stream());
+  }
+}

@@ -1,0 +1,99 @@
+package io.agentsync;
+
+import io.agentsync.internal.syncpoint.GatherPlan;
+import io.agentsync.internal.syncpoint.GatherSnapshot;
+import io.agentsync.internal.syncpoint.LeadOperation.Request;
+import io.agentsync.internal.thread.Threads;
+import io.agentsync.model.AgentSyncException;
+import io.agentsync.model.GatherStatus;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicBoolean;
+
+/** What the fan-outs of one {@link SyncJob} share. This class is thread-safe. */
+final class JobFanOuts {
+
+  /** How long closing waits for interrupted blocks, which may still return a result. */
+  private static final Duration TO_UNWIND = Duration.ofSeconds(1);
+
+  /** Owns the waits of the leads. */
+  final AgentSynchronizer view;
+
+  final WorkerNames names = new WorkerNames();
+  final CollectedAttempts attempts;
+
+  private final AgentSynchronizer lasting;
+  private final Set<FanOutTeam> teams = ConcurrentHashMap.newKeySet();
+  private final AtomicBoolean closed = new AtomicBoolean();
+
+  JobFanOuts(AgentSynchronizer view, AgentSynchronizer lasting) {
+    this.view = view;
+    this.lasting = lasting;
+    this.attempts = new CollectedAttempts(view);
+  }
+
+  /** Registers a lead with those of its workers that have work to do. */
+  FanOutTeam register(
+      Request lead, Map<String, Agent.Task<?, ?>> tasks, Optional<Executor> executor) {
+    attempts.refuseSecondRound(lead.id());
+    Map<String, Agent.Task<?, ?>> left = new LinkedHashMap<>(tasks);
+    GatherStatus known = view.admin().gather(lead.id()).map(GatherSnapshot::status).orElse(null);
+    if (known != null && (!known.point().open() || hasOtherPlan(known, lead.plan()))) {
+      left.clear();
+    } else if (known != null) {
+      known.succeeded().forEach(left::remove);
+    }
+    FanOutTeam team = new FanOutTeam(lasting, lead.id(), left, executor);
+    teams.removeIf(FanOutTeam::isOver);
+    teams.add(team);
+    if (closed.get()) {
+      // close() may have missed it.
+      team.end();
+    }
+    return team;
+  }
+
+  /** The lead is about to get {@code MISMATCH} if this is true (G-3). */
+  private static boolean hasOtherPlan(GatherStatus known, GatherPlan own) {
+    return known.expected().isPresent()
+        && !(known.point().required().equals(own.workers())
+            && known.atLeast().orElse(own.size()).equals(own.atLeast().orElse(own.size())));
+  }
+
+  void requireOpen() {
+    if (closed.get()) {
+      throw new AgentSyncException(
+          "This SyncJob has been closed. To continue the job, open it again with job(\"%s\")."
+              .formatted(view.run().orElseThrow()));
+    }
+  }
+
+  /**
+   * The leads withdraw before the workers are released, so that no lead counts a worker as lost.
+   */
+  void close() {
+    if (closed.getAndSet(true)) {
+      return;
+    }
+    teams.forEach(FanOutTeam::stop);
+    try {
+      view.close();
+    } finally {
+      teams.forEach(FanOutTeam::end);
+      Threads.await(
+          TO_UNWIND.toNanos(),
+          CompletableFuture.allOf(
+              teams.stream()
+                  .map(team -> team.done(it -> !it.isOnCurrentThread()))
+                  .toArray(CompletableFuture<?>[]::new)));
+      teams.forEach(FanOutTeam::awaitWrites);
+      teams.clear();
+    }
+  }
+}

@@ -1,0 +1,74 @@
+package io.agentsync.model;
+
+import java.lang.reflect.GenericArrayType;
+import java.lang.reflect.ParameterizedType;
+import java.lang.reflect.Type;
+import java.lang.reflect.WildcardType;
+import java.util.Arrays;
+
+/**
+ * A type of results that a {@code Class} cannot express. Create one as an anonymous subclass:
+ * {@code new ResultType<List<Finding>>() {}}.
+ *
+ * @param <T> the type of the results
+ */
+@SuppressWarnings("UnusedTypeParameter") // It is read by reflection.
+public abstract class ResultType<T> {
+
+  private final Type type;
+
+  /**
+   * Captures the type argument of the subclass.
+   *
+   * @throws InvalidRequestException if there is none, or it contains a type variable
+   */
+  protected ResultType() {
+    Type declared = getClass().getGenericSuperclass();
+    if (!(declared instanceof ParameterizedType generic)
+        || !generic.getRawType().equals(ResultType.class)
+        || !isConcrete(generic)) {
+      throw new InvalidRequestException(
+          "%s does not say which classes the results have. Name them, as in new ResultType<List<Finding>>() {}."
+              .formatted(declared.getTypeName()));
+    }
+    this.type = generic.getActualTypeArguments()[0];
+  }
+
+  private ResultType(Class<T> type) {
+    this.type = type;
+  }
+
+  /** Returns the type that a class stands for. */
+  public static <T> ResultType<T> of(Class<T> type) {
+    return new ResultType<T>(Arguments.require("type", type)) {};
+  }
+
+  private static boolean isConcrete(Type type) {
+    if (type instanceof ParameterizedType generic) {
+      return Arrays.stream(generic.getActualTypeArguments()).allMatch(ResultType::isConcrete);
+    }
+    if (type instanceof WildcardType wildcard) {
+      return isConcrete(wildcard.getUpperBounds()[0]);
+    }
+    return type instanceof GenericArrayType array
+        ? isConcrete(array.getGenericComponentType())
+        : type instanceof Class;
+  }
+
+  /** Returns the captured type. */
+  public final Type type() {
+    return type;
+  }
+
+  /**
+   * Returns whether a worker may succeed without a result, as with {@code Object} and {@code Void}.
+   */
+  public final boolean allowsNoResult() {
+    return type.equals(Object.class) || type.equals(Void.class);
+  }
+
+  @Override
+  public final String toString() {
+    return type instanceof Class<?> simple ? simple.getSimpleName() : type.getTypeName();
+  }
+}

@@ -1,0 +1,114 @@
+package io.agentsync;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.agentsync.model.Gathered;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Kills a lead's JVM, and continues its job in this one. */
+class FanOutRestartTest {
+
+  /** The order of such a set differs from one JVM to the next. */
+  record Topic(int number, Set<String> tags) {}
+
+  private static final List<Topic> TOPICS =
+      IntStream.range(0, 5).mapToObj(i -> new Topic(i, Set.of("a", "b", "c", "d"))).toList();
+
+  @TempDir Path store;
+
+  /** Works through the topics in order. The last two fail or hang, as the arguments say. */
+  static final class Lead {
+    private Lead() {}
+
+    public static void main(String[] args) throws Exception {
+      SyncJob job = AgentSynchronizer.open(args[0]).job("j");
+      job.fanOut(
+              "g",
+              TOPICS,
+              Integer.class,
+              (me, topic) -> {
+                if (topic.number() < 3) {
+                  return topic.number();
+                }
+                if (args[1].equals("hang")) {
+                  awaitKill();
+                }
+                throw new IOException("no sources");
+              })
+          .on(Runnable::run)
+          .within(Duration.ofMinutes(10))
+          .awaitOutcome();
+      awaitKill();
+    }
+
+    private static void awaitKill() throws IOException {
+      System.out.println("ready");
+      System.exit(System.in.read());
+    }
+  }
+
+  @Test
+  void afterTwoOfFiveHaveFailedReopeningRunsOnlyThoseTwo() throws Exception {
+    killLead("fail");
+
+    assertThat(workedOnAfter(SyncJob::reopen)).containsExactly(3, 4);
+  }
+
+  @Test
+  void aRestartRunsOnlyTheWorkersThatWereRunningOrQueued() throws Exception {
+    killLead("hang");
+
+    assertThat(workedOnAfter(job -> {})).containsExactly(3, 4);
+  }
+
+  private void killLead(String fault) throws Exception {
+    Process lead =
+        new ProcessBuilder(
+                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-XX:TieredStopAtLevel=1",
+                "-cp",
+                System.getProperty("java.class.path"),
+                Lead.class.getName(),
+                store.toString(),
+                fault)
+            .redirectErrorStream(true)
+            .start();
+    try (BufferedReader output = lead.inputReader()) {
+      assertThat(output.lines().anyMatch("ready"::equals)).isTrue();
+    } finally {
+      lead.destroyForcibly().waitFor();
+    }
+  }
+
+  private List<Integer> workedOnAfter(Consumer<SyncJob> repair) throws InterruptedException {
+    List<Integer> ran = new ArrayList<>();
+    try (AgentSynchronizer sync = AgentSynchronizer.open(store);
+        SyncJob job = sync.job("j")) {
+      repair.accept(job);
+      Gathered<Integer> found =
+          job.fanOut(
+                  "g",
+                  TOPICS,
+                  Integer.class,
+                  (me, topic) -> {
+                    ran.add(topic.number());
+                    return topic.number();
+                  })
+              .on(Runnable::run)
+              .lossGrace(Duration.ZERO)
+              .await();
+      assertThat(found.values().values()).containsExactly(0, 1, 2, 3, 4);
+    }
+    return ran;
+  }
+}

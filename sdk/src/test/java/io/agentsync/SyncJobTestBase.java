@@ -1,0 +1,73 @@
+package io.agentsync;
+
+import io.agentsync.model.GatherStatus;
+import io.agentsync.model.ManualTime;
+import java.io.IOException;
+import java.util.List;
+import java.util.UUID;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Semaphore;
+import org.junit.jupiter.api.AfterEach;
+
+/** A job in memory, with a clock that only the test advances. */
+abstract class SyncJobTestBase {
+
+  static final List<String> ABC = List.of("a", "b", "c");
+
+  final ManualTime time = new ManualTime();
+  final AgentSynchronizer sync =
+      AgentSynchronizer.builder().store("memory://" + UUID.randomUUID()).time(time).build();
+  final SyncJob job = sync.job("j");
+  final ExecutorService oneThread = Executors.newSingleThreadExecutor();
+  final List<String> ran = new CopyOnWriteArrayList<>();
+  final Semaphore started = new Semaphore(0);
+  final Semaphore interrupted = new Semaphore(0);
+
+  @AfterEach
+  void close() {
+    job.close();
+    sync.close();
+    oneThread.shutdownNow();
+  }
+
+  FanOut<String, String> fanOut(FanOut.Worker<String, String> worker) {
+    return job.fanOut("g", ABC, String.class, worker);
+  }
+
+  String echo(Agent me, String input) {
+    ran.add(input);
+    return input;
+  }
+
+  /** Blocks until it is interrupted, and then throws something else, with the flag set. */
+  String hang(Agent me, String input) throws IOException {
+    ran.add(input);
+    awaitInterrupt();
+    throw new IOException("connection closed");
+  }
+
+  void awaitInterrupt() {
+    started.release();
+    try {
+      new CountDownLatch(1).await();
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      interrupted.release();
+    }
+  }
+
+  static String broken() throws IOException {
+    throw new IOException("no sources");
+  }
+
+  GatherStatus status() {
+    return sync.job("j").synchronizer().gathers().status("g").orElseThrow();
+  }
+
+  void drain() throws Exception {
+    oneThread.submit(() -> {}).get();
+  }
+}

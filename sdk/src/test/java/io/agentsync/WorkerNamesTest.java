@@ -1,0 +1,117 @@
+package io.agentsync;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.agentsync.model.Names;
+import java.util.Collections;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+class WorkerNamesTest {
+
+  /** Has no getter, and prints nothing of its contents. */
+  static final class Box {
+    transient Object content;
+
+    Box(Object content) {
+      this.content = content;
+    }
+
+    @Override
+    public String toString() {
+      return "a box";
+    }
+  }
+
+  private static String name(Object input) {
+    return new WorkerNames().of("g", List.of(input)).get(0);
+  }
+
+  @Test
+  void aNameIsReadableAndNeverChangesBecauseResultsAreStoredUnderIt() throws Exception {
+    assertThat(name("Énergie solaire ☀")).isEqualTo("Energie-solaire-e9087qwzq27a");
+  }
+
+  @Test
+  void inputsThatLookAlikeGetDifferentNames() throws Exception {
+    assertThat(
+            Stream.of(
+                    1,
+                    1L,
+                    "1",
+                    "a b",
+                    "a-b",
+                    "\ud83d",
+                    "\ud83e",
+                    List.of("a, b"),
+                    List.of("a", "b"),
+                    List.of("b", "a"),
+                    Map.of(1, 2),
+                    Map.of(2, 1),
+                    new int[] {1},
+                    new int[] {2},
+                    new Box(1),
+                    new Box(2),
+                    new Object(),
+                    new Object())
+                .map(WorkerNamesTest::name))
+        .doesNotHaveDuplicates()
+        .allMatch(Names::allowed);
+  }
+
+  @Test
+  void theOrderOfASetDoesNotMatter() throws Exception {
+    assertThat(name(new Box(new LinkedHashSet<>(List.of("a", "b")))))
+        .isEqualTo(name(new Box(new LinkedHashSet<>(List.of("b", "a")))));
+  }
+
+  @Test
+  void anInputThatContainsItselfHasAStableName() throws Exception {
+    Box box = new Box("");
+    box.content = box;
+
+    assertThat(name(box)).isEqualTo(name(box));
+  }
+
+  @Test
+  void anUnreadableInputIsRecognizedByItsInstanceUntilItChanges() throws Exception {
+    WorkerNames names = new WorkerNames();
+    AtomicReference<String> input = new AtomicReference<>("a");
+    List<String> before = names.of("g", List.of(input));
+
+    assertThat(names.of("g", List.of(input))).isEqualTo(before);
+    input.set("b");
+    assertThat(names.of("g", List.of(input))).isNotEqualTo(before);
+  }
+
+  @Test
+  void twoFanOutsOfTheSameInputsShareNoName() throws Exception {
+    assertThat(new WorkerNames().of("h", List.of("a"))).doesNotContain(name("a"));
+  }
+
+  @Test
+  void theLongestGatherIdHasAValidLead() throws Exception {
+    assertThat(WorkerNames.ofLead("x".repeat(128))).matches(Names::allowed);
+  }
+
+  @Test
+  void theNamesOfTheLargestFanOutFitInTheLeadsRecord() throws Exception {
+    List<String> names =
+        new WorkerNames()
+            .of("g", Collections.nCopies(WorkerNames.MOST, "a topic with a long title"));
+
+    try (AgentSynchronizer sync = AgentSynchronizer.open("memory://" + UUID.randomUUID());
+        SyncJob job = sync.job()) {
+      Gathers gathers = job.synchronizer().gathers();
+      gathers.deliver("g", names.get(0), "first");
+
+      assertThat(gathers.gather("g", "lead", String.class).from(names).quorum(1).await().workers())
+          .hasSize(WorkerNames.MOST);
+    }
+  }
+}
