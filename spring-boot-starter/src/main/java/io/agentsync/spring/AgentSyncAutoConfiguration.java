@@ -28,6 +28,9 @@ import org.springframework.core.env.Environment;
  * {@link SynchronizedAgentRegistry} bean, unless the application defines its own. Every {@link
  * SyncListener} and {@link WaitObserver} bean is added to the auto-configured synchronizer.
  *
+ * <p>A service opens a {@linkplain AgentSynchronizer#job(String) job} for each request. To put the
+ * whole application into one job instead, set {@code agent-sync.job}.
+ *
  * <p>A PostgreSQL store gets its password from a {@link StorePassword} bean or from {@code
  * agent-sync.password}. With {@code agent-sync.datasource.enabled=true}, the store is in the
  * database of the {@code JdbcConnectionDetails} bean, or else of {@code spring.datasource}.
@@ -75,6 +78,7 @@ public class AgentSyncAutoConfiguration {
         .from(properties::run)
         .whenHasText()
         .to(run -> builder.run(Names.require("run (from agent-sync.run or AGENT_SYNC_RUN)", run)));
+    JobProperty.configure(builder, environment);
     builder.shutdownGrace(grace.duration());
     listeners.orderedStream().forEach(builder::listener);
     observers.orderedStream().forEach(builder::observer);

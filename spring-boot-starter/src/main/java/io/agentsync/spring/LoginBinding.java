@@ -1,5 +1,6 @@
 package io.agentsync.spring;
 
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.bind.AbstractBindHandler;
 import org.springframework.boot.context.properties.bind.BindContext;
@@ -7,7 +8,10 @@ import org.springframework.boot.context.properties.bind.BindHandler;
 import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
 
-/** Keeps the properties that {@link StoreLogin} reads from being reported as unknown. */
+/**
+ * Keeps the properties that {@link StoreLogin} and {@link JobProperty} read from being reported as
+ * unknown.
+ */
 final class LoginBinding extends AbstractBindHandler {
 
   LoginBinding(BindHandler parent) {
@@ -22,7 +26,8 @@ final class LoginBinding extends AbstractBindHandler {
       @Nullable Object result)
       throws Exception {
     if (target.getType().toClass() == AgentSyncProperties.class) {
-      for (String property : StoreLogin.PROPERTIES) {
+      for (String property :
+          Stream.concat(StoreLogin.PROPERTIES.stream(), Stream.of(JobProperty.NAME)).toList()) {
         onSuccess(ConfigurationPropertyName.of(property), Bindable.of(String.class), context, "");
       }
     }

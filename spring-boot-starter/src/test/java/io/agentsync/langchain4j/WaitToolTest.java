@@ -1,5 +1,6 @@
 package io.agentsync.langchain4j;
 
+import io.agentsync.SyncJob;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.langchain4j.agent.tool.ToolExecutionRequest;
@@ -65,7 +66,8 @@ class WaitToolTest {
   private static String answer(
       AgentSynchronizer synchronizer, String name, String other, Duration timeout) {
     ChatModel model = new ToolCallingModel("done by " + name);
-    try (Agent agent = synchronizer.agent(name).with(other).join()) {
+    try (SyncJob job = synchronizer.job("article-7");
+    Agent agent = job.agent(name).with(other).join()) {
       Assistant assistant =
           AiServices.builder(Assistant.class)
               .chatModel(model)
