@@ -118,6 +118,7 @@ final class Driver {
       case "jvm" -> measure(32, 1, List.of(AGENT_SYNC, CYCLIC_BARRIER), "rounds");
       case "zookeeper" ->
           measure(8, 4, List.of(AGENT_SYNC_ON_ZOOKEEPER, CURATOR), "rounds", "wakeups");
+      case "jobs" -> jobs();
       case "postgresql" -> postgres();
       case "list" -> list(10_000);
       default -> throw new IllegalArgumentException("Unknown workload: " + workload + ".");
@@ -160,6 +161,17 @@ final class Driver {
         });
     int turns = (int) effort.warmUp().dividedBy(effort.span());
     Comparison.inTurn(turns, contenders, each -> each.measure("rounds", effort.span()));
+  }
+
+  private void jobs() throws IOException {
+    if (!earlier.isEmpty()) {
+      System.err.println("bench: skipping jobs, which is compared only with invokeAll");
+      return;
+    }
+    for (int workers : List.of(5, 50)) {
+      JobWorkload.measure(setup.memory(), setup.disk(), workers, effort.turns(), effort.span())
+          .forEach(System.out::println);
+    }
   }
 
   private void postgres() throws IOException {
