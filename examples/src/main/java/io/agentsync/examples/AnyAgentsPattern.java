@@ -1,6 +1,7 @@
 package io.agentsync.examples;
 
 import io.agentsync.AgentSynchronizer;
+import io.agentsync.SyncJob;
 import io.agentsync.model.Gathered;
 import java.util.Set;
 import java.util.UUID;
@@ -23,9 +24,10 @@ public final class AnyAgentsPattern {
   public static void main(String[] args) throws Exception {
     Set<String> names =
         Stream.generate(() -> "pod-" + UUID.randomUUID()).limit(SIZE).collect(Collectors.toSet());
-    try (AgentSynchronizer sync = AgentSynchronizer.open(ExampleStore.of(args))) {
+    try (AgentSynchronizer sync = AgentSynchronizer.open(ExampleStore.of(args));
+        SyncJob job = sync.job()) {
       Crew.run(
-          sync.inRun("job-" + UUID.randomUUID()),
+          job,
           names,
           agent -> {
             agent.deliver("ready", "hello");

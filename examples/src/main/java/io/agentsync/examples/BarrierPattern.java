@@ -1,6 +1,7 @@
 package io.agentsync.examples;
 
 import io.agentsync.AgentSynchronizer;
+import io.agentsync.SyncJob;
 import io.agentsync.model.SyncResult;
 import java.util.Set;
 import java.util.stream.LongStream;
@@ -16,9 +17,10 @@ public final class BarrierPattern {
 
   /** Runs three agents that do some work and then meet. */
   public static void main(String[] args) throws Exception {
-    try (AgentSynchronizer sync = AgentSynchronizer.open(ExampleStore.of(args))) {
+    try (AgentSynchronizer sync = AgentSynchronizer.open(ExampleStore.of(args));
+        SyncJob job = sync.job()) {
       Crew.run(
-          sync,
+          job,
           Set.of("agent1", "agent2", "agent3"),
           agent -> {
             long part = LongStream.rangeClosed(1, 1_000_000).sum();

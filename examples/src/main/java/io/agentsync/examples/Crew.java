@@ -1,7 +1,7 @@
 package io.agentsync.examples;
 
 import io.agentsync.Agent;
-import io.agentsync.AgentSynchronizer;
+import io.agentsync.SyncJob;
 import io.agentsync.SynchronizedAgent;
 import java.util.ArrayList;
 import java.util.List;
@@ -24,15 +24,14 @@ final class Crew {
   }
 
   /** Runs the named agents concurrently as one team, and returns when all have finished. */
-  static void run(AgentSynchronizer sync, Set<String> names, Work work)
+  static void run(SyncJob job, Set<String> names, Work work)
       throws InterruptedException, ExecutionException {
-    together(names.stream().map(name -> task(sync, name, names, work)).toList());
+    together(names.stream().map(name -> task(job, name, names, work)).toList());
   }
 
-  private static Callable<String> task(
-      AgentSynchronizer sync, String name, Set<String> names, Work work) {
+  private static Callable<String> task(SyncJob job, String name, Set<String> names, Work work) {
     return () -> {
-      try (Agent agent = sync.agent(name).with(names.toArray(String[]::new)).join()) {
+      try (Agent agent = job.agent(name).with(names.toArray(String[]::new)).join()) {
         work.run(agent);
         return name;
       }

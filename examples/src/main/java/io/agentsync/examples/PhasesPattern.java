@@ -1,6 +1,7 @@
 package io.agentsync.examples;
 
 import io.agentsync.AgentSynchronizer;
+import io.agentsync.SyncJob;
 import java.util.List;
 import java.util.Set;
 
@@ -15,9 +16,10 @@ public final class PhasesPattern {
 
   /** Runs three agents, each of which prints a line when it starts a phase. */
   public static void main(String[] args) throws Exception {
-    try (AgentSynchronizer sync = AgentSynchronizer.open(ExampleStore.of(args))) {
+    try (AgentSynchronizer sync = AgentSynchronizer.open(ExampleStore.of(args));
+        SyncJob job = sync.job()) {
       Crew.run(
-          sync,
+          job,
           Set.of("agent1", "agent2", "agent3"),
           agent -> {
             for (String phase : List.of("load", "transform", "publish")) {

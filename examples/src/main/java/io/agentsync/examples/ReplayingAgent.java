@@ -11,11 +11,11 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * An agent that recovers from a crash by replaying its steps. When it restarts within the same run,
+ * An agent that recovers from a crash by replaying its steps. When it restarts within the same job,
  * it starts again from the first step. Steps that have already completed return immediately, so it
  * soon catches up with the other agents.
  *
- * <p>{@code ReplayingAgent STORE RUN AGENT AGENT,AGENT,... [STEPS-BEFORE-CRASH]}
+ * <p>{@code ReplayingAgent STORE JOB AGENT AGENT,AGENT,... [STEPS-BEFORE-CRASH]}
  */
 public final class ReplayingAgent extends SynchronizedAgent {
 
@@ -58,13 +58,13 @@ public final class ReplayingAgent extends SynchronizedAgent {
   public static void main(String[] args) throws Exception {
     if (args.length < 4) {
       System.err.println(
-          "Usage: ReplayingAgent STORE RUN AGENT AGENT,AGENT,... [STEPS-BEFORE-CRASH]");
+          "Usage: ReplayingAgent STORE JOB AGENT AGENT,AGENT,... [STEPS-BEFORE-CRASH]");
       System.exit(2);
     }
     Set<String> required = new TreeSet<>(Arrays.asList(args[3].split(",", -1)));
     int crashAfter = args.length > 4 ? Integer.parseInt(args[4]) : STEPS + 1;
     try (AgentSynchronizer synchronizer =
-        AgentSynchronizer.builder().store(args[0]).run(args[1]).build()) {
+        AgentSynchronizer.builder().store(args[0]).job(args[1]).build()) {
       new ReplayingAgent(args[2], synchronizer, required, crashAfter).execute();
     }
   }

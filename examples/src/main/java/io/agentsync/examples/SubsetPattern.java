@@ -1,6 +1,7 @@
 package io.agentsync.examples;
 
 import io.agentsync.AgentSynchronizer;
+import io.agentsync.SyncJob;
 import java.util.Set;
 
 /**
@@ -15,9 +16,10 @@ public final class SubsetPattern {
 
   /** Runs four agents, each of which prints the sync points that it passes. */
   public static void main(String[] args) throws Exception {
-    try (AgentSynchronizer sync = AgentSynchronizer.open(ExampleStore.of(args))) {
+    try (AgentSynchronizer sync = AgentSynchronizer.open(ExampleStore.of(args));
+        SyncJob job = sync.job()) {
       Crew.run(
-          sync,
+          job,
           Set.of("writer1", "writer2", "reader1", "reader2"),
           agent -> {
             if (agent.name().startsWith("writer")) {

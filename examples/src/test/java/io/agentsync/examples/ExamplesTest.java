@@ -81,7 +81,6 @@ class ExamplesTest {
   void researchSupervisorReportsTheResultsTheExceptionAndTheEvidence() throws Exception {
     assertThat(run(ResearchSupervisor.class))
         .filteredOn(line -> !isWarning(line))
-        .map(line -> line.replaceAll("-\\p{XDigit}{8}\\b", ""))
         .containsSequence(
             "Results:",
             "  solar: Finding[topic=solar, sources=5]",
