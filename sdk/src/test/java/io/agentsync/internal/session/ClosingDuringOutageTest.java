@@ -1,5 +1,7 @@
 package io.agentsync.internal.session;
 
+import java.time.Duration;
+import java.util.Optional;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.agentsync.internal.registry.Profile;
@@ -22,8 +24,9 @@ class ClosingDuringOutageTest {
     OngoingWork work = new OngoingWork(Ticker.SYSTEM);
     try (TestRegistry registry = new TestRegistry(store.scripted(), new ManualTime())) {
       Profile profile = new Profile("role", Set.of(), Map.of());
-      for (int i = 0; i < agents; i++) {
-        work.begin(AgentLease.take(registry.agents, work, "agent-" + i, any -> profile), "owner");
+      StoreHandle owner = new StoreHandle(store.plain(), new ManualTime(), Duration.ZERO, Optional.empty());
+for (int i = 0; i < agents; i++) {
+        AgentLease.takeAll(registry.agents, work, owner, Map.of("agent-" + i, any -> profile));
       }
       store.cutOff();
       int before = store.callsSoFar();
