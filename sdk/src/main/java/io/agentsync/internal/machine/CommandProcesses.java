@@ -1,0 +1,150 @@
+package io.agentsync.internal.machine;
+
+import io.agentsync.internal.machine.ProcessUsage.Role;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.Deque;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.Consumer;
+
+/**
+ * Finds and stops a command and its descendants (JOB-6). Each process is signaled by itself,
+ * because the command shares its process group with its caller. An orphan is recognized from an
+ * earlier reading, or by a variable that it has inherited. This class is not thread-safe.
+ */
+public final class CommandProcesses {
+  private static final long POLL_MILLIS = 100;
+
+  /** A process of another user, or one that is blocked in the kernel, survives SIGKILL. */
+  private static final Duration TIME_TO_DIE = Duration.ofSeconds(5);
+
+  /** Unlike a {@link Role#DAEMON}, these may continue a command's work, but others use them too. */
+  private static final Set<String> SHARED_SERVERS =
+      Set.of("tmux: server", "tmux", "screen", "watchman");
+
+  private final ProcessProbe probe;
+
+  /** The name is unique, rather than the value, so that a nested command has both marks. */
+  private final String mark =
+      "AGENT_SYNC_EXEC_" + Long.toUnsignedString(ThreadLocalRandom.current().nextLong());
+
+  /** The processes of the last reading by ID, parents first. */
+  private Map<Long, ProcessUsage> members = Map.of();
+
+  public CommandProcesses(ProcessProbe probe) {
+    this.probe = probe;
+  }
+
+  /** Marks the environment of the command, before it is started. */
+  public void mark(Map<String, String> environment) {
+    environment.put(mark, "1");
+  }
+
+  /** Notes the current descendants, in case one loses both its parent and its environment. */
+  public void remember(Process command) {
+    probe.refresh();
+    update(command, List.of());
+  }
+
+  /**
+   * Sends SIGTERM, and after the grace period SIGKILL. Well-known daemons and their descendants are
+   * left running.
+   *
+   * @return the processes that could not be stopped
+   */
+  public List<ProcessUsage> stop(Process command, Duration grace) throws InterruptedException {
+    search(command);
+    List<ProcessUsage> asked = new ArrayList<>(members.values());
+    if (!members.containsKey(command.pid())) {
+      // The system may hide even a child from the probe.
+      command.destroy();
+    }
+    asked.forEach(process -> signal(process, ProcessHandle::destroy));
+    repeat(
+        command,
+        grace,
+        process -> {
+          // A new process whose parent is still running may be cleaning up for that parent.
+          if (!members.containsKey(process.parent())
+              && asked.stream().noneMatch(process::isSameProcess)) {
+            asked.add(process);
+            signal(process, ProcessHandle::destroy);
+          }
+        });
+    command.destroyForcibly();
+    // This searches again in any case, because a reading can miss a process that forks and exits.
+    repeat(command, TIME_TO_DIE, process -> signal(process, ProcessHandle::destroyForcibly));
+    return List.copyOf(members.values());
+  }
+
+  /** Applies an action to all processes again and again, until they are gone or the time is up. */
+  private void repeat(Process command, Duration limit, Consumer<ProcessUsage> action)
+      throws InterruptedException {
+    long began = System.nanoTime();
+    search(command);
+    while ((command.isAlive() || !members.isEmpty())
+        && Duration.ofNanos(System.nanoTime() - began).compareTo(limit) < 0) {
+      members.values().forEach(action);
+      Thread.sleep(POLL_MILLIS);
+      search(command);
+    }
+  }
+
+  private void search(Process command) {
+    probe.refresh();
+    long earliest = probe.usage(Machine.pid()).map(ProcessUsage::started).orElse(0L);
+    update(command, probe.inheritors(Set.of(mark + "=1"), earliest));
+  }
+
+  private void update(Process command, List<ProcessUsage> marked) {
+    // Once the command has been reaped, its ID may belong to another process.
+    Optional<ProcessUsage> root = probe.usage(command.pid()).filter(any -> command.isAlive());
+    List<ProcessUsage> known = new ArrayList<>(marked);
+    members.values().forEach(earlier -> current(earlier).ifPresent(known::add));
+    known.sort(Comparator.comparingLong(ProcessUsage::started));
+    root.ifPresent(process -> known.add(0, process));
+
+    Map<Long, ProcessUsage> found = withDescendants(known);
+    List<ProcessUsage> daemons =
+        found.values().stream()
+            .filter(process -> isDaemon(process) && root.filter(process::isSameProcess).isEmpty())
+            .toList();
+    found.keySet().removeAll(withDescendants(daemons).keySet());
+    members = found;
+  }
+
+  /** Parents come first, so that a script cannot continue after its current step is stopped. */
+  private Map<Long, ProcessUsage> withDescendants(List<ProcessUsage> roots) {
+    Map<Long, ProcessUsage> found = new LinkedHashMap<>();
+    Deque<ProcessUsage> rest = new ArrayDeque<>(roots);
+    while (!rest.isEmpty()) {
+      ProcessUsage process = rest.pop();
+      if (found.putIfAbsent(process.pid(), process) == null) {
+        for (long child : probe.children(process)) {
+          probe.usage(child).filter(it -> it.parent() == process.pid()).ifPresent(rest::push);
+        }
+      }
+    }
+    return found;
+  }
+
+  private static boolean isDaemon(ProcessUsage process) {
+    return process.role() == Role.DAEMON || SHARED_SERVERS.contains(process.program());
+  }
+
+  private Optional<ProcessUsage> current(ProcessUsage earlier) {
+    return probe.usage(earlier.pid()).filter(earlier::isSameProcess);
+  }
+
+  private void signal(ProcessUsage process, Consumer<ProcessHandle> send) {
+    // The handle is taken before the check, because it refuses a later process with the same ID.
+    ProcessHandle.of(process.pid()).filter(any -> current(process).isPresent()).ifPresent(send);
+  }
+}
