@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.agentsync.AgentSynchronizer;
 import io.agentsync.Gathering;
 import io.agentsync.Gathers;
+import io.agentsync.model.WorkerFailure;
+import io.agentsync.model.text.Scope;
 import java.io.IOException;
 import java.io.Writer;
 import java.nio.charset.StandardCharsets;
@@ -21,6 +23,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What the hook does about gathers, for the conversation of agent c. */
 @EnabledOnOs(OS.LINUX)
@@ -157,5 +161,41 @@ class HookGathersTest {
         ",\"tool_response\":\"MCP tool \\\"agent-sync/gather\\\" was moved to the background\"";
 
     assertThat(hook("PostToolUse", response)).contains("End your turn now. The result of gather");
+  }
+
+  private AgentSynchronizer moveToJob(String id) {
+    sync.registry().deregisterAgent("c");
+    AgentSynchronizer job = sync.in(Scope.ofJob(id));
+    job.registry().registerConversation("c", Optional.of("s"), "client", ProcessHandle.current());
+    gathers = job.gathers();
+    return job;
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"j", "CI/Night:7"})
+  void aWorkerInAJobIsRemindedOfThatJob(String id) throws Exception {
+    moveToJob(id);
+    poll(lead("lead").from("c"));
+    assertThat(endTurn()).contains("at sync_point found in job " + id + ".");
+  }
+
+  @Test
+  void job01_aWorkerIsNotRemindedOfAWaitOutsideItsJob() throws Exception {
+    poll(lead("lead").from("c"));
+    gathers = sync.in(Scope.ofJob("other")).gathers();
+    poll(lead("lead").from("c"));
+    AgentSynchronizer job = moveToJob("j");
+    assertThat(endTurn()).isEmpty();
+    assertThat(job.registry().getAgent("c").orElseThrow().needs()).isPresent();
+  }
+
+  @Test
+  void job04_aWorkerThatFailedIsRemindedInTheNextAttempt() throws Exception {
+    AgentSynchronizer job = moveToJob("j");
+    gathers.fail("found", "c", WorkerFailure.reported("broken"));
+    assertThat(lead("lead").from("c").awaitOutcome().success()).isFalse();
+    job.admin().job().reopen(Optional.empty(), false);
+    poll(lead("lead").from("c"));
+    assertThat(endTurn()).contains("call deliver now");
   }
 }

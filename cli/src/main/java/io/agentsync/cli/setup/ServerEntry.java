@@ -33,9 +33,17 @@ final class ServerEntry {
   /** Leaves time to start a JVM on a busy machine. */
   private static final int STARTUP_SECONDS = 60;
 
-  private static final JsonNode EARLIER_VARIABLES =
-      JsonOutline.JSON.valueToTree(
-          List.of("AGENT_SYNC_STORE", "AGENT_SYNC_RUN", "XDG_STATE_HOME", "JAVA_HOME"));
+  private static final List<JsonNode> EARLIER_VARIABLES =
+      List.of(
+          JsonOutline.JSON.valueToTree(
+              List.of("AGENT_SYNC_STORE", "AGENT_SYNC_RUN", "XDG_STATE_HOME", "JAVA_HOME")),
+          JsonOutline.JSON.valueToTree(
+              List.of(
+                  "AGENT_SYNC_STORE",
+                  "AGENT_SYNC_RUN",
+                  "AGENT_SYNC_AGENT",
+                  "XDG_STATE_HOME",
+                  "JAVA_HOME")));
 
   private final FileChange file;
   private final SettingsEditor editor;
@@ -51,6 +59,7 @@ final class ServerEntry {
       // Codex passes only the listed environment variables to the server.
       List.of(
               "AGENT_SYNC_STORE",
+              "AGENT_SYNC_JOB",
               "AGENT_SYNC_RUN",
               "AGENT_SYNC_AGENT",
               "XDG_STATE_HOME",
@@ -137,7 +146,7 @@ final class ServerEntry {
   private boolean isEarlier(String key) {
     return switch (key) {
       case "command" -> isLauncher(value(key).stringValueOpt().orElse(""));
-      case "env_vars" -> value(key).equals(EARLIER_VARIABLES);
+      case "env_vars" -> EARLIER_VARIABLES.contains(value(key));
       case STARTUP_TIMEOUT -> wanted.has(key) && value(key).isMissingNode();
       default -> false;
     };

@@ -351,6 +351,17 @@ agents='
     return system(arguments_of(client) " | grep -qx app-server") == 0
   }
 
+  # Adds the agents of current jobs to the arguments. A running agent sends a heartbeat every 20 seconds.
+  function add_job_agents(  recent, file) {
+    recent = "cd \"$STORE\" && ls jobs | sed -n \"s|^\\(.*\\)[.]jsonl\\$|runs/\\1/jobagents|p\" |" \
+      " xargs sh -c \"find /dev/null \\\"\\$@\\\" -name \\\"*.jsonl\\\" -mmin -60\" sh"
+    while ((recent | getline file) > 0) {
+      ARGV[journals++] = ENVIRON["STORE"] "/" file
+      job_directory[ENVIRON["STORE"] "/" file] = substr(file, 1, match(file, /\/jobagents\/[^\/]*$/) - 1)
+    }
+    close(recent)
+  }
+
   # Returns the ID in the file name of a journal.
   function id_of(file) {
     sub(/.*\//, "", file)
@@ -365,8 +376,14 @@ waits='
   # Sets longest_wait to a sentence about the agents that are waiting for this one, wait_point to their
   # sync point or gather, wait_id to the ID of their first record, and wait_tool to the tool that would end
   # their wait. Sets arrived if this agent is itself waiting.
-  function find_waits(agent,  journals, file) {
-    journals = "cd \"$STORE\" && find syncpoints runs/*/syncpoints gathers runs/*/gathers -name \"*.jsonl\" -mtime -7"
+  function find_waits(agent_file,  agent, places, journals, file) {
+    agent = id_of(agent_file)
+    job = job_directory[agent_file]
+    # The name goes into a command.
+    if (job ~ /["$`\\]/) return
+    places = "syncpoints runs/*/syncpoints gathers runs/*/gathers"
+    if (job != "") places = "\"" job "/jobpoints\" \"" job "/jobgathers\""
+    journals = "cd \"$STORE\" && find " places " -name \"*.jsonl\" -mtime -7"
     while ((journals | getline file) > 0) {
       if (file ~ /gathers\/[^\/]*$/) read_gather(ENVIRON["STORE"] "/" file, agent)
       else read_sync_point(ENVIRON["STORE"] "/" file, agent)
@@ -416,25 +433,36 @@ waits='
   }
 
   # A lead counts as waiting for its workers between its calls, too, until the deadline.
-  function read_gather(file, agent,  line, kind, plan, limit, leading, claim, started, done, since) {
+  function read_gather(file, agent,  line, kind, plan, limit, leading, claim, started, done, failed, excused, ended, attempt, since) {
     while ((getline line < file) > 0) {
       sub(/"payload".*"at"/, "\"at\"", line)
       kind = word(line, "kind")
-      if (kind ~ /^(ended|removed)$/) break
+      if (kind ~ /^(ended|removed)$/ && field(line, "generation", "[0-9]+") + 0 >= attempt) ended = 1
+      if (ended && job == "") break
+      if (kind == "reopen" && field(line, "attempt", "[0-9]+") + 0 > attempt) {
+        # A new attempt keeps only the successes.
+        attempt = field(line, "attempt", "[0-9]+") + 0
+        ended = limit = started = failed = excused = 0
+        plan = ""
+        split("", leading)
+      }
       if (kind == "gather" && plan == "") plan = line
       if (kind == "extend") limit += field(line, "byMillis", "[0-9]+") / 1000
       if (word(line, "agent") != agent) continue
       if (kind == "gather") leading[word(line, "op")] = 1
       if (kind == "withdraw") delete leading[word(line, "claim")]
       if (kind == "start") started = 1
-      if (kind ~ /^(deliver|excuse)$/) done = 1
+      if (kind == "start" && job != "") failed = 0
+      if (kind == "excuse") excused = 1
+      if (kind == "deliver" && line ~ /"failure"/) failed = 1
+      else if (kind == "deliver") done = 1
     }
     close(file)
-    if (plan == "" || kind ~ /^(ended|removed)$/) return
+    if (plan == "" || ended) return
     since = seconds(now()) - seconds(word(plan, "at"))
     if (since > limit + field(plan, "timeoutMillis", "[0-9]+") / 1000) return
     for (claim in leading) arrived = 1
-    if (done) return
+    if (done || failed || excused) return
     if (field(plan, "expect", "[0-9]+") != "" ? started : index(field(plan, "workers", "[^]]*"), "\"" agent "\"")) {
       note_wait(file, agent, text(plan, "agent") " has", since, word(plan, "op"), "deliver")
     }
@@ -446,6 +474,7 @@ waits='
     wait_point = id_of(file)
     wait_id = op
     wait_tool = tool
+    wait_job = job == "" ? "" : " in job " id_of(job ".jsonl")
     longest_wait = who " been waiting for " agent " at " wait_point " for " duration(since)
   }
 
@@ -516,7 +545,7 @@ tools='
 turns='
   # Marks the agent as idle, and reminds its model if others are waiting for it.
   function end_turn(file,  need) {
-    find_waits(id_of(file))
+    find_waits(file)
     need = wakes_by_itself() ? "" : IDLE
     if (longest_wait != "" && may_remind(file)) {
       set_status(file, "ACTIVE", need, "\"reminded\":\"" wait_id "\",")
@@ -556,7 +585,7 @@ turns='
 
   function reminder() {
     return "agent-sync: " longest_wait ". If your part is finished, call " wait_tool " now, as agent " reminded \
-      " at sync_point " wait_point ". Otherwise, continue your work or end your turn. You will not be reminded again."
+      " at sync_point " wait_point wait_job ". Otherwise, continue your work or end your turn. You will not be reminded again."
   }
 '
 
@@ -576,6 +605,7 @@ main='
     needs = needed()
     if (event == "Notification" && needs == "") exit
 
+    if (has_jobs) add_job_agents()
     find_ancestors()
     nearest = NONE
     for (i = 1; i < journals; i++) {
@@ -610,7 +640,7 @@ main='
     }
     if (notice == "idle_prompt") {
       # An agent is expected to be idle while its meet or gather call is in the background.
-      find_waits(id_of(file))
+      find_waits(file)
       if ((!arrived || longest_wait != "") && needing[file] !~ /^(help|an answer)/) set_status(file, "ACTIVE", needs)
       return
     }
@@ -629,7 +659,7 @@ main='
     } else if (status[file] != "ERROR" && (action = tool_action(file)) != "") {
       record_tool_call(file, action)
     }
-    if (event ~ /^(PermissionRequest|Notification|UserPromptSubmit|BeforeAgent)$/) find_waits(id_of(file))
+    if (event ~ /^(PermissionRequest|Notification|UserPromptSubmit|BeforeAgent)$/) find_waits(file)
   }
 
   # The agent survives /clear and /resume. Under exec, it stays registered until the command exits.
@@ -656,7 +686,10 @@ main='
 
 # report EVENT PARENT: updates the agent of the event on stdin.
 report() {
-  STORE=$store awk -v event="$1" -v parent="$2" -v self="$$" "$json$secrets$events$processes$agents$waits$tools$turns$main" "$store"/agents/*.jsonl
+  has_jobs=0
+  [ ! -d "$store/jobs" ] || has_jobs=1
+  STORE=$store awk -v has_jobs="$has_jobs" -v event="$1" -v parent="$2" -v self="$$" \
+    "$json$secrets$events$processes$agents$waits$tools$turns$main" "$store"/agents/*.jsonl
 }
 
 # Watches an open prompt until it closes or the client exits. Claude Code and Gemini CLI do not call

@@ -81,6 +81,14 @@ class ClientSetupTest {
   }
 
   @Test
+  void anUpdatePassesTheJobToTheServer() throws IOException {
+    write(files.servers(), EARLIER_SERVER.replace("\"XDG", "\"AGENT_SYNC_AGENT\", \"XDG"));
+    codex.install(false);
+
+    assertThat(files.servers()).content().contains("AGENT_SYNC_JOB");
+  }
+
+  @Test
   void anEarlierSetupIsRemoved() throws IOException {
     writeEarlierSetup();
     codex.remove();
