@@ -36,7 +36,8 @@ final class Guesses {
           entry("logs?|history|timeline", "explain"),
           entry("run|start", "exec"),
           entry("clean|prune|purge|gc", "cleanup"),
-          entry("cancel|kill|stop", "abort"),
+          entry("kill|stop", "abort"),
+          entry("retry|rerun|resume|restart|redrive", "reopen"),
           entry("skip", "excuse"),
           entry("release|unblock", "force"),
           entry("leave", "withdraw"),
@@ -58,6 +59,7 @@ final class Guesses {
           entry("with|workers|agents", "--from"),
           entry("n|count", "--expect"),
           entry("quorum", "--at-least"),
+          entry("job-?id|job-name", "--job"),
           entry("deadline|wait|max-wait", "--timeout"),
           entry("data|result", "--payload"),
           entry("m|message|why", "--reason"),
@@ -102,6 +104,9 @@ final class Guesses {
 
   static List<List<String>> forSubcommand(TypedLine line, int at) {
     String typed = line.words.get(at);
+    if (typed.matches("kill|stop") && line.arguments.size() == 1) {
+      return List.of(line.replace(at, at + 1, "cancel"));
+    }
     return Stream.concat(lookUp(SUBCOMMANDS, typed), similar(typed, subcommands(line)))
         .map(meant -> line.replace(at, at + 1, meant.split(" ")))
         .toList();
@@ -123,6 +128,9 @@ final class Guesses {
       guesses.add(without.under("sync"));
     } else if (typed.matches("a|all") && command.equals("cleanup")) {
       guesses.add(line.replace(at, at + 1, "--state", "completed,error"));
+    }
+    if (typed.equals("j") && attached.isEmpty()) {
+      guesses.add(line.replace(at, at + 1, "--json"));
     }
     if (typed.matches("jsonl|plain|html|nagios|prometheus")) {
       guesses.add(line.replace(at, at + 1, "--output", typed));
@@ -199,6 +207,9 @@ final class Guesses {
     UNNAMED_OPTIONS.getOrDefault(line.command.name(), List.of()).stream()
         .filter(option -> !line.has(option))
         .forEach(option -> guesses.add(line.replace(at, at, option)));
+    if (line.command.name().equals("cancel")) {
+      guesses.add(line.under("abort"));
+    }
     if (Set.of("list", "stats").contains(line.command.name()) && Names.allowed(word)) {
       guesses.add(line.under("diagnose"));
     }

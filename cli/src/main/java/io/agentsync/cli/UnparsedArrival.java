@@ -2,6 +2,7 @@ package io.agentsync.cli;
 
 import io.agentsync.cli.command.agent.RejectedArrivals;
 import io.agentsync.cli.invocation.Console;
+import io.agentsync.cli.invocation.GlobalOptions;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -37,7 +38,15 @@ final class UnparsedArrival {
         .ifPresent(
             syncId ->
                 RejectedArrivals.record(
-                    console, value(line, "--store"), syncId, value(line, "--agent"), reason));
+                    console, place(line), syncId, value(line, "--agent"), reason));
+  }
+
+  private static GlobalOptions place(TypedLine line) {
+    GlobalOptions options = new GlobalOptions();
+    options.store = value(line, "--store");
+    options.job = value(line, "--job");
+    options.run = value(line, "--run");
+    return options;
   }
 
   private static Optional<String> value(TypedLine line, String option) {

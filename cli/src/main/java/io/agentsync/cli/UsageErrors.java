@@ -221,6 +221,12 @@ record UsageErrors(ErrorMessages errors) implements IParameterExceptionHandler {
           guessable ? Guesses.forSubcommand(line, at) : List.of());
     }
     String command = line.command.name();
+    if (command.equals("cancel") && guessable && !line.root.subcommands().containsKey(word)) {
+      return new Mistake(
+          "unexpected argument \"%s\": cancel ends the whole job that --job names, and abort ends one wait"
+              .formatted(shown),
+          Guesses.forExtraWord(line, at));
+    }
     return new Mistake(
         line.root.subcommands().containsKey(word)
             ? twoSubcommands(command, word)

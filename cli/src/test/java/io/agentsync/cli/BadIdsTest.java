@@ -86,7 +86,7 @@ class BadIdsTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"AGENT_SYNC_RUN", "AGENT_SYNC_AGENT"})
+  @ValueSource(strings = {"AGENT_SYNC_JOB", "AGENT_SYNC_RUN", "AGENT_SYNC_AGENT"})
   void aBadNameFromTheEnvironmentNamesItsVariable(String variable) {
     Map<String, String> environment =
         new HashMap<>(Map.of("AGENT_SYNC_STORE", directory.toString(), "AGENT_SYNC_AGENT", "a"));

@@ -20,6 +20,7 @@ class GlobalOptionsTest {
   private static final String[] ALL = {
     "--store",
     "--run",
+    "--job",
     "-o",
     "--output",
     "--json",

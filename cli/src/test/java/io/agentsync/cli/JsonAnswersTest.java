@@ -98,6 +98,11 @@ class JsonAnswersTest {
     "excuse stuck b, repair",
     "extend stuck 5m --reason slow, repair",
     "extend declared 5m, repair",
+    "cancel --job j --reason why, cancel",
+    "reopen --job j, reopen",
+    "deliver g --job j --agent b, deliver",
+    "gather g --job j --agent a --from x, gather",
+    "sync p --job j --agent a --with a, sync",
     "register c, agent",
     "heartbeat b, agent",
     "status b active, agent",
@@ -110,6 +115,7 @@ class JsonAnswersTest {
       there.run("register", "b", "-q");
       there.run("deliver", "job", "--agent", "w", "--payload", "1");
       there.run("deliver", "job", "--agent", "x", "--fail", "why");
+      there.run("deliver", "g", "--job", "j", "--agent", "x", "--fail", "why");
       assertDescribed(schema, there.run(words(call)));
     }
   }

@@ -29,6 +29,8 @@ class LocationTest {
           Map.entry("diagnose --all", 0),
           Map.entry("registry", 0),
           Map.entry("cleanup", 0),
+          Map.entry("cancel --job j", 3),
+          Map.entry("reopen --job j", 3),
           Map.entry("force p", 3),
           Map.entry("abort p", 3),
           Map.entry("excuse p a", 3),

@@ -75,7 +75,8 @@ class OddTextsTest {
           "extend Q 1m --reason=",
           "excuse Q b --reason=",
           "force Q --reason=",
-          "abort Q --reason=");
+          "abort Q --reason=",
+          "cancel --job j --dry-run --reason=");
 
   /** Options for names, which have a rule, and for what no answer has. */
   private static final Set<String> OTHERS =
@@ -89,6 +90,7 @@ class OddTextsTest {
           "deliver --payload",
           "deliver --fail",
           "--run",
+          "--job",
           "--store",
           "--notify",
           "exec --role",
@@ -102,6 +104,7 @@ class OddTextsTest {
     Random random = new Random(seed);
     Tool tool = Tool.on(directory);
     tool.run("register", "x");
+    tool.run("deliver", "g", "--agent", "x", "--job", "j");
     int accepted = 0;
     for (int i = 0; i < TEXTS * CALLS.size(); i++) {
       String text = i < PIECES.size() ? PIECES.get(i).strip() : joined(random);

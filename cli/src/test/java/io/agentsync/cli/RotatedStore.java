@@ -249,6 +249,10 @@ final class RotatedStore implements AutoCloseable {
     run("diagnose --all --json");
     run("deliver job --agent a --payload 1 --json");
     run("gather job --agent z --from a --json");
+    run("deliver g --job j --agent a --fail broken --json");
+    run("gather g --job j --agent z --from a --json");
+    run("reopen --job j --json");
+    run("cancel --job j --json");
   }
 
   private void interruptRotations(Rotation rotation) {

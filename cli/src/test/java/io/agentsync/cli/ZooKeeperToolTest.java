@@ -60,6 +60,9 @@ class ZooKeeperToolTest {
           Map.entry("cleanup --state completed,error", 0),
           Map.entry("explain p --json", 0),
           Map.entry("diagnose nobody", 3),
+          Map.entry("gather g --job j --agent a --from b --timeout 1ms", 1),
+          Map.entry("reopen --job j", 0),
+          Map.entry("cancel --job j", 0),
           Map.entry("deregister a", 0));
 
   static final Set<String> READ_ONLY_CALLS = LocationTest.READ_ONLY_CALLS;

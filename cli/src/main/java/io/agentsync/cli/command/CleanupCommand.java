@@ -31,6 +31,8 @@ import picocli.CommandLine.Option;
         A gather is removed like a sync point once a lead has collected its results. Any other
         gather is reported as skipped, unless `--uncollected-older-than` selects it.
 
+        A job that has finished or was canceled moves to the history as a whole, with its results.
+
         Every duration needs a unit here, so that a value meant as 7 days cannot be read as 7
         seconds.
 
@@ -103,6 +105,7 @@ final class CleanupCommand extends Subcommand<ExitCode> {
     CleanupOptions options =
         new CleanupOptions(olderThan, states, staleAgents, historyOlderThan, dryRun);
     try (AgentSynchronizer synchronizer = opened) {
+      call.requireJob(synchronizer);
       CleanupReport cleanup =
           uncollectedOlderThan
               .map(age -> synchronizer.cleanup(options, age))

@@ -44,6 +44,8 @@ public final class CommandTree {
           "withdraw",
           "deliver",
           "gather",
+          "cancel",
+          "reopen",
           "force",
           "abort",
           "excuse",
@@ -127,6 +129,8 @@ public final class CommandTree {
       case "withdraw" -> new WithdrawCommand(call);
       case "deliver" -> new DeliverCommand(call);
       case "gather" -> new GatherCommand(call);
+      case "cancel" -> new CancelCommand(call);
+      case "reopen" -> new ReopenCommand(call);
       case "force" -> new RepairCommand.Force(call);
       case "abort" -> new RepairCommand.Abort(call);
       case "excuse" -> new RepairCommand.Excuse(call);

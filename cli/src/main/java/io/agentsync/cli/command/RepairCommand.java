@@ -47,6 +47,7 @@ abstract class RepairCommand extends Subcommand<ExitCode> {
   public ExitCode call() {
     SyncRepair repair = repair();
     try (AgentSynchronizer synchronizer = call.open()) {
+      call.requireJob(synchronizer);
       Reports reports = synchronizer.admin().reports();
       WaitRepair result =
           call.ask(

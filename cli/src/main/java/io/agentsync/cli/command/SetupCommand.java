@@ -77,6 +77,10 @@ final class SetupCommand extends Subcommand<ExitCode> {
           "setup does not accept --store. Coding agents use the repository's store, unless %s is set."
               .formatted(StoreLocation.VARIABLE));
     }
+    if (call.hasJobOption()) {
+      throw CommandException.usage(
+          "setup does not accept --job, because its settings serve all jobs. Name the job in each agent's task, or set AGENT_SYNC_JOB when you start the client.");
+    }
     if (allow && remove) {
       throw CommandException.usage(
           "--allow cannot be combined with --remove, which also revokes the permission");

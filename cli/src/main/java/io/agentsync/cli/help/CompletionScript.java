@@ -72,8 +72,8 @@ public final class CompletionScript {
         ((${#words[@]} > 1)) && prev=${words[${#words[@]}-2]}
         for ((i = 1; i < ${#words[@]} - 1; i++)); do
           case ${words[i]} in
-            --store | --run) place+=("${words[i]}" "${words[i+1]/#~\\//$HOME/}") ;;
-            --store=* | --run=*) place+=("${words[i]}") ;;
+            --store | --job | --run) place+=("${words[i]}" "${words[i+1]/#~\\//$HOME/}") ;;
+            --store=* | --job=* | --run=*) place+=("${words[i]}") ;;
           esac
           [[ -z $subcommand && " @SUBCOMMANDS@ " == *" ${words[i]#--} "* ]] && subcommand=${words[i]#--}
         done

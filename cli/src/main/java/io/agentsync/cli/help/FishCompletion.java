@@ -20,9 +20,9 @@ public final class FishCompletion {
           set -l place
           for i in (seq (count $words))
               switch $words[$i]
-                  case '--store=*' '--run=*'
+                  case '--store=*' '--job=*' '--run=*'
                       set -a place $words[$i]
-                  case --store --run
+                  case --store --job --run
                       set -a place $words[$i] (string replace -r '^~/' $HOME/ -- $words[(math $i + 1)])
               end
           end

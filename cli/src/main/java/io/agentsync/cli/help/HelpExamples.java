@@ -19,10 +19,10 @@ final class HelpExamples {
       sync-diag --cleanup --older-than 7d        Remove old completed sync points
       sync-diag sync build --agent a --with b,c  As agent a, wait for b and c
       sync-diag exec a -- make test              Run a command as agent a
-      sync-diag gather job --agent a --from b,c  Collect the results of b and c
+      sync-diag gather out --agent a --from b,c  Collect the results of b and c
       sync-diag explain build                    Show the history of build
       sync-diag excuse build b                   Stop waiting for agent b at build
-      sync-diag force build                      Release the agents waiting at build
+      sync-diag cancel --job nightly             End a job and stop its commands
       sync-diag setup claude                     Set up Claude Code for agent-sync
       """;
 
@@ -65,14 +65,24 @@ final class HelpExamples {
       sync-diag wait 'build#3' --timeout 5m
       Cancel the arrival of agent a at generation 3 of build
       sync-diag withdraw 'build#3' --agent a
-      As worker w1, hand in the result in w1.json
-      sync-diag deliver findings --agent w1 --payload @w1.json
+      As worker w1 of the job j1, hand in the result in w1.json
+      sync-diag deliver findings --job j1 --agent w1 --payload @w1.json
       Tell the lead that w2 has failed
-      sync-diag deliver findings --agent w2 --fail 'no sources found'
-      Collect the results of three workers, two of which are enough
-      sync-diag gather findings --agent lead --from w1,w2,w3 --at-least 2
+      sync-diag deliver findings --job j1 --agent w2 --fail 'no sources found'
+      In the job j1, collect the results of three workers, two of which are enough
+      sync-diag gather findings --job j1 --agent lead --from w1,w2,w3 --at-least 2
       Wait up to 10 minutes for any five workers, and print JSON
-      sync-diag gather findings --agent lead --expect 5 --timeout 10m --json
+      sync-diag gather findings --job j1 --agent a --expect 5 --timeout 10m --json
+      Continue with the first result
+      sync-diag gather findings --job j1 --agent lead --from w1,w2,w3 --quorum 1
+      Preview the effect
+      sync-diag cancel --job j1 --dry-run
+      End the job j1 and stop its commands
+      sync-diag cancel --job j1 --reason 'no longer needed'
+      Give every failed gather of the job j1 a new attempt
+      sync-diag reopen --job j1
+      Get the missing results of a gather that succeeded without them
+      sync-diag reopen findings --job j1
       Preview the effect
       sync-diag force build --dry-run
       Release the agents that are waiting at build
@@ -101,8 +111,8 @@ final class HelpExamples {
       sync-diag deregister a
       Run "make test" as agent a
       sync-diag exec a -- make test
-      Run a worker, and deliver the file that it writes to the gather findings
-      sync-diag exec w1 --deliver-to findings --payload @w1.json -- ./research.py
+      Run a worker of the job j1, and deliver its file to the gather findings
+      sync-diag exec w1 --job j1 --deliver-to findings --payload @w1.json -- ./work
       Start the server, as an MCP client does
       sync-diag mcp
       Preview the changes

@@ -11,10 +11,16 @@ public final class ManPage {
   private static final Map<String, String> ENVIRONMENT =
       new TreeMap<>(
           Map.of(
-              "AGENT_SYNC_AGENT", "Default for --agent in `sync`, `arrive` and `withdraw`.",
-              "AGENT_SYNC_RUN", "Default for --run.",
-              "AGENT_SYNC_STORE", "Default for --store.",
-              "SYNC_DIAG_JAVA_OPTS", "Extra options for the JVM, such as -Xmx1g."));
+              "AGENT_SYNC_AGENT",
+              "Default for --agent in `sync`, `arrive` and `withdraw`.",
+              "AGENT_SYNC_JOB",
+              "Default for --job, unless --run is given.",
+              "AGENT_SYNC_RUN",
+              "Default for --run, unless there is a job.",
+              "AGENT_SYNC_STORE",
+              "Default for --store.",
+              "SYNC_DIAG_JAVA_OPTS",
+              "Extra options for the JVM, such as -Xmx1g."));
 
   private final StringBuilder page = new StringBuilder();
 

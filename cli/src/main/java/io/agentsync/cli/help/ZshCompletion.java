@@ -20,7 +20,7 @@ public final class ZshCompletion {
       _sync_diag_ids() {
         local -a place ids
         local name value
-        for name in --store --run; do
+        for name in --store --job --run; do
           value=${opt_args[$name]:-${before[$name]}}
           # It is escaped for _arguments, and quoted as typed.
           value=${(Q)${${value//\\\\:/:}//\\\\\\\\/\\\\}}

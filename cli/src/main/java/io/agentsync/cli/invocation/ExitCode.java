@@ -8,7 +8,7 @@ public enum ExitCode {
   DONE(0, "Success, or everything is healthy."),
   FINDINGS(1, "A problem was found, or the wait or repair did not succeed."),
   USAGE(2, "The command line is invalid."),
-  UNKNOWN(3, "The sync point or agent was not found."),
+  UNKNOWN(3, "The sync point, agent or job was not found."),
   STORE(
       4,
       "Some or all of the store could not be read or written, the output could not be written, or sync-diag ran out of memory."),

@@ -1,12 +1,12 @@
 package io.agentsync.cli.invocation;
 
-import io.agentsync.model.text.Scope;
 import io.agentsync.RunName;
 import io.agentsync.StoreLocation;
 import io.agentsync.cli.text.ColorPolicy;
 import io.agentsync.cli.text.StoreOption;
 import io.agentsync.journal.DatabaseUrl;
 import io.agentsync.model.text.Passwords;
+import io.agentsync.model.text.Scope;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -34,7 +34,7 @@ public final class GlobalOptions {
       description =
           "Like --job, but for long-lived agents that all runs share (default: $AGENT_SYNC_RUN)."
               + " Without a job or run, `list` shows them all.")
-  Optional<String> run = Optional.empty();
+  public Optional<String> run = Optional.empty();
 
   @Option(
       names = "--job",

@@ -1,7 +1,5 @@
 package io.agentsync.cli.invocation;
 
-import io.agentsync.cli.text.ScopeOption;
-import io.agentsync.model.text.Scope;
 import io.agentsync.AgentSynchronizer;
 import io.agentsync.RunName;
 import io.agentsync.StoreLocation;
@@ -10,11 +8,13 @@ import io.agentsync.cli.live.UserEnvironment;
 import io.agentsync.cli.render.Report;
 import io.agentsync.cli.render.SyncReport;
 import io.agentsync.cli.text.JsonFields;
+import io.agentsync.cli.text.ScopeOption;
 import io.agentsync.cli.text.TextStyle;
 import io.agentsync.cli.text.TextWidth;
 import io.agentsync.journal.DatabaseUrl;
 import io.agentsync.journal.Location;
 import io.agentsync.model.Cause;
+import io.agentsync.model.InvalidRequestException;
 import io.agentsync.model.Moment;
 import io.agentsync.model.Names;
 import io.agentsync.model.Problem;
@@ -23,6 +23,7 @@ import io.agentsync.model.SyncStatus;
 import io.agentsync.model.TimeSource;
 import io.agentsync.model.UnknownSyncPointException;
 import io.agentsync.model.text.Passwords;
+import io.agentsync.model.text.Scope;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
@@ -130,6 +131,10 @@ public final class Invocation {
     return options.store.isPresent();
   }
 
+  public boolean hasJobOption() {
+    return options.job.isPresent();
+  }
+
   public Format format() {
     return options.format();
   }
@@ -181,6 +186,39 @@ public final class Invocation {
             .formatted(synchronizer.location(), named));
   }
 
+  /** Fails if the user named a job that no agent has used. */
+  public void requireJob(AgentSynchronizer synchronizer) {
+    if (!scope().isJob()) {
+      return;
+    }
+    try {
+      synchronizer.admin().job().requireKnown();
+    } catch (InvalidRequestException e) {
+      throw new CommandException(ExitCode.UNKNOWN, String.valueOf(e.getMessage()));
+    }
+  }
+
+  /**
+   * Returns the job that the user named.
+   *
+   * @param feature the subcommand or option that is refused outside a job
+   */
+  public String jobFor(String feature) {
+    Scope scope = scope();
+    String run =
+        scope
+            .run()
+            .map(name -> ", but %s names the run %s".formatted(runNamedBy(), name))
+            .orElse("");
+    return scope
+        .job()
+        .orElseThrow(
+            () ->
+                CommandException.usage(
+                    "%s needs a job%s; use --job JOB or set %s"
+                        .formatted(feature, run, RunName.JOB_VARIABLE)));
+  }
+
   /** Warns that a relative location names a different store in each working directory. */
   public void warnOfRelativeStore() {
     StoreLocation store = storeLocation();
@@ -225,15 +263,19 @@ public final class Invocation {
 
   /** Opens the store for an agent, which creates it if necessary. */
   public AgentSynchronizer openOrCreate() {
-    SynchronizerBuilder builder = builder();
-    Scope scope = scope();
-    scope.run().ifPresent(scope.isJob() ? builder::job : builder::run);
-    AgentSynchronizer synchronizer = builder.build();
+    AgentSynchronizer synchronizer = openIn(scope());
     opened = synchronizer;
     if (options.verbose) {
       toStderr("sync-diag: using store " + synchronizer.location());
     }
     return synchronizer;
+  }
+
+  /** Opens one job or run of the store, whichever the user named. */
+  public AgentSynchronizer openIn(Scope scope) {
+    SynchronizerBuilder builder = builder();
+    scope.run().ifPresent(scope.isJob() ? builder::job : builder::run);
+    return builder.build();
   }
 
   private SynchronizerBuilder builder() {

@@ -10,9 +10,10 @@ import java.util.Optional;
 /**
  * The receipt that a worker gets from a gather.
  *
- * @param failure whether the worker has delivered a failure
+ * @param message the receipt in full sentences
  */
-public record DeliveryReport(String store, Optional<String> run, Delivery delivery, boolean failure)
+public record DeliveryReport(
+    String store, Optional<String> run, Delivery delivery, String message, Optional<JobReceipt> job)
     implements Report {
 
   @Override
@@ -35,10 +36,15 @@ public record DeliveryReport(String store, Optional<String> run, Delivery delive
         .put("agent", delivery.worker())
         .put("counts", delivery.counts())
         .put("status", delivery.status().name())
-        .put("message", message());
+        .put("message", message)
+        .all(job.map(JobReceipt::json).orElseGet(JsonFields::new));
   }
 
-  private String message() {
+  /** Describes the receipt for a result or a failure. */
+  public static String describe(Delivery delivery, boolean failure, Optional<JobReceipt> job) {
+    if (job.isPresent() && job.get().isOver()) {
+      return job.get().message(failure);
+    }
     return failure && delivery.status() == Delivery.Status.RECORDED
         ? "%s delivered a failure to \"%s\".".formatted(delivery.worker(), delivery.gatherId())
         : delivery.message();

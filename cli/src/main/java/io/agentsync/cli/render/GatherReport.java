@@ -14,6 +14,7 @@ import io.agentsync.model.SyncOutcome;
 import io.agentsync.model.WorkerFailure;
 import io.agentsync.model.text.FreeText;
 import io.agentsync.model.text.Phrases;
+import io.agentsync.model.text.Scope;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -40,13 +41,9 @@ public record GatherReport(
 
   /** Reports the outcome that a lead has received or, without one, that a user waited for. */
   public static GatherReport of(
-      String store,
-      Optional<String> run,
-      Optional<String> lead,
-      Gathered<?> gathered,
-      Instant now) {
+      String store, Scope scope, Optional<String> lead, Gathered<?> gathered, Instant now) {
     return new GatherReport(
-        SyncReport.of(store, run, lead, gathered.result()),
+        SyncReport.of(store, scope, lead, gathered.result()),
         gathered.status(),
         gathered.warnings(),
         now);
@@ -57,7 +54,8 @@ public record GatherReport(
     List<String> lines = new ArrayList<>();
     lines.add(
         style.paint(Tone.STRONG, outcome.syncId())
-            + style.plain(outcome.run().map(name -> "  run " + name).orElse(""))
+            + style.plain(outcome.place())
+            + (outcome.generation() > 1 ? "  attempt " + outcome.generation() : "")
             + "  "
             + outcome.outcome(style)
             + (outcome.late() || (outcome.agent().isEmpty() && !outcome.open())
@@ -92,6 +90,10 @@ public record GatherReport(
         style.plain(
             "Succeeded (%d%s): %s"
                 .formatted(status.succeeded().size(), of, names(status.succeeded()))));
+    if (outcome.canceled()) {
+      addNames(lines, style, "No result", status.failures().keySet());
+      return;
+    }
     failureLines().forEach(line -> lines.add(style.plain(line)));
     if (outcome.open()) {
       addNames(lines, style, "Waiting for", status.point().missing());
@@ -186,9 +188,10 @@ public record GatherReport(
   @Override
   public JsonFields json() {
     return outcome
-        .json()
+        .outcomeFields()
         .all(GatherFields.outcome(outcome.payloads(), status.failures(), status))
-        .put("warnings", warnings);
+        .put("warnings", warnings)
+        .all(jobFields());
   }
 
   @Override
@@ -212,11 +215,20 @@ public record GatherReport(
         .put("reason", outcome.reason())
         .put("cause", outcome.cause().map(CauseLines::json))
         .all(GatherFields.workers(status.failures(), status))
-        .put("warnings", warnings);
+        .put("warnings", warnings)
+        .all(jobFields());
+  }
+
+  private JsonFields jobFields() {
+    JsonFields fields = outcome.jobFields();
+    return outcome.scope().isJob() ? fields.put("attempt", outcome.generation()) : fields;
   }
 
   /** Returns what has gone wrong, why, and what to do. Returns no lines if all is well. */
   public List<String> trouble() {
+    if (outcome.canceled()) {
+      return outcome.trouble();
+    }
     // The warnings cover a replay.
     List<String> why =
         outcome

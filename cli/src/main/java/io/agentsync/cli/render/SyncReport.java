@@ -13,6 +13,7 @@ import io.agentsync.model.SyncResult;
 import io.agentsync.model.SyncStatus;
 import io.agentsync.model.text.Payloads;
 import io.agentsync.model.text.Phrases;
+import io.agentsync.model.text.Scope;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -36,7 +37,7 @@ import java.util.stream.Stream;
 public record SyncReport(
     String store,
     String syncId,
-    Optional<String> run,
+    Scope scope,
     Optional<String> agent,
     Optional<SyncOutcome> outcome,
     long generation,
@@ -54,11 +55,11 @@ public record SyncReport(
 
   /** Reports the result of an agent or, without one, the outcome that a user waited for. */
   public static SyncReport of(
-      String store, Optional<String> run, Optional<String> agent, SyncResult result) {
+      String store, Scope scope, Optional<String> agent, SyncResult result) {
     return new SyncReport(
         store,
         result.syncId(),
-        run,
+        scope,
         agent,
         Optional.of(result.outcome()),
         result.generation(),
@@ -75,13 +76,14 @@ public record SyncReport(
   }
 
   /** Reports that an agent has arrived, and other agents are missing. */
-  public static SyncReport arrived(String store, String agent, SyncStatus point) {
+  public static SyncReport arrived(String store, Scope scope, String agent, SyncStatus point) {
     return open(
-        store, Optional.of(agent), point, Optional.empty(), Duration.ZERO, Optional.empty());
+        store, scope, Optional.of(agent), point, Optional.empty(), Duration.ZERO, Optional.empty());
   }
 
   /** Reports that a sync point has not ended within the maximum wait. */
-  public static SyncReport stillOpen(String store, SyncDiagnosis diagnosis, Duration waited) {
+  public static SyncReport stillOpen(
+      String store, Scope scope, SyncDiagnosis diagnosis, Duration waited) {
     SyncStatus point = diagnosis.status();
     String reason =
         "%s is still open after %s; missing: %s%s"
@@ -93,19 +95,25 @@ public record SyncReport(
                     .map(why -> ". %s (%s)".formatted(why.message(), why.evidence()))
                     .orElse(""));
     return open(
-        store, Optional.empty(), point, Optional.of(reason), waited, CauseLines.urgent(diagnosis));
+        store,
+        scope,
+        Optional.empty(),
+        point,
+        Optional.of(reason),
+        waited,
+        CauseLines.urgent(diagnosis));
   }
 
   /** Returns the report of a wait for a generation that comes after the newest one. */
   public static SyncReport notBegun(
-      String store, SyncStatus newest, long generation, Duration waited) {
+      String store, Scope scope, SyncStatus newest, long generation, Duration waited) {
     String reason =
         "%s#%d has not started after %s; the latest generation is %d"
             .formatted(newest.syncId(), generation, TimeText.length(waited), newest.generation());
     return new SyncReport(
         store,
         newest.syncId(),
-        newest.run(),
+        scope,
         Optional.empty(),
         Optional.empty(),
         generation,
@@ -123,6 +131,7 @@ public record SyncReport(
 
   private static SyncReport open(
       String store,
+      Scope scope,
       Optional<String> agent,
       SyncStatus point,
       Optional<String> reason,
@@ -131,7 +140,7 @@ public record SyncReport(
     return new SyncReport(
         store,
         point.syncId(),
-        point.run(),
+        scope,
         agent,
         Optional.empty(),
         point.generation(),
@@ -157,6 +166,16 @@ public record SyncReport(
     return outcome.filter(SyncOutcome::ofGeneration).isPresent() ? generation : generation - 1;
   }
 
+  /** Returns whether the wait ended because its job was canceled. */
+  public boolean canceled() {
+    return outcome.filter(it -> JobText.isCancellation(it, cause)).isPresent();
+  }
+
+  /** Returns the job or run, as a part of the heading. */
+  String place() {
+    return scope.run().map(name -> "  " + scope.noun() + " " + name).orElse("");
+  }
+
   /** Returns whether the agents may continue. */
   public boolean success() {
     return outcome.filter(SyncOutcome::success).isPresent();
@@ -168,14 +187,16 @@ public record SyncReport(
     lines.add(style.plain("Store: " + store));
     lines.add(
         style.paint(Tone.STRONG, syncId)
-            + style.plain(run.map(name -> "  run " + name).orElse(""))
+            + style.plain(place())
             + "  generation "
             + generation
             + "  "
             + outcome(style)
             + style.plain(time()));
     lines.add(style.plain("Arrived: " + Phrases.listOr("none", arrived)));
-    lines.add(style.plain("Missing: " + Phrases.listOr("none", missing)));
+    if (!canceled()) {
+      lines.add(style.plain("Missing: " + Phrases.listOr("none", missing)));
+    }
     if (!excused.isEmpty()) {
       lines.add(style.plain("Excused: " + Phrases.listOr("none", excused)));
     }
@@ -210,11 +231,22 @@ public record SyncReport(
             missing,
             reason,
             JsonFields.decimal(waited),
-            run));
+            scope.run()));
   }
 
   @Override
   public JsonFields json() {
+    return outcomeFields().all(jobFields());
+  }
+
+  /** Returns the fields that exist only in a job. */
+  JsonFields jobFields() {
+    return scope.isJob()
+        ? new JsonFields().put("job", scope.job()).put("canceled", canceled())
+        : new JsonFields();
+  }
+
+  JsonFields outcomeFields() {
     return JsonFields.ofStore(store)
         .put("syncId", syncId)
         .put("agent", agent)
@@ -228,7 +260,7 @@ public record SyncReport(
         .put("payloads", payloads)
         .put("reason", reason)
         .seconds("waitedSeconds", waited)
-        .put("run", run)
+        .put("run", scope.run())
         .put("actor", actor)
         .time("deadline", deadline)
         .put("after", after())
@@ -237,6 +269,9 @@ public record SyncReport(
 
   /** Returns at most three lines: what has gone wrong, why, and what to do. None if all is well. */
   public List<String> trouble() {
+    if (canceled()) {
+      return List.of(cause.orElseThrow().summary().get(0));
+    }
     List<String> why = cause.filter(Cause::urgent).map(Cause::summary).orElse(List.of());
     if (success()) {
       return why.isEmpty() ? why : List.of("warning: " + why.get(0), why.get(1));
@@ -277,6 +312,9 @@ public record SyncReport(
   String outcome(TextStyle style) {
     if (outcome.isEmpty()) {
       return style.paint(Tone.WAITING, (style.unicode() ? "◐" : "~") + " still open");
+    }
+    if (canceled()) {
+      return style.paint(Tone.MUTED, "- canceled");
     }
     return success()
         ? style.paint(Tone.GOOD, (style.unicode() ? "✓ " : "+ ") + outcome.get())

@@ -109,9 +109,9 @@ final class ArrivalOptions {
   SyncOptions.Builder checked(Invocation call) {
     others.forEach(name -> checkListed(spec, "--with", name));
     requireOthersFor("--timeout", timeout, "timeout");
-    if (round.isPresent() && call.run().isEmpty()) {
+    if (round.isPresent() && call.scope().run().isEmpty()) {
       throw CommandException.usage(
-          "--round needs --run or AGENT_SYNC_RUN, because rounds are counted within a run");
+          "--round needs --run or --job, because rounds are counted within a run or job");
     }
     SyncOptions.Builder options = SyncOptions.builder();
     timeout.ifPresent(options::timeout);

@@ -8,6 +8,7 @@ import io.agentsync.cli.invocation.Invocation;
 import io.agentsync.cli.invocation.Subcommand;
 import io.agentsync.cli.render.CauseLines;
 import io.agentsync.cli.render.SyncReport;
+import io.agentsync.cli.text.ScopeOption;
 import io.agentsync.cli.text.TimeText;
 import io.agentsync.model.SyncOptions;
 import io.agentsync.model.SyncStatus;
@@ -73,7 +74,9 @@ public final class ArriveCommand extends Subcommand<ExitCode> {
               synchronizer, id, () -> synchronizer.arrive(id, agent, arrival.others, options));
       if (status.open()) {
         return printOpen(
-            synchronizer, SyncReport.arrived(synchronizer.location(), agent, status), rest);
+            synchronizer,
+            SyncReport.arrived(synchronizer.location(), call.scope(), agent, status),
+            rest);
       }
       ExitCode code = printOutcome(synchronizer, agent, new GenerationId(id, status.generation()));
       arrival.noteIfAlone(call, agent, status.required());
@@ -102,10 +105,11 @@ public final class ArriveCommand extends Subcommand<ExitCode> {
       arrived
           .deadline()
           .ifPresent(time -> lines.add("Deadline: " + TimeText.until(time, call.now())));
-      String run = arrived.run().map(name -> " --run " + name).orElse("");
+
       lines.add(
           "To get the outcome: sync-diag wait %s%s"
-              .formatted(ShellWord.of(id + "#" + arrived.generation()), run));
+              .formatted(
+                  ShellWord.of(id + "#" + arrived.generation()), ScopeOption.of(call.scope())));
       lines.add("To retry this call, use --after " + arrived.after());
       lines.forEach(line -> call.printLine(call.inCommands(line)));
     }
@@ -116,12 +120,12 @@ public final class ArriveCommand extends Subcommand<ExitCode> {
     SyncReport outcome =
         SyncReport.of(
             synchronizer.location(),
-            synchronizer.run(),
+            call.scope(),
             Optional.of(agent),
             WaitCommand.await(synchronizer, ended, TIME_TO_READ)
                 .orElseThrow(() -> WaitCommand.interrupted(ended)));
     ExitCode code = call.printOutcome(outcome);
-    if (call.forPeople() && !call.quiet()) {
+    if (call.forPeople() && !call.quiet() && !outcome.canceled()) {
       call.printLine("To arrive at the next generation, use --after " + outcome.after());
     }
     return code;

@@ -6,13 +6,16 @@ import io.agentsync.cli.invocation.CommandException;
 import io.agentsync.cli.invocation.ExitCode;
 import io.agentsync.cli.invocation.Invocation;
 import io.agentsync.cli.invocation.Subcommand;
+import io.agentsync.cli.live.JobReader;
 import io.agentsync.cli.render.DeliveryReport;
+import io.agentsync.cli.render.JobReceipt;
 import io.agentsync.model.Delivery;
 import io.agentsync.model.StoreBusyException;
 import io.agentsync.model.StoreException;
 import io.agentsync.model.WorkerFailure;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
@@ -32,6 +35,7 @@ import picocli.CommandLine.Spec;
 
         Exits with 0 if the delivery counts, even if it is a failure. Exits with 1 if the gather has
         already ended or has no room left, and with 3 if the lead did not ask for this worker.
+        In a job, a result that comes after the end is stored, and counts after `reopen`.
         """)
 public final class DeliverCommand extends Subcommand<ExitCode> {
 
@@ -76,14 +80,15 @@ public final class DeliverCommand extends Subcommand<ExitCode> {
       synchronizer.admin().recordArrivalsOf(worker);
       Delivery delivery =
           deliver(synchronizer.admin().courier(id, worker, call::printError), worker, result);
+      Optional<JobReceipt> job = new JobReader(synchronizer).receipt(delivery);
+      String message = call.inCommands(DeliveryReport.describe(delivery, failure.isPresent(), job));
       if (delivery.counts() || !call.forPeople()) {
         call.print(
-            new DeliveryReport(
-                synchronizer.location(), synchronizer.run(), delivery, failure.isPresent()),
+            new DeliveryReport(synchronizer.location(), synchronizer.run(), delivery, message, job),
             false);
       }
       if (!delivery.counts()) {
-        call.printError(delivery.message());
+        call.printTrouble(List.of(message));
       }
       return codeOf(delivery);
     }

@@ -3,6 +3,8 @@ package io.agentsync.cli.command.agent;
 import io.agentsync.AgentSynchronizer;
 import io.agentsync.SynchronizedAgentRegistry;
 import io.agentsync.cli.invocation.CommandException;
+import io.agentsync.cli.invocation.DurationConverter;
+import io.agentsync.cli.invocation.ExitCode;
 import io.agentsync.cli.invocation.Invocation;
 import io.agentsync.cli.invocation.Subcommand;
 import io.agentsync.cli.invocation.SuggestedCommand;
@@ -15,12 +17,15 @@ import io.agentsync.model.AgentStatus;
 import io.agentsync.model.AgentSyncException;
 import io.agentsync.model.Liveness;
 import io.agentsync.model.Names;
+import io.agentsync.model.report.Stop;
 import java.io.File;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -43,7 +48,7 @@ import picocli.CommandLine.Spec;
         that the agents that wait for it can report that. To turn this off, set
         AGENT_SYNC_SAMPLING=off.
 
-        The command receives $$AGENT_SYNC_AGENT, $$AGENT_SYNC_STORE and, in a run,
+        The command receives $$AGENT_SYNC_AGENT, $$AGENT_SYNC_STORE and any $$AGENT_SYNC_JOB or
         $$AGENT_SYNC_RUN, so it can call `sync` without naming the agent or the store.
 
         Exits with the command's exit code, or with 126 or 127 if the command cannot be started.
@@ -53,11 +58,21 @@ import picocli.CommandLine.Spec;
         is missing, invalid, too large or left over from before the command. If the command
         succeeds but its result does not count, exec exits as deliver does. The command is not run
         if the gather already has a result from this agent.
+
+        If its job is canceled, the command is stopped or not started, and exec exits with 1. The
+        command and its descendants get SIGTERM and then SIGKILL, except for well-known daemons such
+        as ssh-agent. No failure is recorded, and if the command still writes the file of --payload
+        and exits with 0, its result is stored.
+
+        In a job, a worker whose gather has ended is not started either. exec then exits with 0, as
+        it does after a late result, because the lead reports the outcome.
         """)
 public final class ExecCommand extends Subcommand<Integer> {
 
   /** Short enough to keep the agent from being considered late, which happens after 30 seconds. */
-  private static final long HEARTBEAT_SECONDS = 20;
+  static final long HEARTBEAT_SECONDS = 20;
+
+  private static final Duration KILL_AFTER = Duration.ofSeconds(5);
 
   private static final int CANNOT_RUN = 126;
   private static final int NOT_FOUND = 127;
@@ -95,6 +110,22 @@ public final class ExecCommand extends Subcommand<Integer> {
               + " without a result. Requires --deliver-to.")
   Optional<String> payload = Optional.empty();
 
+  @Option(
+      names = "--stop-when-ended",
+      description =
+          "Stop the command and exit with 0 when the gather ends, as with `gather --quorum`."
+              + " Requires --deliver-to and a job.")
+  boolean stopWhenEnded;
+
+  @Option(
+      names = "--kill-after",
+      paramLabel = "DURATION",
+      converter = DurationConverter.class,
+      description =
+          "Time between SIGTERM and SIGKILL when exec stops the command (default: 5s)."
+              + " Requires a job.")
+  Optional<Duration> killAfter = Optional.empty();
+
   public ExecCommand(Invocation call) {
     super(call);
   }
@@ -103,24 +134,35 @@ public final class ExecCommand extends Subcommand<Integer> {
   public Integer call() throws InterruptedException {
     Optional<ResultFile> file = payload.map(this::resultFile);
     gatherId.ifPresent(id -> Names.require("gather ID", id));
+    checkJobOptions();
     CompletableFuture<Process> started = new CompletableFuture<>();
     try (AgentSynchronizer synchronizer = call.openOrCreate();
         SignalHandlers unused = SignalHandlers.forwardingTo(started)) {
       SynchronizedAgentRegistry registry = synchronizer.registry();
       Optional<ExecWorker> worker =
           gatherId.map(id -> new ExecWorker(call, synchronizer, id, agent, file));
+      Optional<ExecJob> job =
+          call.scope()
+              .job()
+              .map(any -> new ExecJob(call, synchronizer, agent, killAfter.orElse(KILL_AFTER)));
+      ProcessBuilder builder = builder();
+      job.ifPresent(it -> it.prepare(builder));
       Process process =
           worker.isPresent()
-              ? worker.get().start(role, builder())
-              : registry.startAgent(agent, role, builder());
+              ? worker.get().start(role, builder)
+              : registry.startAgent(agent, role, builder);
       started.complete(process);
       Optional<AgentInfo> first = registration(registry);
-      while (!process.waitFor(HEARTBEAT_SECONDS, TimeUnit.SECONDS)) {
-        sendHeartbeat(registry, first);
+      Optional<Stop> stop = await(process, job, () -> sendHeartbeat(registry, first));
+      if (stop.isPresent()) {
+        ExitCode stored =
+            worker.map(it -> it.deliverIfFinished(process.exitValue())).orElse(ExitCode.DONE);
+        recordEnd(registry, first, any -> registry.deregisterAgent(agent));
+        return (stored == ExitCode.STORE ? stored : ExecJob.codeOf(stop.get())).code();
       }
       // The delivery comes first, so that a lead never finds the worker gone without it.
       int code = worker.map(it -> it.deliver(process.exitValue())).orElse(process.exitValue());
-      recordEnd(registry, first, process);
+      recordEnd(registry, first, info -> recordExit(registry, info, process));
       if (process.exitValue() == NOT_FOUND) {
         explainShellSyntax();
       }
@@ -129,6 +171,28 @@ public final class ExecCommand extends Subcommand<Integer> {
       call.printError("cannot start the command: " + e.getMessage());
       return CANNOT_RUN;
     }
+  }
+
+  private void checkJobOptions() {
+    if (stopWhenEnded && gatherId.isEmpty()) {
+      throw CommandException.usage(
+          "--stop-when-ended needs --deliver-to ID, which names the gather to watch");
+    }
+    if (stopWhenEnded || killAfter.isPresent()) {
+      call.jobFor(stopWhenEnded ? "--stop-when-ended" : "--kill-after");
+    }
+  }
+
+  /** Waits for the end of the command, and returns why it was stopped, if it was. */
+  private Optional<Stop> await(Process process, Optional<ExecJob> job, Runnable heartbeat)
+      throws InterruptedException {
+    if (job.isPresent()) {
+      return job.get().await(process, gatherId.filter(any -> stopWhenEnded), heartbeat);
+    }
+    while (!process.waitFor(HEARTBEAT_SECONDS, TimeUnit.SECONDS)) {
+      heartbeat.run();
+    }
+    return Optional.empty();
   }
 
   private ResultFile resultFile(String given) {
@@ -184,20 +248,20 @@ public final class ExecCommand extends Subcommand<Integer> {
     }
   }
 
-  private void recordEnd(
-      SynchronizedAgentRegistry registry, Optional<AgentInfo> first, Process process) {
+  private void recordExit(SynchronizedAgentRegistry registry, AgentInfo info, Process process) {
     int code = process.exitValue();
+    if (code != 0 && info.status() != AgentStatus.ERROR) {
+      registry.updateAgentStatus(agent, AgentStatus.ERROR, "exit code " + code);
+    }
+    if (!registry.handOver(process) && code == 0) {
+      registry.deregisterAgent(agent);
+    }
+  }
+
+  private void recordEnd(
+      SynchronizedAgentRegistry registry, Optional<AgentInfo> first, Consumer<AgentInfo> update) {
     try {
-      Optional<AgentInfo> left = registry.getAgent(agent).filter(info -> isOver(info, first));
-      if (left.isEmpty()) {
-        return;
-      }
-      if (code != 0 && left.get().status() != AgentStatus.ERROR) {
-        registry.updateAgentStatus(agent, AgentStatus.ERROR, "exit code " + code);
-      }
-      if (!registry.handOver(process) && code == 0) {
-        registry.deregisterAgent(agent);
-      }
+      registry.getAgent(agent).filter(info -> isOver(info, first)).ifPresent(update);
     } catch (AgentConflictException e) {
       // A process that the command started has just registered the agent itself.
     } catch (AgentSyncException e) {

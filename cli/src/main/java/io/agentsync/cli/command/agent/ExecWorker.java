@@ -6,14 +6,18 @@ import io.agentsync.admin.Courier;
 import io.agentsync.cli.invocation.CommandException;
 import io.agentsync.cli.invocation.ExitCode;
 import io.agentsync.cli.invocation.Invocation;
+import io.agentsync.cli.live.JobReader;
 import io.agentsync.cli.live.SignalHandlers;
+import io.agentsync.cli.render.JobReceipt;
 import io.agentsync.model.AgentSyncException;
 import io.agentsync.model.Delivery;
 import io.agentsync.model.InvalidRequestException;
 import io.agentsync.model.WorkerFailure;
 import java.io.IOException;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 
 /** Speaks for a command that {@code exec --deliver-to} runs as a worker of a gather (G-6). */
 final class ExecWorker {
@@ -53,7 +57,8 @@ final class ExecWorker {
   /**
    * Registers the worker, records its start, and starts its command.
    *
-   * @throws CommandException if the command was not started because its result already counts
+   * @throws CommandException if the command was not started because its result already counts, or
+   *     its job does not need it
    */
   Process start(String role, ProcessBuilder command) throws IOException, InterruptedException {
     if (file.isPresent()) {
@@ -82,7 +87,16 @@ final class ExecWorker {
           ExitCode.DONE,
           start.message()
               + " The command was not run."
-              + courier.describeEarlierResult().map(" "::concat).orElse(""));
+              + courier
+                  .describeEarlierResult()
+                  .filter(any -> !isReopened())
+                  .map(" "::concat)
+                  .orElse(""));
+    }
+    Optional<JobReceipt> late = new JobReader(synchronizer).lateReceipt(start);
+    if (late.isPresent()) {
+      throw new CommandException(
+          ExecJob.codeOf(late.get()), call.inCommands(late.get().notStarted()));
     }
     startedLate = start.status() == Delivery.Status.LATE;
     if (!start.counts()) {
@@ -91,23 +105,51 @@ final class ExecWorker {
     }
   }
 
+  /** After a reopen, a skipped worker is no sign of a reused ID. */
+  private boolean isReopened() {
+    return call.scope().isJob()
+        && gathers.status(id).filter(it -> it.point().generation() > 1).isPresent();
+  }
+
   /** Delivers for the command that has ended, unless it did so itself. Returns exec's exit code. */
   int deliver(int exitCode) {
-    ExitCode delivered;
+    ExitCode delivered = deliverOnce(exitCode);
+    return exitCode == 0 ? delivered.code() : exitCode;
+  }
+
+  /**
+   * Delivers for a command that was stopped, but never a failure. Exit code 0 alone is no result,
+   * because many programs answer SIGTERM with it.
+   */
+  ExitCode deliverIfFinished(int exitCode) {
+    if (exitCode == 0 && hasResult()) {
+      return deliverOnce(0);
+    }
+    signals.ifPresent(SignalHandlers::close);
+    return ExitCode.DONE;
+  }
+
+  private boolean hasResult() {
     try {
-      delivered =
-          courier
-              .retrying(() -> ownReceipt().map(this::judgeOwn))
-              .orElseGet(() -> handIn(exitCode));
+      return file.map(ResultFile::read).isPresent();
+    } catch (CommandException e) {
+      return false;
+    }
+  }
+
+  private ExitCode deliverOnce(int exitCode) {
+    try {
+      return courier
+          .retrying(() -> ownReceipt().map(this::judgeOwn))
+          .orElseGet(() -> handIn(exitCode));
     } catch (AgentSyncException e) {
       call.printError(
           "cannot deliver for %s to %s: %s. %s"
               .formatted(agent, id, e.getMessage(), redelivery(exitCode)));
-      delivered = ExitCode.STORE;
+      return ExitCode.STORE;
     } finally {
       signals.ifPresent(SignalHandlers::close);
     }
-    return exitCode == 0 ? delivered.code() : exitCode;
   }
 
   /** After a cleanup, a start is not recorded, so the last receipt may be an earlier attempt's. */
@@ -137,26 +179,33 @@ final class ExecWorker {
       call.printError("%s has delivered a failure to \"%s\".".formatted(agent, id));
       return ExitCode.FINDINGS;
     }
-    return judge(own);
+    return judge(own, JobReceipt::reason);
   }
 
   private ExitCode handIn(int exitCode) {
     if (exitCode != 0) {
-      return judge(courier.fail(WorkerFailure.exited(exitCode, describe(exitCode))));
+      return judge(
+          courier.fail(WorkerFailure.exited(exitCode, describe(exitCode))), JobReceipt::reason);
     }
     try {
-      return judge(courier.deliver(file.map(ResultFile::read).orElse(null)));
+      return judge(
+          courier.deliver(file.map(ResultFile::read).orElse(null)), late -> late.message(false));
     } catch (CommandException | InvalidRequestException e) {
       String reason = NO_RESULT + e.getMessage();
       call.printError(agent + " " + reason);
-      judge(courier.fail(WorkerFailure.exited(0, reason)));
+      judge(courier.fail(WorkerFailure.exited(0, reason)), JobReceipt::reason);
       return ExitCode.FINDINGS;
     }
   }
 
-  private ExitCode judge(Delivery delivery) {
+  private ExitCode judge(Delivery delivery, Function<JobReceipt, String> lateInJob) {
     if (delivery.counts()) {
       return ExitCode.DONE;
+    }
+    Optional<JobReceipt> late = new JobReader(synchronizer).lateReceipt(delivery);
+    if (late.isPresent()) {
+      call.printTrouble(List.of(call.inCommands(lateInJob.apply(late.get()))));
+      return ExecJob.codeOf(late.get());
     }
     call.printError(delivery.message());
     return DeliverCommand.codeOf(delivery);

@@ -12,6 +12,7 @@ import io.agentsync.cli.render.GatherReport;
 import io.agentsync.model.AgentSyncException;
 import io.agentsync.model.Gathered;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CancellationException;
@@ -36,8 +37,9 @@ import picocli.CommandLine.Spec;
         Exits with 0 if the outcome is COMPLETED or FORCED, and with 1 otherwise. Interrupting the
         command leaves the gather open.
 
-        An ID is used once, so give each job its own run (--run or $$AGENT_SYNC_RUN). To print the
-        results again, use `wait`.
+        Give the lead and its workers the same job (--job or $$AGENT_SYNC_JOB). After a failure,
+        `reopen` lets you repeat only the workers without a result. In a loop, put the round into
+        the ID. To print the results again, use `wait`.
         """)
 public final class GatherCommand extends Subcommand<ExitCode> {
 
@@ -91,6 +93,28 @@ public final class GatherCommand extends Subcommand<ExitCode> {
               + " the worker is lost. Use `off` to wait until the deadline.")
   Optional<LossGrace> lossGrace = Optional.empty();
 
+  @Option(
+      names = "--quorum",
+      paramLabel = "N",
+      description =
+          "Succeed as soon as N workers have succeeded, without waiting for the others."
+              + " Requires a job.")
+  Optional<Integer> quorum = Optional.empty();
+
+  @Option(
+      names = "--fail-fast",
+      description = "Fail as soon as too few workers are left for a success. Requires a job.")
+  boolean failFast;
+
+  @Option(
+      names = "--retry-grace",
+      paramLabel = "DURATION",
+      converter = DurationConverter.class,
+      description =
+          "How long to wait for a worker to start again after it fails. Use it if a launcher"
+              + " such as `parallel --retries` restarts the workers. Requires a job.")
+  Optional<Duration> retryGrace = Optional.empty();
+
   public GatherCommand(Invocation call) {
     super(call);
   }
@@ -105,6 +129,7 @@ public final class GatherCommand extends Subcommand<ExitCode> {
               ? "no workers were specified; name them with --from A,B,C or give their number with --expect N"
               : "--from conflicts with --expect; either name the workers or give their number");
     }
+    checkJobOptions();
     try (AgentSynchronizer synchronizer = call.openOrCreate();
         ExitDelay unused = new ExitDelay()) {
       synchronizer.admin().recordArrivalsOf(lead);
@@ -122,16 +147,33 @@ public final class GatherCommand extends Subcommand<ExitCode> {
           call,
           GatherReport.of(
               synchronizer.location(),
-              synchronizer.run(),
+              call.scope(),
               Optional.of(lead),
               gathered,
               call.time().now().wall()));
     }
   }
 
+  private void checkJobOptions() {
+    for (String option : List.of("--quorum", "--fail-fast", "--retry-grace")) {
+      if (spec.commandLine().getParseResult().hasMatchedOption(option)) {
+        call.jobFor(option);
+      }
+    }
+    if (quorum.isPresent() && atLeast.isPresent()) {
+      throw CommandException.usage(
+          "--quorum conflicts with --at-least; use --quorum to stop at the first results, or --at-least to wait for the other workers too");
+    }
+  }
+
   private Gathering<Object> prepare(Gathering<Object> gathering) {
     expected.ifPresentOrElse(gathering::expect, () -> gathering.from(workers));
     atLeast.ifPresent(gathering::atLeast);
+    quorum.ifPresent(gathering::quorum);
+    retryGrace.filter(grace -> !grace.isZero()).ifPresent(gathering::retryGrace);
+    if (failFast) {
+      gathering.failFast();
+    }
     timeout.ifPresent(gathering::within);
     lossGrace.ifPresent(
         grace -> grace.time().ifPresentOrElse(gathering::lossGrace, gathering::waitForLost));

@@ -7,6 +7,7 @@ import io.agentsync.cli.invocation.Invocation;
 import io.agentsync.cli.invocation.OutputException;
 import io.agentsync.cli.render.GatherFields;
 import io.agentsync.cli.render.GatherReport;
+import io.agentsync.cli.text.ScopeOption;
 import io.agentsync.model.text.ShellWord;
 import java.util.List;
 import java.util.Optional;
@@ -59,8 +60,8 @@ final class GatherOutput {
   }
 
   static String howToGetResults(Invocation call, String id) {
-    String run = call.run().map(name -> " --run " + ShellWord.of(name)).orElse("");
+    String scope = ScopeOption.of(call.scope());
     return call.inCommands(
-        "To get the results, run `sync-diag wait %s%s`.".formatted(ShellWord.of(id), run));
+        "To get the results, run `sync-diag wait %s%s`.".formatted(ShellWord.of(id), scope));
   }
 }

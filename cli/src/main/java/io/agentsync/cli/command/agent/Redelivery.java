@@ -2,6 +2,7 @@ package io.agentsync.cli.command.agent;
 
 import io.agentsync.cli.invocation.Invocation;
 import io.agentsync.cli.text.JsonText;
+import io.agentsync.cli.text.ScopeOption;
 import io.agentsync.model.text.ShellWord;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -42,9 +43,6 @@ record Redelivery(Invocation call, String id, String worker) {
     return call.inCommands("To deliver it later, run: sync-diag deliver ")
         + "%s --agent %s%s%s"
             .formatted(
-                ShellWord.of(id),
-                ShellWord.of(worker),
-                call.run().map(name -> " --run " + ShellWord.of(name)).orElse(""),
-                content);
+                ShellWord.of(id), ShellWord.of(worker), ScopeOption.of(call.scope()), content);
   }
 }

@@ -24,19 +24,17 @@ public final class RejectedArrivals {
   /**
    * Records that a command line could not be parsed.
    *
-   * @param store the value of {@code --store}, if any
+   * @param options the store and the job or run that the command line names
    * @param agent the value of {@code --agent}, if any
    * @param reason a lowercase clause that contains nothing of the payload
    */
   public static void record(
       Console console,
-      Optional<String> store,
+      GlobalOptions options,
       String syncId,
       Optional<String> agent,
       String reason) {
-    GlobalOptions options = new GlobalOptions();
-    options.store = store;
-    if (!options.hasPasswordInStore()) {
+    if (!options.hasPasswordInStore() && !options.hasJobAndRun()) {
       record(new Invocation(console, options), syncId, agent, reason);
     }
   }

@@ -77,8 +77,7 @@ public final class SyncCommand extends Subcommand<ExitCode> {
           call.arrive(synchronizer, id, () -> call.tellingCauses(synchronizer, id, meet));
       ExitCode code =
           call.printOutcome(
-              SyncReport.of(
-                  synchronizer.location(), synchronizer.run(), Optional.of(agent), result));
+              SyncReport.of(synchronizer.location(), call.scope(), Optional.of(agent), result));
       arrival.noteIfAlone(call, agent, result.required());
       return code;
     }

@@ -7,14 +7,18 @@ import io.agentsync.cli.invocation.ExitCode;
 import io.agentsync.cli.invocation.GenerationId;
 import io.agentsync.cli.invocation.Invocation;
 import io.agentsync.cli.invocation.Subcommand;
+import io.agentsync.cli.live.JobReader;
 import io.agentsync.cli.render.GatherReport;
+import io.agentsync.cli.render.JobText;
 import io.agentsync.cli.render.SyncReport;
 import io.agentsync.model.GatherStatus;
+import io.agentsync.model.Gathered;
 import io.agentsync.model.ReadOnlyStoreException;
 import io.agentsync.model.SyncDiagnosis;
 import io.agentsync.model.SyncResult;
 import io.agentsync.model.SyncStatus;
 import io.agentsync.model.UnknownSyncPointException;
+import io.agentsync.model.report.Cancellation;
 import io.agentsync.model.text.ShellWord;
 import java.time.Duration;
 import java.time.Instant;
@@ -39,6 +43,7 @@ import picocli.CommandLine.Parameters;
         again. Interrupting the command does not affect the agents.
 
         For a gather, prints the same results and failures as `gather`, even after a cleanup.
+        After `reopen`, it waits for the latest attempt. Use ID#N for attempt N.
         """)
 public final class WaitCommand extends Subcommand<ExitCode> {
 
@@ -93,8 +98,7 @@ public final class WaitCommand extends Subcommand<ExitCode> {
       if (result.isPresent()) {
         return print(
             synchronizer,
-            SyncReport.of(
-                synchronizer.location(), synchronizer.run(), Optional.empty(), result.get()));
+            SyncReport.of(synchronizer.location(), call.scope(), Optional.empty(), result.get()));
       }
       if (waited.compareTo(maxWait) < 0) {
         throw interrupted(id);
@@ -114,31 +118,33 @@ public final class WaitCommand extends Subcommand<ExitCode> {
         synchronizer,
         id.named() && id.generation() > diagnosis.status().generation()
             ? SyncReport.notBegun(
-                synchronizer.location(), diagnosis.status(), id.generation(), waited)
-            : SyncReport.stillOpen(synchronizer.location(), diagnosis, waited));
+                synchronizer.location(), call.scope(), diagnosis.status(), id.generation(), waited)
+            : SyncReport.stillOpen(synchronizer.location(), call.scope(), diagnosis, waited));
   }
 
   /** Prints the report of a sync point, or the same as {@code gather} does for a gather. */
   private ExitCode print(AgentSynchronizer synchronizer, SyncReport report) {
-    if (gather.isEmpty() || report.generation() != gather.get().point().generation()) {
+    if (gather.isEmpty()) {
       return call.printOutcome(report);
     }
     Instant now = call.time().now().wall();
-    GatherReport gathered =
-        synchronizer
-            .gathers()
-            .result(id.syncId(), Object.class)
-            .map(
-                ended ->
-                    GatherReport.of(report.store(), report.run(), Optional.empty(), ended, now))
-            .orElseGet(
-                () ->
-                    new GatherReport(
-                        report,
-                        synchronizer.gathers().status(id.syncId()).orElse(gather.get()),
-                        List.of(),
-                        now));
-    return GatherOutput.print(call, gathered);
+    Optional<Gathered<Object>> ended =
+        report.scope().isJob()
+            ? synchronizer.admin().job().outcome(id.syncId(), report.generation())
+            : synchronizer.gathers().result(id.syncId(), Object.class);
+    GatherStatus status =
+        ended
+            .map(Gathered::status)
+            .or(() -> synchronizer.gathers().status(id.syncId()))
+            .orElse(gather.get());
+    if (report.generation() != status.point().generation()) {
+      return call.printOutcome(report);
+    }
+    return GatherOutput.print(
+        call,
+        ended.isPresent()
+            ? GatherReport.of(report.store(), report.scope(), Optional.empty(), ended.get(), now)
+            : new GatherReport(report, status, List.of(), now));
   }
 
   /** Returns the latest generation. With {@code --timeout}, waits for the sync point to exist. */
@@ -154,6 +160,16 @@ public final class WaitCommand extends Subcommand<ExitCode> {
                         ? interrupted(id)
                         : reads.tooSlow(id.syncId()));
       } catch (UnknownSyncPointException e) {
+        Optional<Cancellation> canceled =
+            call.scope().isJob()
+                ? reads.of(new JobReader(synchronizer)::cancellation).flatMap(found -> found)
+                : Optional.empty();
+        if (canceled.isPresent()) {
+          throw new CommandException(
+              ExitCode.FINDINGS,
+              "%s It has no sync point or gather named \"%s\"."
+                  .formatted(JobText.canceled(canceled.get()), id.syncId()));
+        }
         if (timeout.isEmpty()
             || rest.get().isNegative()
             || Thread.currentThread().isInterrupted()) {

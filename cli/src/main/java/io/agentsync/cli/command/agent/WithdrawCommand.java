@@ -52,6 +52,7 @@ public final class WithdrawCommand extends Subcommand<ExitCode> {
               .formatted(id));
     }
     try (AgentSynchronizer synchronizer = call.open()) {
+      call.requireJob(synchronizer);
       boolean withdrawn =
           call.ask(
               synchronizer,

@@ -1,0 +1,70 @@
+package io.agentsync.cli.command;
+
+import io.agentsync.AgentSynchronizer;
+import io.agentsync.admin.JobAdmin;
+import io.agentsync.cli.invocation.CommandException;
+import io.agentsync.cli.invocation.ExitCode;
+import io.agentsync.cli.invocation.Invocation;
+import io.agentsync.cli.invocation.Subcommand;
+import io.agentsync.cli.render.ReopenSummary;
+import io.agentsync.model.InvalidRequestException;
+import io.agentsync.model.Names;
+import io.agentsync.model.report.ReopenReport;
+import java.util.Optional;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Gives the failed gathers of a job a new attempt (JOB-4). */
+@Command(
+    name = "reopen",
+    aliases = "--reopen",
+    description = "Give the failed gathers of a job a new attempt.",
+    footer =
+        """
+        Requires --job or $$AGENT_SYNC_JOB. A new attempt keeps every result, including late ones,
+        and its deadline starts with its first lead. `reopen` starts nothing: run your script again,
+        and `exec --deliver-to` skips the workers that have a result.
+
+        It is safe to repeat, and exits with 0 even if there is nothing to reopen. Exits with 1 if
+        the job is canceled, and with 3 if there is no such job or gather.
+        """)
+final class ReopenCommand extends Subcommand<ExitCode> {
+
+  @Parameters(
+      arity = "0..1",
+      paramLabel = "ID",
+      description = "Reopen only this gather, even if it succeeded without some of its workers.")
+  Optional<String> id = Optional.empty();
+
+  @Option(names = "--dry-run", description = "Show what would happen without changing anything.")
+  boolean dryRun;
+
+  ReopenCommand(Invocation call) {
+    super(call);
+  }
+
+  @Override
+  public ExitCode call() {
+    call.jobFor("reopen");
+    id.ifPresent(it -> Names.require("gather ID", it));
+    try (AgentSynchronizer synchronizer = call.open()) {
+      call.requireJob(synchronizer);
+      call.print(
+          new ReopenSummary(
+              synchronizer.location(), reopen(synchronizer.admin().job()), call::inCommands),
+          dryRun);
+      return ExitCode.DONE;
+    }
+  }
+
+  private ReopenReport reopen(JobAdmin job) {
+    try {
+      return job.reopen(id, dryRun);
+    } catch (InvalidRequestException e) {
+      throw new CommandException(
+          job.cancellation().isPresent() ? ExitCode.FINDINGS : ExitCode.UNKNOWN,
+          String.valueOf(e.getMessage()));
+    }
+  }
+}

@@ -1,0 +1,115 @@
+package io.agentsync.cli.command.agent;
+
+import io.agentsync.AgentSynchronizer;
+import io.agentsync.cli.invocation.CommandException;
+import io.agentsync.cli.invocation.ExitCode;
+import io.agentsync.cli.invocation.Invocation;
+import io.agentsync.cli.live.JobReader;
+import io.agentsync.cli.render.JobReceipt;
+import io.agentsync.cli.render.JobText;
+import io.agentsync.internal.machine.CommandProcesses;
+import io.agentsync.internal.machine.ProcessProbe;
+import io.agentsync.internal.machine.ProcessUsage;
+import io.agentsync.model.report.Cancellation;
+import io.agentsync.model.report.Stop;
+import io.agentsync.model.report.StopWatcher;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+
+/** Keeps the command of {@code exec} from running when its job no longer needs it (JOB-6). */
+final class ExecJob {
+
+  private final Invocation call;
+  private final AgentSynchronizer synchronizer;
+  private final String agent;
+  private final Duration grace;
+  private final CommandProcesses tree = new CommandProcesses(ProcessProbe.ofPlatform());
+
+  /**
+   * Prepares to watch one command.
+   *
+   * @param grace the time between SIGTERM and SIGKILL
+   */
+  ExecJob(Invocation call, AgentSynchronizer synchronizer, String agent, Duration grace) {
+    this.call = call;
+    this.synchronizer = synchronizer;
+    this.agent = agent;
+    this.grace = grace;
+  }
+
+  /**
+   * Returns the exit code for a command that was stopped or not started. After a cancellation, a
+   * script must not continue as if the work were done. After the end of a gather, the lead reports
+   * the outcome, and a launcher has nothing to retry.
+   */
+  static ExitCode codeOf(Stop stop) {
+    return switch (stop) {
+      case CANCELED -> ExitCode.FINDINGS;
+      case GATHER_ENDED -> ExitCode.DONE;
+    };
+  }
+
+  /** Returns the exit code for a worker that is late. */
+  static ExitCode codeOf(JobReceipt late) {
+    return codeOf(late.cancellation().isPresent() ? Stop.CANCELED : Stop.GATHER_ENDED);
+  }
+
+  /**
+   * Marks a command that is about to start.
+   *
+   * @throws CommandException if the job is canceled
+   */
+  void prepare(ProcessBuilder command) {
+    Optional<Cancellation> canceled = synchronizer.admin().job().cancellation();
+    if (canceled.isPresent()) {
+      throw new CommandException(
+          codeOf(Stop.CANCELED),
+          "%s The command of %s was not run.".formatted(JobText.canceled(canceled.get()), agent));
+    }
+    tree.mark(command.environment());
+  }
+
+  /**
+   * Waits until the command has ended, and stops it if necessary.
+   *
+   * @param gatherId the gather whose end stops the command too
+   * @return why the command did not finish, if the reason lies with the job
+   */
+  Optional<Stop> await(Process process, Optional<String> gatherId, Runnable heartbeat)
+      throws InterruptedException {
+    Semaphore news = new Semaphore(0);
+    CompletableFuture<Void> unused = process.onExit().thenRun(news::release);
+    Optional<Stop> stop;
+    try (StopWatcher watcher = synchronizer.admin().job().watch(gatherId, any -> news.release())) {
+      while (!news.tryAcquire(ExecCommand.HEARTBEAT_SECONDS, TimeUnit.SECONDS)) {
+        tree.remember(process);
+        heartbeat.run();
+      }
+      stop = watcher.stop();
+    }
+    // The command's own wait may notice a cancellation first, and make the command fail.
+    stop = stop.or(() -> new JobReader(synchronizer).cancellation().map(any -> Stop.CANCELED));
+    if (stop.isEmpty()) {
+      return stop;
+    }
+    boolean running = process.isAlive();
+    if (running && !call.quiet()) {
+      String reason =
+          switch (stop.get()) {
+            case CANCELED -> "job %s was canceled".formatted(synchronizer.admin().job().id());
+            case GATHER_ENDED -> "the gather \"%s\" has ended".formatted(gatherId.orElseThrow());
+          };
+      call.printTrouble(List.of("stopping %s, because %s".formatted(agent, reason)));
+    }
+    for (ProcessUsage left : tree.stop(process, grace)) {
+      call.printError(
+          "cannot stop %s (pid %d), which %s started. Stop it by hand."
+              .formatted(left.program(), left.pid(), agent));
+    }
+    return process.waitFor() == 0 && !running ? Optional.empty() : stop;
+  }
+}

@@ -1,0 +1,46 @@
+package io.agentsync.cli.live;
+
+import io.agentsync.AgentSynchronizer;
+import io.agentsync.cli.render.JobReceipt;
+import io.agentsync.model.Delivery;
+import io.agentsync.model.GatherStatus;
+import io.agentsync.model.StoreException;
+import io.agentsync.model.report.Cancellation;
+import java.util.Optional;
+
+/** Reads what a worker should know about its job. The worker's exit never fails over this. */
+public record JobReader(AgentSynchronizer synchronizer) {
+
+  /** Returns nothing outside a job, or if the store cannot be read. */
+  public Optional<Cancellation> cancellation() {
+    try {
+      return synchronizer.admin().scope().isJob()
+          ? synchronizer.admin().job().cancellation()
+          : Optional.empty();
+    } catch (StoreException e) {
+      return Optional.empty();
+    }
+  }
+
+  /** Returns nothing outside a job. */
+  public Optional<JobReceipt> receipt(Delivery delivery) {
+    return synchronizer
+        .admin()
+        .scope()
+        .job()
+        .map(job -> new JobReceipt(job, delivery, status(delivery.gatherId()), cancellation()));
+  }
+
+  /** Like {@link #receipt}, but reads nothing unless the worker is late. */
+  public Optional<JobReceipt> lateReceipt(Delivery delivery) {
+    return delivery.status() == Delivery.Status.LATE ? receipt(delivery) : Optional.empty();
+  }
+
+  private Optional<GatherStatus> status(String gatherId) {
+    try {
+      return synchronizer.gathers().status(gatherId);
+    } catch (StoreException e) {
+      return Optional.empty();
+    }
+  }
+}

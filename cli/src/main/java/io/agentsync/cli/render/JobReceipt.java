@@ -1,0 +1,69 @@
+package io.agentsync.cli.render;
+
+import io.agentsync.cli.text.JsonFields;
+import io.agentsync.model.Delivery;
+import io.agentsync.model.GatherStatus;
+import io.agentsync.model.report.Cancellation;
+import java.util.Optional;
+
+/**
+ * A worker's receipt in a job, with the state of the job just afterward.
+ *
+ * @param gather empty if there is none, or it could not be read
+ */
+public record JobReceipt(
+    String job,
+    Delivery delivery,
+    Optional<GatherStatus> gather,
+    Optional<Cancellation> cancellation) {
+
+  /** Returns whether the job is canceled or the gather has ended. */
+  public boolean isOver() {
+    return cancellation.isPresent() || delivery.status() == Delivery.Status.LATE;
+  }
+
+  /** Says why the worker is late. */
+  public String reason() {
+    return cancellation
+        .map(JobText::canceled)
+        .orElse("The gather \"%s\" has already ended.".formatted(delivery.gatherId()));
+  }
+
+  /** Says why a late worker's command was not run. */
+  public String notStarted() {
+    String text = "%s The command of %s was not run.".formatted(reason(), delivery.worker());
+    boolean failed =
+        gather.flatMap(it -> it.point().outcome()).filter(it -> !it.success()).isPresent();
+    return failed && canCount()
+        ? text + " For a new attempt, first run: " + JobText.reopen(job, delivery.gatherId())
+        : text;
+  }
+
+  /**
+   * Describes the receipt for a result or a failure, once the wait {@linkplain #isOver is over}.
+   */
+  public String message(boolean failure) {
+
+    if (cancellation.isPresent()) {
+      return "%s No lead is waiting for %s.".formatted(reason(), delivery.worker());
+    }
+    String text =
+        "%s The %s of %s".formatted(reason(), failure ? "failure" : "result", delivery.worker());
+    return !failure && canCount()
+        ? text + " is stored, and will count after: " + JobText.reopen(job, delivery.gatherId())
+        : text + " does not count.";
+  }
+
+  /** A gather that has all of its results cannot be reopened. */
+  private boolean canCount() {
+    return cancellation.isEmpty()
+        && gather.filter(it -> it.expected().equals(Optional.of(it.succeeded().size()))).isEmpty();
+  }
+
+  JsonFields json() {
+    return new JsonFields()
+        .put("job", job)
+        .put("canceled", cancellation.isPresent())
+        .put("attempt", gather.map(it -> it.point().generation()));
+  }
+}

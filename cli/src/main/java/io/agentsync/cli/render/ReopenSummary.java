@@ -1,0 +1,105 @@
+package io.agentsync.cli.render;
+
+import io.agentsync.cli.text.AdviceLines;
+import io.agentsync.cli.text.JsonFields;
+import io.agentsync.cli.text.PlainLine;
+import io.agentsync.cli.text.TextStyle;
+import io.agentsync.model.report.ReopenReport;
+import io.agentsync.model.text.Phrases;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.UnaryOperator;
+
+/**
+ * What {@code reopen} did or would do.
+ *
+ * @param commands adds the store to the commands in a text
+ */
+public record ReopenSummary(String store, ReopenReport report, UnaryOperator<String> commands)
+    implements Report {
+
+  private static final int MOST_NAMES = 10;
+
+  @Override
+  public List<String> table(TextStyle style) {
+    List<String> lines = new ArrayList<>(List.of(style.plain("Store: " + store)));
+    report.gathers().forEach(gather -> lines.addAll(AdviceLines.of("", sentence(gather), style)));
+    if (report.reopened().isEmpty()) {
+      lines.addAll(
+          AdviceLines.of(
+              "",
+              "Nothing was reopened in job %s%s."
+                  .formatted(
+                      report.job(),
+                      report.gathers().isEmpty() ? ", because it has no gathers" : ""),
+              style));
+    } else if (!report.dryRun()) {
+      lines.addAll(
+          AdviceLines.of(
+              "",
+              "Run job %s again. Workers that have a result are skipped.".formatted(report.job()),
+              style));
+    }
+    return lines;
+  }
+
+  private String sentence(ReopenReport.Item gather) {
+    String results = Phrases.count(gather.succeeded().size(), "result");
+    String remaining =
+        gather.remaining().isEmpty()
+            ? ""
+            : " No result from %s.".formatted(Phrases.first(gather.remaining(), MOST_NAMES));
+    return switch (gather.effect()) {
+      case REOPENED ->
+          "%s %s as attempt %d, keeping %s.%s"
+              .formatted(
+                  report.dryRun() ? "Would reopen" : "Reopened",
+                  gather.id(),
+                  gather.attempt(),
+                  results,
+                  remaining);
+      case ALREADY_OPEN ->
+          "Attempt %d of %s is already open, with %s."
+              .formatted(gather.attempt(), gather.id(), results);
+      case PARTIAL ->
+          commands.apply(
+              "%s succeeded with %s.%s To reopen it anyway, run: %s"
+                  .formatted(
+                      gather.id(), results, remaining, JobText.reopen(report.job(), gather.id())));
+      case COMPLETE -> "%s has all of its results.".formatted(gather.id());
+    };
+  }
+
+  @Override
+  public List<String> plain() {
+    return report.gathers().stream()
+        .map(
+            it ->
+                PlainLine.of(
+                    it.id(),
+                    it.effect(),
+                    it.attempt(),
+                    it.succeeded(),
+                    it.remaining(),
+                    report.job(),
+                    report.dryRun()))
+        .toList();
+  }
+
+  @Override
+  public JsonFields json() {
+    return JsonFields.ofStore(store)
+        .put("job", report.job())
+        .put("dryRun", report.dryRun())
+        .put("gathers", report.gathers().stream().map(ReopenSummary::json).toList());
+  }
+
+  private static JsonFields json(ReopenReport.Item gather) {
+    return new JsonFields()
+        .put("syncId", gather.id())
+        .put("effect", gather.effect().name())
+        .put("attempt", gather.attempt())
+        .names("succeeded", gather.succeeded())
+        .names("remaining", gather.remaining());
+  }
+}
