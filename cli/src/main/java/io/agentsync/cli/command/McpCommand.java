@@ -23,6 +23,8 @@ import picocli.CommandLine.Command;
         You do not normally run this yourself. After `setup`, a client such as Claude Code, Codex
         or Gemini CLI starts the server when it needs it. The server communicates over stdin and
         stdout, and exits when stdin is closed.
+
+        A tool call without a `job` argument uses the job of --job or $$AGENT_SYNC_JOB, if any.
         """)
 final class McpCommand extends Subcommand<ExitCode> {
 

@@ -35,19 +35,23 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /** Runs the tools that coding agents call. Their descriptions are in {@code tools.json}. */
-final class AgentTools implements AutoCloseable {
+final class AgentTools {
   // These limits keep a large store from filling the model's context.
   private static final int MOST_CAUSES = 5;
   private static final int MOST_SYNC_POINTS = 20;
+  private static final Set<String> BEGIN_A_JOB = Set.of("check_in", "meet", "deliver", "gather");
+
   private static final TextStyle STYLE = new TextStyle(false, true, OptionalInt.empty());
 
   private final AgentSynchronizer synchronizer;
   private final TimeSource time;
   private final ClientAgents agents;
+  private final UnaryOperator<String> commands;
   private final MeetTool meet;
   private final GatherTool gather;
   private final ProposeTool propose;
@@ -60,12 +64,14 @@ final class AgentTools implements AutoCloseable {
    */
   AgentTools(
       AgentSynchronizer synchronizer,
+      ClientAgents agents,
       TimeSource time,
       UnaryOperator<String> commands,
       Duration progressInterval) {
     this.synchronizer = synchronizer;
     this.time = time;
-    this.agents = new ClientAgents(synchronizer.registry());
+    this.agents = agents;
+    this.commands = commands;
     NewsWait waits = new NewsWait(synchronizer, time, progressInterval);
     this.meet = new MeetTool(synchronizer, agents, time, waits, commands);
     this.gather = new GatherTool(synchronizer, agents, time, waits, commands);
@@ -81,6 +87,9 @@ final class AgentTools implements AutoCloseable {
     String tool = call.request().tool();
     ToolArguments arguments = call.arguments();
     try {
+      if (arguments.nonBlank("job").isPresent() && !BEGIN_A_JOB.contains(tool)) {
+        synchronizer.admin().job().requireKnown();
+      }
       return switch (tool) {
         case "meet" -> meet.call(call);
         case "status" -> ToolAnswer.of(belowNotes(status(), arguments));
@@ -90,8 +99,8 @@ final class AgentTools implements AutoCloseable {
                     arguments.has("sync_point") ? diagnose(arguments) : diagnoseAll(), arguments));
         case "extend" -> extend(arguments);
         case "propose" -> propose.call(call);
-        case "check_in" -> new CheckInTool(synchronizer.admin(), agents).call(call);
-        case "deliver" -> new DeliverTool(synchronizer, agents).call(call);
+        case "check_in" -> new CheckInTool(synchronizer, agents).call(call);
+        case "deliver" -> new DeliverTool(synchronizer, agents, commands).call(call);
         case "gather" -> gather.call(call);
         default ->
             throw McpException.invalidParameters(call.request(), "Unknown tool \"" + tool + "\"");
@@ -124,11 +133,6 @@ final class AgentTools implements AutoCloseable {
     } catch (AgentSyncException e) {
       throw McpException.invalidParameters(request, String.valueOf(e.getMessage()));
     }
-  }
-
-  /** Records that the client has closed one conversation's connection. */
-  void release(String lease) {
-    agents.release(lease);
   }
 
   /** Explains who is using the name that the caller asked for, and how to free it. */
@@ -255,10 +259,5 @@ final class AgentTools implements AutoCloseable {
 
   private Instant now() {
     return time.now().wall();
-  }
-
-  @Override
-  public void close() {
-    agents.close();
   }
 }

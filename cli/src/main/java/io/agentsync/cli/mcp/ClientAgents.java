@@ -14,9 +14,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
@@ -25,23 +22,14 @@ import java.util.function.Consumer;
  * connection. They then become {@code INACTIVE} instead of being deregistered, because the client
  * may reconnect.
  */
-final class ClientAgents implements AutoCloseable {
+final class ClientAgents {
 
   /** How long to wait for a name. Codex ends a conversation one minute after its terminal exits. */
   private static final Duration HANDOVER = Duration.ofSeconds(70);
 
-  /** Keeps a quiet conversation from becoming {@code SUSPECT} and losing its name. */
-  private static final long HEARTBEAT_SECONDS = 20;
-
-  /** A client that was killed closes its pipes a moment before it is gone. */
-  private static final long TIME_TO_DIE_MILLIS = 50;
-
   private final SynchronizedAgentRegistry registry;
-  private final ProcessHandle client =
-      ProcessHandle.current().parent().orElse(ProcessHandle.current());
+  private final ProcessHandle client;
   private final Map<String, Held> agents = new ConcurrentHashMap<>();
-  private final ScheduledExecutorService heartbeats =
-      Executors.newSingleThreadScheduledExecutor(ClientAgents::thread);
 
   /**
    * A registration that this server has made.
@@ -54,14 +42,17 @@ final class ClientAgents implements AutoCloseable {
     }
   }
 
-  ClientAgents(SynchronizedAgentRegistry registry) {
+  ClientAgents(SynchronizedAgentRegistry registry, ProcessHandle client) {
     this.registry = registry;
-    ScheduledFuture<?> unused =
-        heartbeats.scheduleWithFixedDelay(
-            () -> agents.keySet().forEach(agent -> ifHeld(agent, registry::heartbeat)),
-            HEARTBEAT_SECONDS,
-            HEARTBEAT_SECONDS,
-            TimeUnit.SECONDS);
+    this.client = client;
+  }
+
+  void sendHeartbeats() {
+    agents.keySet().forEach(agent -> ifHeld(agent, registry::heartbeat));
+  }
+
+  boolean isEmpty() {
+    return agents.isEmpty();
   }
 
   /**
@@ -129,15 +120,9 @@ final class ClientAgents implements AutoCloseable {
         });
   }
 
-  /** Records that the client has closed all connections, unless it has died. */
-  @Override
-  public synchronized void close() {
-    heartbeats.shutdownNow();
-    if (!agents.isEmpty()
-        && pause(TIME_TO_DIE_MILLIS)
-        && ProcessHandle.current().parent().equals(Optional.of(client))) {
-      agents.keySet().forEach(this::disconnect);
-    }
+  /** Records that the client has closed all connections. */
+  synchronized void releaseAll() {
+    agents.keySet().forEach(this::disconnect);
   }
 
   private void disconnect(String agent) {
@@ -164,7 +149,7 @@ final class ClientAgents implements AutoCloseable {
   }
 
   /** Returns false if the call was cancelled during the pause. */
-  private static boolean pause(long millis) {
+  static boolean pause(long millis) {
     try {
       TimeUnit.MILLISECONDS.sleep(millis);
       return true;
@@ -172,11 +157,5 @@ final class ClientAgents implements AutoCloseable {
       Thread.currentThread().interrupt();
       return false;
     }
-  }
-
-  private static Thread thread(Runnable work) {
-    Thread thread = new Thread(work, "sync-diag-mcp-heartbeats");
-    thread.setDaemon(true);
-    return thread;
   }
 }

@@ -2,15 +2,19 @@ package io.agentsync.cli.mcp;
 
 import io.agentsync.AgentSynchronizer;
 import io.agentsync.admin.Courier;
+import io.agentsync.cli.live.JobReader;
+import io.agentsync.cli.render.JobReceipt;
 import io.agentsync.model.Delivery;
 import io.agentsync.model.InvalidRequestException;
 import io.agentsync.model.StoreException;
 import io.agentsync.model.WorkerFailure;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 
 /** The {@code deliver} tool, which hands in a worker's result or failure and waits for no one. */
-record DeliverTool(AgentSynchronizer synchronizer, ClientAgents agents) {
+record DeliverTool(
+    AgentSynchronizer synchronizer, ClientAgents agents, UnaryOperator<String> commands) {
 
   /** With the first and the last attempt, this stays below the minute that clients allow a call. */
   private static final Duration RETRY_TIME = Duration.ofSeconds(30);
@@ -49,6 +53,11 @@ record DeliverTool(AgentSynchronizer synchronizer, ClientAgents agents) {
   }
 
   private String text(Delivery receipt, boolean success) {
+    Optional<JobReceipt> late =
+        new JobReader(synchronizer).receipt(receipt).filter(JobReceipt::isOver);
+    if (late.isPresent()) {
+      return "Tell your user: " + commands.apply(late.get().message(!success));
+    }
     return switch (receipt.status()) {
       case RECORDED ->
           "Your %s was delivered to %s. You do not have to wait for the lead."

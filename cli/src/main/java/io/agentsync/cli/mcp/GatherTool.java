@@ -5,6 +5,8 @@ import io.agentsync.Gathering;
 import io.agentsync.cli.mcp.answer.GatherAnswer;
 import io.agentsync.cli.mcp.answer.OpenGather;
 import io.agentsync.cli.mcp.answer.ResultPage;
+import io.agentsync.cli.render.JobText;
+import io.agentsync.cli.text.JsonFields;
 import io.agentsync.model.GatherStatus;
 import io.agentsync.model.Gathered;
 import io.agentsync.model.InvalidRequestException;
@@ -42,6 +44,7 @@ final class GatherTool {
   private static final int JOIN_CHECKS = 100;
 
   private final AgentSynchronizer synchronizer;
+  private final Optional<String> job;
   private final ClientAgents agents;
   private final TimeSource time;
   private final NewsWait waits;
@@ -50,14 +53,17 @@ final class GatherTool {
   /** The leads that have waited without getting the outcome, and what each has been told. */
   private final Map<Lead, MeetNews> unanswered = new ConcurrentHashMap<>();
 
+  /** In a job, the last attempt whose outcome each lead has been given (JOB-4). */
+  private final Map<Lead, Long> collected = new ConcurrentHashMap<>();
+
   /** The outcome that is being paged through, so that a page does not read all results again. */
   private volatile SoftReference<@Nullable Pages> paging = new SoftReference<>(null);
 
   private record Pages(Gathered<Object> outcome, List<ResultPage> all) {}
 
   private record Lead(String agent, String gatherId, Optional<String> conversation) {
-    GatherCursor cursor() {
-      return new GatherCursor(gatherId, agent, 1);
+    GatherCursor cursor(Optional<String> job) {
+      return new GatherCursor(job, gatherId, agent, 1, 0);
     }
   }
 
@@ -73,6 +79,7 @@ final class GatherTool {
       NewsWait waits,
       UnaryOperator<String> commands) {
     this.synchronizer = synchronizer;
+    this.job = synchronizer.admin().scope().job();
     this.agents = agents;
     this.time = time;
     this.waits = waits;
@@ -86,12 +93,16 @@ final class GatherTool {
     Optional<GatherCursor> cursor =
         arguments
             .nonBlank("cursor")
-            .map(any -> GatherCursor.parse(arguments.text("cursor"), id, lead.agent()));
+            .map(any -> GatherCursor.parse(arguments.text("cursor"), job, id, lead.agent()));
     if (cursor.isPresent() && cursor.get().page() > 1) {
       agents.register(lead.agent(), call, MeetTool.MAX_WAIT);
-      return page(ended(id), cursor.get(), arguments.notes());
+      return page(ended(cursor.get()), cursor.get(), arguments.notes());
     }
     Gathering<Object> gathering = gathering(lead, arguments);
+    if (cursor.isEmpty() && hasCollected(lead)) {
+      return ToolAnswer.failure(
+          arguments.notes() + GatherAnswer.secondRound(id, lead.cursor(job).text()));
+    }
     Duration maxWait = arguments.seconds("wait_seconds").orElse(MeetTool.MAX_WAIT);
     maxWait = maxWait.minus(agents.register(lead.agent(), call, maxWait));
     String notes =
@@ -131,8 +142,38 @@ final class GatherTool {
           "Nothing was done. Pass exactly one of `from` (the names of the workers) and `expect` (their number).");
     }
     arguments.count("at_least").ifPresent(gathering::atLeast);
+    endRules(gathering, arguments);
     gathering.within(arguments.duration("timeout").orElse(TIMEOUT));
     return workers.isEmpty() ? gathering.expect(count.orElseThrow()) : gathering.from(workers);
+  }
+
+  private void endRules(Gathering<Object> gathering, ToolArguments arguments) {
+    Optional<Integer> quorum = arguments.count("quorum");
+    Optional<Duration> retryGrace = arguments.duration("retry_grace");
+    boolean failFast = arguments.flag("fail_fast");
+    if (job.isEmpty() && (quorum.isPresent() || retryGrace.isPresent() || failFast)) {
+      throw new InvalidRequestException(
+          "Nothing was done: `quorum`, `fail_fast` and `retry_grace` work only in a job. Omit them, or have the lead and all workers pass the same `job`.");
+    }
+    if (quorum.isPresent() && arguments.has("at_least")) {
+      throw new InvalidRequestException(
+          "Nothing was done. Pass either `quorum`, to stop at the first results, or `at_least`, to wait for the other workers too.");
+    }
+    quorum.ifPresent(gathering::quorum);
+    retryGrace.ifPresent(gathering::retryGrace);
+    if (failFast) {
+      gathering.failFast();
+    }
+  }
+
+  /** In a canceled job, the lead should hear about the cancellation instead. */
+  private boolean hasCollected(Lead lead) {
+    Long attempt = collected.get(lead);
+    return attempt != null
+        && status(lead.gatherId())
+            .filter(it -> !it.point().open() && it.point().generation() == attempt)
+            .isPresent()
+        && synchronizer.admin().job().cancellation().isEmpty();
   }
 
   /** Waits, and then explains the gather if the lead is still waiting. */
@@ -170,7 +211,7 @@ final class GatherTool {
       Optional<OpenGather> open, Lead lead, MeetNews news, String notes) {
     unanswered.put(lead, news);
     open.ifPresent(it -> news.markReported(it.explanations()));
-    return answer(GatherAnswer.waiting(open, lead.cursor().text(), now()), notes);
+    return answer(GatherAnswer.waiting(open, lead.cursor(job).text(), now()), notes);
   }
 
   private ToolAnswer outcome(Gathered<Object> gathered, Lead lead, String notes) {
@@ -179,35 +220,45 @@ final class GatherTool {
           "%sNothing was done: %s.".formatted(notes, gathered.result().reason().orElseThrow()));
     }
     unanswered.remove(lead);
-    return page(pagesOf(gathered), lead.cursor(), notes);
+    if (job.isPresent()) {
+      collected.put(lead, gathered.result().generation());
+    }
+    return page(pagesOf(gathered), lead.cursor(job), notes);
   }
 
   /** Refuses a gather that had ended before the call, and may belong to another job (G-7). */
   private String refusal(Lead lead, GatherStatus spent, boolean resumed) {
     Optional<String> cursor =
-        Optional.of(lead.cursor().text()).filter(any -> !resumed && unanswered.containsKey(lead));
+        Optional.of(lead.cursor(job).text())
+            .filter(any -> !resumed && unanswered.containsKey(lead));
     return commands.apply(GatherAnswer.spent(spent.point(), cursor, now()));
   }
 
-  private Pages ended(String id) {
+  private Pages ended(GatherCursor cursor) {
     return Optional.ofNullable(paging.get())
-        .filter(it -> it.outcome().result().syncId().equals(id))
-        .orElseGet(() -> pagesOf(read(id)));
+        .filter(it -> it.outcome().result().syncId().equals(cursor.gatherId()))
+        .filter(it -> job.isEmpty() || it.outcome().result().generation() == cursor.attempt())
+        .orElseGet(() -> pagesOf(read(cursor.gatherId(), cursor.attempt())));
   }
 
-  private Gathered<Object> read(String id) {
-    return synchronizer
-        .gathers()
-        .result(id, Object.class)
-        .orElseThrow(
-            () ->
-                new InvalidRequestException(
-                    "Nothing was done: %s has no outcome to read. Call gather without `cursor`."
-                        .formatted(id)));
+  private Gathered<Object> read(String id, long attempt) {
+    Optional<Gathered<Object>> outcome =
+        job.isPresent()
+            ? synchronizer.admin().job().outcome(id, attempt)
+            : synchronizer.gathers().result(id, Object.class);
+    return outcome.orElseThrow(
+        () ->
+            new InvalidRequestException(
+                "Nothing was done: %s has no outcome to read. Call gather without `cursor`."
+                    .formatted(id)));
   }
 
   private static Pages pagesOf(Gathered<Object> gathered) {
-    Map<String, WorkerFailure> failures = new TreeMap<>(gathered.failures());
+    Map<String, WorkerFailure> failures =
+        new TreeMap<>(
+            JobText.isCancellation(gathered.result().outcome(), gathered.result().cause())
+                ? Map.of()
+                : gathered.failures());
     failures.replaceAll(
         (worker, failure) ->
             failure.cause().map(CheckIns::optional).map(failure::withCause).orElse(failure));
@@ -224,8 +275,20 @@ final class GatherTool {
           "There is no page %d: the outcome of %s ends with page %d."
               .formatted(cursor.page(), cursor.gatherId(), pages.size()));
     }
-    return answer(
-        GatherAnswer.ended(gathered, pages, cursor.page(), cursor.next().text(), now()), notes);
+    long attempt = gathered.result().generation();
+    Optional<String> reopen = job.map(id -> commands.apply(JobText.reopen(id, cursor.gatherId())));
+    GatherAnswer answer =
+        GatherAnswer.ended(
+            gathered, pages, cursor.page(), cursor.next(attempt).text(), reopen, now());
+    JsonFields json = answer.json(notes);
+    job.ifPresent(
+        id ->
+            json.put("job", id)
+                .put(
+                    "canceled",
+                    JobText.isCancellation(gathered.result().outcome(), gathered.result().cause()))
+                .put("attempt", attempt));
+    return new ToolAnswer(notes + answer.text(), Optional.of(json), false);
   }
 
   private static ToolAnswer answer(GatherAnswer answer, String notes) {

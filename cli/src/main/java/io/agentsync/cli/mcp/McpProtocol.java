@@ -34,7 +34,7 @@ record McpProtocol(String version, Object tools) {
           + " the background or becomes a task, end your turn, even if you are told that you can keep"
           + " working. Continue your work only when the result of `meet` says \"Go on\"."
           + " If a lead collects results from workers, each worker calls `deliver` and the lead calls"
-          + " `gather`, instead of `meet`.";
+          + " `gather`, instead of `meet`. If your task gives you a job ID, pass it as `job` in every call.";
 
   /** The extension by which Codex tells a shared server that a conversation has ended. */
   private static final String LEASES = "codex/connection-lease";

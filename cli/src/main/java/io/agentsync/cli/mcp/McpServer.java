@@ -41,7 +41,7 @@ public final class McpServer {
   private static final long LAST_ANSWERS_MILLIS = 300;
 
   private final McpProtocol protocol;
-  private final AgentTools tools;
+  private final ToolRouter tools;
   private final Consumer<String> output;
   private final Map<Object, Call> calls = new ConcurrentHashMap<>();
   private final Map<Object, BlockingQueue<Map<?, ?>>> forms = new ConcurrentHashMap<>();
@@ -71,10 +71,10 @@ public final class McpServer {
       UnaryOperator<String> commands,
       String version,
       Consumer<String> output) {
-    this(new AgentTools(synchronizer, time, commands, PROGRESS_INTERVAL), version, output);
+    this(new ToolRouter(synchronizer, time, commands, PROGRESS_INTERVAL), version, output);
   }
 
-  McpServer(AgentTools tools, String version, Consumer<String> output) {
+  McpServer(ToolRouter tools, String version, Consumer<String> output) {
     this.protocol = McpProtocol.ofVersion(version);
     this.tools = tools;
     this.output = output;

@@ -1,6 +1,7 @@
 package io.agentsync.cli.mcp;
 
 import io.agentsync.cli.text.JsonFields;
+import io.agentsync.model.Names;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.Set;
@@ -13,7 +14,13 @@ import java.util.regex.Pattern;
  *
  * @param waitSeconds the maximum wait, or 0 to wait until the generation ends
  */
-record MeetTask(String syncId, long generation, String agent, Instant created, long waitSeconds) {
+record MeetTask(
+    String syncId,
+    long generation,
+    String agent,
+    Instant created,
+    long waitSeconds,
+    Optional<String> job) {
 
   static final String EXTENSION = "io.modelcontextprotocol/tasks";
 
@@ -22,7 +29,7 @@ record MeetTask(String syncId, long generation, String agent, Instant created, l
 
   /** No name contains the separator. */
   private static final Pattern ID =
-      Pattern.compile("([^#]+)#([1-9][0-9]{0,17})#([^#]+)#([0-9]{1,15})#([0-9]{1,9})");
+      Pattern.compile("([^#]+)#([1-9][0-9]{0,17})#([^#]+)#([0-9]{1,15})#([0-9]{1,9})(?:#([^#]+))?");
 
   /** Claude Code rejects longer task IDs. */
   private static final int LONGEST_ID = 128;
@@ -55,14 +62,15 @@ record MeetTask(String syncId, long generation, String agent, Instant created, l
 
   static Optional<MeetTask> parse(String id) {
     Matcher parts = ID.matcher(id);
-    return parts.matches()
+    return parts.matches() && (parts.group(6) == null || Names.allowed(parts.group(6)))
         ? Optional.of(
             new MeetTask(
                 parts.group(1),
                 Long.parseLong(parts.group(2)),
                 parts.group(3),
                 Instant.ofEpochMilli(Long.parseLong(parts.group(4))),
-                Long.parseLong(parts.group(5))))
+                Long.parseLong(parts.group(5)),
+                Optional.ofNullable(parts.group(6))))
         : Optional.empty();
   }
 
@@ -88,7 +96,13 @@ record MeetTask(String syncId, long generation, String agent, Instant created, l
   }
 
   private String id() {
-    return "%s#%d#%s#%d#%d"
-        .formatted(syncId, generation, agent, created.toEpochMilli(), waitSeconds);
+    return "%s#%d#%s#%d#%d%s"
+        .formatted(
+            syncId,
+            generation,
+            agent,
+            created.toEpochMilli(),
+            waitSeconds,
+            job.map("#"::concat).orElse(""));
   }
 }

@@ -95,7 +95,9 @@ final class MeetTool {
       unanswered.put(new Arrival(agent, syncId, point.generation()), conversation);
       String notes = arguments.notes() + timeout.map(it -> noteOnTimeout(point, it)).orElse("");
       long limit = asked.map(Duration::toSeconds).orElse(0L);
-      MeetTask task = new MeetTask(syncId, point.generation(), agent, now(), limit);
+      MeetTask task =
+          new MeetTask(
+              syncId, point.generation(), agent, now(), limit, synchronizer.admin().scope().job());
       if (call.request().knowsTasks()
           && point.open()
           && maxWait.toSeconds() > 0
@@ -286,6 +288,7 @@ final class MeetTool {
           diagnosis.explanations(),
           diagnosis.missed().filter(before -> before.late().contains(agent)),
           now(),
+          synchronizer.admin().scope(),
           commands);
     }
     // The generation ended just after the wait did.
@@ -300,6 +303,7 @@ final class MeetTool {
         timedOut ? explainTimeout(point) : List.of(),
         Optional.empty(),
         now(),
+        synchronizer.admin().scope(),
         commands);
   }
 

@@ -2,6 +2,7 @@ package io.agentsync.cli.mcp;
 
 import io.agentsync.AgentSynchronizer;
 import io.agentsync.cli.text.JsonFields;
+import io.agentsync.cli.text.ScopeOption;
 import io.agentsync.model.Proposal;
 import io.agentsync.model.SyncRepair;
 import io.agentsync.model.SyncStatus;
@@ -86,7 +87,7 @@ record ProposeTool(
             .formatted(
                 generation(proposal),
                 without,
-                proposal.run().map(name -> " --run " + name).orElse(""),
+                ScopeOption.of(synchronizer.admin().scope()),
                 waitingTool(proposal),
                 ShellWord.of(generation(proposal))));
   }

@@ -96,6 +96,16 @@ final class ToolArguments {
     return decimal(field, "a whole number").map(BigDecimal::longValue);
   }
 
+  /** Returns a boolean, which is false if it is absent. */
+  boolean flag(String field) {
+    String written = nonBlank(field).map(any -> text(field)).orElse("false");
+    if (!written.matches("(?i)true|false")) {
+      throw new InvalidRequestException(
+          "`%s` must be true or false, not \"%s\".".formatted(field, written));
+    }
+    return Boolean.parseBoolean(written);
+  }
+
   /** Returns a number of agents. */
   Optional<Integer> count(String field) {
     try {

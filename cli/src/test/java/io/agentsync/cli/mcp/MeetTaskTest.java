@@ -4,11 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.agentsync.model.AgentStatus;
 import io.agentsync.model.SyncOptions;
+import io.agentsync.model.text.Scope;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -259,5 +261,25 @@ class MeetTaskTest {
       JsonNode error = request(method, Map.of("taskId", id)).get("error");
       assertThat(error.get("code").asInt()).isEqualTo(-32602);
     }
+  }
+
+  @Test
+  void aTaskRemembersItsJob() {
+    String task =
+        meet(Map.of("job", "j", "sync_point", "p", "agent", "a", "with", "b"))
+            .get("taskId")
+            .asString();
+    client.call("meet", Map.of("job", "j", "sync_point", "p", "agent", "b"));
+    assertThat(get(task).toString()).contains("Go on");
+  }
+
+  @Test
+  void job05_aTaskEndsWhenItsJobIsCanceled() {
+    String task =
+        meet(Map.of("job", "j", "sync_point", "p", "agent", "a", "with", "b"))
+            .get("taskId")
+            .asString();
+    client.synchronizer().in(Scope.ofJob("j")).admin().job().cancel(Optional.empty(), false);
+    assertThat(get(task).toString()).contains("was canceled", "Do not go on");
   }
 }

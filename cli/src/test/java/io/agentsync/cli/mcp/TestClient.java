@@ -45,8 +45,8 @@ final class TestClient implements AutoCloseable {
 
   TestClient(AgentSynchronizer opened, Duration progressInterval) {
     synchronizer = opened;
-    AgentTools tools =
-        new AgentTools(
+    ToolRouter tools =
+        new ToolRouter(
             synchronizer,
             () -> new Moment(Instant.now().plus(ahead), Optional.empty(), System.nanoTime()),
             text -> text,

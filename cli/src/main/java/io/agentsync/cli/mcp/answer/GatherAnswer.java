@@ -2,6 +2,7 @@ package io.agentsync.cli.mcp.answer;
 
 import static java.util.stream.Collectors.joining;
 
+import io.agentsync.cli.render.JobText;
 import io.agentsync.cli.text.JsonFields;
 import io.agentsync.cli.text.TimeText;
 import io.agentsync.model.Cause;
@@ -75,16 +76,26 @@ public record GatherAnswer(
    *
    * @param number the number of the page, from 1
    * @param next the cursor of the page after it
+   * @param reopen in a job, the command that gives the gather a new attempt
    */
   public static GatherAnswer ended(
-      Gathered<?> gathered, List<ResultPage> pages, int number, String next, Instant now) {
+      Gathered<?> gathered,
+      List<ResultPage> pages,
+      int number,
+      String next,
+      Optional<String> reopen,
+      Instant now) {
     boolean last = number == pages.size();
     String step =
         !last
             ? "Call gather again with cursor=%s for the next page.".formatted(next)
-            : lastStep(gathered);
+            : lastStep(gathered, reopen);
     String message =
-        (number == 1 ? outcome(gathered, now) : "")
+        (number == 1
+                    && !JobText.isCancellation(
+                        gathered.result().outcome(), gathered.result().cause())
+                ? outcome(gathered, now)
+                : "")
             + (pages.size() == 1
                 ? ""
                 : "This is page %d of %d of %s. "
@@ -98,9 +109,17 @@ public record GatherAnswer(
         pages.get(number - 1));
   }
 
-  private static String lastStep(Gathered<?> gathered) {
+  private static String lastStep(Gathered<?> gathered, Optional<String> reopen) {
+    if (JobText.isCancellation(gathered.result().outcome(), gathered.result().cause())) {
+      return ModelAdvice.canceled(gathered.result());
+    }
     if (!gathered.success()) {
-      return "The gather failed, so do not go on. Tell your user. A retry needs a new sync_point name.";
+      return "The gather failed, so do not go on. Tell your user. "
+          + reopen
+              .map(
+                  "After your user runs `%s`, only the workers without a result have to work again, and you can call gather again."
+                      ::formatted)
+              .orElse("A retry needs a new sync_point name.");
     }
     return gathered.result().cause().filter(it -> it.kind() == CauseKind.RUN_USED_AGAIN).isPresent()
         ? "Use these results only if you are repeating your call for that same round. For a new round, have the workers deliver to a new sync_point name, and gather there."
@@ -143,6 +162,12 @@ public record GatherAnswer(
                     ::formatted)
             .orElse(
                 "Your user can read the earlier results with: sync-diag wait " + point.syncId());
+  }
+
+  /** Returns the response to a lead that begins an attempt that it has already collected. */
+  public static String secondRound(String id, String cursor) {
+    return "Nothing was done: you have already collected %1$s in this job. For another round, put the round into the ID: have the workers deliver to a new sync_point such as %1$s-2, and gather there. Only if you never received the outcome, call again with cursor=%2$s."
+        .formatted(id, cursor);
   }
 
   /** Returns the response as text, followed by the results and failures. */

@@ -2,8 +2,10 @@ package io.agentsync.cli.mcp.answer;
 
 import static java.util.stream.Collectors.joining;
 
+import io.agentsync.cli.render.JobText;
 import io.agentsync.cli.text.JsonFields;
 import io.agentsync.cli.text.JsonText;
+import io.agentsync.cli.text.ScopeOption;
 import io.agentsync.cli.text.TimeText;
 import io.agentsync.model.Cause;
 import io.agentsync.model.CauseKind;
@@ -16,6 +18,7 @@ import io.agentsync.model.report.Explanation;
 import io.agentsync.model.report.MissedGeneration;
 import io.agentsync.model.text.Payloads;
 import io.agentsync.model.text.Phrases;
+import io.agentsync.model.text.Scope;
 import io.agentsync.model.text.ShellWord;
 import io.agentsync.model.text.StoredPayload;
 import java.time.Duration;
@@ -49,6 +52,7 @@ public record MeetAnswer(
     List<Explanation> explanations,
     Optional<MissedGeneration> missed,
     Instant now,
+    Scope scope,
     UnaryOperator<String> commands) {
 
   /** Keeps a large team from filling the model's context. */
@@ -84,6 +88,7 @@ public record MeetAnswer(
             .names("arrived", result.map(SyncResult::arrived).orElse(point.arrived()))
             .names("missing", missing())
             .put("after", after());
+    scope.job().ifPresent(job -> fields.put("job", job).put("canceled", canceled()));
     return payloads().isEmpty() ? fields : fields.put("payloads", payloads());
   }
 
@@ -153,12 +158,19 @@ public record MeetAnswer(
 
   /** Puts urgent causes first, because they determine what the agent should do. */
   private String message() {
+    if (canceled()) {
+      return ModelAdvice.canceled(result.orElseThrow());
+    }
     return missed.map(generation -> lateFor(generation) + " ").orElse("")
         + shown().filter(this::needsAction).map(ModelAdvice::withAdvice).collect(joining())
         + state()
         + omittedPayloads()
         + ModelAdvice.extension(worst())
         + ModelAdvice.proposal(worst(), missing());
+  }
+
+  private boolean canceled() {
+    return result.filter(end -> JobText.isCancellation(end.outcome(), end.cause())).isPresent();
   }
 
   /** Says how a missed generation ended, and what the other agents were told. */
@@ -265,7 +277,7 @@ public record MeetAnswer(
                 .formatted(
                     GatherAnswer.names(omitted),
                     ShellWord.of(generation(point)),
-                    point.run().map(run -> " --run " + ShellWord.of(run)).orElse("")));
+                    ScopeOption.of(scope)));
   }
 
   /** Returns the payloads that fit into the response. */

@@ -1,6 +1,7 @@
 package io.agentsync.cli.mcp.answer;
 
 import io.agentsync.model.Cause;
+import io.agentsync.model.SyncResult;
 import io.agentsync.model.report.Action;
 import io.agentsync.model.report.Explanation;
 import io.agentsync.model.text.CauseTraits;
@@ -20,6 +21,12 @@ final class ModelAdvice {
     return summary.get(1).isEmpty()
         ? summary.get(0) + " "
         : "%s Advice for your user: %s ".formatted(summary.get(0), summary.get(1));
+  }
+
+  /** Returns the response to a wait whose job is canceled. */
+  static String canceled(SyncResult end) {
+    return end.cause().orElseThrow().summary().get(0)
+        + " Do not go on, and do not retry. Stop working on this job, and tell your user.";
   }
 
   /** Suggests {@code extend} if a remedy does, which takes a sign of progress. */

@@ -30,6 +30,10 @@ public record OpenGather(GatherStatus status, List<Explanation> explanations) {
   String awaited() {
     Set<String> missing = status.point().missing();
     int places = status.expected().orElse(0) - status.succeeded().size() - status.failures().size();
+    if (places == 0) {
+      // Only the grace period for retries keeps such a gather open.
+      return "a retry at " + status.point().syncId();
+    }
     String who =
         missing.size() == places ? GatherAnswer.names(missing) : Phrases.count(places, "worker");
     return who + " at " + status.point().syncId();
