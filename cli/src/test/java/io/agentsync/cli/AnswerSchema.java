@@ -11,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -21,6 +22,10 @@ import tools.jackson.databind.json.JsonMapper;
 record AnswerSchema(String name) {
 
   static final Path DIRECTORY = Path.of("..", "docs", "schema").toAbsolutePath().normalize();
+
+  /** The fields that only gathers and jobs have. */
+  private static final Set<String> OPTIONAL =
+      Set.of("gather", "job", "jobs", "attempt", "canceled", "abandoned");
 
   private static final SchemaRegistry REGISTRY =
       SchemaRegistry.withDefaultDialect(
@@ -69,11 +74,12 @@ record AnswerSchema(String name) {
       }
       if (schema.has("properties")) {
         List<String> names = new ArrayList<>(schema.get("properties").propertyNames());
-        // The only optional field, which an ordinary sync point does not have.
-        assertThat(names.stream().filter(name -> !name.equals("gather")))
+        List<String> required = texts(schema.get("required"));
+        assertThat(
+                names.stream().filter(name -> required.contains(name) || !OPTIONAL.contains(name)))
             .as("%s: required and properties", where)
-            .containsExactlyElementsOf(texts(schema.get("required")));
-        names.removeIf(name -> name.equals("gather") && !value.has(name));
+            .containsExactlyElementsOf(required);
+        names.removeIf(name -> !required.contains(name) && !value.has(name));
         assertThat(value.propertyNames()).as(where).containsExactlyElementsOf(names);
         for (String name : names) {
           part(schema.get("properties").get(name))

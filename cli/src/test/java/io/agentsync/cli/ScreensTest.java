@@ -16,7 +16,7 @@ import io.agentsync.cli.render.RegistryReport;
 import io.agentsync.cli.render.Report;
 import io.agentsync.cli.render.SyncPointOrder;
 import io.agentsync.cli.text.TextStyle;
-import io.agentsync.model.AgentInfo;
+import io.agentsync.model.report.AgentEntry;
 import io.agentsync.model.report.Diagnoses;
 import io.agentsync.model.report.Survey;
 import java.io.IOException;
@@ -47,7 +47,7 @@ class ScreensTest {
     try (AgentSynchronizer store = ScreenStore.of(directory, points)) {
       Survey survey = store.admin().reports().survey();
       Diagnoses diagnosis = store.admin().reports().diagnoseAll();
-      List<AgentInfo> agents = store.admin().agents().agents();
+      List<AgentEntry> agents = store.admin().reports().agents().agents();
       ProgressMark progress = new ProgressReader(store.admin(), ScreenStore.NOW).ofAgents(agents);
       PollResult.Snapshot seen =
           new PollResult.Snapshot(ScreenStore.NOW, survey, agents, progress, Optional.empty());
@@ -77,14 +77,14 @@ class ScreensTest {
         new ListReport(
             STORE,
             ScreenStore.NOW,
-            survey.causes(),
-            SyncPointOrder.PROBLEMS.sort(survey.points(), survey.causes(), ScreenStore.NOW),
+            survey.explanations(),
+            SyncPointOrder.PROBLEMS.sort(survey.points(), survey.explanations(), ScreenStore.NOW),
             List.of());
     Report worst =
         new DiagnosesReport(
             STORE,
             ScreenStore.NOW,
-            diagnosis.causes(),
+            diagnosis.explanations(),
             1,
             diagnosis.points(),
             List.of(),

@@ -7,13 +7,17 @@ import io.agentsync.model.CauseKind;
 import io.agentsync.model.Finding;
 import io.agentsync.model.Liveness;
 import io.agentsync.model.Severity;
-import io.agentsync.model.SyncStatus;
+import io.agentsync.model.report.AgentEntry;
 import io.agentsync.model.report.Diagnoses;
+import io.agentsync.model.report.Explanation;
 import io.agentsync.model.report.HealthProblem;
 import io.agentsync.model.report.HealthProblem.Kind;
+import io.agentsync.model.report.ScopedName;
 import io.agentsync.model.report.WaitDiagnosis;
+import io.agentsync.model.report.WaitStatus;
 import io.agentsync.model.text.CauseTraits;
 import io.agentsync.model.text.CauseTraits.Trait;
+import io.agentsync.model.text.Scope;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -31,38 +35,44 @@ import java.util.Set;
 public record HealthCheck(Optional<Duration> warnAfter, Optional<Duration> failAfter, Instant now) {
 
   /** Finds urgent causes, other findings, and agents that failed or stopped responding. */
-  public List<HealthProblem> problems(Diagnoses found, List<AgentInfo> agents) {
+  public List<HealthProblem> problems(Diagnoses found, List<AgentEntry> agents) {
     List<HealthProblem> problems = new ArrayList<>();
-    Set<String> named = new HashSet<>();
-    for (Cause cause : found.causes()) {
+    Set<ScopedName> named = new HashSet<>();
+    for (Explanation each : Explanation.stillRelevant(found.explanations(), found.waits())) {
+      Cause cause = each.cause();
       if (severity(cause) != Severity.INFO) {
-        problems.add(ofCause(cause));
+        problems.add(ofCause(cause, each.scope()));
         // An agent may have ended since a wait for it failed.
         if (!cause.over() || CauseTraits.of(cause.kind()).is(Trait.ABOUT_THE_AGENT)) {
-          named.addAll(cause.agents());
+          cause.agents().forEach(id -> named.add(ScopedName.ofAgent(id, each.scope())));
         }
       }
     }
     for (WaitDiagnosis point : found.points()) {
       for (Finding finding : point.unexplained()) {
         if (finding.severity() != Severity.INFO) {
-          problems.add(ofFinding(point.status(), finding));
+          problems.add(ofFinding(point.point(), finding));
         }
       }
     }
-    for (AgentInfo agent : agents) {
-      if (isUnhealthy(agent) && !named.contains(agent.agentId())) {
-        problems.add(ofAgent(agent));
+    for (AgentEntry agent : agents) {
+      Instant covered = found.accountedFor().getOrDefault(agent.name(), Instant.MIN);
+      if (isUnhealthy(agent)
+          && !named.contains(agent.name())
+          && agent.info().registeredAt().isAfter(covered)) {
+        problems.add(ofAgent(agent.info(), agent.scope()));
       }
     }
     return problems;
   }
 
   /** Returns whether an agent has failed or stopped responding. */
-  public static boolean isUnhealthy(AgentInfo agent) {
-    return agent.status() == AgentStatus.ERROR
-        || agent.liveness() == Liveness.DEAD
-        || agent.liveness() == Liveness.SUSPECT;
+  public static boolean isUnhealthy(AgentEntry entry) {
+    AgentInfo agent = entry.info();
+    return !entry.canceled()
+        && (agent.status() == AgentStatus.ERROR
+            || agent.liveness() == Liveness.DEAD
+            || agent.liveness() == Liveness.SUSPECT);
   }
 
   private Severity severity(Cause cause) {
@@ -81,12 +91,12 @@ public record HealthCheck(Optional<Duration> warnAfter, Optional<Duration> failA
         && Duration.between(cause.since().get(), now).compareTo(limit.get()) >= 0;
   }
 
-  private HealthProblem ofCause(Cause cause) {
+  private HealthProblem ofCause(Cause cause, Scope scope) {
     String topic = cause.kind() == CauseKind.DAMAGED ? "damaged" : "";
     return new HealthProblem(
         Kind.SYNC_POINT,
         cause.syncId(),
-        cause.run(),
+        scope,
         severity(cause),
         cause.message(),
         topic,
@@ -94,11 +104,11 @@ public record HealthCheck(Optional<Duration> warnAfter, Optional<Duration> failA
         Optional.of(cause));
   }
 
-  private static HealthProblem ofFinding(SyncStatus point, Finding finding) {
+  private static HealthProblem ofFinding(WaitStatus point, Finding finding) {
     return new HealthProblem(
         Kind.SYNC_POINT,
-        point.syncId(),
-        point.run(),
+        point.status().syncId(),
+        point.scope(),
         finding.severity(),
         finding.message(),
         finding.code(),
@@ -106,7 +116,7 @@ public record HealthCheck(Optional<Duration> warnAfter, Optional<Duration> failA
         Optional.empty());
   }
 
-  private static HealthProblem ofAgent(AgentInfo agent) {
+  private static HealthProblem ofAgent(AgentInfo agent, Scope scope) {
     boolean failed = agent.status() == AgentStatus.ERROR;
     String message =
         failed
@@ -115,13 +125,6 @@ public record HealthCheck(Optional<Duration> warnAfter, Optional<Duration> failA
     Severity severity =
         failed || agent.liveness() == Liveness.DEAD ? Severity.ERROR : Severity.WARNING;
     return new HealthProblem(
-        Kind.AGENT,
-        agent.agentId(),
-        Optional.empty(),
-        severity,
-        message,
-        "",
-        Set.of(),
-        Optional.empty());
+        Kind.AGENT, agent.agentId(), scope, severity, message, "", Set.of(), Optional.empty());
   }
 }

@@ -4,6 +4,8 @@ import io.agentsync.admin.KnownProblems.Current;
 import io.agentsync.admin.KnownProblems.Patience;
 import io.agentsync.model.Cause;
 import io.agentsync.model.Severity;
+import io.agentsync.model.report.Explanation;
+import io.agentsync.model.text.Scope;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -25,15 +27,25 @@ public final class NewCauses {
 
   /** Takes all causes found by one poll and returns the new ones. */
   public List<Cause> among(List<Cause> causes, Instant now) {
-    List<Cause> found = new ArrayList<>();
+    return Explanation.causes(
+        amongExplanations(
+            causes.stream()
+                .map(it -> new Explanation(it, Scope.ofRun(it.run()), List.of(), "", false))
+                .toList(),
+            now));
+  }
+
+  /** Does the same, and keeps a job apart from a run of the same name. */
+  public List<Explanation> amongExplanations(List<Explanation> causes, Instant now) {
+    List<Explanation> found = new ArrayList<>();
     // Agents that have different reasons can be several causes of one problem.
     Set<String> newPlaces = new HashSet<>();
-    for (Cause cause : causes) {
-      if (cause.urgent()) {
-        Current problem = current(cause);
+    for (Explanation each : causes) {
+      if (each.cause().urgent()) {
+        Current problem = current(each.cause(), each.scope());
         if (known.add(problem, now) || newPlaces.contains(problem.place())) {
           newPlaces.add(problem.place());
-          found.add(cause);
+          found.add(each);
         }
       }
     }
@@ -44,8 +56,8 @@ public final class NewCauses {
   /**
    * Converts a cause to a problem. While agents are waiting, a change of kind makes a new problem.
    */
-  private static Current current(Cause cause) {
-    String where = "%s %s ".formatted(cause.over() ? "" : cause.kind(), cause.run().orElse(""));
+  private static Current current(Cause cause, Scope scope) {
+    String where = "%s %s ".formatted(cause.over() ? "" : cause.kind(), scope.arguments());
     return new Current(
         where + cause.syncId(),
         cause.syncIds().stream().map(where::concat).collect(Collectors.toSet()),

@@ -2,19 +2,28 @@ package io.agentsync.admin;
 
 import io.agentsync.internal.inspect.OperatorRepairs;
 import io.agentsync.internal.inspect.StoreInspector;
+import io.agentsync.internal.view.SyncSpaces;
 import io.agentsync.journal.JournalName;
 import io.agentsync.journal.Space;
+import io.agentsync.model.AgentActivity;
 import io.agentsync.model.Arguments;
 import io.agentsync.model.Names;
 import io.agentsync.model.SyncRepair;
 import io.agentsync.model.report.Diagnoses;
+import io.agentsync.model.report.Roster;
+import io.agentsync.model.report.ScopedName;
 import io.agentsync.model.report.Story;
 import io.agentsync.model.report.Survey;
 import io.agentsync.model.report.WaitDiagnosis;
+import io.agentsync.model.report.WaitHistory;
 import io.agentsync.model.report.WaitRepair;
 import io.agentsync.model.report.WaitStatus;
+import io.agentsync.model.text.Scope;
+import java.util.Collection;
 import java.util.List;
-import java.util.function.Supplier;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 
 /**
  * The results of {@link StoreAdmin} in the form that the tool presents: each cause has its actions,
@@ -24,27 +33,53 @@ import java.util.function.Supplier;
 public final class Reports {
 
   private final Space space;
-  private final Supplier<List<Space>> spaces;
+  private final Scope scope;
   private final StoreInspector inspector;
   private final OperatorRepairs repairs;
 
-  Reports(
-      Space space,
-      Supplier<List<Space>> spaces,
-      StoreInspector inspector,
-      OperatorRepairs repairs) {
+  Reports(Space space, StoreInspector inspector, OperatorRepairs repairs) {
+
     this.space = space;
-    this.spaces = spaces;
+    this.scope = SyncSpaces.scopeOf(space);
     this.inspector = inspector;
     this.repairs = repairs;
   }
 
   public Survey survey() {
-    return inspector.survey(space.run(), spaces.get());
+    return inspector.survey(scope);
   }
 
   public Diagnoses diagnoseAll() {
-    return inspector.diagnoseAll(spaces.get());
+    return inspector.diagnoseAll(scope);
+  }
+
+  /**
+   * Returns the registered agents. Without a run or job, that includes those of all current jobs.
+   */
+  public Roster agents() {
+    return inspector.agents().roster(scope);
+  }
+
+  /** Returns the activities of agents in any jobs. */
+  public Map<ScopedName, AgentActivity> activities(Collection<ScopedName> agents) {
+    return inspector.agents().activities(agents);
+  }
+
+  /** Returns where the agents of some jobs are blocked. {@link Scope#NONE} stands for all runs. */
+  public Map<ScopedName, String> waitingAgents(Set<Scope> registries) {
+    return inspector.waitingAgents(registries);
+  }
+
+  public List<WaitStatus> findInAllRuns(String syncId) {
+    return inspector.everywhere(point(syncId).id());
+  }
+
+  public WaitHistory statistics() {
+    return inspector.statistics(scope).take();
+  }
+
+  public WaitHistory timeline(Optional<String> syncId) {
+    return inspector.statistics(scope).timeline(syncId);
   }
 
   public WaitStatus status(String syncId) {

@@ -1,13 +1,12 @@
 package io.agentsync.admin;
 
-import io.agentsync.internal.follow.JobJournals;
-import io.agentsync.model.InvalidRequestException;
 import io.agentsync.internal.clock.StoreClock;
 import io.agentsync.internal.codec.RejectionText;
 import io.agentsync.internal.diagnosis.GatherOutcomes;
 import io.agentsync.internal.evidence.WorkerEvidence;
 import io.agentsync.internal.follow.ActivityReader;
 import io.agentsync.internal.follow.AgentReader;
+import io.agentsync.internal.follow.JobJournals;
 import io.agentsync.internal.follow.SyncPointReader;
 import io.agentsync.internal.inspect.GatherReader;
 import io.agentsync.internal.inspect.OperatorRepairs;
@@ -34,6 +33,7 @@ import io.agentsync.model.Check;
 import io.agentsync.model.CleanupOptions;
 import io.agentsync.model.CleanupReport;
 import io.agentsync.model.GatherStatus;
+import io.agentsync.model.InvalidRequestException;
 import io.agentsync.model.Names;
 import io.agentsync.model.Problem;
 import io.agentsync.model.RegistrySurvey;
@@ -51,12 +51,17 @@ import io.agentsync.model.TimeSource;
 import io.agentsync.model.UnknownSyncPointException;
 import io.agentsync.model.UnreadableSyncPointException;
 import io.agentsync.model.report.Audience;
+import io.agentsync.model.report.ScopedName;
+import io.agentsync.model.report.WaitStatus;
 import io.agentsync.model.text.Scope;
 import java.time.Duration;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.TimeoutException;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
@@ -72,8 +77,8 @@ import java.util.function.Supplier;
  * commands. It never participates in a sync point, and inspection writes nothing, so a read-only
  * client can use it.
  *
- * <p>An instance covers the run of its synchronizer, or the whole store if no run is set. This
- * class is thread-safe.
+ * <p>An instance covers the run or job of its synchronizer, or the whole store if neither is set.
+ * This class is thread-safe.
  */
 public final class StoreAdmin {
 
@@ -94,7 +99,7 @@ public final class StoreAdmin {
   private final AgentReader agents;
   private final StoreInspector inspector;
   private final Reports reports;
- private final String operator;
+  private final String operator;
 
   /**
    * Creates an instance for the run of {@code space}, or for the whole store if it has no run.
@@ -117,11 +122,11 @@ public final class StoreAdmin {
     this.audience = audience;
     this.handle = handle;
     this.arrivals = arrivals;
- this.operator = operator;
-    this.agents = new AgentReader(store, this.time);
+    this.operator = operator;
+    this.agents = new AgentReader(store, this.time, scope());
     this.inspector = new StoreInspector(combined, this.time, audience);
     OperatorRepairs repairs = new OperatorRepairs(store, inspector, handle, this.time, operator);
-    this.reports = new Reports(space, this::spaces, inspector, repairs);
+    this.reports = new Reports(space, inspector, repairs);
   }
 
   /** Returns the run or job that this instance covers. */
@@ -135,7 +140,13 @@ public final class StoreAdmin {
    * @throws InvalidRequestException outside a job
    */
   public JobAdmin job() {
-    String id = scope().job().orElseThrow(() -> new InvalidRequestException("This call needs a job. Specify one with --job, AGENT_SYNC_JOB or job(...)."));
+    String id =
+        scope()
+            .job()
+            .orElseThrow(
+                () ->
+                    new InvalidRequestException(
+                        "This call needs a job. Specify one with --job, AGENT_SYNC_JOB or job(...)."));
     return new JobAdmin(store, handle, time, id, operator, this::explain);
   }
 
@@ -203,7 +214,10 @@ public final class StoreAdmin {
     return reports.survey().toStoreSurvey();
   }
 
-  /** Returns all registered agents, sorted by ID, along with any read errors. */
+  /**
+   * Returns the registered agents of this job, or those outside jobs, sorted by ID, along with any
+   * read errors.
+   */
   public RegistrySurvey agents() {
     return agents.survey();
   }
@@ -224,7 +238,7 @@ public final class StoreAdmin {
    */
   public Map<String, AgentActivity> activities(Collection<String> agentIds) {
     Arguments.requireAll("agentIds", agentIds).forEach(id -> Names.require("agent ID", id));
-    return new ActivityReader(store, time).readAll(agentIds);
+    return new ActivityReader(store, time, scope()).readAll(agentIds);
   }
 
   /**
@@ -233,23 +247,28 @@ public final class StoreAdmin {
    * another process is waiting, such as a script that has called {@code sync-diag sync}.
    */
   public Map<String, String> waitingAgents() {
-    return inspector.waitingAgents(combined.spaces(space.kind()));
+    Map<String, String> found = new TreeMap<>();
+    reports
+        .waitingAgents(Set.of(ScopedName.registryOf(scope())))
+        .forEach((agent, syncId) -> found.put(agent.id(), syncId));
+    return Collections.unmodifiableMap(found);
   }
 
   /**
-   * Returns the status of every sync point with the given ID, whether it is in any run or in none.
+   * Returns the status of every sync point with the given ID, whether it is in a run, in a current
+   * job or in neither.
    *
    * @throws StoreException if any of them cannot be read
    */
   public List<SyncStatus> findInAllRuns(String syncId) {
-    return inspector.everywhere(space.kind(), Names.require("sync point ID", syncId));
+    return reports.findInAllRuns(syncId).stream().map(WaitStatus::status).toList();
   }
 
   /**
    * Returns statistics for all generations, including archived ones. This reads the entire history.
    */
   public SyncStatistics statistics() {
-    return inspector.statistics(spaces()).take();
+    return reports.statistics().statistics();
   }
 
   /**
@@ -258,7 +277,7 @@ public final class StoreAdmin {
    * @param syncId the sync point to cover, or empty for all
    */
   public StoreTimeline timeline(Optional<String> syncId) {
-    return inspector.statistics(spaces()).timeline(syncId);
+    return reports.timeline(syncId).toStoreTimeline();
   }
 
   /**
@@ -358,13 +377,15 @@ public final class StoreAdmin {
 
   private CleanupReport cleanup(CleanupOptions options, Optional<Duration> uncollected) {
     Arguments.require("options", options);
-    if (space.inJob() && JobJournals.spaces(job().id()).stream().allMatch(it -> store.tombstones(it).isEmpty())) {
- job().requireKnown();
- }
- List<Space> spaces = space.run().isPresent() ? List.of(space) : combined.spaces(space.kind());
+    if (space.inJob()
+        && JobJournals.spaces(job().id()).stream().allMatch(it -> store.tombstones(it).isEmpty())) {
+      job().requireKnown();
+    }
+    List<Space> spaces = space.run().isPresent() ? List.of(space) : combined.spaces(space.kind());
     // A script may have written journals by hand, without a store around them.
     return store.exists() || spaces.stream().anyMatch(any -> !combined.list(any).isEmpty())
-        ? new StoreCleanup(store, scope(), spaces, options, uncollected, handle::session, time).run()
+        ? new StoreCleanup(store, scope(), spaces, options, uncollected, handle::session, time)
+            .run()
         : new CleanupReport(options.dryRun(), List.of(), List.of(), List.of(), List.of());
   }
 
@@ -393,7 +414,8 @@ public final class StoreAdmin {
   /** Returns a gather with the evidence about its workers, even if none was stored in time. */
   @SuppressWarnings("exports")
   public GatherOutcomes explain(GatherSnapshot gather) {
-    return new GatherOutcomes(new WorkerEvidence(store, time).completed(gather), audience);
+    return new GatherOutcomes(
+        new WorkerEvidence(store, time, scope()).completed(gather), scope(), audience);
   }
 
   /** Reads the gather that a status stands for; empty for an ordinary sync point. */
@@ -436,10 +458,13 @@ public final class StoreAdmin {
   /**
    * Removes a sync point that has ended or a gather that has been collected, and returns whether
    * this call removed it. A gather in a job stays, so that it can be reopened.
- */ public boolean remove(String syncId) {
+   */
+  public boolean remove(String syncId) {
     JournalName point = point(syncId);
     Predicate<Generation> finished =
-        it -> !it.open() && it.asGather().map(gather -> gather.collected() && !space.inJob()).orElse(true);
+        it ->
+            !it.open()
+                && it.asGather().map(gather -> gather.collected() && !space.inJob()).orElse(true);
     return inspector
         .newest(point)
         .filter(finished)
@@ -492,10 +517,6 @@ public final class StoreAdmin {
 
   private StoreCheck check() {
     return new StoreCheck(store, SyncSpaces.SYNC_POINTS, clock);
-  }
-
-  private List<Space> spaces() {
-    return space.run().isPresent() ? List.of(space) : combined.spaces(space.kind());
   }
 
   private JournalName point(String syncId) {

@@ -274,7 +274,7 @@ class GatherCausesTest {
 
     assertThat(cause.message()).isEqualTo("w1 has failed (ended with exit code 3)");
     assertThat(cause.blocked()).containsExactly("lead");
-    assertThat(advice(cause)).contains("in a new run or with a new ID").doesNotContain("retry");
+    assertThat(advice(cause)).contains("with a new ID", "In a job").doesNotContain("retry");
     assertThat(sync.causes().get(0).remedies()).anyMatch(it -> it.command().contains("cleanup"));
   }
 

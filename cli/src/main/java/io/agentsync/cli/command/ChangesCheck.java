@@ -11,19 +11,22 @@ import io.agentsync.cli.invocation.ExitCode;
 import io.agentsync.cli.invocation.Invocation;
 import io.agentsync.cli.invocation.OutputException;
 import io.agentsync.cli.stats.HealthRow;
+import io.agentsync.cli.text.ScopeOption;
 import io.agentsync.cli.text.TimeText;
-import io.agentsync.model.AgentInfo;
 import io.agentsync.model.Problem;
-import io.agentsync.model.RegistrySurvey;
 import io.agentsync.model.Severity;
 import io.agentsync.model.StoreException;
 import io.agentsync.model.SyncState;
 import io.agentsync.model.SyncStatus;
+import io.agentsync.model.report.AgentEntry;
 import io.agentsync.model.report.Diagnoses;
 import io.agentsync.model.report.HealthProblem;
 import io.agentsync.model.report.HealthProblem.Kind;
+import io.agentsync.model.report.Roster;
+import io.agentsync.model.report.ScopedName;
 import io.agentsync.model.report.WaitDiagnosis;
-import io.agentsync.model.text.Phrases;
+import io.agentsync.model.report.WaitStatus;
+import io.agentsync.model.text.Scope;
 import io.agentsync.model.text.ShellWord;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -31,6 +34,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -83,16 +87,24 @@ final class ChangesCheck {
       throw CommandException.usage(
           "--changes supports only the default output format; remove -o or --json");
     }
-    List<Object> key = List.of(call.location(), call.run(), health.warnAfter(), health.failAfter());
+    // The keys of runs stay as they are, so that their state files are still found.
+    Object scope = call.scope().isJob() ? call.scope().arguments() : call.scope().run();
+    List<Object> key = List.of(call.location(), scope, health.warnAfter(), health.failAfter());
     try (ProblemMemory memory = ProblemMemory.open(call, key)) {
       ChangesCheck check = new ChangesCheck(call, health, new KnownProblems(DELAYS, memory.read()));
       ExitCode code;
       try (AgentSynchronizer synchronizer = call.open()) {
+        // A job that has been checked before may have been deleted by a cleanup.
+        if (!memory.exists()) {
+          call.requireJob(synchronizer);
+        }
         code =
             check.compare(
-                synchronizer.admin().reports().diagnoseAll(), synchronizer.admin().agents());
+                synchronizer.admin().reports().diagnoseAll(),
+                synchronizer.admin().reports().agents());
       } catch (CommandException | StoreException e) {
         if (e instanceof CommandException && !memory.exists()) {
+
           // No agent has created the store yet.
           return ExitCode.DONE;
         }
@@ -111,19 +123,19 @@ final class ChangesCheck {
     return ExitCode.STORE;
   }
 
-  private ExitCode compare(Diagnoses diagnosis, RegistrySurvey agents) {
+  private ExitCode compare(Diagnoses diagnosis, Roster agents) {
     List<HealthProblem> unhealthy = health.problems(diagnosis, agents.agents());
     for (HealthProblem each : unhealthy) {
       if (begin(current(each), HealthRow.of(each, health.now()).sentence())) {
         if (each.kind() == Kind.AGENT) {
-          otherCommands.add("registry");
+          otherCommands.add("registry" + ScopeOption.of(ScopedName.registryOf(call.scope())));
         } else {
-          diagnoses.add(diagnose(each.id(), each.run()));
+          diagnoses.add(diagnose(each.id(), each.scope()));
         }
       }
     }
-    for (AgentInfo agent : agents.agents()) {
-      fates.put(place(Kind.AGENT, agent.agentId()), "");
+    for (AgentEntry agent : agents.agents()) {
+      fates.put(place(Kind.AGENT, agent.name().label()), agent.canceled() ? " (canceled)" : "");
     }
     Set<Problem> problems = new LinkedHashSet<>(diagnosis.problems());
     problems.addAll(agents.problems());
@@ -133,9 +145,9 @@ final class ChangesCheck {
     Set<String> undecided = new HashSet<>();
     for (WaitDiagnosis each : diagnosis.points()) {
       SyncStatus point = each.status();
-      String place = place(Kind.SYNC_POINT, Phrases.inRun(point.syncId(), point.run()));
-      fates.put(place, fate(point));
-      if (point.state() != SyncState.COMPLETED) {
+      String place = place(Kind.SYNC_POINT, each.point().name().label());
+      fates.put(place, fate(each.point()));
+      if (point.state() != SyncState.COMPLETED && !each.point().calledOff()) {
         // Agents may meet there again, but have not yet.
         undecided.add(place);
       }
@@ -208,12 +220,12 @@ final class ChangesCheck {
   /** Returns the commands that together print the remedies of all new problems. */
   private List<String> nextSteps() {
     Stream<String> first =
-        diagnoses.size() < 2 ? diagnoses.stream() : Stream.of(diagnose("--all", call.run()));
+        diagnoses.size() < 2 ? diagnoses.stream() : Stream.of(diagnose("--all", call.scope()));
     return Stream.concat(first, otherCommands.stream()).toList();
   }
 
-  private static String diagnose(String what, Optional<String> run) {
-    return "diagnose " + what + run.map(name -> " --run " + name).orElse("");
+  private static String diagnose(String what, Scope scope) {
+    return "diagnose " + what + ScopeOption.of(scope);
   }
 
   /** Returns whether a sync point or an agent is no longer in the store. */
@@ -222,7 +234,11 @@ final class ChangesCheck {
         && !fates.containsKey(subject(place));
   }
 
-  private String fate(SyncStatus point) {
+  private String fate(WaitStatus wait) {
+    if (wait.calledOff()) {
+      return " (" + wait.standing().name().toLowerCase(Locale.ROOT) + ")";
+    }
+    SyncStatus point = wait.status();
     String when = point.endedAt().map(end -> " " + TimeText.ago(end, health.now())).orElse("");
     return point.outcome().map(outcome -> " (%s%s)".formatted(outcome, when)).orElse("");
   }
@@ -230,7 +246,7 @@ final class ChangesCheck {
   private static Current current(HealthProblem problem) {
     String topic = problem.topic().isEmpty() ? "" : TOPIC + problem.topic();
     Function<String, String> key =
-        id -> place(problem.kind(), Phrases.inRun(id, problem.run())) + topic;
+        id -> place(problem.kind(), new ScopedName(id, problem.scope()).label()) + topic;
     return new Current(
         key.apply(problem.id()),
         problem.ids().stream().map(key).collect(Collectors.toSet()),

@@ -78,6 +78,7 @@ final class DiagnoseCommand extends Subcommand<ExitCode> {
           "--fix cannot ask for confirmation without an interactive terminal; add --yes to run the repair without asking");
     }
     try (AgentSynchronizer synchronizer = call.open()) {
+      call.requireJob(synchronizer);
       return id.isPresent() ? one(synchronizer, id.get()) : all(synchronizer);
     }
   }
@@ -99,7 +100,12 @@ final class DiagnoseCommand extends Subcommand<ExitCode> {
           new DiagnosisReport(
               synchronizer.location(), call.now(), diagnosis, progress, call.verbose()));
       if (earlier) {
-        call.printNote("The latest generation of %s is %d.".formatted(syncId, latest.generation()));
+        call.printNote(
+            "The latest %s of %s is %d."
+                .formatted(
+                    diagnosis.point().gather().isPresent() ? "attempt" : "generation",
+                    syncId,
+                    latest.generation()));
       }
       call.printProblems(diagnosis.problems());
       return fixed(
@@ -128,12 +134,12 @@ final class DiagnoseCommand extends Subcommand<ExitCode> {
     Diagnoses found = synchronizer.admin().reports().diagnoseAll();
     Instant now = call.now();
     List<WaitDiagnosis> inOrder =
-        SyncPointOrder.PROBLEMS.sort(found.points(), WaitDiagnosis::status, now);
+        SyncPointOrder.PROBLEMS.sort(found.points(), WaitDiagnosis::point, now);
     DiagnosesReport report =
         new DiagnosesReport(
             synchronizer.location(),
             now,
-            found.causes(),
+            found.explanations(),
             all ? Integer.MAX_VALUE : 1,
             inOrder,
             found.problems(),
@@ -141,7 +147,7 @@ final class DiagnoseCommand extends Subcommand<ExitCode> {
             call.verbose());
     call.print(report);
     if (inOrder.isEmpty()) {
-      call.printNote("No sync points in " + synchronizer.location());
+      call.printNote(call.noSyncPoints(synchronizer));
     }
     Set<Problem> problems = new LinkedHashSet<>();
     inOrder.forEach(diagnosis -> problems.addAll(diagnosis.problems()));
@@ -188,8 +194,13 @@ final class DiagnoseCommand extends Subcommand<ExitCode> {
   /** Reads a gather again if evidence about its workers has to be derived. */
   private static WaitDiagnosis withEvidence(AgentSynchronizer synchronizer, WaitDiagnosis found) {
     SyncStatus point = found.status();
-    return found.point().gather().isEmpty() || point.open() || point.missing().isEmpty()
+    return found.point().gather().isEmpty() || point.open() || found.point().missing().isEmpty()
         ? found
-        : synchronizer.gathers().status(point.syncId()).map(found::withGather).orElse(found);
+        : synchronizer
+            .gathers()
+            .status(point.syncId())
+            .filter(newest -> newest.point().generation() == point.generation())
+            .map(found::withGather)
+            .orElse(found);
   }
 }

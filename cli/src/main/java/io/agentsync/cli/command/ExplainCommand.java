@@ -11,13 +11,13 @@ import io.agentsync.cli.invocation.Subcommand;
 import io.agentsync.cli.live.ProgressReader;
 import io.agentsync.cli.render.ProgressMark;
 import io.agentsync.cli.render.StoryReport;
-import io.agentsync.model.AgentInfo;
-import io.agentsync.model.Cause;
-import io.agentsync.model.GatherStatus;
-import io.agentsync.model.StoreTimeline;
 import io.agentsync.model.SyncStory;
+import io.agentsync.model.report.AgentEntry;
+import io.agentsync.model.report.Explanation;
+import io.agentsync.model.report.ScopedName;
 import io.agentsync.model.report.Story;
 import io.agentsync.model.report.Survey;
+import io.agentsync.model.report.WaitHistory;
 import io.agentsync.model.report.WaitStatus;
 import java.io.IOException;
 import java.io.InputStream;
@@ -68,15 +68,17 @@ final class ExplainCommand extends Subcommand<ExitCode> {
                 CommandException.usage(
                     "explain needs the ID of a sync point; use -o html for a report on all sync points"));
     try (AgentSynchronizer synchronizer = call.open()) {
+      call.requireJob(synchronizer);
       String syncId = call.fullId(synchronizer, wanted.syncId());
       Story all =
           call.ask(synchronizer, syncId, () -> synchronizer.admin().reports().story(syncId));
       StoryReport report =
           new StoryReport(
               synchronizer.location(),
-              synchronizer.run(),
+              call.scope(),
               select(synchronizer, all.story(), wanted),
               all.succeeded(),
+              all.standing(),
               synchronizer.gathers().status(syncId));
       call.print(report);
       call.printProblems(report.problems());
@@ -91,20 +93,23 @@ final class ExplainCommand extends Subcommand<ExitCode> {
               .formatted(id.orElseThrow().syncId(), id.orElseThrow()));
     }
     try (AgentSynchronizer synchronizer = call.open()) {
+      call.requireJob(synchronizer);
       Optional<String> syncId = id.map(GenerationId::syncId);
       syncId.ifPresent(one -> call.ask(synchronizer, one, () -> synchronizer.admin().story(one)));
-      StoreTimeline timeline = synchronizer.admin().timeline(syncId);
+      WaitHistory timeline = synchronizer.admin().reports().timeline(syncId);
       Survey survey = synchronizer.admin().reports().survey();
-      List<Cause> open =
-          survey.causes().stream()
-              .filter(cause -> !cause.over() && syncId.map(cause.syncIds()::contains).orElse(true))
+      List<Explanation> open =
+          Explanation.stillRelevant(survey.explanations(), survey.points()).stream()
+              .filter(
+                  it ->
+                      !it.cause().over() && syncId.map(it.cause().syncIds()::contains).orElse(true))
               .toList();
-      List<GatherStatus> gathers =
+      List<WaitStatus> gathers =
           WaitStatus.gathers(
               survey.points().stream()
                   .filter(point -> syncId.map(point.status().syncId()::equals).orElse(true))
                   .toList());
-      List<AgentInfo> agents = agents(synchronizer, syncId, open, survey);
+      List<AgentEntry> agents = agents(synchronizer, syncId, open, survey);
       ProgressMark progress = new ProgressReader(synchronizer.admin(), call.now()).ofAgents(agents);
       call.write(
           new TimelinePage(
@@ -123,16 +128,25 @@ final class ExplainCommand extends Subcommand<ExitCode> {
   }
 
   /** Returns all registered agents, or those that participate in one sync point or hold it up. */
-  private static List<AgentInfo> agents(
-      AgentSynchronizer synchronizer, Optional<String> syncId, List<Cause> open, Survey survey) {
-    Set<String> involved = new HashSet<>();
-    open.forEach(cause -> involved.addAll(cause.agents()));
-    survey.points().stream()
-        .map(WaitStatus::status)
-        .filter(point -> syncId.equals(Optional.of(point.syncId())))
-        .forEach(point -> involved.addAll(point.required()));
-    return synchronizer.admin().agents().agents().stream()
-        .filter(agent -> syncId.isEmpty() || involved.contains(agent.agentId()))
+  private static List<AgentEntry> agents(
+      AgentSynchronizer synchronizer,
+      Optional<String> syncId,
+      List<Explanation> open,
+      Survey survey) {
+    Set<ScopedName> involved = new HashSet<>();
+    for (Explanation each : open) {
+      each.cause().agents().forEach(id -> involved.add(ScopedName.ofAgent(id, each.scope())));
+    }
+    for (WaitStatus point : survey.points()) {
+      if (syncId.equals(Optional.of(point.status().syncId()))) {
+        point
+            .status()
+            .required()
+            .forEach(id -> involved.add(ScopedName.ofAgent(id, point.scope())));
+      }
+    }
+    return synchronizer.admin().reports().agents().agents().stream()
+        .filter(agent -> syncId.isEmpty() || involved.contains(agent.name()))
         .toList();
   }
 

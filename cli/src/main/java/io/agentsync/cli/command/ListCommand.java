@@ -70,9 +70,10 @@ final class ListCommand extends Subcommand<ExitCode> {
       throw CommandException.usage("--limit must be at least 1, but is " + most());
     }
     try (AgentSynchronizer synchronizer = call.open()) {
+      call.requireJob(synchronizer);
       Survey survey = synchronizer.admin().reports().survey();
       Instant now = call.now();
-      List<WaitStatus> sorted = order.sort(survey.points(), survey.causes(), now);
+      List<WaitStatus> sorted = order.sort(survey.points(), survey.explanations(), now);
       boolean byProblems = order == SyncPointOrder.PROBLEMS;
       if (byProblems && call.forPeople()) {
         sorted = new BusyStore(sorted).openFirst(sorted);
@@ -82,7 +83,12 @@ final class ListCommand extends Subcommand<ExitCode> {
       boolean summarize = byProblems && states.isEmpty() && limit.isEmpty();
       ListReport list =
           new ListReport(
-              synchronizer.location(), now, survey.causes(), shown, survey.problems(), summarize);
+              synchronizer.location(),
+              now,
+              survey.explanations(),
+              shown,
+              survey.problems(),
+              summarize);
       call.print(list);
       if (shown.size() < matching.size()) {
         call.printNote(

@@ -4,10 +4,10 @@ import io.agentsync.cli.invocation.ExitCode;
 import io.agentsync.cli.invocation.Invocation;
 import io.agentsync.cli.render.BusyStore;
 import io.agentsync.cli.render.ListReport;
-import io.agentsync.model.Cause;
 import io.agentsync.model.Problem;
 import io.agentsync.model.SyncState;
-import io.agentsync.model.SyncStatus;
+import io.agentsync.model.report.Explanation;
+import io.agentsync.model.report.ScopedName;
 import io.agentsync.model.report.WaitStatus;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -22,7 +22,9 @@ record ListFooter(Invocation call, ListReport list) {
     if (list.points().isEmpty()) {
       call.printNote(ifEmpty);
     } else {
-      next().filter(point -> point.state() != SyncState.COMPLETED).ifPresent(this::hint);
+      next()
+          .filter(point -> point.status().state() != SyncState.COMPLETED && !point.calledOff())
+          .ifPresent(this::hint);
     }
     Set<Problem> problems = new LinkedHashSet<>(list.problems());
     problems.addAll(further);
@@ -30,24 +32,19 @@ record ListFooter(Invocation call, ListReport list) {
   }
 
   /** Returns the sync point with the worst cause, or else the first of the list. */
-  private Optional<SyncStatus> next() {
+  private Optional<WaitStatus> next() {
     return new BusyStore(list.points())
         .currentFirst(list.causes()).stream()
-            .flatMap(
-                cause ->
-                    list.points().stream()
-                        .map(WaitStatus::status)
-                        .filter(point -> isAt(point, cause)))
+            .flatMap(cause -> list.points().stream().filter(point -> isAt(point, cause)))
             .findFirst()
-            .or(() -> list.points().stream().map(WaitStatus::status).findFirst());
+            .or(() -> list.points().stream().findFirst());
   }
 
-  private static boolean isAt(SyncStatus point, Cause cause) {
-    return point.syncId().equals(cause.syncId()) && point.run().equals(cause.run());
+  private static boolean isAt(WaitStatus point, Explanation found) {
+    return point.name().equals(new ScopedName(found.cause().syncId(), found.scope()));
   }
 
-  private void hint(SyncStatus point) {
-    String run = point.run().map(name -> " --run " + name).orElse("");
-    call.printNext("diagnose " + point.syncId() + run);
+  private void hint(WaitStatus point) {
+    call.printNext("diagnose " + point.name().inCommand());
   }
 }

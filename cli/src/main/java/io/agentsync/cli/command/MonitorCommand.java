@@ -96,15 +96,26 @@ final class MonitorCommand extends Subcommand<ExitCode> {
     if (duration.filter(Duration::isZero).isPresent()) {
       throw CommandException.usage("--monitor-duration must be greater than zero");
     }
-    try (AgentSynchronizer synchronizer = call.open();
+    try (AgentSynchronizer synchronizer = openKnown();
         PollingThread polling =
             PollingThread.start(
                 new StorePoller(
-                    synchronizer, call::openRun, call.time(), listener(synchronizer.location())),
+                    synchronizer, call::openIn, call.time(), listener(synchronizer.location())),
                 new PollInterval(interval))) {
       return code(run(polling, synchronizer.location()));
     } finally {
       afterScreen.forEach(call::printError);
+    }
+  }
+
+  private AgentSynchronizer openKnown() {
+    AgentSynchronizer synchronizer = call.open();
+    try {
+      call.requireJob(synchronizer);
+      return synchronizer;
+    } catch (RuntimeException e) {
+      synchronizer.close();
+      throw e;
     }
   }
 

@@ -44,20 +44,23 @@ final class OverviewCommand extends Subcommand<ExitCode> {
   @Override
   public ExitCode call() {
     try (AgentSynchronizer synchronizer = call.open()) {
+      call.requireJob(synchronizer);
       Survey survey = synchronizer.admin().reports().survey();
       Instant now = call.now();
-      List<WaitStatus> points = SyncPointOrder.PROBLEMS.sort(survey.points(), survey.causes(), now);
+      List<WaitStatus> points =
+          SyncPointOrder.PROBLEMS.sort(survey.points(), survey.explanations(), now);
       ListReport list =
-          new ListReport(synchronizer.location(), now, survey.causes(), points, survey.problems());
+          new ListReport(
+              synchronizer.location(), now, survey.explanations(), points, survey.problems());
       ProgressMark progress =
-          new ProgressReader(synchronizer.admin(), call.now()).ofCauses(survey.causes());
+          new ProgressReader(synchronizer.admin(), call.now()).ofCauses(survey.explanations());
       StatsReport stats =
           StatsCommand.report(
               synchronizer,
-              synchronizer.admin().agents(),
-              survey.causes(),
+              synchronizer.admin().reports().agents(),
+              survey.explanations(),
               Optional.empty(),
-              WaitStatus.gathers(points),
+              points,
               call);
       call.print(new OverviewReport(stats, list, progress));
       return new ListFooter(call, list).print(call.noSyncPoints(synchronizer), stats.problems());

@@ -11,7 +11,9 @@ import io.agentsync.cli.render.ProgressMark;
 import io.agentsync.cli.render.RegistryReport;
 import io.agentsync.model.AgentInfo;
 import io.agentsync.model.AgentStatus;
-import io.agentsync.model.RegistrySurvey;
+import io.agentsync.model.report.AgentEntry;
+import io.agentsync.model.report.Roster;
+import io.agentsync.model.report.ScopedName;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -53,16 +55,20 @@ final class RegistryCommand extends Subcommand<ExitCode> {
   @Override
   public ExitCode call() {
     try (AgentSynchronizer synchronizer = call.open()) {
-      RegistrySurvey survey = synchronizer.admin().agents();
-      List<AgentInfo> shown = survey.agents().stream().filter(this::wanted).toList();
+      call.requireJob(synchronizer);
+      Roster survey = synchronizer.admin().reports().agents();
+      List<AgentEntry> shown = survey.agents().stream().filter(it -> wanted(it.info())).toList();
       ProgressMark progress = new ProgressReader(synchronizer.admin(), call.now()).ofAgents(shown);
       call.print(
           new RegistryReport(
               synchronizer.location(), call.now(), shown, progress, staleAfter, survey.problems()));
       if (shown.isEmpty()) {
         call.printNote(
-            "No %sagents in %s"
-                .formatted(survey.agents().isEmpty() ? "" : "matching ", synchronizer.location()));
+            "No %sagents in %s%s"
+                .formatted(
+                    survey.agents().isEmpty() ? "" : "matching ",
+                    call.scope().job().map("job %s of "::formatted).orElse(""),
+                    synchronizer.location()));
       }
       adviseOn(shown);
       return call.printProblems(survey.problems());
@@ -70,17 +76,17 @@ final class RegistryCommand extends Subcommand<ExitCode> {
   }
 
   /** Says what to do about the agents that {@code stats --check} reports. */
-  private void adviseOn(List<AgentInfo> agents) {
-    List<AgentInfo> unhealthy = agents.stream().filter(HealthCheck::isUnhealthy).toList();
+  private void adviseOn(List<AgentEntry> agents) {
+    List<AgentEntry> unhealthy = agents.stream().filter(HealthCheck::isUnhealthy).toList();
     if (!unhealthy.isEmpty()) {
-      String agent = unhealthy.get(0).agentId();
+      ScopedName agent = unhealthy.get(0).name();
       call.printNote(
           unhealthy.size() == 1
               ? "Check %s and restart it. If it is no longer needed, stop it and deregister it:"
-                  .formatted(agent)
+                  .formatted(agent.label())
               : "Check and restart the %d agents that have died, failed or gone silent. If an agent is no longer needed, stop it and deregister it, for example:"
                   .formatted(unhealthy.size()));
-      call.printNote(call.inCommands("  sync-diag deregister " + agent));
+      call.printNote(call.inCommands("  sync-diag deregister " + agent.inCommand()));
     }
   }
 

@@ -14,17 +14,17 @@ import io.agentsync.cli.render.ProgressMark;
 import io.agentsync.cli.stats.HealthSummary;
 import io.agentsync.cli.stats.NagiosLine;
 import io.agentsync.cli.stats.StatsReport;
+import io.agentsync.cli.text.ScopeOption;
 import io.agentsync.cli.text.TextEscaper;
 import io.agentsync.model.AgentSyncException;
-import io.agentsync.model.Cause;
-import io.agentsync.model.GatherStatus;
 import io.agentsync.model.Problem;
-import io.agentsync.model.RegistrySurvey;
 import io.agentsync.model.SyncStatistics;
 import io.agentsync.model.report.Diagnoses;
+import io.agentsync.model.report.Explanation;
 import io.agentsync.model.report.HealthProblem;
+import io.agentsync.model.report.Roster;
 import io.agentsync.model.report.Survey;
-import io.agentsync.model.report.WaitDiagnosis;
+import io.agentsync.model.report.WaitHistory;
 import io.agentsync.model.report.WaitStatus;
 import io.agentsync.model.text.ShellWord;
 import java.time.Duration;
@@ -95,23 +95,22 @@ final class StatsCommand extends Subcommand<Object> {
     }
     boolean checks = check || warnAfter.isPresent() || failAfter.isPresent();
     try (AgentSynchronizer synchronizer = call.open()) {
-      RegistrySurvey agents = synchronizer.admin().agents();
+      call.requireJob(synchronizer);
+      Roster agents = synchronizer.admin().reports().agents();
       Optional<Diagnoses> diagnosis =
           checks ? Optional.of(synchronizer.admin().reports().diagnoseAll()) : Optional.empty();
       Optional<List<HealthProblem>> checked = diagnosis.map(found -> unhealthy(found, agents));
-      List<Cause> causes;
-      List<GatherStatus> gathers;
+      List<Explanation> causes;
+      List<WaitStatus> points;
       if (diagnosis.isPresent()) {
-        causes = diagnosis.get().causes();
-        gathers =
-            WaitStatus.gathers(
-                diagnosis.get().points().stream().map(WaitDiagnosis::point).toList());
+        causes = diagnosis.get().explanations();
+        points = diagnosis.get().waits();
       } else {
         Survey survey = synchronizer.admin().reports().survey();
-        causes = survey.causes();
-        gathers = WaitStatus.gathers(survey.points());
+        causes = survey.explanations();
+        points = survey.points();
       }
-      StatsReport report = report(synchronizer, agents, causes, checked, gathers, call);
+      StatsReport report = report(synchronizer, agents, causes, checked, points, call);
       List<HealthProblem> unhealthy = checked.orElse(List.of());
       if (checks && call.quiet() && call.forPeople()) {
         printUnhealthy(synchronizer.location(), unhealthy);
@@ -123,7 +122,7 @@ final class StatsCommand extends Subcommand<Object> {
     }
   }
 
-  private List<HealthProblem> unhealthy(Diagnoses diagnosis, RegistrySurvey agents) {
+  private List<HealthProblem> unhealthy(Diagnoses diagnosis, Roster agents) {
     return health().problems(diagnosis, agents.agents());
   }
 
@@ -139,18 +138,21 @@ final class StatsCommand extends Subcommand<Object> {
     }
     if (!unhealthy.isEmpty()) {
       // Name the store, because the reader of the email will paste this into another shell.
-      call.printError("what to do: sync-diag --store %s diagnose".formatted(ShellWord.of(store)));
+      call.printError(
+          "what to do: sync-diag --store %s diagnose%s"
+              .formatted(ShellWord.of(store), ScopeOption.of(call.scope())));
     }
   }
 
   private int nagios() {
     NagiosLine line;
     try (AgentSynchronizer synchronizer = call.open()) {
+      call.requireJob(synchronizer);
       Diagnoses diagnosis = synchronizer.admin().reports().diagnoseAll();
-      RegistrySurvey agents = synchronizer.admin().agents();
+      Roster agents = synchronizer.admin().reports().agents();
       line =
           diagnosis.problems().isEmpty()
-              ? NagiosLine.of(unhealthy(diagnosis, agents), diagnosis.causes(), call.now())
+              ? NagiosLine.of(unhealthy(diagnosis, agents), diagnosis.explanations(), call.now())
               : NagiosLine.unknown(diagnosis.problems().get(0).path() + " cannot be read");
     } catch (AgentSyncException | CommandException e) {
       line = NagiosLine.unknown(String.valueOf(e.getMessage()));
@@ -167,26 +169,27 @@ final class StatsCommand extends Subcommand<Object> {
   /** Counts everything in the store. */
   static StatsReport report(
       AgentSynchronizer synchronizer,
-      RegistrySurvey agents,
-      List<Cause> causes,
+      Roster agents,
+      List<Explanation> causes,
       Optional<List<HealthProblem>> unhealthy,
-      List<GatherStatus> gathers,
+      List<WaitStatus> points,
       Invocation call) {
-    SyncStatistics generations = synchronizer.admin().statistics();
+    WaitHistory history = synchronizer.admin().reports().statistics();
+    SyncStatistics generations = history.statistics();
     Set<Problem> problems = new LinkedHashSet<>(generations.problems());
     problems.addAll(agents.problems());
     return new StatsReport(
         synchronizer.location(),
         call.now(),
-        generations,
+        history,
         agents,
         call.forPeople() ? roles(synchronizer, generations) : AgentRoles.NONE,
         call.format() == Format.PROMETHEUS
             ? new ProgressReader(synchronizer.admin(), call.now()).ofAgents(agents.agents())
             : ProgressMark.NONE,
-        causes,
+        Explanation.stillRelevant(causes, points),
         List.copyOf(problems),
         unhealthy,
-        gathers);
+        WaitStatus.gathers(points));
   }
 }

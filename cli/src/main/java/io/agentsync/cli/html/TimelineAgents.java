@@ -4,20 +4,20 @@ import io.agentsync.cli.render.ProgressMark;
 import io.agentsync.cli.render.StackLines;
 import io.agentsync.cli.text.TimeText;
 import io.agentsync.model.AgentActivity;
-import io.agentsync.model.AgentInfo;
 import io.agentsync.model.Liveness;
 import io.agentsync.model.ThreadEvidence;
+import io.agentsync.model.report.AgentEntry;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 
 /** The registered agents on the page, with their progress. Stalled agents come first. */
-record TimelineAgents(List<AgentInfo> agents, ProgressMark progress, Instant now) {
+record TimelineAgents(List<AgentEntry> agents, ProgressMark progress, Instant now) {
 
   private static final int SHOWN = 8;
 
   Html html() {
-    List<AgentInfo> sorted =
+    List<AgentEntry> sorted =
         agents.stream().sorted(Comparator.comparing(agent -> !progress.stalled(agent))).toList();
     return Html.section(
         "Progress",
@@ -25,31 +25,49 @@ record TimelineAgents(List<AgentInfo> agents, ProgressMark progress, Instant now
         Html.folded(sorted, SHOWN, "agent", this::row));
   }
 
-  private Html row(AgentInfo agent) {
+  private Html row(AgentEntry agent) {
     return Html.of(
         "<div class='agent'><b>%s</b><span%s>%s</span><div>%s%s%s</div></div>",
-        agent.agentId(),
+        agent.name().label(),
         progress.stalled(agent) ? new Html(" class='stalled'") : Html.NONE,
         state(agent),
-        agent.lastAction().orElse(""),
-        progress.evidence(agent).map(text -> Html.of("<p>%s</p>", text)).orElse(Html.NONE),
+        agent.info().lastAction().orElse(""),
         progress
-            .of(agent.agentId())
+            .around(agent)
+            .evidence(agent.info())
+            .map(text -> Html.of("<p>%s</p>", text))
+            .orElse(Html.NONE),
+        progress
+            .around(agent)
+            .of(agent.info().agentId())
             .flatMap(AgentActivity::thread)
-            .filter(thread -> progress.expectsProgress(agent) && StackLines.isBlocked(thread))
+            .filter(
+                thread ->
+                    progress.around(agent).expectsProgress(agent.info())
+                        && StackLines.isBlocked(thread))
             .map(TimelineAgents::stack)
             .orElse(Html.NONE));
   }
 
-  private String state(AgentInfo agent) {
-    String liveness = agent.liveness() == Liveness.ALIVE ? "" : agent.liveness() + ", ";
+  private String state(AgentEntry agent) {
+    if (agent.canceled()) {
+      return "its job was canceled";
+    }
+    String liveness =
+        agent.info().liveness() == Liveness.ALIVE ? "" : agent.info().liveness() + ", ";
     return liveness
         + agent
+            .info()
             .needs()
             .map(need -> "needs input: " + need)
-            .or(() -> progress.waitingAt(agent).map(syncId -> "waiting at " + syncId))
-            .or(() -> progress.phrase(agent))
-            .orElse("last seen " + TimeText.ago(agent.lastSeen(), now));
+            .or(
+                () ->
+                    progress
+                        .around(agent)
+                        .waitingAt(agent.info())
+                        .map(syncId -> "waiting at " + syncId))
+            .or(() -> progress.around(agent).phrase(agent.info()))
+            .orElse("last seen " + TimeText.ago(agent.info().lastSeen(), now));
   }
 
   private static Html stack(ThreadEvidence thread) {

@@ -5,10 +5,12 @@ import io.agentsync.cli.render.AgentRoles;
 import io.agentsync.cli.text.TimeText;
 import io.agentsync.model.Cause;
 import io.agentsync.model.CauseKind;
-import io.agentsync.model.FailedGeneration;
 import io.agentsync.model.Remedy;
-import io.agentsync.model.SyncStatistics;
+import io.agentsync.model.report.Explanation;
+import io.agentsync.model.report.WaitHistory;
+import io.agentsync.model.report.WaitHistory.Failed;
 import io.agentsync.model.text.Phrases;
+import io.agentsync.model.text.Scope;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -24,7 +26,7 @@ import java.util.stream.Stream;
  * @param open the causes of open waits, the worst first
  */
 record TimelineCauses(
-    List<Cause> open, SyncStatistics statistics, AgentRoles roles, List<TimelineEntry> entries) {
+    List<Explanation> open, WaitHistory history, AgentRoles roles, List<TimelineEntry> entries) {
 
   private static final int SHOWN = 4;
   private static final int MOST_PLACES = 3;
@@ -38,7 +40,7 @@ record TimelineCauses(
         Html.section(
             "Needs attention now",
             "Wait times are totals for all waiting agents. A wait with two causes counts toward both.",
-            cards(open.stream().filter(Cause::urgent).map(this::ofOpenWaits).toList())),
+            cards(open.stream().filter(it -> it.cause().urgent()).map(this::ofOpenWaits).toList())),
         Html.section(
             "Past failures",
             "Sorted by time lost: the total that all agents spent waiting, up to the deadline.",
@@ -49,12 +51,16 @@ record TimelineCauses(
             Html.of(
                 "%s%s",
                 cards(
-                    open.stream().filter(cause -> !cause.urgent()).map(this::ofOpenWaits).toList()),
+                    open.stream()
+                        .filter(it -> !it.cause().urgent())
+                        .map(this::ofOpenWaits)
+                        .toList()),
                 stragglers())));
   }
 
-  private Card ofOpenWaits(Cause cause) {
-    List<TimelineEntry> waits = entriesOf(cause).toList();
+  private Card ofOpenWaits(Explanation found) {
+    Cause cause = found.cause();
+    List<TimelineEntry> waits = entriesOf(cause, found.scope()).toList();
     return new Card(
         cause.urgent() ? Style.STUCK : Style.OPEN,
         cause,
@@ -65,12 +71,11 @@ record TimelineCauses(
   }
 
   private List<Card> ofFailures() {
-    Map<Object, List<FailedGeneration>> alike = new LinkedHashMap<>();
-    Comparator<FailedGeneration> byEnd =
-        Comparator.comparing(failure -> failure.cause().since().orElse(Instant.MIN));
-    for (FailedGeneration failure :
-        statistics.failures().stream().sorted(byEnd.reversed()).toList()) {
-      Cause cause = failure.cause();
+    Map<Object, List<Failed>> alike = new LinkedHashMap<>();
+    Comparator<Failed> byEnd =
+        Comparator.comparing(failure -> failure.generation().cause().since().orElse(Instant.MIN));
+    for (Failed failure : history.failures().stream().sorted(byEnd.reversed()).toList()) {
+      Cause cause = failure.generation().cause();
       // The reason of an abort is in its evidence.
       String reason = cause.kind() == CauseKind.ABORTED ? cause.evidence() : "";
       alike
@@ -84,29 +89,31 @@ record TimelineCauses(
         .toList();
   }
 
-  private Card ofAlike(List<FailedGeneration> failures) {
+  private Card ofAlike(List<Failed> failures) {
     return new Card(
         Style.FAILED,
-        failures.get(0).cause(),
-        failures.stream().map(FailedGeneration::cost).reduce(Duration.ZERO, Duration::plus),
+        failures.get(0).generation().cause(),
+        failures.stream().map(it -> it.generation().cost()).reduce(Duration.ZERO, Duration::plus),
         failures.stream().map(this::place).toList());
   }
 
-  private Html place(FailedGeneration failure) {
-    Cause cause = failure.cause();
-    return entriesOf(cause)
-        .filter(entry -> entry.times().number() == failure.number())
+  private Html place(Failed failure) {
+    Cause cause = failure.generation().cause();
+    return entriesOf(cause, failure.scope())
+        .filter(entry -> entry.times().number() == failure.generation().number())
         .findFirst()
         .map(TimelineEntry::link)
         .orElseGet(
             () ->
                 Html.of(
                     "<span>%s</span>",
-                    TimelineEntry.name(cause.syncId(), failure.number(), cause.run())));
+                    TimelineEntry.name(
+                        cause.syncId(), failure.generation().number(), failure.scope())));
   }
 
-  private Stream<TimelineEntry> entriesOf(Cause cause) {
-    return entries.stream().filter(entry -> entry.causes().contains(cause));
+  private Stream<TimelineEntry> entriesOf(Cause cause, Scope scope) {
+    return entries.stream()
+        .filter(entry -> entry.scope().equals(scope) && entry.causes().contains(cause));
   }
 
   private static Html cards(List<Card> cards) {
@@ -157,7 +164,7 @@ record TimelineCauses(
 
   private Html stragglers() {
     return Html.folded(
-        roles.group(statistics.stragglers()),
+        roles.group(history.statistics().stragglers()),
         SHOWN,
         "agent",
         last ->

@@ -90,7 +90,7 @@ final class TimelineChart {
           default -> Style.ABSENT;
         };
     String missing = entry.times().outcome().isPresent() ? " was missing" : " is missing";
-    for (String agent : entry.times().missing()) {
+    for (String agent : entry.missing()) {
       marks.put(agent, new Mark(entry, entry.from(), absence, agent + missing));
     }
     return marks;
@@ -120,6 +120,7 @@ final class TimelineChart {
 
   private static String meaning(Style style) {
     return switch (style) {
+      case CANCELED -> "canceled or abandoned";
       case GOOD -> "successful wait";
       case LAST -> "arrived last";
       case OPEN -> "waiting";

@@ -3,26 +3,37 @@ package io.agentsync.cli.html;
 import io.agentsync.cli.text.TimeText;
 import io.agentsync.model.Cause;
 import io.agentsync.model.GenerationTimes;
+import io.agentsync.model.report.ScopedName;
+import io.agentsync.model.report.WaitStatus.Standing;
 import io.agentsync.model.text.Phrases;
+import io.agentsync.model.text.Scope;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
+import java.util.Set;
 
 /**
  * One generation on the page: a line that opens to its causes and the waits of its agents.
  *
  * @param index its place among all entries, by which links find it
  */
-record TimelineEntry(int index, GenerationTimes times, List<Cause> causes, Instant now) {
+record TimelineEntry(
+    int index,
+    GenerationTimes times,
+    Scope scope,
+    Standing standing,
+    List<Cause> causes,
+    Instant now) {
 
   /** Keeps the page of a large team small enough to email. */
   private static final int FIRST_AND_LAST = 6;
 
   /** The styles of marks. Where marks overlap, the later style wins: the present over the past. */
   enum Style {
+    CANCELED,
     GOOD,
     LAST,
     OPEN,
@@ -35,7 +46,15 @@ record TimelineEntry(int index, GenerationTimes times, List<Cause> causes, Insta
     MISSING
   }
 
+  /** Returns the missing agents, unless they were no longer needed. */
+  Set<String> missing() {
+    return standing == Standing.ORDINARY ? times.missing() : Set.of();
+  }
+
   Style style() {
+    if (standing.calledOff()) {
+      return Style.CANCELED;
+    }
     return times
         .outcome()
         .map(outcome -> outcome.success() ? Style.GOOD : Style.FAILED)
@@ -52,11 +71,11 @@ record TimelineEntry(int index, GenerationTimes times, List<Cause> causes, Insta
   }
 
   String name() {
-    return name(times.syncId(), times.number(), times.run());
+    return name(times.syncId(), times.number(), scope);
   }
 
-  static String name(String syncId, long number, Optional<String> run) {
-    return syncId + "#" + number + run.map(name -> " (run " + name + ")").orElse("");
+  static String name(String syncId, long number, Scope scope) {
+    return new ScopedName(syncId + "#" + number, scope).label();
   }
 
   Html link() {
@@ -65,6 +84,9 @@ record TimelineEntry(int index, GenerationTimes times, List<Cause> causes, Insta
 
   /** Returns how the generation ended, and why. */
   String result() {
+    if (standing.calledOff()) {
+      return standing.name().toLowerCase(Locale.ROOT);
+    }
     return times
             .outcome()
             .map(outcome -> outcome + " after ")
@@ -86,16 +108,16 @@ record TimelineEntry(int index, GenerationTimes times, List<Cause> causes, Insta
     return Html.of(
         "<details class='generation %s'><summary><b>%s</b> %s <time>%s</time></summary><div id='g%d'>%s<p><b>Wait times at %s</b></p><div class='waits'>%s</div>%s</div></details>",
         style(),
-        name("", times.number(), times.run()),
+        name("", times.number(), scope),
         result(),
         TimeText.date(from()),
         index,
         Html.each(causes, this::note),
         times.syncId(),
         waits(),
-        times.missing().isEmpty()
+        missing().isEmpty()
             ? Html.NONE
-            : Html.of("<p><b>Missing:</b> %s</p>", Phrases.list(times.missing())));
+            : Html.of("<p><b>Missing:</b> %s</p>", Phrases.list(missing())));
   }
 
   /** The heading names only the first cause, so the evidence for any other has to name its own. */

@@ -5,6 +5,8 @@ import io.agentsync.cli.render.SyncPointMark;
 import io.agentsync.model.GatherStatus;
 import io.agentsync.model.SyncStatus;
 import io.agentsync.model.WorkerFailure;
+import io.agentsync.model.report.WaitStatus;
+import io.agentsync.model.report.WaitStatus.Standing;
 import io.agentsync.model.text.Phrases;
 import java.time.Instant;
 import java.util.Comparator;
@@ -13,7 +15,7 @@ import java.util.Locale;
 import java.util.Set;
 
 /** The gathers on the page that are open or have something to report, the latest first. */
-record TimelineGathers(List<GatherStatus> gathers, Instant now) {
+record TimelineGathers(List<WaitStatus> gathers, Instant now) {
 
   private static final int SHOWN = 4;
 
@@ -21,10 +23,12 @@ record TimelineGathers(List<GatherStatus> gathers, Instant now) {
   private static final int MOST = 50;
 
   Html html() {
-    List<GatherStatus> notable =
+    List<WaitStatus> notable =
         gathers.stream()
-            .filter(TimelineGathers::notable)
-            .sorted(Comparator.comparing(GatherStatus::changedAt).reversed())
+            .filter(it -> it.standing() != Standing.CANCELED && notable(it.gather().orElseThrow()))
+            .sorted(
+                Comparator.comparing((WaitStatus it) -> it.gather().orElseThrow().changedAt())
+                    .reversed())
             .toList();
     return Html.section(
         "Gathers",
@@ -43,20 +47,23 @@ record TimelineGathers(List<GatherStatus> gathers, Instant now) {
         || gather.unnamed() > 0;
   }
 
-  private Html card(GatherStatus gather) {
+  private Html card(WaitStatus wait) {
+    GatherStatus gather = wait.gather().orElseThrow();
     SyncStatus point = gather.point();
     GatherPhrases text = new GatherPhrases(gather);
-    boolean awaits = point.open() && (!point.missing().isEmpty() || gather.unnamed() > 0);
+    boolean awaits = point.open() && (!wait.missing().isEmpty() || wait.unnamed() > 0);
     return Html.of(
         "<article class='%s'><h3>%s</h3><dl>%s%s%s%s%s</dl></article>",
-        point
-            .outcome()
-            .map(it -> it.success() ? TimelineEntry.Style.GOOD : TimelineEntry.Style.FAILED)
-            .orElse(TimelineEntry.Style.OPEN),
-        Phrases.inRun(point.syncId(), point.run()) + ": " + text.summary(),
+        wait.calledOff()
+            ? TimelineEntry.Style.CANCELED
+            : point
+                .outcome()
+                .map(it -> it.success() ? TimelineEntry.Style.GOOD : TimelineEntry.Style.FAILED)
+                .orElse(TimelineEntry.Style.OPEN),
+        wait.name().label() + ": " + text.summary(),
         item(
             "State",
-            SyncPointMark.of(point, now).word(point)
+            SyncPointMark.of(wait, now).word(point)
                 + (text.uncollected() ? "; no lead has collected the deliveries" : "")),
         awaits ? item("Awaited", GatherPhrases.missing(gather, point, SHOWN)) : Html.NONE,
         failures(gather),

@@ -4,15 +4,17 @@ import io.agentsync.cli.render.AgentRoles;
 import io.agentsync.cli.render.ProgressMark;
 import io.agentsync.cli.text.JsonFields;
 import io.agentsync.cli.text.TimeText;
-import io.agentsync.model.AgentInfo;
 import io.agentsync.model.Cause;
 import io.agentsync.model.FailedGeneration;
-import io.agentsync.model.GatherStatus;
 import io.agentsync.model.GenerationTimes;
-import io.agentsync.model.StoreTimeline;
 import io.agentsync.model.SyncState;
 import io.agentsync.model.SyncStatistics;
+import io.agentsync.model.report.AgentEntry;
+import io.agentsync.model.report.Explanation;
+import io.agentsync.model.report.WaitHistory;
+import io.agentsync.model.report.WaitStatus;
 import io.agentsync.model.text.Phrases;
+import io.agentsync.model.text.Scope;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -36,20 +38,27 @@ public record TimelinePage(
     String template,
     String title,
     Instant now,
-    StoreTimeline timeline,
-    List<Cause> open,
-    List<AgentInfo> agents,
+    WaitHistory timeline,
+    List<Explanation> open,
+    List<AgentEntry> agents,
     AgentRoles roles,
     ProgressMark progress,
-    List<GatherStatus> gathers) {
+    List<WaitStatus> gathers) {
 
   private static final int PROBLEMS_SHOWN = 3;
 
   /** Returns the page. */
   public String text() {
     List<TimelineEntry> entries = new ArrayList<>();
-    for (GenerationTimes times : timeline.generations()) {
-      entries.add(new TimelineEntry(entries.size(), times, causes(times), now));
+    for (WaitHistory.Timed each : timeline.timeline()) {
+      entries.add(
+          new TimelineEntry(
+              entries.size(),
+              each.times(),
+              each.scope(),
+              each.standing(),
+              causes(each.times(), each.scope()),
+              now));
     }
     Map<String, Html> parts =
         Map.of(
@@ -58,7 +67,7 @@ public record TimelinePage(
             "{verdict}",
             Html.of("%s", verdict()),
             "{urgency}",
-            new Html(open.stream().anyMatch(Cause::urgent) ? "STUCK" : ""),
+            new Html(open.stream().anyMatch(it -> it.cause().urgent()) ? "STUCK" : ""),
             "{range}",
             range(entries),
             "{numbers}",
@@ -66,7 +75,7 @@ public record TimelinePage(
             "{problems}",
             problems(),
             "{causes}",
-            new TimelineCauses(open, timeline.statistics(), roles, entries).html(),
+            new TimelineCauses(open, timeline, roles, entries).html(),
             "{gathers}",
             new TimelineGathers(gathers, now).html(),
             "{agents}",
@@ -83,23 +92,22 @@ public record TimelinePage(
     return page.toString();
   }
 
-  private List<Cause> causes(GenerationTimes times) {
+  private List<Cause> causes(GenerationTimes times, Scope scope) {
     Stream<Cause> candidates =
         times.outcome().isEmpty()
-            ? open.stream()
-            : timeline.statistics().failures().stream()
+            ? open.stream().filter(it -> it.scope().equals(scope)).map(Explanation::cause)
+            : timeline.failures().stream()
+                .filter(it -> it.scope().equals(scope))
+                .map(WaitHistory.Failed::generation)
                 .filter(failure -> failure.number() == times.number())
                 .map(FailedGeneration::cause)
                 .filter(cause -> cause.since().equals(times.endedAt()));
-    return candidates
-        .filter(
-            cause -> cause.run().equals(times.run()) && cause.syncIds().contains(times.syncId()))
-        .toList();
+    return candidates.filter(cause -> cause.syncIds().contains(times.syncId())).toList();
   }
 
   private String verdict() {
     SyncStatistics all = timeline.statistics();
-    long urgent = open.stream().filter(Cause::urgent).count();
+    long urgent = open.stream().filter(it -> it.cause().urgent()).count();
     List<String> parts = new ArrayList<>();
     if (urgent > 0) {
       parts.add(urgent + (urgent == 1 ? " problem needs" : " problems need") + " attention now");
@@ -115,7 +123,8 @@ public record TimelinePage(
   }
 
   private Html range(List<TimelineEntry> entries) {
-    if (timeline.statistics().total() == timeline.statistics().in(SyncState.READY)) {
+    if (entries.isEmpty()
+        && timeline.statistics().total() == timeline.statistics().in(SyncState.READY)) {
       return Html.of("No agent has arrived yet.");
     }
     return Html.of(
@@ -136,6 +145,9 @@ public record TimelinePage(
     numbers.put("completed", all.in(SyncState.COMPLETED));
     numbers.put("failed", all.in(SyncState.ERROR));
     numbers.put("waiting", all.in(SyncState.SYNCING));
+    if (timeline.canceled() > 0) {
+      numbers.put("canceled", timeline.canceled());
+    }
     all.waits()
         .ifPresent(
             waits -> {

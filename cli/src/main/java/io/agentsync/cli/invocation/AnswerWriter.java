@@ -29,8 +29,7 @@ record AnswerWriter(Console console, GlobalOptions options) {
       case PLAIN -> write(report.plain());
       case JSON -> writeJson(List.of(report.json()));
       case JSONL -> writeJson(report.jsonLines());
-      case PROMETHEUS ->
-          write(report.metrics(options.scope(console).run()).lines());
+      case PROMETHEUS -> write(report.metrics(options.scope(console)).lines());
       case NAGIOS, HTML -> throw new IllegalStateException("not the form of a report");
     }
   }

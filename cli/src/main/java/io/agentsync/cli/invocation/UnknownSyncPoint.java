@@ -1,11 +1,14 @@
 package io.agentsync.cli.invocation;
 
 import io.agentsync.AgentSynchronizer;
+import io.agentsync.cli.text.ScopeOption;
 import io.agentsync.model.NearNames;
 import io.agentsync.model.StoreSurvey;
 import io.agentsync.model.SyncStatus;
+import io.agentsync.model.report.WaitStatus;
+import io.agentsync.model.text.Phrases;
+import io.agentsync.model.text.Scope;
 import java.util.List;
-import java.util.Optional;
 
 /**
  * Builds the error message for a sync point that does not exist. The message suggests the same ID
@@ -16,10 +19,10 @@ record UnknownSyncPoint(Invocation call, AgentSynchronizer synchronizer, String 
   private static final int MOST_RUNS = 3;
 
   String line() {
-    List<SyncStatus> elsewhere = synchronizer.admin().findInAllRuns(syncId);
+    List<WaitStatus> elsewhere = synchronizer.admin().reports().findInAllRuns(syncId);
     if (!elsewhere.isEmpty()) {
       return "no sync point named \"%s\" %s%s"
-          .formatted(syncId, here(), elsewhere(elsewhere.stream().map(SyncStatus::run).toList()));
+          .formatted(syncId, here(), elsewhere(elsewhere.stream().map(WaitStatus::scope).toList()));
     }
     StoreSurvey survey = synchronizer.admin().survey();
     call.printProblems(survey.problems());
@@ -28,7 +31,9 @@ record UnknownSyncPoint(Invocation call, AgentSynchronizer synchronizer, String 
             syncId, survey.syncPoints().stream().map(SyncStatus::syncId).distinct().toList());
     String hint =
         near.isEmpty()
-            ? call.inCommands("; run `sync-diag list` to see all sync points")
+            ? call.inCommands(
+                "; run `sync-diag list%s` to see all sync points"
+                    .formatted(call.scope().isJob() ? ScopeOption.of(call.scope()) : ""))
             : NearNames.question(near);
     return "no sync point named \"%s\" %s%s".formatted(syncId, here(), hint);
   }
@@ -50,19 +55,23 @@ record UnknownSyncPoint(Invocation call, AgentSynchronizer synchronizer, String 
   private String here() {
     return synchronizer
         .run()
-        .map(run -> "in run %s of %s".formatted(run, synchronizer.location()))
+        .map(run -> "in %s %s of %s".formatted(call.scope().noun(), run, synchronizer.location()))
         .orElse("in " + synchronizer.location());
   }
 
-  private String elsewhere(List<Optional<String>> runs) {
-    List<String> named = runs.stream().flatMap(Optional::stream).sorted().toList();
+  private String elsewhere(List<Scope> scopes) {
+    List<Scope> named = scopes.stream().filter(it -> it.run().isPresent()).toList();
     if (named.isEmpty()) {
-      return "; it exists outside any run, so retry without " + call.runNamedBy();
+      return "; it exists outside any %s, so retry without %s"
+          .formatted(call.scope().noun(), call.runNamedBy());
     }
     String options =
-        String.join(" or ", named.stream().limit(MOST_RUNS).map(run -> "--run " + run).toList());
-    return named.size() == 1
-        ? "; it exists in run %s, so use %s".formatted(named.get(0), options)
-        : "; it exists in %d runs, so use %s".formatted(named.size(), options);
+        String.join(" or", named.stream().limit(MOST_RUNS).map(ScopeOption::of).toList());
+    long jobs = named.stream().filter(Scope::isJob).count();
+    String where =
+        named.size() == 1
+            ? named.get(0).noun() + " " + named.get(0).run().orElseThrow()
+            : Phrases.counts(jobs, "job", named.size() - jobs, "run");
+    return "; it exists in %s, so use%s".formatted(where, options);
   }
 }

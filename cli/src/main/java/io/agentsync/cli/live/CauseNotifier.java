@@ -2,6 +2,7 @@ package io.agentsync.cli.live;
 
 import io.agentsync.admin.NewCauses;
 import io.agentsync.cli.monitor.PollResult;
+import io.agentsync.cli.text.ScopeOption;
 import io.agentsync.internal.machine.UserShell;
 import io.agentsync.model.Cause;
 import io.agentsync.model.Remedy;
@@ -14,7 +15,6 @@ import java.io.OutputStream;
 import java.lang.ProcessBuilder.Redirect;
 import java.time.Duration;
 import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
@@ -49,10 +49,7 @@ public final class CauseNotifier {
     if (!(result instanceof PollResult.Snapshot snapshot)) {
       return;
     }
-    Set<Cause> news = Set.copyOf(causes.among(snapshot.survey().causes(), snapshot.at()));
-    snapshot.survey().explanations().stream()
-        .filter(it -> news.contains(it.cause()))
-        .forEach(this::run);
+    causes.amongExplanations(snapshot.survey().explanations(), snapshot.at()).forEach(this::run);
   }
 
   private void run(Explanation found) {
@@ -63,8 +60,7 @@ public final class CauseNotifier {
     Map<String, String> environment = shell.environment();
     UserEnvironment.restore(environment);
     environment.put("AGENT_SYNC_STORE", store);
-    environment.remove("AGENT_SYNC_RUN");
-    cause.run().ifPresent(run -> environment.put("AGENT_SYNC_RUN", run));
+    ScopeOption.export(found.scope(), environment);
     environment.put("CAUSE", SHELL.inert(cause.message()));
     environment.put("CAUSE_KIND", cause.kind().name());
     environment.put("CAUSE_AGENTS", String.join(" ", cause.agents()));

@@ -1,7 +1,7 @@
 package io.agentsync.cli.live;
 
 import io.agentsync.cli.monitor.PollResult;
-import io.agentsync.cli.monitor.SyncPointId;
+import io.agentsync.model.report.ScopedName;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -13,17 +13,17 @@ import java.util.function.Function;
  */
 public final class PollingThread implements AutoCloseable {
 
-  private final Function<Optional<SyncPointId>, PollResult> poll;
+  private final Function<Optional<ScopedName>, PollResult> poll;
   private final PollInterval pollInterval;
   private Optional<PollResult> result = Optional.empty();
   private Optional<Throwable> failure = Optional.empty();
-  private Optional<SyncPointId> focus = Optional.empty();
+  private Optional<ScopedName> focus = Optional.empty();
   private Duration interval;
   private boolean urgent;
   private boolean closed;
 
   private PollingThread(
-      Function<Optional<SyncPointId>, PollResult> poll, PollInterval pollInterval) {
+      Function<Optional<ScopedName>, PollResult> poll, PollInterval pollInterval) {
     this.poll = poll;
     this.pollInterval = pollInterval;
     this.interval = pollInterval.interval(Duration.ZERO);
@@ -35,7 +35,7 @@ public final class PollingThread implements AutoCloseable {
   }
 
   static PollingThread start(
-      Function<Optional<SyncPointId>, PollResult> poll, PollInterval pollInterval) {
+      Function<Optional<ScopedName>, PollResult> poll, PollInterval pollInterval) {
     PollingThread polling = new PollingThread(poll, pollInterval);
     Thread thread = new Thread(polling::run, "sync-diag-poll");
     thread.setDaemon(true);
@@ -62,7 +62,7 @@ public final class PollingThread implements AutoCloseable {
   }
 
   /** Selects the sync point to diagnose. A new selection is read immediately. */
-  synchronized void focus(Optional<SyncPointId> point) {
+  synchronized void focus(Optional<ScopedName> point) {
     if (!focus.equals(point)) {
       focus = point;
       urgent = point.isPresent();
@@ -83,7 +83,7 @@ public final class PollingThread implements AutoCloseable {
 
   private void run() {
     try {
-      Optional<Optional<SyncPointId>> target = nextTarget();
+      Optional<Optional<ScopedName>> target = nextTarget();
       while (target.isPresent()) {
         long start = System.nanoTime();
         PollResult next = poll.apply(target.get());
@@ -98,7 +98,7 @@ public final class PollingThread implements AutoCloseable {
   }
 
   /** Returns the selection for the next read; empty if the thread should end. */
-  private synchronized Optional<Optional<SyncPointId>> nextTarget() {
+  private synchronized Optional<Optional<ScopedName>> nextTarget() {
     urgent = false;
     return closed ? Optional.empty() : Optional.of(focus);
   }

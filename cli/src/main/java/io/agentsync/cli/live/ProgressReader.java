@@ -3,47 +3,60 @@ package io.agentsync.cli.live;
 import io.agentsync.admin.StoreAdmin;
 import io.agentsync.cli.render.ProgressMark;
 import io.agentsync.model.AgentActivity;
-import io.agentsync.model.AgentInfo;
-import io.agentsync.model.Cause;
+import io.agentsync.model.report.AgentEntry;
+import io.agentsync.model.report.Explanation;
+import io.agentsync.model.report.ScopedName;
 import io.agentsync.model.report.WaitDiagnosis;
+import io.agentsync.model.text.Scope;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /** Reads the progress of the agents that a report is about to show. */
 public record ProgressReader(StoreAdmin admin, Instant now) {
 
-  public ProgressMark ofAgents(Collection<AgentInfo> agents) {
-    return read(agents.stream().map(AgentInfo::agentId).toList());
+  public ProgressMark ofAgents(Collection<AgentEntry> agents) {
+    return read(agents.stream().map(AgentEntry::name).toList());
   }
 
   /** Reads the progress of the registered participants, and of the agents behind the causes. */
   public ProgressMark ofDiagnoses(List<WaitDiagnosis> diagnoses) {
-    Set<String> ids = new HashSet<>();
+    Set<ScopedName> ids = new HashSet<>();
     for (WaitDiagnosis diagnosis : diagnoses) {
       diagnosis.participants().stream()
           .filter(participant -> participant.registered().isPresent())
-          .forEach(participant -> ids.add(participant.agent()));
-      diagnosis.causes().forEach(cause -> ids.addAll(cause.agents()));
+          .forEach(
+              participant ->
+                  ids.add(ScopedName.ofAgent(participant.agent(), diagnosis.point().scope())));
+      ids.addAll(agentsOf(diagnosis.explanations()));
     }
     return read(ids);
   }
 
   /** Reads the activities of the agents behind the causes, but not where agents are waiting. */
-  public ProgressMark ofCauses(List<Cause> causes) {
-    Set<String> ids = new HashSet<>();
-    causes.forEach(cause -> ids.addAll(cause.agents()));
-    return new ProgressMark(now, admin.activities(ids), Map.of());
+  public ProgressMark ofCauses(List<Explanation> causes) {
+    return new ProgressMark(
+        now, admin.reports().activities(agentsOf(causes)), Map.of(), Scope.NONE);
   }
 
-  private ProgressMark read(Collection<String> ids) {
-    Map<String, AgentActivity> activities = admin.activities(ids);
+  private static List<ScopedName> agentsOf(List<Explanation> causes) {
+    return causes.stream()
+        .flatMap(it -> it.cause().agents().stream().map(id -> ScopedName.ofAgent(id, it.scope())))
+        .distinct()
+        .toList();
+  }
+
+  private ProgressMark read(Collection<ScopedName> ids) {
+    Map<ScopedName, AgentActivity> activities = admin.reports().activities(ids);
+    Set<Scope> registries =
+        activities.keySet().stream().map(ScopedName::scope).collect(Collectors.toSet());
     // Finding the waits reads every sync point, which a store without agents should not pay for.
     return activities.isEmpty()
         ? ProgressMark.NONE
-        : new ProgressMark(now, activities, admin.waitingAgents());
+        : new ProgressMark(now, activities, admin.reports().waitingAgents(registries), Scope.NONE);
   }
 }

@@ -2,15 +2,16 @@ package io.agentsync.cli.live;
 
 import io.agentsync.AgentSynchronizer;
 import io.agentsync.cli.monitor.PollResult;
-import io.agentsync.cli.monitor.SyncPointId;
 import io.agentsync.cli.render.ProgressMark;
-import io.agentsync.model.AgentInfo;
 import io.agentsync.model.AgentSyncException;
 import io.agentsync.model.Problem;
 import io.agentsync.model.StoreException;
 import io.agentsync.model.TimeSource;
+import io.agentsync.model.report.AgentEntry;
+import io.agentsync.model.report.ScopedName;
 import io.agentsync.model.report.Survey;
 import io.agentsync.model.report.WaitDiagnosis;
+import io.agentsync.model.text.Scope;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -20,7 +21,7 @@ import java.util.function.Function;
 public final class StorePoller {
 
   private final AgentSynchronizer synchronizer;
-  private final Function<String, AgentSynchronizer> openRun;
+  private final Function<Scope, AgentSynchronizer> openIn;
   private final TimeSource time;
   private final Consumer<PollResult> listener;
   private boolean existed;
@@ -28,27 +29,27 @@ public final class StorePoller {
   /**
    * Reads a store.
    *
-   * @param openRun opens the same store for one of its runs
+   * @param openIn opens the same store for one of its runs or jobs
    * @param listener receives each result
    */
   public StorePoller(
       AgentSynchronizer synchronizer,
-      Function<String, AgentSynchronizer> openRun,
+      Function<Scope, AgentSynchronizer> openIn,
       TimeSource time,
       Consumer<PollResult> listener) {
     this.synchronizer = synchronizer;
-    this.openRun = openRun;
+    this.openIn = openIn;
     this.time = time;
     this.listener = listener;
   }
 
-  PollResult poll(Optional<SyncPointId> focus) {
+  PollResult poll(Optional<ScopedName> focus) {
     PollResult result = read(focus);
     listener.accept(result);
     return result;
   }
 
-  private PollResult read(Optional<SyncPointId> focus) {
+  private PollResult read(Optional<ScopedName> focus) {
     try {
       Survey survey = synchronizer.admin().reports().survey();
       // Checked after reading: a store that vanishes meanwhile would seem empty.
@@ -58,7 +59,7 @@ public final class StorePoller {
       }
       existed = exists;
       Optional<WaitDiagnosis> diagnosis = focus.flatMap(this::diagnose);
-      List<AgentInfo> agents = synchronizer.admin().agents().agents();
+      List<AgentEntry> agents = synchronizer.admin().reports().agents().agents();
       ProgressMark progress =
           new ProgressReader(synchronizer.admin(), time.now().wall()).ofAgents(agents);
       return new PollResult.Snapshot(time.now().wall(), survey, agents, progress, diagnosis);
@@ -73,12 +74,12 @@ public final class StorePoller {
     return new PollResult.Failure(time.now().wall(), new Problem(synchronizer.location(), reason));
   }
 
-  private Optional<WaitDiagnosis> diagnose(SyncPointId point) {
-    if (point.run().isEmpty() || point.run().equals(synchronizer.run())) {
-      return diagnose(synchronizer, point.syncId());
+  private Optional<WaitDiagnosis> diagnose(ScopedName point) {
+    if (point.scope().equals(synchronizer.admin().scope())) {
+      return diagnose(synchronizer, point.id());
     }
-    try (AgentSynchronizer ofRun = openRun.apply(point.run().get())) {
-      return diagnose(ofRun, point.syncId());
+    try (AgentSynchronizer ofRun = openIn.apply(point.scope())) {
+      return diagnose(ofRun, point.id());
     }
   }
 

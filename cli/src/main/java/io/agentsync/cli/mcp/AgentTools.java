@@ -12,18 +12,17 @@ import io.agentsync.cli.render.SyncPointOrder;
 import io.agentsync.cli.text.JsonFields;
 import io.agentsync.cli.text.TextStyle;
 import io.agentsync.model.AgentConflictException;
-import io.agentsync.model.AgentInfo;
 import io.agentsync.model.AgentSyncException;
-import io.agentsync.model.Cause;
 import io.agentsync.model.InvalidRequestException;
 import io.agentsync.model.Liveness;
 import io.agentsync.model.Problem;
-import io.agentsync.model.RegistrySurvey;
 import io.agentsync.model.SyncRepair;
 import io.agentsync.model.TimeSource;
+import io.agentsync.model.report.AgentEntry;
 import io.agentsync.model.report.CheckIns;
 import io.agentsync.model.report.Diagnoses;
 import io.agentsync.model.report.Explanation;
+import io.agentsync.model.report.Roster;
 import io.agentsync.model.report.Survey;
 import io.agentsync.model.report.WaitDiagnosis;
 import io.agentsync.model.report.WaitRepair;
@@ -173,14 +172,16 @@ final class AgentTools {
   private String status() {
     Instant now = now();
     Survey points = synchronizer.admin().reports().survey();
-    List<Cause> causes = Explanation.causes(CheckIns.optional(points.explanations()));
+    List<Explanation> causes = CheckIns.optional(points.explanations());
     List<WaitStatus> shown =
         SyncPointOrder.PROBLEMS.sort(points.points(), causes, now).stream()
             .limit(MOST_SYNC_POINTS)
             .toList();
-    RegistrySurvey registry = synchronizer.admin().agents();
-    List<AgentInfo> running =
-        registry.agents().stream().filter(agent -> agent.liveness() != Liveness.DEAD).toList();
+    Roster registry = synchronizer.admin().reports().agents();
+    List<AgentEntry> running =
+        registry.agents().stream()
+            .filter(agent -> agent.info().liveness() != Liveness.DEAD)
+            .toList();
     String store = synchronizer.location();
     List<Problem> problems =
         Stream.concat(points.problems().stream(), registry.problems().stream()).toList();
@@ -217,7 +218,7 @@ final class AgentTools {
         new DiagnosesReport(
             synchronizer.location(),
             now(),
-            Explanation.causes(CheckIns.optional(found.explanations())),
+            CheckIns.optional(found.explanations()),
             MOST_CAUSES,
             stuck,
             found.problems(),

@@ -2,12 +2,13 @@ package io.agentsync.cli.monitor;
 
 import io.agentsync.cli.render.LivenessMark;
 import io.agentsync.cli.render.ProgressMark;
+import io.agentsync.cli.render.SyncPointMark;
 import io.agentsync.cli.text.TextStyle;
 import io.agentsync.cli.text.TimeText;
 import io.agentsync.cli.text.Tone;
-import io.agentsync.model.AgentInfo;
 import io.agentsync.model.AgentStatus;
 import io.agentsync.model.Liveness;
+import io.agentsync.model.report.AgentEntry;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -16,7 +17,7 @@ import java.util.Optional;
 
 /** The registered agents and what they are doing. Those that need attention come first. */
 record AgentsView(
-    List<AgentInfo> agents, ProgressMark progress, Instant now, ScreenSize size, TextStyle style) {
+    List<AgentEntry> agents, ProgressMark progress, Instant now, ScreenSize size, TextStyle style) {
 
   private static final int COLUMN = 38;
 
@@ -32,15 +33,15 @@ record AgentsView(
     int needed = (agents.size() - 1) / (height - 2) + 1;
     int columns = Math.max(1, Math.min(needed, size.columns() / COLUMN));
     int room = columns * (height - 2);
-    List<AgentInfo> shown = agents.stream().sorted(urgentFirst()).limit(room).toList();
-    int names = shown.stream().mapToInt(agent -> agent.agentId().length()).max().orElseThrow();
+    List<AgentEntry> shown = agents.stream().sorted(urgentFirst()).limit(room).toList();
+    int names = shown.stream().mapToInt(agent -> agent.name().label().length()).max().orElseThrow();
     int nameWidth = columns == 1 ? Math.min(names, ALIGNED_NAME) : 1;
     List<String> lines = new ArrayList<>();
     lines.add("");
     lines.add(LogView.rule(title(shown.size()), size, style));
     for (int first = 0; first < shown.size(); first += columns) {
       ScreenRow row = new ScreenRow(size, style);
-      for (AgentInfo agent : shown.subList(first, Math.min(first + columns, shown.size()))) {
+      for (AgentEntry agent : shown.subList(first, Math.min(first + columns, shown.size()))) {
         row.cell(tone(agent), text(agent, nameWidth), size.columns() / columns - 2).gap(2);
       }
       lines.add(row.text());
@@ -52,52 +53,66 @@ record AgentsView(
     return shown == agents.size() ? "agents" : "%d of %d agents".formatted(shown, agents.size());
   }
 
-  private Comparator<AgentInfo> urgentFirst() {
+  private Comparator<AgentEntry> urgentFirst() {
     return Comparator.comparing(AgentsView::calm)
         .thenComparing(agent -> !progress.stalled(agent))
-        .thenComparing(AgentInfo::agentId);
+        .thenComparing(agent -> agent.info().agentId());
   }
 
-  private static boolean calm(AgentInfo agent) {
-    return agent.liveness() != Liveness.DEAD
-        && agent.liveness() != Liveness.SUSPECT
-        && agent.status() != AgentStatus.ERROR
-        && agent.needs().isEmpty();
+  private static boolean calm(AgentEntry agent) {
+    if (agent.canceled()) {
+      return true;
+    }
+    return agent.info().liveness() != Liveness.DEAD
+        && agent.info().liveness() != Liveness.SUSPECT
+        && agent.info().status() != AgentStatus.ERROR
+        && agent.info().needs().isEmpty();
   }
 
-  private Tone tone(AgentInfo agent) {
+  private Tone tone(AgentEntry agent) {
     return calm(agent)
-        ? progress.tone(agent)
-        : agent.liveness() == Liveness.SUSPECT ? Tone.WAITING : Tone.BAD;
+        ? progress.around(agent).tone(agent.info())
+        : agent.info().liveness() == Liveness.SUSPECT ? Tone.WAITING : Tone.BAD;
   }
 
-  private String text(AgentInfo agent, int nameWidth) {
-    String name = agent.agentId() + " ".repeat(Math.max(0, nameWidth - agent.agentId().length()));
+  private String text(AgentEntry agent, int nameWidth) {
+    String name =
+        agent.name().label() + " ".repeat(Math.max(0, nameWidth - agent.name().label().length()));
     return "%s %s  %s"
-        .formatted(LivenessMark.of(agent.liveness()).symbol(style), name, does(agent));
+        .formatted(
+            agent.canceled()
+                ? SyncPointMark.CANCELED.symbol(style)
+                : LivenessMark.of(agent.info().liveness()).symbol(style),
+            name,
+            does(agent));
   }
 
-  private String does(AgentInfo agent) {
-    if (agent.liveness() == Liveness.DEAD) {
-      return "died, last seen " + TimeText.ago(agent.lastSeen(), now);
+  private String does(AgentEntry agent) {
+    if (agent.canceled()) {
+      return "its job was canceled";
     }
-    if (agent.needs().isPresent()) {
-      return "needs input: " + agent.needs().get();
+    if (agent.info().liveness() == Liveness.DEAD) {
+      return "died, last seen " + TimeText.ago(agent.info().lastSeen(), now);
     }
-    Optional<String> syncId = progress.waitingAt(agent);
+    if (agent.info().needs().isPresent()) {
+      return "needs input: " + agent.info().needs().get();
+    }
+    Optional<String> syncId = progress.around(agent).waitingAt(agent.info());
     if (syncId.isPresent()) {
       return "waiting at " + syncId.get();
     }
-    if (agent.liveness() == Liveness.SUSPECT) {
-      return "no heartbeat, last seen " + TimeText.ago(agent.lastSeen(), now);
+    if (agent.info().liveness() == Liveness.SUSPECT) {
+      return "no heartbeat, last seen " + TimeText.ago(agent.info().lastSeen(), now);
     }
-    Optional<String> evidence = progress.evidence(agent);
+    Optional<String> evidence = progress.around(agent).evidence(agent.info());
     String action =
         agent
+            .info()
             .lastAction()
             .map(last -> last + evidence.map("; "::concat).orElse(""))
             .or(() -> evidence)
-            .orElse(agent.status().name());
-    return progress.phrase(agent).map(phrase -> phrase + ": ").orElse("") + action;
+            .orElse(agent.info().status().name());
+    return progress.around(agent).phrase(agent.info()).map(phrase -> phrase + ": ").orElse("")
+        + action;
   }
 }

@@ -5,12 +5,13 @@ import io.agentsync.cli.render.GatherPhrases;
 import io.agentsync.cli.render.ModelFields;
 import io.agentsync.cli.render.SyncPointMark;
 import io.agentsync.cli.text.TimeText;
-import io.agentsync.model.AgentInfo;
 import io.agentsync.model.GatherStatus;
 import io.agentsync.model.Liveness;
 import io.agentsync.model.Problem;
 import io.agentsync.model.SyncOutcome;
 import io.agentsync.model.SyncStatus;
+import io.agentsync.model.report.AgentEntry;
+import io.agentsync.model.report.ScopedName;
 import io.agentsync.model.report.Survey;
 import io.agentsync.model.report.WaitStatus;
 import io.agentsync.model.text.Phrases;
@@ -81,24 +82,24 @@ final class ChangeDetector {
   }
 
   private void detect() {
-    Set<String> dead =
+    Set<ScopedName> dead =
         before.agents().stream()
             .filter(ChangeDetector::dead)
-            .map(AgentInfo::agentId)
+            .map(AgentEntry::name)
             .collect(Collectors.toSet());
     after.agents().stream()
-        .filter(agent -> dead(agent) && !dead.contains(agent.agentId()))
+        .filter(agent -> dead(agent) && !dead.contains(agent.name()))
         .forEach(agent -> changes.add(StoreChange.ofDeath(at, agent)));
     compareSyncPoints();
   }
 
-  private static boolean dead(AgentInfo agent) {
-    return agent.liveness() == Liveness.DEAD;
+  private static boolean dead(AgentEntry agent) {
+    return !agent.canceled() && agent.info().liveness() == Liveness.DEAD;
   }
 
   private void compareSyncPoints() {
-    Map<SyncPointId, WaitStatus> old = byId(before.survey());
-    Map<SyncPointId, WaitStatus> current = byId(after.survey());
+    Map<ScopedName, WaitStatus> old = byId(before.survey());
+    Map<ScopedName, WaitStatus> current = byId(after.survey());
     Set<Problem> healed = difference(before.survey().problems(), after.survey().problems());
     Set<Problem> broken = difference(after.survey().problems(), before.survey().problems());
     healed.forEach(problem -> changes.add(StoreChange.of(at, Kind.READABLE, problem)));
@@ -134,7 +135,7 @@ final class ChangeDetector {
       return;
     }
     Optional<GatherChanges> gather =
-        wait.gather().map(now -> new GatherChanges(earlier.gather(), now, at));
+        wait.gather().map(now -> new GatherChanges(earlier.gather(), now, wait, at));
     if (gather.isEmpty()) {
       compareArrivals(old, wait);
     } else if (old.open()) {
@@ -146,7 +147,7 @@ final class ChangeDetector {
     }
     if (old.open() && !current.open()) {
       ended(wait, 0);
-    } else if (SyncPointMark.overdue(current, at) && !SyncPointMark.overdue(old, before.at())) {
+    } else if (SyncPointMark.overdue(wait, at) && !SyncPointMark.overdue(old, before.at())) {
       overdue(wait);
     }
     gather.ifPresent(it -> changes.addAll(it.afterTheEnd()));
@@ -168,7 +169,7 @@ final class ChangeDetector {
   private void found(WaitStatus wait) {
     SyncStatus point = wait.status();
     String missing = point.open() ? missing(", waiting for ", wait) : "";
-    String state = SyncPointMark.of(point, at).word(point);
+    String state = SyncPointMark.of(wait, at).word(point);
     add(
         Kind.FOUND,
         wait,
@@ -191,8 +192,14 @@ final class ChangeDetector {
     }
     Optional<GatherStatus> gather = wait.gather();
     if (gather.isPresent()) {
-      add(Kind.OPENED, wait, Set.of(), "opened as a gather");
-      changes.addAll(new GatherChanges(Optional.empty(), gather.get(), at).beforeTheEnd());
+      add(
+          Kind.OPENED,
+          wait,
+          Set.of(),
+          point.generation() > 1
+              ? "reopened for attempt " + point.generation()
+              : "opened as a gather");
+      changes.addAll(new GatherChanges(Optional.empty(), gather.get(), wait, at).beforeTheEnd());
     } else {
       String words =
           point.arrived().isEmpty()
@@ -200,7 +207,7 @@ final class ChangeDetector {
               : "opened; " + arrival(point, point.arrived());
       add(Kind.OPENED, wait, point.arrived(), words + unseen(unseen));
     }
-    if (SyncPointMark.overdue(point, at)) {
+    if (SyncPointMark.overdue(wait, at)) {
       overdue(wait);
     }
   }
@@ -217,7 +224,7 @@ final class ChangeDetector {
     SyncStatus point = wait.status();
     boolean timedOut = point.outcome().equals(Optional.of(SyncOutcome.TIMED_OUT));
     String words =
-        point.outcome().map(SyncOutcome::name).orElse("ended")
+        SyncPointMark.of(wait, at).word(point)
             + " after "
             + TimeText.length(point.waited())
             + missing(" without ", wait)
@@ -239,7 +246,7 @@ final class ChangeDetector {
   private static String missing(String prefix, WaitStatus wait) {
     SyncStatus point = wait.status();
     Optional<GatherStatus> gather = wait.gather();
-    return point.missing().isEmpty() && wait.unnamed() == 0
+    return wait.missing().isEmpty() && wait.unnamed() == 0
         ? ""
         : prefix
             + gather
@@ -262,9 +269,9 @@ final class ChangeDetector {
             .formatted(Phrases.count(generations, "earlier generation"));
   }
 
-  private static Map<SyncPointId, WaitStatus> byId(Survey survey) {
-    Map<SyncPointId, WaitStatus> points = new LinkedHashMap<>();
-    survey.points().forEach(point -> points.put(SyncPointId.of(point.status()), point));
+  private static Map<ScopedName, WaitStatus> byId(Survey survey) {
+    Map<ScopedName, WaitStatus> points = new LinkedHashMap<>();
+    survey.points().forEach(point -> points.put(point.name(), point));
     return points;
   }
 

@@ -5,6 +5,7 @@ import io.agentsync.cli.render.GatherPhrases;
 import io.agentsync.model.GatherStatus;
 import io.agentsync.model.WorkerFailure;
 import io.agentsync.model.report.WaitStatus;
+import io.agentsync.model.report.WaitStatus.Standing;
 import io.agentsync.model.text.Phrases;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -17,7 +18,8 @@ import java.util.TreeSet;
 import java.util.function.Function;
 
 /** Describes what the workers and leads of one gather have done between two snapshots. */
-record GatherChanges(Optional<GatherStatus> old, GatherStatus current, Instant at) {
+record GatherChanges(
+    Optional<GatherStatus> old, GatherStatus current, WaitStatus point, Instant at) {
 
   private static final int MAX_NAMES = 4;
 
@@ -34,8 +36,10 @@ record GatherChanges(Optional<GatherStatus> old, GatherStatus current, Instant a
     left.removeAll(current.leads());
     add(changes, Kind.WITHDREW, left, " stopped waiting, which does not end the gather");
     add(changes, Kind.DELIVERED, added(GatherStatus::succeeded), " delivered" + tally);
-    failed(changes, WorkerFailure.Kind.FAILED, " failed");
-    failed(changes, WorkerFailure.Kind.LOST, " lost");
+    if (point.standing() != Standing.CANCELED) {
+      failed(changes, WorkerFailure.Kind.FAILED, " failed");
+      failed(changes, WorkerFailure.Kind.LOST, " lost");
+    }
     add(
         changes,
         Kind.UNEXPECTED,
@@ -78,9 +82,7 @@ record GatherChanges(Optional<GatherStatus> old, GatherStatus current, Instant a
   private void add(List<StoreChange> changes, Kind kind, Set<String> agents, String words) {
     if (!agents.isEmpty()) {
       String text = Phrases.first(agents, MAX_NAMES) + words;
-      changes.add(
-          StoreChange.of(
-              at, kind, new WaitStatus(current.point(), Optional.of(current)), agents, text));
+      changes.add(StoreChange.of(at, kind, point, agents, text));
     }
   }
 }

@@ -12,6 +12,7 @@ import io.agentsync.cli.text.TimeText;
 import io.agentsync.cli.text.Tone;
 import io.agentsync.model.Cause;
 import io.agentsync.model.Problem;
+import io.agentsync.model.report.Explanation;
 import io.agentsync.model.report.WaitStatus;
 import io.agentsync.model.text.Phrases;
 import java.time.Instant;
@@ -130,9 +131,10 @@ record HeaderView(
         controls.page() == ViewControls.Page.LIST && size.rows() >= MIN_ROWS_FOR_EVIDENCE;
     int spare = shown ? size.rows() / ROWS_PER_EVIDENCE_LINE : 0;
     boolean crowded = state.points().size() > size.rows() / 3;
-    List<Cause> causes = new BusyStore(state.points()).currentFirst(state.causes());
-    for (Cause cause : causes.stream().limit(causesShown()).toList()) {
-      lines.add(line(Tone.of(cause.severity()), CauseLines.headline(cause, now, plain())));
+    List<Explanation> causes = new BusyStore(state.points()).currentFirst(state.causes());
+    for (Explanation found : causes.stream().limit(causesShown()).toList()) {
+      Cause cause = found.cause();
+      lines.add(line(Tone.of(cause.severity()), CauseLines.headline(found, now, plain())));
       if (!cause.over() && spare > 0) {
         List<String> evidence = evidence(cause, spare);
         lines.addAll(evidence);
@@ -177,9 +179,7 @@ record HeaderView(
   }
 
   private long overdue() {
-    return state.points().stream()
-        .filter(point -> SyncPointMark.overdue(point.status(), now))
-        .count();
+    return state.points().stream().filter(point -> SyncPointMark.overdue(point, now)).count();
   }
 
   private List<String> problemLines() {

@@ -2,6 +2,7 @@ package io.agentsync.cli.monitor;
 
 import io.agentsync.cli.monitor.ViewControls.Page;
 import io.agentsync.cli.render.SyncPointOrder;
+import io.agentsync.model.report.ScopedName;
 import java.util.List;
 import java.util.Optional;
 
@@ -25,7 +26,7 @@ public record KeyBindings(ViewControls controls, Range range) {
    * @param depth lines by which the details can be scrolled
    * @param remedy the suggested command for the selected sync point
    */
-  public record Range(List<SyncPointId> shown, int page, int depth, Optional<String> remedy) {}
+  public record Range(List<ScopedName> shown, int page, int depth, Optional<String> remedy) {}
 
   /** Returns the state after a key. */
   public ViewControls press(Key key) {
@@ -111,14 +112,14 @@ public record KeyBindings(ViewControls controls, Range range) {
   }
 
   private ViewControls details() {
-    List<SyncPointId> shown = range.shown();
+    List<ScopedName> shown = range.shown();
     return shown.isEmpty()
         ? controls
         : controls.selecting(Optional.of(shown.get(controls.position(shown)))).onto(Page.DETAILS);
   }
 
   private ViewControls moved(Key key) {
-    List<SyncPointId> shown = range.shown();
+    List<ScopedName> shown = range.shown();
     int at = controls.position(shown);
     int last = shown.size() - 1;
     int to =

@@ -1,10 +1,10 @@
 package io.agentsync.cli.monitor;
 
 import io.agentsync.cli.render.ProgressMark;
-import io.agentsync.model.AgentInfo;
-import io.agentsync.model.Cause;
 import io.agentsync.model.Problem;
-import io.agentsync.model.SyncStatus;
+import io.agentsync.model.report.AgentEntry;
+import io.agentsync.model.report.Explanation;
+import io.agentsync.model.report.ScopedName;
 import io.agentsync.model.report.WaitDiagnosis;
 import io.agentsync.model.report.WaitStatus;
 import java.util.ArrayList;
@@ -81,12 +81,12 @@ public record MonitorState(
   }
 
   /** Returns why agents are waiting, or why their waits failed, the worst first. */
-  List<Cause> causes() {
-    return seen.map(snapshot -> snapshot.survey().causes()).orElse(List.of());
+  List<Explanation> causes() {
+    return seen.map(snapshot -> snapshot.survey().explanations()).orElse(List.of());
   }
 
   /** Returns the registered agents. */
-  List<AgentInfo> agents() {
+  List<AgentEntry> agents() {
     return seen.map(PollResult.Snapshot::agents).orElse(List.of());
   }
 
@@ -103,18 +103,18 @@ public record MonitorState(
     return seen.map(snapshot -> snapshot.survey().problems()).orElse(List.of());
   }
 
-  Optional<WaitDiagnosis> diagnosisOf(SyncPointId point) {
+  Optional<WaitDiagnosis> diagnosisOf(ScopedName point) {
     return seen.flatMap(PollResult.Snapshot::diagnosis)
-        .filter(diagnosis -> SyncPointId.of(diagnosis.status()).equals(point));
+        .filter(diagnosis -> diagnosis.point().name().equals(point));
   }
 
   /** Returns whether the newest result has a change of this sync point. */
-  boolean fresh(SyncStatus point) {
+  boolean fresh(WaitStatus point) {
     return changes.stream()
         .anyMatch(
             change ->
                 change.kind() != StoreChange.Kind.FOUND
-                    && change.id().equals(Optional.of(SyncPointId.of(point))));
+                    && change.id().equals(Optional.of(point.name())));
   }
 
   private MonitorState with(

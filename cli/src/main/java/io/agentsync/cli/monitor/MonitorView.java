@@ -12,6 +12,7 @@ import io.agentsync.cli.text.TextStyle;
 import io.agentsync.cli.text.TextWrapper;
 import io.agentsync.cli.text.Tone;
 import io.agentsync.model.Remedy;
+import io.agentsync.model.report.ScopedName;
 import io.agentsync.model.report.WaitDiagnosis;
 import io.agentsync.model.report.WaitStatus;
 import java.time.Instant;
@@ -30,7 +31,7 @@ public final class MonitorView {
   private static final int MIN_COLUMNS_FOR_WAITING = 36;
 
   /** The columns that a narrow screen drops, in order. A live view keeps LEFT longer than SINCE. */
-  private static final String[] DISPENSABLE = {"SINCE", "GEN", "LEFT", "RUN", "LEAD"};
+  private static final String[] DISPENSABLE = {"SINCE", "GEN", "LEFT", "RUN", "LEAD", "JOB"};
 
   private final MonitorState state;
   private final ViewControls controls;
@@ -95,8 +96,8 @@ public final class MonitorView {
     return selected >= points.size()
         ? Optional.empty()
         : state.causes().stream()
-            .filter(cause -> !cause.over() && cause.concerns(points.get(selected).status()))
-            .flatMap(cause -> cause.remedies().stream())
+            .filter(it -> !it.cause().over() && it.concerns(points.get(selected)))
+            .flatMap(it -> it.cause().remedies().stream())
             .filter(remedy -> !remedy.command().isEmpty())
             .map(Remedy::line)
             .findFirst();
@@ -143,9 +144,9 @@ public final class MonitorView {
     List<String> margins = new ArrayList<>(List.of(" ".repeat(marginWidth())));
     for (WaitStatus point : visible) {
       boolean selected = top + rows.size() == position;
-      Tone tone = selected || state.fresh(point.status()) ? Tone.STRONG : Tone.PLAIN;
+      Tone tone = selected || state.fresh(point) ? Tone.STRONG : Tone.PLAIN;
       rows.add(new ListColumns.Row(List.of(point), tone));
-      margins.add(margin(selected, SyncPointMark.of(point.status(), waits, now)));
+      margins.add(margin(selected, SyncPointMark.of(point, waits, now)));
     }
     List<String> table = fitted(new ListColumns(points, waits, now, style).table(rows));
     List<String> lines = new ArrayList<>();
@@ -221,7 +222,7 @@ public final class MonitorView {
           .flatMap(line -> TextWrapper.of(line, size.columns()).stream())
           .toList();
     }
-    String label = controls.selected().map(SyncPointId::label).orElse("-");
+    String label = controls.selected().map(ScopedName::label).orElse("-");
     boolean known = controls.selected().filter(ids(state.points())::contains).isPresent();
     String words = label + (known ? ": reading..." : " no longer exists");
     return List.of(new ScreenRow(size, style).put(Tone.MUTED, words).text());
@@ -242,7 +243,7 @@ public final class MonitorView {
     if (controls.order() == SyncPointOrder.PROBLEMS) {
       all = new BusyStore(all).openFirst(all);
     }
-    return all.stream().filter(point -> matches(SyncPointId.of(point.status()))).toList();
+    return all.stream().filter(point -> matches(point.name())).toList();
   }
 
   private List<StoreChange> log() {
@@ -251,11 +252,11 @@ public final class MonitorView {
         .toList();
   }
 
-  private static List<SyncPointId> ids(List<WaitStatus> points) {
-    return points.stream().map(point -> SyncPointId.of(point.status())).toList();
+  private static List<ScopedName> ids(List<WaitStatus> points) {
+    return points.stream().map(WaitStatus::name).toList();
   }
 
-  private boolean matches(SyncPointId id) {
+  private boolean matches(ScopedName id) {
     return id.label().toLowerCase(Locale.ROOT).contains(controls.filter().toLowerCase(Locale.ROOT));
   }
 

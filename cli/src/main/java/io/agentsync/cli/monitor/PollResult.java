@@ -1,8 +1,8 @@
 package io.agentsync.cli.monitor;
 
 import io.agentsync.cli.render.ProgressMark;
-import io.agentsync.model.AgentInfo;
 import io.agentsync.model.Problem;
+import io.agentsync.model.report.AgentEntry;
 import io.agentsync.model.report.Survey;
 import io.agentsync.model.report.WaitDiagnosis;
 import java.time.Instant;
@@ -24,14 +24,14 @@ public sealed interface PollResult {
   record Snapshot(
       Instant at,
       Survey survey,
-      List<AgentInfo> agents,
+      List<AgentEntry> agents,
       ProgressMark progress,
       Optional<WaitDiagnosis> diagnosis)
       implements PollResult {
 
     /** Creates a snapshot without the progress of agents. */
     public Snapshot(
-        Instant at, Survey survey, List<AgentInfo> agents, Optional<WaitDiagnosis> diagnosis) {
+        Instant at, Survey survey, List<AgentEntry> agents, Optional<WaitDiagnosis> diagnosis) {
       this(at, survey, agents, ProgressMark.NONE, diagnosis);
     }
   }

@@ -4,14 +4,15 @@ import io.agentsync.cli.render.ModelFields;
 import io.agentsync.cli.render.Report;
 import io.agentsync.cli.render.SyncPointMark;
 import io.agentsync.cli.text.JsonFields;
-import io.agentsync.cli.text.PlainLine;
 import io.agentsync.cli.text.TextStyle;
 import io.agentsync.cli.text.Tone;
-import io.agentsync.model.AgentInfo;
 import io.agentsync.model.GatherStatus;
 import io.agentsync.model.Problem;
 import io.agentsync.model.SyncStatus;
+import io.agentsync.model.report.AgentEntry;
+import io.agentsync.model.report.ScopedName;
 import io.agentsync.model.report.WaitStatus;
+import io.agentsync.model.text.Scope;
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
@@ -21,8 +22,8 @@ import java.util.Set;
 /**
  * A change between two snapshots.
  *
- * @param point the sync point after the change, or before its removal; empty if it is about none
- * @param gather present if that sync point is a gather
+ * @param about the sync point after the change, or before its removal; empty if it is about none
+ * @param scope the scope of that sync point, or the job of an agent
  * @param agents the agents concerned; may be empty
  * @param problem what became unreadable or readable
  * @param words what happened, in a few words that do not repeat the ID
@@ -30,8 +31,8 @@ import java.util.Set;
 public record StoreChange(
     Instant at,
     Kind kind,
-    Optional<SyncStatus> point,
-    Optional<GatherStatus> gather,
+    Optional<WaitStatus> about,
+    Scope scope,
     Set<String> agents,
     Optional<Problem> problem,
     String words)
@@ -74,7 +75,7 @@ public record StoreChange(
 
   static StoreChange of(Instant at, Kind kind, WaitStatus point, Set<String> agents, String words) {
     return new StoreChange(
-        at, kind, Optional.of(point.status()), point.gather(), agents, Optional.empty(), words);
+        at, kind, Optional.of(point), point.scope(), agents, Optional.empty(), words);
   }
 
   static StoreChange of(Instant at, Kind kind, Problem problem) {
@@ -83,39 +84,50 @@ public record StoreChange(
             ? "readable again: " + problem.path()
             : problem.path() + ": " + problem.reason();
     return new StoreChange(
-        at, kind, Optional.empty(), Optional.empty(), Set.of(), Optional.of(problem), words);
+        at, kind, Optional.empty(), Scope.NONE, Set.of(), Optional.of(problem), words);
   }
 
-  static StoreChange ofDeath(Instant at, AgentInfo agent) {
+  static StoreChange ofDeath(Instant at, AgentEntry agent) {
     return new StoreChange(
         at,
         Kind.DIED,
         Optional.empty(),
+        agent.scope(),
+        Set.of(agent.info().agentId()),
         Optional.empty(),
-        Set.of(agent.agentId()),
-        Optional.empty(),
-        "%s died: %s".formatted(agent.agentId(), agent.evidence()));
+        "%s died: %s".formatted(agent.name().label(), agent.info().evidence()));
+  }
+
+  Optional<SyncStatus> point() {
+    return about.map(WaitStatus::status);
+  }
+
+  Optional<GatherStatus> gather() {
+    return about.flatMap(WaitStatus::gather);
   }
 
   Tone tone() {
+    if (about.filter(WaitStatus::calledOff).isPresent()) {
+      return Tone.MUTED;
+    }
     return kind == Kind.ENDED
-        ? point.map(end -> SyncPointMark.of(end, at).tone()).orElse(kind.tone)
+        ? about.map(end -> SyncPointMark.of(end, at).tone()).orElse(kind.tone)
         : kind.tone;
   }
 
   /** Returns the ID as it is shown, or a dash. */
   String label() {
-    return id().map(SyncPointId::label).orElse("-");
+    return id().map(ScopedName::label).orElse("-");
   }
 
-  Optional<SyncPointId> id() {
-    return point.map(SyncPointId::of);
+  Optional<ScopedName> id() {
+    return about.map(WaitStatus::name);
   }
 
   @Override
   public List<String> table(TextStyle style) {
     String number =
-        point.filter(any -> gather.isEmpty()).map(it -> " #" + it.generation()).orElse("");
+        point().filter(any -> gather().isEmpty()).map(it -> " #" + it.generation()).orElse("");
     return List.of(
         style.paint(Tone.MUTED, JsonFields.iso(at))
             + "  "
@@ -128,14 +140,15 @@ public record StoreChange(
   @Override
   public List<String> plain() {
     return List.of(
-        PlainLine.of(
+        ModelFields.plain(
+            scope,
             JsonFields.iso(at),
             kind,
-            point.map(SyncStatus::syncId),
-            point.map(SyncStatus::generation),
+            point().map(SyncStatus::syncId),
+            point().map(SyncStatus::generation),
             agents,
             words,
-            point.flatMap(SyncStatus::run)));
+            point().flatMap(SyncStatus::run)));
   }
 
   @Override
@@ -143,12 +156,13 @@ public record StoreChange(
     return JsonFields.versioned()
         .put("at", JsonFields.iso(at))
         .put("event", kind.toString())
-        .put("id", point.map(SyncStatus::syncId))
-        .put("run", point.flatMap(SyncStatus::run))
-        .put("generation", point.map(SyncStatus::generation))
+        .put("id", point().map(SyncStatus::syncId))
+        .put("run", point().flatMap(SyncStatus::run))
+        .all(ModelFields.job(scope))
+        .put("generation", point().map(SyncStatus::generation))
         .names("agents", agents)
         .put("message", words)
-        .put("syncPoint", point.map(it -> ModelFields.json(new WaitStatus(it, gather))))
+        .put("syncPoint", about.map(ModelFields::json))
         .put("problem", problem.map(ModelFields::json));
   }
 }

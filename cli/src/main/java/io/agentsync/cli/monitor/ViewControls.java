@@ -1,6 +1,7 @@
 package io.agentsync.cli.monitor;
 
 import io.agentsync.cli.render.SyncPointOrder;
+import io.agentsync.model.report.ScopedName;
 import java.util.List;
 import java.util.Optional;
 
@@ -19,7 +20,7 @@ public record ViewControls(
     SyncPointOrder order,
     String filter,
     boolean typing,
-    Optional<SyncPointId> selected,
+    Optional<ScopedName> selected,
     int scroll,
     boolean paused,
     Optional<String> copied,
@@ -47,12 +48,12 @@ public record ViewControls(
   }
 
   /** Returns the sync point of the details, while they are shown. */
-  public Optional<SyncPointId> focus() {
+  public Optional<ScopedName> focus() {
     return page == Page.DETAILS ? selected : Optional.empty();
   }
 
   /** Returns the index of the selection among the listed IDs. */
-  int position(List<SyncPointId> shown) {
+  int position(List<ScopedName> shown) {
     return Math.max(0, selected.map(shown::indexOf).orElse(0));
   }
 
@@ -71,7 +72,7 @@ public record ViewControls(
         page, order, text, stillTyping, selected, scroll, paused, Optional.empty(), ending);
   }
 
-  ViewControls selecting(Optional<SyncPointId> id) {
+  ViewControls selecting(Optional<ScopedName> id) {
     return new ViewControls(
         page, order, filter, typing, id, scroll, paused, Optional.empty(), ending);
   }

@@ -1,7 +1,7 @@
 package io.agentsync.cli.render;
 
-import io.agentsync.model.Cause;
 import io.agentsync.model.SyncState;
+import io.agentsync.model.report.Explanation;
 import io.agentsync.model.report.WaitStatus;
 import java.time.Instant;
 import java.util.Comparator;
@@ -31,14 +31,13 @@ public final class BusyStore {
     return busy;
   }
 
-  /** Puts the open sync points first, followed by the failed and the completed, newest first. */
+  /** Puts the open sync points first, followed by the failed and the others, newest first. */
   public List<WaitStatus> openFirst(List<WaitStatus> points) {
     if (!busy) {
       return points;
     }
     Comparator<WaitStatus> order =
-        Comparator.<WaitStatus, Boolean>comparing(
-                point -> point.status().state() == SyncState.COMPLETED)
+        Comparator.<WaitStatus, Boolean>comparing(point -> !point.countsAs(SyncState.ERROR))
             .thenComparing(
                 point -> point.status().endedAt().orElse(Instant.MIN), Comparator.reverseOrder());
     return Stream.concat(
@@ -48,14 +47,16 @@ public final class BusyStore {
   }
 
   /** Sorts the causes: open waits first, and then failures from newest to oldest. */
-  public List<Cause> currentFirst(List<Cause> causes) {
+  public List<Explanation> currentFirst(List<Explanation> causes) {
     if (!busy) {
       return causes;
     }
-    Comparator<Cause> byEnd = Comparator.comparing(cause -> cause.since().orElse(Instant.MIN));
+    Comparator<Explanation> byEnd =
+        Comparator.comparing((Explanation it) -> it.cause().urgent())
+            .thenComparing(it -> it.cause().since().orElse(Instant.MIN));
     return Stream.concat(
-            causes.stream().filter(cause -> !cause.over()),
-            causes.stream().filter(Cause::over).sorted(byEnd.reversed()))
+            causes.stream().filter(it -> !it.cause().over()),
+            causes.stream().filter(it -> it.cause().over()).sorted(byEnd.reversed()))
         .toList();
   }
 }

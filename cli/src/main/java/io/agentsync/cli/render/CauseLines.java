@@ -2,15 +2,16 @@ package io.agentsync.cli.render;
 
 import io.agentsync.cli.text.AdviceLines;
 import io.agentsync.cli.text.JsonFields;
-import io.agentsync.cli.text.PlainLine;
 import io.agentsync.cli.text.TextStyle;
 import io.agentsync.cli.text.TimeText;
 import io.agentsync.cli.text.Tone;
 import io.agentsync.model.Blocker;
 import io.agentsync.model.Cause;
+import io.agentsync.model.CauseKind;
 import io.agentsync.model.Remedy;
 import io.agentsync.model.Severity;
 import io.agentsync.model.SyncDiagnosis;
+import io.agentsync.model.report.Explanation;
 import io.agentsync.model.text.Phrases;
 import java.time.Duration;
 import java.time.Instant;
@@ -28,12 +29,13 @@ public final class CauseLines {
   /**
    * Returns the worst causes, with the evidence for those that are current, and counts the rest.
    */
-  static List<String> withEvidence(List<Cause> causes, int most, Instant now, TextStyle style) {
+  static List<String> withEvidence(
+      List<Explanation> causes, int most, Instant now, TextStyle style) {
     List<String> lines = new ArrayList<>();
-    for (Cause cause : causes.subList(0, Math.min(most, causes.size()))) {
-      lines.addAll(style.wrap(headline(cause, now, style)));
-      if (!cause.over()) {
-        lines.addAll(evidence(cause, style));
+    for (Explanation found : causes.subList(0, Math.min(most, causes.size()))) {
+      lines.addAll(style.wrap(headline(found, now, style)));
+      if (!found.cause().over()) {
+        lines.addAll(evidence(found.cause(), style));
       }
     }
     lines.addAll(others(causes.size() - most, style));
@@ -41,10 +43,10 @@ public final class CauseLines {
   }
 
   /** Returns one line for each of the worst causes, and the number of the others. */
-  static List<String> headlines(List<Cause> causes, int most, Instant now, TextStyle style) {
+  static List<String> headlines(List<Explanation> causes, int most, Instant now, TextStyle style) {
     List<String> lines = new ArrayList<>();
-    for (Cause cause : causes.subList(0, Math.min(most, causes.size()))) {
-      lines.addAll(style.wrap(headline(cause, now, style), INDENT.length()));
+    for (Explanation found : causes.subList(0, Math.min(most, causes.size()))) {
+      lines.addAll(style.wrap(headline(found, now, style), INDENT.length()));
     }
     lines.addAll(others(causes.size() - most, style));
     return lines;
@@ -61,8 +63,12 @@ public final class CauseLines {
   }
 
   /** Returns the cause, with the number of agents that it holds up and for how long. */
-  public static String headline(Cause cause, Instant now, TextStyle style) {
-    return style.paint(Tone.of(cause.severity()), mark(cause, style) + " " + cause.message())
+  public static String headline(Explanation found, Instant now, TextStyle style) {
+    Cause cause = found.cause();
+    // The message of a cancellation names its job.
+    boolean canceled = cause.kind() == CauseKind.ABORTED && !cause.urgent();
+    String job = canceled ? "" : found.scope().job().map(id -> "job " + id + ": ").orElse("");
+    return style.paint(Tone.of(cause.severity()), mark(cause, style) + " " + job + cause.message())
         + style.plain(effect(cause, now));
   }
 
@@ -86,10 +92,11 @@ public final class CauseLines {
   }
 
   /** Returns the cause with its evidence, the waits that it leads to, and what to do. */
-  static List<String> full(Cause cause, StackLines stacks, Instant now, TextStyle style) {
-    List<String> lines = new ArrayList<>(style.wrap(headline(cause, now, style)));
+  static List<String> full(Explanation found, StackLines stacks, Instant now, TextStyle style) {
+    Cause cause = found.cause();
+    List<String> lines = new ArrayList<>(style.wrap(headline(found, now, style)));
     lines.addAll(evidence(cause, style));
-    lines.addAll(stacks.of(cause, style));
+    lines.addAll(stacks.of(found, style));
     if (!cause.waits().isEmpty()) {
       lines.add("");
       for (String wait : cause.waits()) {
@@ -111,26 +118,32 @@ public final class CauseLines {
       return "!";
     }
     boolean bad = cause.severity() == Severity.ERROR;
-    return (bad ? SyncPointMark.ERROR : SyncPointMark.SYNCING).symbol(style);
+    SyncPointMark calm = cause.over() ? SyncPointMark.CANCELED : SyncPointMark.SYNCING;
+    return (bad ? SyncPointMark.ERROR : calm).symbol(style);
   }
 
-  public static List<String> plain(List<Cause> causes) {
+  public static List<String> plain(List<Explanation> causes) {
     List<String> lines = new ArrayList<>();
-    for (Blocker each : Blocker.among(causes)) {
-      lines.add(
-          PlainLine.of(
-              "blocker",
-              each.deadlock() ? "deadlock" : "agent",
-              each.agents(),
-              each.blocked().size(),
-              each.blocked(),
-              each.syncIds(),
-              each.syncId(),
-              each.run()));
+    for (Explanation found : causes) {
+      for (Blocker each : Blocker.among(List.of(found.cause()))) {
+        lines.add(
+            ModelFields.plain(
+                found.scope(),
+                "blocker",
+                each.deadlock() ? "deadlock" : "agent",
+                each.agents(),
+                each.blocked().size(),
+                each.blocked(),
+                each.syncIds(),
+                each.syncId(),
+                each.run()));
+      }
     }
-    for (Cause each : causes) {
+    for (Explanation found : causes) {
+      Cause each = found.cause();
       lines.add(
-          PlainLine.of(
+          ModelFields.plain(
+              found.scope(),
               "cause",
               each.kind(),
               each.severity(),
@@ -145,24 +158,32 @@ public final class CauseLines {
     return lines;
   }
 
-  public static List<JsonFields> blockersJson(List<Cause> causes) {
-    return Blocker.among(causes).stream()
-        .map(
-            each ->
-                new JsonFields()
-                    .names("agents", each.agents())
-                    .put("run", each.run())
-                    .put("deadlock", each.deadlock())
-                    .names("blocked", each.blocked())
-                    .names("syncPoints", each.syncIds())
-                    .put("lookFirstAt", each.syncId()))
-        .toList();
+  public static List<JsonFields> blockersJson(List<Explanation> causes) {
+    List<JsonFields> blockers = new ArrayList<>();
+    for (Explanation found : causes) {
+      for (Blocker each : Blocker.among(List.of(found.cause()))) {
+        blockers.add(
+            new JsonFields()
+                .names("agents", each.agents())
+                .put("run", each.run())
+                .put("deadlock", each.deadlock())
+                .names("blocked", each.blocked())
+                .names("syncPoints", each.syncIds())
+                .put("lookFirstAt", each.syncId())
+                .all(ModelFields.job(found.scope())));
+      }
+    }
+    return blockers;
   }
 
   /** Returns the causes, each with the current activities of its agents. */
-  public static List<JsonFields> json(List<Cause> causes, ProgressMark progress) {
+  public static List<JsonFields> json(List<Explanation> causes, ProgressMark progress) {
     return causes.stream()
-        .map(cause -> json(cause).put("activities", activities(cause, progress)))
+        .map(
+            it ->
+                json(it.cause())
+                    .all(ModelFields.job(it.scope()))
+                    .put("activities", activities(it.cause(), progress.in(it.scope()))))
         .toList();
   }
 

@@ -2,10 +2,11 @@ package io.agentsync.cli.render;
 
 import io.agentsync.cli.text.AdviceLines;
 import io.agentsync.cli.text.JsonFields;
+import io.agentsync.cli.text.ScopeOption;
 import io.agentsync.cli.text.TextStyle;
 import io.agentsync.cli.text.Tone;
-import io.agentsync.model.Cause;
 import io.agentsync.model.Problem;
+import io.agentsync.model.report.Explanation;
 import io.agentsync.model.report.WaitDiagnosis;
 import io.agentsync.model.report.WaitStatus;
 import io.agentsync.model.text.ShellWord;
@@ -24,7 +25,7 @@ import java.util.stream.Stream;
 public record DiagnosesReport(
     String store,
     Instant now,
-    List<Cause> causes,
+    List<Explanation> causes,
     int most,
     List<WaitDiagnosis> diagnoses,
     List<Problem> problems,
@@ -42,25 +43,29 @@ public record DiagnosesReport(
     List<String> lines = style.pageOf(store);
     List<WaitStatus> points = diagnoses.stream().map(WaitDiagnosis::point).toList();
     BusyStore order = new BusyStore(points);
-    List<Cause> sorted = order.currentFirst(causes);
+    List<Explanation> sorted = order.currentFirst(causes);
     int full = Math.min(most, sorted.size());
-    for (Cause cause : sorted.subList(0, full)) {
+    for (Explanation cause : sorted.subList(0, full)) {
       lines.addAll(CauseLines.full(cause, new StackLines(progress, verbose), now, style));
       lines.add("");
     }
     if (full < sorted.size()) {
-      List<Cause> rest = sorted.subList(full, sorted.size());
-      int current = (int) rest.stream().filter(cause -> !cause.over()).count();
+      List<Explanation> rest = sorted.subList(full, sorted.size());
+      int current = (int) rest.stream().filter(it -> !it.cause().over()).count();
       int headlines = order.busy() ? current + BusyStore.EXAMPLES : MOST_HEADLINES;
       lines.addAll(CauseLines.headlines(rest, headlines, now, style));
       lines.add("");
-      String all = "To see every cause in full: sync-diag --store %s diagnose --all";
-      lines.addAll(AdviceLines.of("", all.formatted(ShellWord.of(store)), style));
+      String all = "To see every cause in full: sync-diag --store %s diagnose --all%s";
+      lines.addAll(
+          AdviceLines.of(
+              "",
+              all.formatted(ShellWord.of(store), ScopeOption.of(GatherNotes.commonJob(points))),
+              style));
       lines.add("");
     }
     for (WaitDiagnosis diagnosis : diagnoses) {
       if (!Verdict.of(List.of(), List.of(diagnosis)).healthy()) {
-        lines.add(style.paint(Tone.STRONG, diagnosis.status().syncId()));
+        lines.add(style.paint(Tone.STRONG, diagnosis.point().name().label()));
         lines.addAll(DiagnosisText.notes(diagnosis, style));
         lines.add("");
       }
@@ -99,7 +104,7 @@ public record DiagnosesReport(
   }
 
   private Verdict verdict() {
-    return Verdict.of(causes, diagnoses);
+    return Verdict.of(Explanation.causes(causes), diagnoses);
   }
 
   private List<DiagnosisReport> each() {

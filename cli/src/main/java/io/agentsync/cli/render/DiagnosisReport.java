@@ -20,6 +20,10 @@ public record DiagnosisReport(
     String store, Instant now, WaitDiagnosis diagnosis, ProgressMark progress, boolean verbose)
     implements Report {
 
+  public DiagnosisReport {
+    progress = progress.in(diagnosis.point().scope());
+  }
+
   @Override
   public List<String> table(TextStyle style) {
     List<String> lines = style.pageOf(store);
@@ -34,7 +38,7 @@ public record DiagnosisReport(
   public List<String> plain() {
     List<String> lines = new ArrayList<>();
     String id = diagnosis.status().syncId();
-    lines.add("point\t" + PlainLine.of(ModelFields.plain(diagnosis.status())));
+    lines.add("point\t" + ModelFields.plain(diagnosis.point()));
     for (Finding finding : diagnosis.findings()) {
       lines.add(
           PlainLine.of(
@@ -66,7 +70,7 @@ public record DiagnosisReport(
         .put("recommendations", summary.recommendations())
         .put("participants", diagnosis.participants().stream().map(this::participant).toList())
         .put("problems", ModelFields.json(diagnosis.problems()))
-        .put("causes", CauseLines.json(diagnosis.causes(), progress));
+        .put("causes", CauseLines.json(diagnosis.explanations(), progress));
   }
 
   private JsonFields participant(Participant each) {

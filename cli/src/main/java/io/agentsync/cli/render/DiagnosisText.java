@@ -6,14 +6,15 @@ import io.agentsync.cli.text.TextStyle;
 import io.agentsync.cli.text.TimeText;
 import io.agentsync.cli.text.Tone;
 import io.agentsync.model.AgentInfo;
-import io.agentsync.model.Cause;
 import io.agentsync.model.Finding;
 import io.agentsync.model.GatherStatus;
 import io.agentsync.model.Liveness;
 import io.agentsync.model.Participant;
 import io.agentsync.model.Severity;
 import io.agentsync.model.SyncStatus;
+import io.agentsync.model.report.Explanation;
 import io.agentsync.model.report.WaitDiagnosis;
+import io.agentsync.model.report.WaitStatus;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -44,6 +45,7 @@ public final class DiagnosisText {
   private final Optional<GatherStatus> gather;
   private final boolean verbose;
   private final WaitDiagnosis diagnosis;
+  private final WaitStatus wait;
   private final SyncStatus point;
   private final ProgressMark progress;
   private final StackLines stacks;
@@ -53,6 +55,7 @@ public final class DiagnosisText {
   private DiagnosisText(DiagnosisReport report, TextStyle style) {
     this.store = report.store();
     this.diagnosis = report.diagnosis();
+    this.wait = diagnosis.point();
     this.point = diagnosis.status();
     this.gather = diagnosis.point().gather();
     this.verbose = report.verbose();
@@ -68,14 +71,14 @@ public final class DiagnosisText {
   }
 
   private List<String> heading() {
+    String attempt = wait.scope().isJob() ? ", attempt " + point.generation() : "";
     List<String> lines = new ArrayList<>();
     lines.add(
         style.paint(Tone.STRONG, point.syncId())
-            + style.plain(point.run().map(run -> "  run " + run).orElse(""))
-            + (gather.isPresent() ? "  gather" : "  generation " + point.generation())
+            + style.plain(point.run().map(run -> "  " + wait.scope().noun() + " " + run).orElse(""))
+            + (gather.isPresent() ? "  gather" + attempt : "  generation " + point.generation())
             + "  "
-            + SyncPointMark.of(
-                    point, new WaitingFor(List.of(diagnosis.point()), diagnosis.causes()), now)
+            + SyncPointMark.of(wait, new WaitingFor(List.of(wait), diagnosis.explanations()), now)
                 .painted(point, style));
     lines.add(style.plain(facts()));
     point
@@ -87,12 +90,12 @@ public final class DiagnosisText {
 
   private List<String> lines() {
     List<String> lines = new ArrayList<>(heading());
-    List<Cause> causes = diagnosis.causes();
+    List<Explanation> causes = diagnosis.explanations();
     int full =
         gather.isEmpty() || verbose
             ? causes.size()
             : Math.min(causes.size(), MOST_CAUSES_OF_GATHER);
-    for (Cause cause : causes.subList(0, full)) {
+    for (Explanation cause : causes.subList(0, full)) {
       lines.add("");
       lines.addAll(CauseLines.full(cause, stacks, now, style));
     }
@@ -103,7 +106,7 @@ public final class DiagnosisText {
               causes.subList(full, causes.size()), BusyStore.EXAMPLES, now, style));
     }
     lines.add("");
-    lines.addAll(gather.map(this::workers).orElseGet(this::participants));
+    lines.addAll(gather.isPresent() ? workers() : participants());
     List<String> notes =
         diagnosis.unexplained().stream()
             .filter(
@@ -145,24 +148,29 @@ public final class DiagnosisText {
     return String.join(", ", facts);
   }
 
-  private List<String> workers(GatherStatus status) {
+  private List<String> workers() {
     Map<String, Participant> byName = new HashMap<>();
     diagnosis.participants().forEach(each -> byName.put(each.agent(), each));
     Function<String, Table.Cell> awaited =
         worker ->
             Optional.ofNullable(byName.get(worker)).map(this::registration).orElse(Table.cell("-"));
-    List<String> lines = new ArrayList<>(new WorkerRows(status, awaited, verbose).lines(style));
-    if (new GatherPhrases(status).uncollected()) {
+    List<String> lines = new ArrayList<>(new WorkerRows(wait, awaited, verbose).lines(style));
+    if (hasFinding("uncollected-results") && GatherPhrases.awaitsCollection(wait)) {
       lines.add("");
       lines.add(style.plain("No lead has collected these deliveries."));
-      lines.addAll(new GatherNotes(store, List.of(status), now, style).advice(List.of(status)));
+      lines.addAll(new GatherNotes(store, List.of(wait), now, style).advice(List.of(wait)));
     }
     return lines;
   }
 
+  private boolean hasFinding(String code) {
+    return diagnosis.findings().stream().anyMatch(it -> it.code().equals(code));
+  }
+
   /** Returns one row per agent. The REGISTRY column is omitted if the registry is not in use. */
   private List<String> participants() {
-    boolean registry = diagnosis.participants().stream().anyMatch(DiagnosisText::inRegistry);
+    boolean registry =
+        !wait.calledOff() && diagnosis.participants().stream().anyMatch(DiagnosisText::inRegistry);
     Table table =
         registry ? new Table("AGENT", "ARRIVAL", "REGISTRY") : new Table("AGENT", "ARRIVAL");
     for (Participant each : diagnosis.participants()) {
@@ -186,6 +194,9 @@ public final class DiagnosisText {
       return Table.cell(
           Tone.GOOD,
           "arrived" + each.arrivedAt().map(at -> " " + TimeText.ago(at, now)).orElse(""));
+    }
+    if (wait.calledOff()) {
+      return Table.cell(Tone.MUTED, "canceled");
     }
     return point.excused().contains(each.agent())
         ? Table.cell(Tone.MUTED, "excused")

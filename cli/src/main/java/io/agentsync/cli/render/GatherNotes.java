@@ -1,12 +1,15 @@
 package io.agentsync.cli.render;
 
 import io.agentsync.cli.text.AdviceLines;
+import io.agentsync.cli.text.ScopeOption;
 import io.agentsync.cli.text.TextStyle;
 import io.agentsync.cli.text.TimeText;
 import io.agentsync.cli.text.Tone;
 import io.agentsync.model.GatherStatus;
-import io.agentsync.model.SyncStatus;
+import io.agentsync.model.report.WaitStatus;
+import io.agentsync.model.report.WaitStatus.Standing;
 import io.agentsync.model.text.Phrases;
+import io.agentsync.model.text.Scope;
 import io.agentsync.model.text.ShellWord;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -19,7 +22,7 @@ import java.util.function.Predicate;
  * What a table of sync points cannot show about its gathers: deliveries that did not count, and
  * deliveries that no lead has collected. Each paragraph starts with an empty line.
  */
-record GatherNotes(String store, List<GatherStatus> gathers, Instant now, TextStyle style) {
+record GatherNotes(String store, List<WaitStatus> gathers, Instant now, TextStyle style) {
 
   private static final String INDENT = "  ";
   private static final int MOST_NAMES = 4;
@@ -35,8 +38,15 @@ record GatherNotes(String store, List<GatherStatus> gathers, Instant now, TextSt
     lines.addAll(
         paragraph(
             "Late workers, which delivered after the end:",
-            latest(it -> !it.late().isEmpty()),
+            latest(it -> !it.late().isEmpty()).stream()
+                .filter(it -> it.standing() == Standing.ORDINARY)
+                .toList(),
             it -> Phrases.first(it.late(), MOST_NAMES)));
+    lines.addAll(
+        paragraph(
+            "Reopened gathers (start the lead and the workers again):",
+            latest(GatherNotes::isReopened),
+            it -> "attempt " + it.point().generation() + ", " + new GatherPhrases(it).summary()));
     lines.addAll(uncollected());
     return lines;
   }
@@ -50,7 +60,7 @@ record GatherNotes(String store, List<GatherStatus> gathers, Instant now, TextSt
   }
 
   private List<String> uncollected() {
-    List<GatherStatus> found = latest(it -> new GatherPhrases(it).uncollected());
+    List<WaitStatus> found = latest(it -> new GatherPhrases(it).uncollected() && !isReopened(it));
     List<String> lines =
         paragraph(
             "Deliveries that no lead has collected:",
@@ -61,26 +71,35 @@ record GatherNotes(String store, List<GatherStatus> gathers, Instant now, TextSt
   }
 
   /** Returns how to get or remove the deliveries of the given gathers, which are uncollected. */
-  List<String> advice(List<GatherStatus> found) {
+  List<String> advice(List<WaitStatus> found) {
     List<String> advice = new ArrayList<>();
     String tool = "sync-diag --store " + ShellWord.of(store);
     found.stream()
-        .map(GatherStatus::point)
-        .filter(point -> !point.open())
+        .filter(point -> !point.status().open())
         .findFirst()
         .ifPresent(
-            point -> advice.add("To get the results: %s wait %s".formatted(tool, id(point))));
-    if (found.stream().anyMatch(it -> it.point().open())) {
+            point ->
+                advice.add(
+                    "To get the results: %s wait %s".formatted(tool, point.name().inCommand())));
+    if (found.stream().anyMatch(it -> it.status().open())) {
       advice.add("An open gather keeps its results until you start its lead.");
     }
     if (!found.isEmpty()) {
-      advice.add("To remove old ones: %s cleanup --uncollected-older-than 7d".formatted(tool));
+      advice.add(
+          "To remove old ones: %s cleanup --uncollected-older-than 7d%s"
+              .formatted(tool, ScopeOption.of(commonJob(found))));
     }
     return advice.stream().flatMap(line -> AdviceLines.of(INDENT, line, style).stream()).toList();
   }
 
-  private static String id(SyncStatus point) {
-    return point.syncId() + point.run().map(run -> " --run " + run).orElse("");
+  /** Returns the job that all of some waits are in, or else {@link Scope#NONE}. */
+  static Scope commonJob(List<WaitStatus> waits) {
+    List<Scope> scopes = waits.stream().map(WaitStatus::scope).distinct().limit(2).toList();
+    return scopes.size() == 1 && scopes.get(0).isJob() ? scopes.get(0) : Scope.NONE;
+  }
+
+  private static boolean isReopened(GatherStatus gather) {
+    return gather.point().open() && gather.point().generation() > 1 && gather.expected().isEmpty();
   }
 
   private String age(GatherStatus gather) {
@@ -91,23 +110,26 @@ record GatherNotes(String store, List<GatherStatus> gathers, Instant now, TextSt
         .orElseGet(() -> "open, last changed " + TimeText.ago(gather.changedAt(), now));
   }
 
-  private List<GatherStatus> latest(Predicate<GatherStatus> wanted) {
+  private List<WaitStatus> latest(Predicate<GatherStatus> wanted) {
     return gathers.stream()
-        .filter(wanted)
-        .sorted(Comparator.comparing(GatherStatus::changedAt).reversed())
+        .filter(it -> it.standing() != Standing.CANCELED && it.gather().filter(wanted).isPresent())
+        .sorted(
+            Comparator.comparing((WaitStatus it) -> it.gather().orElseThrow().changedAt())
+                .reversed())
         .toList();
   }
 
   private List<String> paragraph(
-      String heading, List<GatherStatus> found, Function<GatherStatus, String> text) {
+      String heading, List<WaitStatus> found, Function<GatherStatus, String> text) {
     List<String> lines = new ArrayList<>();
     if (found.isEmpty()) {
       return lines;
     }
     lines.add("");
     lines.add(style.plain(heading));
-    for (GatherStatus gather : found.subList(0, Math.min(found.size(), BusyStore.EXAMPLES))) {
-      String name = Phrases.inRun(gather.point().syncId(), gather.point().run());
+    for (WaitStatus wait : found.subList(0, Math.min(found.size(), BusyStore.EXAMPLES))) {
+      String name = wait.name().label();
+      GatherStatus gather = wait.gather().orElseThrow();
       lines.add(INDENT + style.paint(Tone.STRONG, name) + style.plain(": " + text.apply(gather)));
     }
     if (found.size() > BusyStore.EXAMPLES) {

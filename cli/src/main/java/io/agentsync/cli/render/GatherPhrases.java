@@ -7,6 +7,8 @@ import io.agentsync.model.GatherStatus;
 import io.agentsync.model.SyncStatus;
 import io.agentsync.model.WorkerFailure;
 import io.agentsync.model.WorkerFailure.Kind;
+import io.agentsync.model.report.WaitStatus;
+import io.agentsync.model.report.WaitStatus.Standing;
 import io.agentsync.model.text.Phrases;
 import java.util.List;
 import java.util.Optional;
@@ -109,8 +111,17 @@ public record GatherPhrases(GatherStatus gather) {
     return number == 0 ? "" : ", " + number + " " + word;
   }
 
-  /** Counts the gathers that are {@link #uncollected}. */
-  public static long countUncollected(List<GatherStatus> gathers) {
-    return gathers.stream().filter(it -> new GatherPhrases(it).uncollected()).count();
+  /**
+   * Returns whether a wait is a gather that is {@link #uncollected}, in a job that was not
+   * canceled.
+   */
+  public static boolean awaitsCollection(WaitStatus wait) {
+    return wait.standing() != Standing.CANCELED
+        && wait.gather().filter(it -> new GatherPhrases(it).uncollected()).isPresent();
+  }
+
+  /** Counts the gathers that are {@link #uncollected}, apart from those that were called off. */
+  public static long countUncollected(List<WaitStatus> waits) {
+    return waits.stream().filter(it -> !it.calledOff() && awaitsCollection(it)).count();
   }
 }

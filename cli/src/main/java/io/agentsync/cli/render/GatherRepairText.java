@@ -5,6 +5,7 @@ import io.agentsync.model.SyncRepair;
 import io.agentsync.model.SyncStatus;
 import io.agentsync.model.WorkerFailure;
 import io.agentsync.model.text.Phrases;
+import io.agentsync.model.text.Scope;
 import java.util.Optional;
 
 /**
@@ -13,7 +14,7 @@ import java.util.Optional;
  *
  * @param before the gather before the repair
  */
-record GatherRepairText(GatherStatus before, SyncStatus after) {
+record GatherRepairText(GatherStatus before, SyncStatus after, Scope scope) {
 
   private static final int MOST_NAMES = 6;
 
@@ -31,14 +32,16 @@ record GatherRepairText(GatherStatus before, SyncStatus after) {
                 .formatted(
                     Phrases.first(before.leads(), MOST_NAMES),
                     after.outcome().orElseThrow().success() ? "succeeds" : "fails");
-    return ": %s, and %s%s. The ID cannot be used again%s."
+    return ": %s, and %s%s. %s."
         .formatted(
             leads,
             kept,
             after.missing().isEmpty()
                 ? ""
                 : "; missing: " + Phrases.first(after.missing(), MOST_NAMES),
-            after.run().isPresent() ? " in this run" : "");
+            scope.isJob()
+                ? "The gather can be reopened for the other workers"
+                : "The ID cannot be used again" + (after.run().isPresent() ? " in this run" : ""));
   }
 
   /** Returns which workers the open gather is still waiting for. */

@@ -12,12 +12,14 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
 
 /**
  * Defines the table of sync points that {@code list} and {@code monitor} share, so that both show
  * the same columns in the same way. To add a column for people, add it here; the fields for
- * programs are in {@link ModelFields}. RUN, GEN and LEAD appear only if some sync point needs them.
+ * programs are in {@link ModelFields}. JOB, RUN, GEN and LEAD appear only if some sync point needs
+ * them.
  *
  * @param points all sync points, including those that have no row on the screen
  */
@@ -38,10 +40,16 @@ public record ListColumns(List<WaitStatus> points, WaitingFor waits, Instant now
   /** Returns the table with these rows. */
   public Table table(List<Row> rows) {
     List<Column<Row>> columns = new ArrayList<>();
-    columns.add(column("STATE", point -> SyncPointMark.of(point, waits, now).cell(point, style)));
+    columns.add(
+        new Column<>(
+            "STATE",
+            row -> SyncPointMark.of(row.first(), waits, now).cell(row.first().status(), style)));
     columns.add(new Column<>("SYNC POINT", ListColumns::ids));
-    if (points.stream().anyMatch(point -> point.status().run().isPresent())) {
-      columns.add(column("RUN", point -> Table.cell(point.run().orElse("-"))));
+    if (points.stream().anyMatch(point -> point.scope().isJob())) {
+      columns.add(new Column<>("JOB", row -> Table.cell(row.first().scope().job().orElse("-"))));
+    }
+    if (points.stream().anyMatch(point -> run(point).isPresent())) {
+      columns.add(new Column<>("RUN", row -> Table.cell(run(row.first()).orElse("-"))));
     }
     if (points.stream().anyMatch(point -> point.status().generation() > 1)) {
       columns.add(column("GEN", point -> Table.cell(Long.toString(point.generation()))));
@@ -52,12 +60,18 @@ public record ListColumns(List<WaitStatus> points, WaitingFor waits, Instant now
     columns.add(new Column<>("ARRIVED", row -> arrived(row.first())));
     columns.add(new Column<>("WAITING FOR", row -> waits.cell(row.first())));
     columns.add(column("SINCE", point -> Table.cell(since(point))));
-    columns.add(column("LEFT", point -> Table.cell(left(point))));
+    columns.add(
+        new Column<>(
+            "LEFT", row -> Table.cell(row.first().calledOff() ? "-" : left(row.first().status()))));
     return Table.of(columns, rows);
   }
 
   private static Column<Row> column(String header, Function<SyncStatus, Table.Cell> cell) {
     return new Column<>(header, row -> cell.apply(row.first().status()));
+  }
+
+  private static Optional<String> run(WaitStatus point) {
+    return point.scope().isJob() ? Optional.empty() : point.scope().run();
   }
 
   private static Table.Cell lead(WaitStatus point) {

@@ -1,25 +1,28 @@
 package io.agentsync.cli.render;
 
 import io.agentsync.cli.text.JsonFields;
-import io.agentsync.cli.text.PlainLine;
 import io.agentsync.cli.text.Table;
 import io.agentsync.cli.text.TextStyle;
 import io.agentsync.cli.text.TextWidth;
 import io.agentsync.cli.text.Tone;
-import io.agentsync.model.Cause;
 import io.agentsync.model.Problem;
 import io.agentsync.model.SyncState;
 import io.agentsync.model.SyncStatus;
+import io.agentsync.model.report.Explanation;
+import io.agentsync.model.report.ScopedName;
 import io.agentsync.model.report.WaitStatus;
+import io.agentsync.model.text.Scope;
 import io.agentsync.model.text.WaitKind;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
+import java.util.Set;
 
 /**
  * Sync points, one per line, in the {@link ListColumns}.
@@ -32,7 +35,7 @@ import java.util.Optional;
 public record ListReport(
     String store,
     Instant now,
-    List<Cause> causes,
+    List<Explanation> causes,
     List<WaitStatus> points,
     List<Problem> problems,
     boolean summarize)
@@ -44,18 +47,18 @@ public record ListReport(
   private static final int SUMMARY_WIDTH = 120;
 
   /** The columns that a narrow terminal drops, in order. The missing agents matter most. */
-  private static final String[] DISPENSABLE = {"LEFT", "RUN", "SINCE", "STATE", "LEAD"};
+  private static final String[] DISPENSABLE = {"LEFT", "RUN", "SINCE", "STATE", "LEAD", "JOB"};
 
   /** The same for a summary, where the run is often all that tells two rows apart. */
   private static final String[] DISPENSABLE_IN_SUMMARY = {
-    "GEN", "LEFT", "SINCE", "STATE", "LEAD", "RUN"
+    "GEN", "LEFT", "SINCE", "STATE", "LEAD", "RUN", "JOB"
   };
 
   /** Creates a report whose table summarizes the ended sync points if there are many. */
   public ListReport(
       String store,
       Instant now,
-      List<Cause> causes,
+      List<Explanation> causes,
       List<WaitStatus> points,
       List<Problem> problems) {
     this(store, now, causes, points, problems, true);
@@ -115,13 +118,21 @@ public record ListReport(
     if (shown > 0) {
       lines.addAll(table(sorted.subList(0, shown), DISPENSABLE_IN_SUMMARY, style));
     }
-    List<String> options = new ArrayList<>();
-    for (SyncState state : List.of(SyncState.ERROR, SyncState.COMPLETED)) {
+    Set<String> options = new LinkedHashSet<>();
+    for (SyncPointMark mark :
+        List.of(
+            SyncPointMark.ERROR,
+            SyncPointMark.CANCELED,
+            SyncPointMark.ABANDONED,
+            SyncPointMark.COMPLETED)) {
       List<WaitStatus> rest =
-          sorted.stream().skip(shown).filter(point -> point.status().state() == state).toList();
+          sorted.stream()
+              .skip(shown)
+              .filter(point -> SyncPointMark.of(point, now) == mark)
+              .toList();
       if (!rest.isEmpty()) {
-        SyncPointMark mark = SyncPointMark.of(rest.get(0).status(), now);
-        String number = rest.size() + (state == SyncState.ERROR ? " older " : " ") + state + "  ";
+        SyncState state = rest.get(0).status().state();
+        String number = rest.size() + (mark == SyncPointMark.ERROR ? " older " : " ") + mark + "  ";
         int room = style.width().orElse(SUMMARY_WIDTH) - number.length() - 2;
         lines.add(
             style.paint(mark.tone(), mark.symbol(style) + " " + number)
@@ -136,17 +147,25 @@ public record ListReport(
 
   /** Returns each ID once, as in {@code findings (40 runs)}, the most frequent first. */
   private static List<String> idsAcrossRuns(List<WaitStatus> points) {
-    Map<String, Integer> runs = new LinkedHashMap<>();
-    points.forEach(point -> runs.merge(point.status().syncId(), 1, Integer::sum));
-    return runs.entrySet().stream()
-        .sorted(Map.Entry.<String, Integer>comparingByValue().reversed())
-        .map(id -> id.getKey() + (id.getValue() == 1 ? "" : " (" + id.getValue() + " runs)"))
+    Map<String, List<Scope>> scopes = new LinkedHashMap<>();
+    points.forEach(
+        point ->
+            scopes
+                .computeIfAbsent(point.status().syncId(), id -> new ArrayList<>())
+                .add(point.scope()));
+    return scopes.entrySet().stream()
+        .sorted(Comparator.comparingInt(id -> -id.getValue().size()))
+        .map(
+            id ->
+                id.getValue().size() == 1
+                    ? id.getKey()
+                    : ScopedName.label(id.getKey(), id.getValue()))
         .toList();
   }
 
   @Override
   public List<String> plain() {
-    return points.stream().map(point -> PlainLine.of(ModelFields.plain(point.status()))).toList();
+    return points.stream().map(ModelFields::plain).toList();
   }
 
   @Override
@@ -163,8 +182,8 @@ public record ListReport(
   }
 
   @Override
-  public Metrics metrics(Optional<String> run) {
-    return new Metrics(store, run).ofSyncPoints(points, problems, now);
+  public Metrics metrics(Scope scope) {
+    return new Metrics(store, scope).ofSyncPoints(points, problems, now);
   }
 
   public JsonFields addTo(JsonFields answer) {
@@ -192,7 +211,7 @@ public record ListReport(
         new ArrayList<>(table.lines(style.within(style.width().orElseThrow() - 2), dispensable));
     lines.set(0, "  " + lines.get(0));
     for (int i = 1; i < lines.size(); i++) {
-      SyncPointMark mark = SyncPointMark.of(rows.get(i - 1).first().status(), waits, now);
+      SyncPointMark mark = SyncPointMark.of(rows.get(i - 1).first(), waits, now);
       lines.set(i, style.paint(mark.tone(), mark.symbol(style)) + " " + lines.get(i));
     }
     return lines;
@@ -209,10 +228,10 @@ public record ListReport(
       SyncStatus point = wait.status();
       Object row =
           point.missing().isEmpty() || wait.kind() == WaitKind.GATHER
-              ? point.syncId() + " " + point.run()
+              ? wait.name()
               : List.of(
-                  SyncPointMark.of(point, waits, now),
-                  point.run(),
+                  SyncPointMark.of(wait, waits, now),
+                  wait.scope(),
                   point.generation(),
                   ModelFields.arrivals(point),
                   waits.sentence(wait));

@@ -2,9 +2,7 @@ package io.agentsync.cli.render;
 
 import io.agentsync.cli.text.JsonFields;
 import io.agentsync.cli.text.TextEscaper;
-import io.agentsync.model.AgentInfo;
 import io.agentsync.model.AgentStatus;
-import io.agentsync.model.Cause;
 import io.agentsync.model.CauseKind;
 import io.agentsync.model.GatherStatus;
 import io.agentsync.model.Liveness;
@@ -14,8 +12,11 @@ import io.agentsync.model.StoreHealth;
 import io.agentsync.model.SyncOutcome;
 import io.agentsync.model.SyncState;
 import io.agentsync.model.SyncStatistics;
-import io.agentsync.model.SyncStatus;
+import io.agentsync.model.report.AgentEntry;
+import io.agentsync.model.report.Explanation;
+import io.agentsync.model.report.ScopedName;
 import io.agentsync.model.report.WaitStatus;
+import io.agentsync.model.text.Scope;
 import java.math.BigDecimal;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -38,21 +39,25 @@ public final class Metrics {
 
   private static final String PREFIX = "agent_sync_";
 
+  /** Prometheus itself sets the label {@code job}. */
+  private static final String JOB = "job_id";
+
   private final List<String> lines = new ArrayList<>();
 
   /** The labels of all samples, since one directory may collect the files of several stores. */
   private final Map<String, String> origin = new LinkedHashMap<>();
 
-  public Metrics(String store, Optional<String> run) {
+  public Metrics(String store, Scope scope) {
     origin.put("store", store);
-    run.ifPresent(name -> origin.put("run", name));
+    scope.run().ifPresent(name -> origin.put("run", name));
+    scope.job().ifPresent(id -> origin.put(JOB, id));
   }
 
   /** Returns the metrics of single sync points. */
   Metrics ofSyncPoints(List<WaitStatus> points, List<Problem> problems, Instant now) {
     Family counts = gauge("sync_points", "Number of sync points, by state.");
     for (SyncState state : SyncState.values()) {
-      long number = points.stream().filter(point -> point.status().state() == state).count();
+      long number = points.stream().filter(point -> point.countsAs(state)).count();
       counts.sample(number, "state", label(state));
     }
     gauge("generation", "The latest generation number of the sync point.")
@@ -66,33 +71,40 @@ public final class Metrics {
                     .flatMap(GatherStatus::expected)
                     .orElse(point.status().required().size()));
     gauge("missing_agents", "Number of required agents that have not arrived.")
-        .samples(points, point -> point.status().missing().size() + point.unnamed());
+        .samples(points, point -> point.missing().size() + point.unnamed());
     gauge("failed", "1 if the latest generation failed, 0 otherwise.")
-        .samples(points, point -> point.status().state() == SyncState.ERROR ? 1 : 0);
+        .samples(points, point -> point.countsAs(SyncState.ERROR) ? 1 : 0);
     gauge("overdue", "1 if the deadline has passed, 0 otherwise.")
-        .samples(points, point -> SyncPointMark.overdue(point.status(), now) ? 1 : 0);
+        .samples(points, point -> SyncPointMark.overdue(point, now) ? 1 : 0);
     Family waiting =
         gauge("waiting_seconds", "Seconds since the first arrival in the open generation.");
     points.stream()
-        .map(WaitStatus::status)
-        .filter(point -> point.open() && point.startedAt().isPresent())
-        .forEach(point -> waiting.sample(JsonFields.seconds(point.waited()), labels(point)));
+        .filter(
+            point ->
+                !point.calledOff()
+                    && point.status().open()
+                    && point.status().startedAt().isPresent())
+        .forEach(
+            point ->
+                waiting.sample(
+                    JsonFields.seconds(point.status().waited()), labels("id", point.name())));
     gauge("unreadable_sync_points", "Number of sync point files and records that cannot be read.")
         .sample(problems.size());
-    List<GatherStatus> gathers = WaitStatus.gathers(points);
+    List<WaitStatus> gathers = WaitStatus.gathers(points);
     if (!gathers.isEmpty()) {
-      Family results = gauge("gather_results", "Number of workers whose results count.");
-      gathers.forEach(it -> results.sample(it.succeeded().size(), labels(it.point())));
-      Family failures =
-          gauge("gather_failures", "Number of workers that have failed or been lost.");
-      gathers.forEach(
-          it -> failures.sample(new GatherPhrases(it).failedOrLost(), labels(it.point())));
+      gauge("gather_results", "Number of workers whose results count.")
+          .samples(gathers, it -> it.gather().orElseThrow().succeeded().size());
+      gauge("gather_failures", "Number of workers that have failed or been lost.")
+          .samples(
+              gathers,
+              it ->
+                  it.calledOff() ? 0 : new GatherPhrases(it.gather().orElseThrow()).failedOrLost());
     }
     return this;
   }
 
   /** Adds the number of uncollected gathers, if the store has any gathers. */
-  public Metrics withGathers(List<GatherStatus> gathers) {
+  public Metrics withGathers(List<WaitStatus> gathers) {
     if (!gathers.isEmpty()) {
       gauge("uncollected_gathers", "Number of gathers with deliveries that no lead has collected.")
           .sample(GatherPhrases.countUncollected(gathers));
@@ -104,7 +116,7 @@ public final class Metrics {
   public Metrics ofStore(
       SyncStatistics generations,
       RegistryStats agents,
-      List<Cause> causes,
+      List<Explanation> causes,
       List<Problem> problems,
       Optional<Integer> unhealthy,
       Instant now) {
@@ -128,15 +140,19 @@ public final class Metrics {
   }
 
   /** Adds the time of last progress. Agents that have a reason to pause must not trigger alerts. */
-  public Metrics withProgress(List<AgentInfo> agents, ProgressMark progress) {
+  public Metrics withProgress(List<AgentEntry> agents, ProgressMark progress) {
     Family times =
         gauge(
             "last_progress_timestamp_seconds",
             "Unix time of the agent's last progress. Omits agents that are waiting or have stopped.");
-    agents.stream()
-        .filter(progress::expectsProgress)
-        .flatMap(agent -> progress.of(agent.agentId()).stream())
-        .forEach(it -> times.sample(it.lastProgress().getEpochSecond(), "agent", it.agentId()));
+    for (AgentEntry agent : agents) {
+      ProgressMark own = progress.around(agent);
+      own.of(agent.info().agentId())
+          .filter(any -> own.expectsProgress(agent.info()))
+          .ifPresent(
+              it ->
+                  times.sample(it.lastProgress().getEpochSecond(), labels("agent", agent.name())));
+    }
     return this;
   }
 
@@ -174,16 +190,18 @@ public final class Metrics {
     generations.stragglers().forEach(each -> last.sample(each.timesLast(), "agent", each.agent()));
   }
 
-  private void addCauses(List<Cause> causes) {
+  private void addCauses(List<Explanation> causes) {
     Family kinds = gauge("causes", "Number of causes of current and failed waits, by kind.");
     for (CauseKind kind : CauseKind.values()) {
-      long number = causes.stream().filter(cause -> cause.kind() == kind).count();
+      long number = causes.stream().filter(it -> it.cause().kind() == kind).count();
       kinds.sample(number, "kind", label(kind));
     }
-    Set<String> blocked = new HashSet<>();
-    causes.stream()
-        .filter(cause -> cause.urgent() && !cause.over())
-        .forEach(cause -> blocked.addAll(cause.blocked()));
+    Set<ScopedName> blocked = new HashSet<>();
+    for (Explanation each : causes) {
+      if (each.cause().urgent() && !each.cause().over()) {
+        each.cause().blocked().forEach(id -> blocked.add(ScopedName.ofAgent(id, each.scope())));
+      }
+    }
     gauge("blocked_agents", "Number of agents blocked by a cause that needs attention.")
         .sample(blocked.size());
   }
@@ -217,11 +235,11 @@ public final class Metrics {
     return TextEscaper.text(text).replace("\\", "\\\\").replace("\"", "\\\"");
   }
 
-  private static String[] labels(SyncStatus point) {
-    return point
-        .run()
-        .map(run -> new String[] {"id", point.syncId(), "run", run})
-        .orElseGet(() -> new String[] {"id", point.syncId()});
+  private static String[] labels(String label, ScopedName name) {
+    List<String> labels = new ArrayList<>(List.of(label, name.id()));
+    name.scope().run().ifPresent(run -> labels.addAll(List.of("run", run)));
+    name.scope().job().ifPresent(job -> labels.addAll(List.of(JOB, job)));
+    return labels.toArray(String[]::new);
   }
 
   /** One metric with its samples. */
@@ -252,7 +270,7 @@ public final class Metrics {
     }
 
     void samples(List<WaitStatus> points, ToLongFunction<WaitStatus> value) {
-      points.forEach(point -> sample(value.applyAsLong(point), labels(point.status())));
+      points.forEach(point -> sample(value.applyAsLong(point), labels("id", point.name())));
     }
   }
 }

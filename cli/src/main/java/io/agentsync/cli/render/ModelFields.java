@@ -1,11 +1,14 @@
 package io.agentsync.cli.render;
 
 import io.agentsync.cli.text.JsonFields;
+import io.agentsync.cli.text.PlainLine;
 import io.agentsync.model.AgentInfo;
 import io.agentsync.model.Problem;
 import io.agentsync.model.Proposal;
 import io.agentsync.model.SyncStatus;
 import io.agentsync.model.report.WaitStatus;
+import io.agentsync.model.report.WaitStatus.Standing;
+import io.agentsync.model.text.Scope;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -38,25 +41,42 @@ public final class ModelFields {
   /** Returns all fields of a sync point, and a {@code gather} object if it is a gather. */
   public static JsonFields json(WaitStatus point) {
     JsonFields fields = json(point.status());
+    if (point.scope().isJob()) {
+      fields.all(job(point.scope())).put("canceled", point.standing() == Standing.CANCELED);
+    }
+    if (point.standing() == Standing.ABANDONED) {
+      fields.put("abandoned", true);
+    }
     point.gather().ifPresent(it -> fields.put("gather", GatherFields.json(it)));
     return fields;
   }
 
-  static Object[] plain(SyncStatus point) {
-    return new Object[] {
-      point.syncId(),
-      point.state(),
-      point.outcome(),
-      point.generation(),
-      arrivals(point),
-      point.missing(),
-      point.startedAt().map(JsonFields::iso),
-      point.endedAt().map(JsonFields::iso),
-      point.deadline().map(JsonFields::iso),
-      JsonFields.decimal(point.timeout()),
-      point.reason(),
-      point.run()
-    };
+  /** Returns the field {@code job}, which only the things in a job have. */
+  public static JsonFields job(Scope scope) {
+    return scope.isJob() ? new JsonFields().put("job", scope.job()) : new JsonFields();
+  }
+
+  /** Returns a plain line that, in a job, has the job's ID as a further field. */
+  public static String plain(Scope scope, Object... fields) {
+    return PlainLine.of(fields) + scope.job().map(id -> "\t" + id).orElse("");
+  }
+
+  static String plain(WaitStatus wait) {
+    SyncStatus point = wait.status();
+    return plain(
+        wait.scope(),
+        point.syncId(),
+        point.state(),
+        point.outcome(),
+        point.generation(),
+        arrivals(point),
+        point.missing(),
+        point.startedAt().map(JsonFields::iso),
+        point.endedAt().map(JsonFields::iso),
+        point.deadline().map(JsonFields::iso),
+        JsonFields.decimal(point.timeout()),
+        point.reason(),
+        point.run());
   }
 
   /** Returns the numbers of arrived and of required agents, such as {@code 2/3}. */

@@ -9,6 +9,9 @@ import io.agentsync.model.AgentStatus;
 import io.agentsync.model.Liveness;
 import io.agentsync.model.ProcessEvidence;
 import io.agentsync.model.ThreadEvidence;
+import io.agentsync.model.report.AgentEntry;
+import io.agentsync.model.report.ScopedName;
+import io.agentsync.model.text.Scope;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
@@ -21,19 +24,34 @@ import java.util.stream.Stream;
  *
  * @param readAt when the store was read. Ages are as of that time, so that a working agent does not
  *     look stalled on a screen that has not been refreshed.
- * @param activities the activity of each registered agent, by ID
- * @param waits the sync point at which each agent is blocked, by ID
+ * @param activities the activity of each registered agent
+ * @param waits the sync point at which each agent is blocked
+ * @param scope where the agents are that it is asked about
  */
 public record ProgressMark(
-    Instant readAt, Map<String, AgentActivity> activities, Map<String, String> waits) {
+    Instant readAt,
+    Map<ScopedName, AgentActivity> activities,
+    Map<ScopedName, String> waits,
+    Scope scope) {
 
-  public static final ProgressMark NONE = new ProgressMark(Instant.EPOCH, Map.of(), Map.of());
+  public static final ProgressMark NONE =
+      new ProgressMark(Instant.EPOCH, Map.of(), Map.of(), Scope.NONE);
 
   /** A shorter pause is ordinary, and may end before the agent has even been sampled. */
   private static final Duration STALLED_AFTER = Duration.ofSeconds(10);
 
+  /** Returns the progress of the agents of a job, or of those outside jobs. */
+  public ProgressMark in(Scope other) {
+    return new ProgressMark(readAt, activities, waits, other);
+  }
+
+  /** Returns the progress to ask about an agent. None is expected in a canceled job. */
+  public ProgressMark around(AgentEntry agent) {
+    return agent.canceled() ? NONE : in(agent.scope());
+  }
+
   public Optional<AgentActivity> of(String agentId) {
-    return Optional.ofNullable(activities.get(agentId));
+    return Optional.ofNullable(activities.get(ScopedName.ofAgent(agentId, scope)));
   }
 
   /**
@@ -66,7 +84,7 @@ public record ProgressMark(
   public Optional<String> waitingAt(AgentInfo agent) {
     return agent.waitingAt().isPresent() || agent.liveness() == Liveness.DEAD
         ? agent.waitingAt()
-        : Optional.ofNullable(waits.get(agent.agentId()));
+        : Optional.ofNullable(waits.get(ScopedName.ofAgent(agent.agentId(), scope)));
   }
 
   /** Returns whether an agent should be making progress, because nothing else explains a pause. */
@@ -84,6 +102,10 @@ public record ProgressMark(
         && of(agent.agentId())
             .filter(activity -> !activity.lastProgress().plus(STALLED_AFTER).isAfter(readAt))
             .isPresent();
+  }
+
+  public boolean stalled(AgentEntry agent) {
+    return around(agent).stalled(agent.info());
   }
 
   /** Returns the color of an agent's progress, which is never the color of an error. */

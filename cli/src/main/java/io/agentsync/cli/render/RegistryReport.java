@@ -1,7 +1,6 @@
 package io.agentsync.cli.render;
 
 import io.agentsync.cli.text.JsonFields;
-import io.agentsync.cli.text.PlainLine;
 import io.agentsync.cli.text.Table;
 import io.agentsync.cli.text.Table.Column;
 import io.agentsync.cli.text.TextStyle;
@@ -11,6 +10,7 @@ import io.agentsync.model.AgentInfo;
 import io.agentsync.model.AgentStatus;
 import io.agentsync.model.Liveness;
 import io.agentsync.model.Problem;
+import io.agentsync.model.report.AgentEntry;
 import io.agentsync.model.text.Phrases;
 import java.time.Duration;
 import java.time.Instant;
@@ -33,16 +33,17 @@ import java.util.stream.Stream;
 public record RegistryReport(
     String store,
     Instant now,
-    List<AgentInfo> agents,
+    List<AgentEntry> agents,
     ProgressMark progress,
     Optional<Duration> staleAfter,
     List<Problem> problems)
     implements Report {
 
-  private static final Comparator<AgentInfo> PROBLEMS_FIRST =
-      Comparator.<AgentInfo>comparingInt(agent -> agent.status() == AgentStatus.ERROR ? 0 : 1)
-          .thenComparing(agent -> LivenessMark.of(agent.liveness()))
-          .thenComparing(AgentInfo::agentId);
+  private static final Comparator<AgentEntry> PROBLEMS_FIRST =
+      Comparator.comparing(AgentEntry::canceled)
+          .thenComparingInt(agent -> agent.info().status() == AgentStatus.ERROR ? 0 : 1)
+          .thenComparing(agent -> LivenessMark.of(agent.info().liveness()))
+          .thenComparing(agent -> agent.info().agentId());
 
   /** A name up to this width is never shortened while a column can be dropped instead. */
   private static final int WHOLE_NAME = 48;
@@ -55,7 +56,14 @@ public record RegistryReport(
 
   /** Sorts the agents: those with problems come first. */
   public RegistryReport {
-    agents = agents.stream().map(progress::withWait).sorted(PROBLEMS_FIRST).toList();
+    agents =
+        agents.stream()
+            .map(
+                it ->
+                    new AgentEntry(
+                        progress.around(it).withWait(it.info()), it.scope(), it.canceled()))
+            .sorted(PROBLEMS_FIRST)
+            .toList();
   }
 
   @Override
@@ -64,8 +72,8 @@ public record RegistryReport(
       return List.of();
     }
     List<String> lines = style.pageOf(store);
-    List<Column<AgentInfo>> columns = columns(style);
-    List<AgentInfo> finished = agents.stream().filter(RegistryReport::finished).toList();
+    List<Column<AgentEntry>> columns = columns(style);
+    List<AgentEntry> finished = agents.stream().filter(RegistryReport::finished).toList();
     boolean summary = finished.size() > BusyStore.MOST_LISTED;
     List<String> table =
         Table.of(columns, summary ? runningAndRecent(finished) : agents)
@@ -91,18 +99,21 @@ public record RegistryReport(
   }
 
   /** Returns whether an agent has died, or has reported its end and is not known to be running. */
-  private static boolean finished(AgentInfo agent) {
-    boolean ended = agent.status() == AgentStatus.INACTIVE || agent.status() == AgentStatus.ERROR;
-    return agent.waitingAt().isEmpty()
-        && (agent.liveness() == Liveness.DEAD || (ended && agent.liveness() == Liveness.UNKNOWN));
+  private static boolean finished(AgentEntry agent) {
+    boolean ended =
+        agent.info().status() == AgentStatus.INACTIVE || agent.info().status() == AgentStatus.ERROR;
+    return agent.info().waitingAt().isEmpty()
+        && (agent.info().liveness() == Liveness.DEAD
+            || (ended && agent.info().liveness() == Liveness.UNKNOWN));
   }
 
   /** Returns all agents that may be running, followed by the finished ones that were seen last. */
-  private List<AgentInfo> runningAndRecent(List<AgentInfo> finished) {
+  private List<AgentEntry> runningAndRecent(List<AgentEntry> finished) {
     return Stream.concat(
             agents.stream().filter(agent -> !finished(agent)),
             finished.stream()
-                .sorted(Comparator.comparing(AgentInfo::lastSeen).reversed())
+                .sorted(
+                    Comparator.comparing((AgentEntry agent) -> agent.info().lastSeen()).reversed())
                 .limit(BusyStore.EXAMPLES))
         .toList();
   }
@@ -113,7 +124,12 @@ public record RegistryReport(
         agents.stream()
             .filter(agent -> progress.stalled(agent))
             .flatMap(
-                agent -> progress.evidence(agent).map(it -> agent.agentId() + ": " + it).stream())
+                agent ->
+                    progress
+                        .around(agent)
+                        .evidence(agent.info())
+                        .map(it -> agent.name().label() + ": " + it)
+                        .stream())
             .toList();
     List<String> lines = new ArrayList<>();
     all.stream().limit(MOST_EXPLAINED).forEach(line -> lines.addAll(style.wrap(style.plain(line))));
@@ -142,8 +158,10 @@ public record RegistryReport(
     return agents.stream()
         .map(
             agent ->
-                PlainLine.of(
-                    Stream.concat(Stream.of(ModelFields.plain(agent)), Stream.of(stale(agent)))
+                ModelFields.plain(
+                    agent.scope(),
+                    Stream.concat(
+                            Stream.of(ModelFields.plain(agent.info())), Stream.of(stale(agent)))
                         .toArray()))
         .toList();
   }
@@ -163,57 +181,77 @@ public record RegistryReport(
     return lines;
   }
 
-  private JsonFields json(AgentInfo agent) {
-    return ModelFields.json(agent)
-        .put("stale", stale(agent))
-        .all(ModelFields.activity(agent, progress));
+  private JsonFields json(AgentEntry agent) {
+    JsonFields fields =
+        ModelFields.json(agent.info())
+            .put("stale", stale(agent))
+            .all(ModelFields.activity(agent.info(), progress.around(agent)));
+    return agent.scope().isJob()
+        ? fields.all(ModelFields.job(agent.scope())).put("canceled", agent.canceled())
+        : fields;
   }
 
-  private Optional<Boolean> stale(AgentInfo agent) {
-    return staleAfter.map(limit -> Duration.between(agent.lastSeen(), now).compareTo(limit) >= 0);
+  private Optional<Boolean> stale(AgentEntry agent) {
+    return staleAfter.map(
+        limit -> Duration.between(agent.info().lastSeen(), now).compareTo(limit) >= 0);
   }
 
-  private List<Column<AgentInfo>> columns(TextStyle style) {
-    List<Column<AgentInfo>> columns = new ArrayList<>();
-    columns.add(new Column<>("LIVENESS", agent -> LivenessMark.of(agent.liveness()).cell(style)));
-    columns.add(new Column<>("AGENT", agent -> name(Tone.STRONG, agent.agentId())));
+  private List<Column<AgentEntry>> columns(TextStyle style) {
+    List<Column<AgentEntry>> columns = new ArrayList<>();
+    columns.add(new Column<>("LIVENESS", agent -> liveness(agent, style)));
+    columns.add(new Column<>("AGENT", agent -> name(Tone.STRONG, agent.info().agentId())));
+    if (agents.stream().anyMatch(agent -> agent.scope().isJob())) {
+      columns.add(new Column<>("JOB", agent -> Table.cell(agent.scope().job().orElse("-"))));
+    }
     columns.add(new Column<>("STATUS", RegistryReport::status));
     columns.add(new Column<>("LAST SEEN", this::lastSeen));
-    columns.add(new Column<>("PROGRESS", agent -> progress.cell(agent)));
+    columns.add(new Column<>("PROGRESS", agent -> progress.around(agent).cell(agent.info())));
     if (any(AgentInfo::waitingAt)) {
       columns.add(
-          new Column<>("WAITING AT", agent -> name(Tone.PLAIN, agent.waitingAt().orElse("-"))));
+          new Column<>(
+              "WAITING AT", agent -> name(Tone.PLAIN, agent.info().waitingAt().orElse("-"))));
     }
     if (any(AgentInfo::needs)) {
-      columns.add(new Column<>("NEEDS", agent -> text(agent.needs())));
+      columns.add(new Column<>("NEEDS", agent -> text(agent.info().needs())));
     }
-    if (agents.stream().anyMatch(agent -> !agent.role().isEmpty())) {
-      columns.add(new Column<>("ROLE", agent -> text(Optional.of(agent.role()))));
+    if (agents.stream().anyMatch(agent -> !agent.info().role().isEmpty())) {
+      columns.add(new Column<>("ROLE", agent -> text(Optional.of(agent.info().role()))));
     }
-    if (agents.stream().anyMatch(agent -> !agent.syncCapabilities().isEmpty())) {
-      columns.add(new Column<>("CAPABILITIES", agent -> Table.names(agent.syncCapabilities())));
+    if (agents.stream().anyMatch(agent -> !agent.info().syncCapabilities().isEmpty())) {
+      columns.add(
+          new Column<>("CAPABILITIES", agent -> Table.names(agent.info().syncCapabilities())));
     }
     if (any(AgentInfo::lastAction)) {
-      columns.add(new Column<>("LAST ACTION", agent -> text(agent.lastAction())));
+      columns.add(new Column<>("LAST ACTION", agent -> text(agent.info().lastAction())));
     }
     if (any(AgentInfo::process)) {
-      columns.add(new Column<>("PROCESS", agent -> Table.cell(agent.process().orElse("-"))));
+      columns.add(new Column<>("PROCESS", agent -> Table.cell(agent.info().process().orElse("-"))));
     }
     return columns;
   }
 
   private boolean any(Function<AgentInfo, Optional<String>> value) {
-    return agents.stream().anyMatch(agent -> value.apply(agent).isPresent());
+    return agents.stream().anyMatch(agent -> value.apply(agent.info()).isPresent());
   }
 
-  private Table.Cell lastSeen(AgentInfo agent) {
-    String ago = TimeText.ago(agent.lastSeen(), now);
+  private Table.Cell lastSeen(AgentEntry agent) {
+    String ago = TimeText.ago(agent.info().lastSeen(), now);
     return stale(agent).orElse(false) ? Table.cell(Tone.BAD, ago + " (stale)") : Table.cell(ago);
   }
 
-  private static Table.Cell status(AgentInfo agent) {
-    Tone tone = agent.status() == AgentStatus.ERROR ? Tone.BAD : Tone.PLAIN;
-    return Table.cell(tone, agent.status().name());
+  private static Table.Cell liveness(AgentEntry agent, TextStyle style) {
+    Liveness liveness = agent.info().liveness();
+    return agent.canceled()
+        ? Table.cell(Tone.MUTED, SyncPointMark.CANCELED.symbol(style) + " " + liveness)
+        : LivenessMark.of(liveness).cell(style);
+  }
+
+  private static Table.Cell status(AgentEntry agent) {
+    if (agent.canceled()) {
+      return Table.cell(Tone.MUTED, "canceled");
+    }
+    Tone tone = agent.info().status() == AgentStatus.ERROR ? Tone.BAD : Tone.PLAIN;
+    return Table.cell(tone, agent.info().status().name());
   }
 
   private static Table.Cell text(Optional<String> text) {
@@ -236,6 +274,6 @@ public record RegistryReport(
   }
 
   private long count(Liveness liveness) {
-    return agents.stream().filter(agent -> agent.liveness() == liveness).count();
+    return agents.stream().filter(agent -> agent.info().liveness() == liveness).count();
   }
 }

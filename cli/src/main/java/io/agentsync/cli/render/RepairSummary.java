@@ -1,7 +1,6 @@
 package io.agentsync.cli.render;
 
 import io.agentsync.cli.text.JsonFields;
-import io.agentsync.cli.text.PlainLine;
 import io.agentsync.cli.text.TextStyle;
 import io.agentsync.model.RepairReport;
 import io.agentsync.model.SyncRepair;
@@ -36,7 +35,8 @@ public record RepairSummary(
   public List<String> plain() {
     SyncStatus point = present();
     return List.of(
-        PlainLine.of(
+        ModelFields.plain(
+            repair.found().scope(),
             point.syncId(),
             action(),
             done(),
@@ -65,12 +65,13 @@ public record RepairSummary(
         .put("dryRun", dryRun)
         .names("goOnWithout", goOnWithout())
         .put("run", point.run())
+        .all(ModelFields.job(repair.found().scope()))
         .put("effective", report().effective())
         .put("ended", report().ended())
         .put("actor", report().actor())
         .put("agent", excused())
         .put("before", ModelFields.json(repair.before()))
-        .put("after", ModelFields.json(report().after()));
+        .put("after", ModelFields.json(repair.found().with(report().after(), Optional.empty())));
   }
 
   /** Returns the effect, or the reason why there is none, in one sentence. */

@@ -175,7 +175,10 @@ record RepairText(SyncRepair repair, boolean dryRun, WaitRepair result, Instant 
         .formatted(
             gather().isPresent() ? "the gather" : "generation " + after().generation() + " of",
             after().syncId(),
-            after().run().map(run -> " in run " + run).orElse(""));
+            after()
+                .run()
+                .map(run -> " in " + result.found().scope().noun() + " " + run)
+                .orElse(""));
   }
 
   private SyncStatus after() {
@@ -183,6 +186,8 @@ record RepairText(SyncRepair repair, boolean dryRun, WaitRepair result, Instant 
   }
 
   private Optional<GatherRepairText> gather() {
-    return result.gather().map(before -> new GatherRepairText(before, after()));
+    return result
+        .gather()
+        .map(before -> new GatherRepairText(before, after(), result.found().scope()));
   }
 }

@@ -2,8 +2,8 @@ package io.agentsync.cli.render;
 
 import io.agentsync.cli.text.JsonFields;
 import io.agentsync.cli.text.TextStyle;
+import io.agentsync.model.text.Scope;
 import java.util.List;
-import java.util.Optional;
 
 /** The result of a subcommand, in each of its output formats. */
 public interface Report {
@@ -25,9 +25,9 @@ public interface Report {
   /**
    * Returns metrics for Prometheus, if the report has any.
    *
-   * @param run the run that the report covers; empty if it covers the whole store
+   * @param scope the run or job that the report covers, if any
    */
-  default Metrics metrics(Optional<String> run) {
+  default Metrics metrics(Scope scope) {
     throw new UnsupportedOperationException("no metrics");
   }
 }

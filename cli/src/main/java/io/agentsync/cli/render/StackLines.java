@@ -7,6 +7,7 @@ import io.agentsync.model.AgentActivity;
 import io.agentsync.model.Cause;
 import io.agentsync.model.ThreadEvidence;
 import io.agentsync.model.ThreadEvidence.State;
+import io.agentsync.model.report.Explanation;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalInt;
@@ -28,10 +29,11 @@ public record StackLines(ProgressMark progress, boolean verbose) {
   private static final String INDENT = "    ";
 
   /** Returns the stacks, each after an empty line. */
-  List<String> of(Cause cause, TextStyle style) {
+  List<String> of(Explanation found, TextStyle style) {
+    Cause cause = found.cause();
     List<String> lines = new ArrayList<>();
     cause.agents().stream()
-        .flatMap(agent -> progress.of(agent).stream())
+        .flatMap(agent -> progress.in(found.scope()).of(agent).stream())
         .filter(activity -> explains(activity, cause))
         .limit(verbose ? Long.MAX_VALUE : MOST_AGENTS)
         .forEach(

@@ -2,6 +2,7 @@ package io.agentsync.cli.render;
 
 import io.agentsync.model.SyncState;
 import io.agentsync.model.report.WaitStatus;
+import io.agentsync.model.report.WaitStatus.Standing;
 import io.agentsync.model.text.Phrases;
 import java.util.ArrayList;
 import java.util.List;
@@ -14,7 +15,7 @@ public record StateCounts(List<WaitStatus> points) {
 
   /** Returns the number in one state. */
   public long of(SyncState state) {
-    return points.stream().map(WaitStatus::status).filter(point -> point.state() == state).count();
+    return points.stream().filter(point -> point.countsAs(state)).count();
   }
 
   /** Returns text such as {@code 3 sync points: 1 ERROR, 2 SYNCING}. */
@@ -24,6 +25,12 @@ public record StateCounts(List<WaitStatus> points) {
       long number = of(state);
       if (number > 0) {
         counts.add(number + " " + state);
+      }
+    }
+    for (Standing standing : List.of(Standing.CANCELED, Standing.ABANDONED)) {
+      long number = points.stream().filter(point -> point.standing() == standing).count();
+      if (number > 0) {
+        counts.add(number + " " + standing);
       }
     }
     return counts.isEmpty()

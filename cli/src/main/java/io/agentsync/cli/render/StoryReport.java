@@ -13,25 +13,29 @@ import io.agentsync.model.Problem;
 import io.agentsync.model.StoryLine;
 import io.agentsync.model.SyncOutcome;
 import io.agentsync.model.SyncStory;
+import io.agentsync.model.report.WaitStatus.Standing;
 import io.agentsync.model.text.Phrases;
+import io.agentsync.model.text.Scope;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 
 /**
  * The history of a sync point, one line per record.
  *
- * @param run empty if the sync point is in no run
+ * @param standing the standing of the newest generation
  * @param succeeded the numbers of the generations that ended with success
  * @param gather present if the sync point is a gather
  */
 public record StoryReport(
     String store,
-    Optional<String> run,
+    Scope scope,
     SyncStory story,
     Set<Long> succeeded,
+    Standing standing,
     Optional<GatherStatus> gather)
     implements Report {
 
@@ -96,7 +100,11 @@ public record StoryReport(
         .put("outcome", story.outcome().map(Enum::name))
         .put("story", story.lines().stream().map(line -> fields(new JsonFields(), line)).toList())
         .put("problems", ModelFields.json(problems()))
-        .put("run", run)
+        .put("run", scope.run())
+        .all(
+            scope.isJob()
+                ? ModelFields.job(scope).put("canceled", standing == Standing.CANCELED)
+                : new JsonFields())
         .put("failures", story.failures().stream().map(StoryReport::fields).toList());
   }
 
@@ -122,7 +130,8 @@ public record StoryReport(
 
   /** Returns whether the newest generation has not failed, and no record is damaged. */
   public boolean good() {
-    return story.damaged().isEmpty() && story.outcome().map(SyncOutcome::success).orElse(true);
+    return story.damaged().isEmpty()
+        && (standing.calledOff() || story.outcome().map(SyncOutcome::success).orElse(true));
   }
 
   private String sentence() {
@@ -131,8 +140,12 @@ public record StoryReport(
     return "%s: the %s %s%s%s%s"
         .formatted(
             story.syncId(),
-            gather.isPresent() ? "gather" : "latest generation",
-            story.outcome().map(outcome -> "ended with " + outcome).orElse("is still open"),
+            gather
+                .map(it -> it.point().generation() > 1 ? "latest attempt" : "gather")
+                .orElse("latest generation"),
+            standing.calledOff()
+                ? "was " + standing.name().toLowerCase(Locale.ROOT)
+                : story.outcome().map(outcome -> "ended with " + outcome).orElse("is still open"),
             gather.map(it -> "; " + new GatherPhrases(it).summary()).orElse(""),
             ignored == 0 ? "" : "; %s ignored".formatted(Phrases.count(ignored, "record")),
             story.damaged().isEmpty()
@@ -143,7 +156,10 @@ public record StoryReport(
   private Tone tone(StoryLine line) {
     return switch (line.what()) {
       case "damaged", "unreadable" -> Tone.BAD;
-      case "outcome" -> succeeded.contains(line.generation()) ? Tone.GOOD : Tone.BAD;
+      case "outcome" ->
+          succeeded.contains(line.generation())
+              ? Tone.GOOD
+              : standing.calledOff() ? Tone.MUTED : Tone.BAD;
       case "open" -> Tone.WAITING;
       default -> line.counts() ? Tone.PLAIN : Tone.MUTED;
     };

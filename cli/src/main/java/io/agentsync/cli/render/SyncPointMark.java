@@ -4,6 +4,8 @@ import io.agentsync.cli.text.Table;
 import io.agentsync.cli.text.TextStyle;
 import io.agentsync.cli.text.Tone;
 import io.agentsync.model.SyncStatus;
+import io.agentsync.model.report.WaitStatus;
+import io.agentsync.model.report.WaitStatus.Standing;
 import java.time.Instant;
 
 /** How the state of a sync point is shown: symbol, word and color. */
@@ -15,6 +17,8 @@ public enum SyncPointMark {
   BLOCKED("✗", "x", Tone.BAD),
   OVERDUE("!", "!", Tone.BAD),
   COMPLETED("✓", "+", Tone.GOOD),
+  CANCELED("○", "-", Tone.MUTED),
+  ABANDONED("○", "-", Tone.MUTED),
   ERROR("✗", "x", Tone.BAD);
 
   private final String symbol;
@@ -28,7 +32,11 @@ public enum SyncPointMark {
   }
 
   /** Returns the mark of a sync point. */
-  public static SyncPointMark of(SyncStatus point, Instant now) {
+  public static SyncPointMark of(WaitStatus wait, Instant now) {
+    if (wait.calledOff()) {
+      return wait.standing() == Standing.CANCELED ? CANCELED : ABANDONED;
+    }
+    SyncStatus point = wait.status();
     return switch (point.state()) {
       case READY -> READY;
       case SYNCING -> overdue(point, now) ? OVERDUE : SYNCING;
@@ -38,7 +46,7 @@ public enum SyncPointMark {
   }
 
   /** Returns the mark of a sync point, taking into account why its agents are waiting. */
-  public static SyncPointMark of(SyncStatus point, WaitingFor waits, Instant now) {
+  public static SyncPointMark of(WaitStatus point, WaitingFor waits, Instant now) {
     if (waits.deadlocked(point)) {
       return DEADLOCK;
     }
@@ -49,6 +57,11 @@ public enum SyncPointMark {
   /** Returns whether the deadline of an open sync point has passed. */
   public static boolean overdue(SyncStatus point, Instant now) {
     return point.open() && point.deadline().filter(now::isAfter).isPresent();
+  }
+
+  /** Returns the same, unless the wait was called off. */
+  public static boolean overdue(WaitStatus wait, Instant now) {
+    return !wait.calledOff() && overdue(wait.status(), now);
   }
 
   Table.Cell cell(SyncStatus point, TextStyle style) {
@@ -75,7 +88,11 @@ public enum SyncPointMark {
 
   /** Returns the state as one word, such as {@code TIMED_OUT}. */
   public String word(SyncStatus point) {
-    return this == OVERDUE || this == DEADLOCK || this == BLOCKED
+    return this == OVERDUE
+            || this == DEADLOCK
+            || this == BLOCKED
+            || this == CANCELED
+            || this == ABANDONED
         ? name()
         : point.outcome().map(Enum::name).orElse(point.state().name());
   }

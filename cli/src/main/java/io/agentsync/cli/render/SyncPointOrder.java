@@ -1,8 +1,8 @@
 package io.agentsync.cli.render;
 
-import io.agentsync.model.Cause;
 import io.agentsync.model.SyncState;
 import io.agentsync.model.SyncStatus;
+import io.agentsync.model.report.Explanation;
 import io.agentsync.model.report.WaitStatus;
 import java.time.Instant;
 import java.util.Comparator;
@@ -27,6 +27,8 @@ public enum SyncPointOrder {
           SyncPointMark.ERROR,
           SyncPointMark.SYNCING,
           SyncPointMark.READY,
+          SyncPointMark.ABANDONED,
+          SyncPointMark.CANCELED,
           SyncPointMark.COMPLETED);
 
   private static final List<SyncState> STATES = List.of(SyncState.values());
@@ -38,13 +40,13 @@ public enum SyncPointOrder {
           .thenComparing(Key::run);
 
   /** Sorts sync points. Among the problems, those with blocked agents come first. */
-  public List<WaitStatus> sort(List<WaitStatus> points, List<Cause> causes, Instant now) {
-    List<WaitStatus> sorted = sort(points, WaitStatus::status, now);
+  public List<WaitStatus> sort(List<WaitStatus> points, List<Explanation> causes, Instant now) {
+    List<WaitStatus> sorted = sort(points, point -> point, now);
     return this == PROBLEMS ? new WaitingFor(sorted, causes).urgentFirst(sorted) : sorted;
   }
 
   /** Sorts things that are each about one sync point. Those without the key come last. */
-  public <T> List<T> sort(List<T> things, Function<T, SyncStatus> point, Instant now) {
+  public <T> List<T> sort(List<T> things, Function<T, WaitStatus> point, Instant now) {
     return things.stream()
         .map(thing -> key(thing, point.apply(thing), now))
         .sorted(BY_KEY)
@@ -55,10 +57,11 @@ public enum SyncPointOrder {
   /** What a thing is sorted by, computed once. */
   private record Key<T>(T thing, int rank, Instant time, String id, String run) {}
 
-  private <T> Key<T> key(T thing, SyncStatus point, Instant now) {
+  private <T> Key<T> key(T thing, WaitStatus wait, Instant now) {
+    SyncStatus point = wait.status();
     int rank =
         switch (this) {
-          case PROBLEMS -> URGENCY.indexOf(SyncPointMark.of(point, now));
+          case PROBLEMS -> URGENCY.indexOf(SyncPointMark.of(wait, now));
           case STATE -> STATES.indexOf(point.state());
           case ID, AGE, DEADLINE -> 0;
         };

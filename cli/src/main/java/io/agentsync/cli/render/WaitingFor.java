@@ -8,6 +8,8 @@ import io.agentsync.model.CauseKind;
 import io.agentsync.model.Severity;
 import io.agentsync.model.SyncState;
 import io.agentsync.model.SyncStatus;
+import io.agentsync.model.report.Explanation;
+import io.agentsync.model.report.ScopedName;
 import io.agentsync.model.report.WaitStatus;
 import io.agentsync.model.text.CauseTraits;
 import io.agentsync.model.text.Phrases;
@@ -32,48 +34,49 @@ public final class WaitingFor {
   private static final int MANY = Integer.MAX_VALUE;
 
   private final IdentityHashMap<Cause, Integer> order = new IdentityHashMap<>();
-  private final Map<List<Object>, Cause> worst = new HashMap<>();
-  private final Map<List<Object>, String> reasons = new HashMap<>();
-  private final Set<List<Object>> blocked = new HashSet<>();
-  private final Set<List<Object>> culprits = new HashSet<>();
+  private final Map<ScopedName, Cause> worst = new HashMap<>();
+  private final Map<ScopedName, String> reasons = new HashMap<>();
+  private final Set<ScopedName> blocked = new HashSet<>();
+  private final Set<ScopedName> culprits = new HashSet<>();
 
   /**
    * Indexes the causes by sync point and by agent.
    *
    * @param causes the causes, the worst first
    */
-  public WaitingFor(Collection<WaitStatus> points, List<Cause> causes) {
-    for (Cause cause : causes) {
+  public WaitingFor(Collection<WaitStatus> points, List<Explanation> causes) {
+    for (Explanation found : causes) {
+      Cause cause = found.cause();
       order.put(cause, order.size());
-      cause.syncIds().forEach(id -> worst.putIfAbsent(place(cause.run(), id), cause));
+      cause.syncIds().forEach(id -> worst.putIfAbsent(new ScopedName(id, found.scope()), cause));
       if (cause.severity() == Severity.ERROR && !cause.over()) {
-        cause.syncIds().forEach(id -> blocked.add(place(cause.run(), id)));
-        cause.agents().forEach(id -> culprits.add(place(cause.run(), id)));
+        cause.syncIds().forEach(id -> blocked.add(new ScopedName(id, found.scope())));
+        cause.agents().forEach(id -> culprits.add(new ScopedName(id, found.scope())));
       }
       String label = cause.over() ? "" : CauseTraits.of(cause.kind()).label(cause.urgent());
       if (!label.isEmpty()) {
-        cause.agents().forEach(id -> reasons.putIfAbsent(place(cause.run(), id), label));
+        cause.agents().forEach(id -> reasons.putIfAbsent(new ScopedName(id, found.scope()), label));
       }
     }
     for (WaitStatus wait : points) {
       SyncStatus point = wait.status();
       if (point.open()) {
         for (String agent : wait.waiting()) {
-          reasons.putIfAbsent(place(point.run(), agent), "at " + point.syncId());
+          reasons.putIfAbsent(new ScopedName(agent, wait.scope()), "at " + point.syncId());
         }
       }
     }
   }
 
   /** Returns whether a sync point is held up by a deadlock. */
-  public boolean deadlocked(SyncStatus point) {
-    return point.open()
+  public boolean deadlocked(WaitStatus point) {
+    return point.status().open()
         && urgent(point).filter(cause -> cause.kind() == CauseKind.DEADLOCK).isPresent();
   }
 
   /** Returns whether an error holds up a sync point, directly or through other waiting agents. */
-  boolean blocked(SyncStatus point) {
-    return blocked.contains(place(point.run(), point.syncId()));
+  boolean blocked(WaitStatus point) {
+    return blocked.contains(point.name());
   }
 
   /** Moves the sync points that need attention to the front, the worst first. */
@@ -83,15 +86,15 @@ public final class WaitingFor {
     }
     IdentityHashMap<WaitStatus, Integer> ranks = new IdentityHashMap<>();
     for (WaitStatus point : points) {
-      urgent(point.status()).ifPresent(cause -> ranks.put(point, order.getOrDefault(cause, MANY)));
+      urgent(point).ifPresent(cause -> ranks.put(point, order.getOrDefault(cause, MANY)));
     }
     return points.stream()
         .sorted(Comparator.comparingInt(point -> ranks.getOrDefault(point, MANY)))
         .toList();
   }
 
-  private Optional<Cause> urgent(SyncStatus point) {
-    return Optional.ofNullable(worst.get(place(point.run(), point.syncId())))
+  private Optional<Cause> urgent(WaitStatus point) {
+    return Optional.ofNullable(worst.get(point.name()))
         .filter(cause -> cause.urgent() && !cause.over());
   }
 
@@ -101,39 +104,37 @@ public final class WaitingFor {
 
   /** Returns the missing agents with the reasons, as far as the columns allow. */
   private String fitting(WaitStatus wait, int columns) {
-    SyncStatus point = wait.status();
     String full = sentence(wait);
     if (TextWidth.of(full) <= columns) {
       return full;
     }
     int unnamed = wait.unnamed();
-    if (unnamed > 0 || point.missing().isEmpty()) {
-      String number = Phrases.count(unnamed + point.missing().size(), "worker");
+    if (unnamed > 0 || wait.missing().isEmpty()) {
+      String number = Phrases.count(unnamed + wait.missing().size(), "worker");
       return TextWidth.withoutEnd(unnamed > 0 ? number : full, columns);
     }
     // The agent that is to blame matters more than the names of the others.
-    String others = point.missing().size() > 1 ? ", +" + (point.missing().size() - 1) : "";
-    return point.missing().stream()
-        .filter(agent -> culprits.contains(place(point.run(), agent)))
-        .filter(agent -> !reason(point, agent).isEmpty())
-        .map(agent -> agent + " (" + reason(point, agent) + ")" + others)
+    String others = wait.missing().size() > 1 ? ", +" + (wait.missing().size() - 1) : "";
+    return wait.missing().stream()
+        .filter(agent -> culprits.contains(new ScopedName(agent, wait.scope())))
+        .filter(agent -> !reason(wait, agent).isEmpty())
+        .map(agent -> agent + " (" + reason(wait, agent) + ")" + others)
         .filter(text -> TextWidth.of(text) <= columns)
         .findFirst()
-        .orElseGet(() -> TextWidth.fitting(List.copyOf(point.missing()), columns));
+        .orElseGet(() -> TextWidth.fitting(List.copyOf(wait.missing()), columns));
   }
 
-  private String reason(SyncStatus point, String agent) {
-    return point.state() == SyncState.SYNCING
-        ? reasons.getOrDefault(place(point.run(), agent), "")
+  private String reason(WaitStatus wait, String agent) {
+    return wait.status().state() == SyncState.SYNCING
+        ? reasons.getOrDefault(new ScopedName(agent, wait.scope()), "")
         : "";
   }
 
   /** Returns text such as {@code b (not seen yet), c (at q)}. */
   String sentence(WaitStatus wait) {
-    SyncStatus point = wait.status();
     Map<String, TreeSet<String>> byReason = new LinkedHashMap<>();
-    for (String agent : point.missing()) {
-      byReason.computeIfAbsent(reason(point, agent), its -> new TreeSet<>()).add(agent);
+    for (String agent : wait.missing()) {
+      byReason.computeIfAbsent(reason(wait, agent), its -> new TreeSet<>()).add(agent);
     }
     // Before another group, agents without a reason would seem to share the reason of that group.
     TreeSet<String> unexplained = byReason.remove("");
@@ -145,23 +146,15 @@ public final class WaitingFor {
         (reason, agents) ->
             parts.add(
                 Phrases.first(agents, MOST_NAMES) + (reason.isEmpty() ? "" : " (" + reason + ")")));
-    wait.gather()
-        .map(GatherPhrases::new)
-        .ifPresent(
-            gather -> {
-              gather.unnamed().ifPresent(parts::add);
-              if (parts.isEmpty() && gather.uncollected()) {
-                parts.add("a lead to collect");
-              }
-            });
+    if (!wait.awaitedRetries().isEmpty() && !wait.calledOff()) {
+      parts.add("a retry of " + Phrases.first(wait.awaitedRetries(), MOST_NAMES));
+    }
+    if (wait.unnamed() > 0) {
+      wait.gather().flatMap(it -> new GatherPhrases(it).unnamed()).ifPresent(parts::add);
+    }
+    if (parts.isEmpty() && GatherPhrases.awaitsCollection(wait)) {
+      parts.add("a lead to collect");
+    }
     return parts.isEmpty() ? "-" : String.join(", ", parts);
-  }
-
-  /**
-   * Returns a key for a sync point or an agent of a run. It is not a record, because the first call
-   * to the hashCode of a record takes milliseconds.
-   */
-  private static List<Object> place(Optional<String> run, String id) {
-    return List.of(run, id);
   }
 }

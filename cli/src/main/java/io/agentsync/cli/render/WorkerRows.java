@@ -6,11 +6,15 @@ import io.agentsync.cli.text.Tone;
 import io.agentsync.model.GatherStatus;
 import io.agentsync.model.WorkerFailure;
 import io.agentsync.model.WorkerFailure.Kind;
+import io.agentsync.model.report.WaitStatus;
+import io.agentsync.model.report.WaitStatus.Standing;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Function;
 
 /**
@@ -34,18 +38,28 @@ final class WorkerRows {
    * @param awaited returns what is known about a worker that may still deliver
    * @param verbose whether to show every worker, and whole messages
    */
-  WorkerRows(GatherStatus gather, Function<String, Table.Cell> awaited, boolean verbose) {
-    this.gather = gather;
+  WorkerRows(WaitStatus wait, Function<String, Table.Cell> awaited, boolean verbose) {
+    this.gather = wait.gather().orElseThrow();
     this.verbose = verbose;
     boolean open = gather.point().open();
     Tone absence = open ? Tone.WAITING : Tone.BAD;
-    failures(Kind.FAILED, Tone.BAD);
-    failures(Kind.LOST, Tone.BAD);
-    failures(Kind.MISSING, Tone.BAD);
-    if (open) {
+    Tone failure = wait.calledOff() ? Tone.MUTED : Tone.BAD;
+    failures(Kind.FAILED, failure);
+    failures(Kind.LOST, failure);
+    if (wait.standing() != Standing.ORDINARY) {
+      Set<String> spare = new TreeSet<>(gather.point().missing());
+      spare.removeIf(it -> !open && failure(it).kind() == Kind.LOST);
+      add(
+          spare,
+          Tone.MUTED,
+          wait.standing() == Standing.CANCELED ? "canceled" : "not needed",
+          any -> Table.cell("-"));
+    } else if (open) {
       add(gather.point().missing(), absence, "not yet", awaited);
+    } else {
+      failures(Kind.MISSING, Tone.BAD);
     }
-    if (gather.unnamed() > 0) {
+    if (wait.unnamed() > 0) {
       row(
           "(" + gather.unnamed() + " unnamed)",
           Table.cell(absence, open ? "not yet" : "missing"),

@@ -11,20 +11,38 @@ import io.agentsync.model.Straggler;
 import io.agentsync.model.SyncState;
 import io.agentsync.model.SyncStatistics;
 import io.agentsync.model.WaitTimes;
+import io.agentsync.model.report.WaitHistory;
+import io.agentsync.model.text.Phrases;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /** Statistics of generations: counts, wait times, and the agents that arrived last. */
-record GenerationNumbers(SyncStatistics numbers) {
+record GenerationNumbers(SyncStatistics numbers, Map<String, Long> calledOff) {
 
   private static final int STRAGGLERS_SHOWN = 10;
 
+  static GenerationNumbers of(WaitHistory history) {
+    Map<String, Long> calledOff = new LinkedHashMap<>();
+    calledOff.put("canceled", history.canceled());
+    calledOff.put("abandoned", history.abandoned());
+    calledOff.values().removeIf(number -> number == 0);
+    return new GenerationNumbers(history.statistics(), calledOff);
+  }
+
   List<String> lines(TextStyle style, Instant now, AgentRoles roles) {
     List<String> lines = new ArrayList<>(counts().lines(style));
+    if (!calledOff.isEmpty()) {
+      lines.add(
+          style.plain(
+              "Not counted: "
+                  + Phrases.each(calledOff.entrySet(), it -> it.getValue() + " " + it.getKey())));
+    }
     numbers
         .waits()
         .ifPresent(
@@ -63,6 +81,7 @@ record GenerationNumbers(SyncStatistics numbers) {
     for (SyncState state : SyncState.values()) {
       lines.add(PlainLine.of("count", state, numbers.in(state)));
     }
+    calledOff.forEach((word, number) -> lines.add(PlainLine.of(word, number)));
     lines.add(PlainLine.of("successRate", successRate()));
     Optional<WaitTimes> waits = numbers.waits();
     lines.add(PlainLine.of("wait", "p50", waits.map(WaitTimes::median).map(JsonFields::decimal)));
@@ -90,6 +109,7 @@ record GenerationNumbers(SyncStatistics numbers) {
             .put("byState", JsonFields.counts(SyncState.values(), numbers::in))
             .put("successRate", successRate())
             .put("byOutcome", byOutcome);
+    calledOff.forEach(points::put);
     Optional<WaitTimes> waits = numbers.waits();
     JsonFields wait =
         new JsonFields()

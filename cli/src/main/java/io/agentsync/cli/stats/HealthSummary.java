@@ -3,6 +3,8 @@ package io.agentsync.cli.stats;
 import io.agentsync.cli.render.BusyStore;
 import io.agentsync.model.report.HealthProblem;
 import io.agentsync.model.report.HealthProblem.Kind;
+import io.agentsync.model.report.ScopedName;
+import io.agentsync.model.text.Scope;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -69,10 +71,11 @@ public record HealthSummary(List<HealthRow> rows, int hidden) {
     if (group.size() == 1) {
       return latest;
     }
-    long runs = group.stream().map(HealthProblem::run).distinct().count();
+    List<Scope> scopes = group.stream().map(HealthProblem::scope).distinct().toList();
     return new HealthRow(
         latest.kind(),
-        runs == 1 ? latest.id() : "%s (%d runs)".formatted(group.get(0).id(), runs),
+        scopes.size() == 1 ? latest.id() : ScopedName.label(group.get(0).id(), scopes),
+        latest.scope(),
         "%d problems, most recently at %s: %s"
             .formatted(group.size(), latest.id(), latest.reason()));
   }

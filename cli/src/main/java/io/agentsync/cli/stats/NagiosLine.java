@@ -2,7 +2,9 @@ package io.agentsync.cli.stats;
 
 import io.agentsync.model.Cause;
 import io.agentsync.model.Severity;
+import io.agentsync.model.report.Explanation;
 import io.agentsync.model.report.HealthProblem;
+import io.agentsync.model.report.ScopedName;
 import java.time.Instant;
 import java.util.HashSet;
 import java.util.List;
@@ -20,7 +22,8 @@ public record NagiosLine(int code, String text) {
   private static final List<String> STATES = List.of("OK", "WARNING", "CRITICAL", "UNKNOWN");
 
   /** Returns the result for a store that could be read. */
-  public static NagiosLine of(List<HealthProblem> unhealthy, List<Cause> causes, Instant now) {
+  public static NagiosLine of(
+      List<HealthProblem> unhealthy, List<Explanation> causes, Instant now) {
     boolean critical = unhealthy.stream().anyMatch(each -> each.severity() == Severity.ERROR);
     int code = unhealthy.isEmpty() ? 0 : critical ? 2 : 1;
     String worst =
@@ -42,14 +45,15 @@ public record NagiosLine(int code, String text) {
   }
 
   /** Counts each waiting agent once, even if several causes hold it up. */
-  private static int waiting(List<Cause> causes) {
-    Set<List<?>> waiting = new HashSet<>();
-    for (Cause cause : causes) {
+  private static int waiting(List<Explanation> causes) {
+    Set<ScopedName> waiting = new HashSet<>();
+    for (Explanation found : causes) {
+      Cause cause = found.cause();
       if (!cause.over()) {
         Stream.concat(
                 cause.blocked().stream(),
                 cause.circular() ? cause.agents().stream() : Stream.empty())
-            .forEach(agent -> waiting.add(List.of(cause.run(), agent)));
+            .forEach(agent -> waiting.add(new ScopedName(agent, found.scope())));
       }
     }
     return waiting.size();

@@ -10,13 +10,14 @@ import io.agentsync.cli.text.JsonFields;
 import io.agentsync.cli.text.Table;
 import io.agentsync.cli.text.TextStyle;
 import io.agentsync.cli.text.Tone;
-import io.agentsync.model.Cause;
-import io.agentsync.model.GatherStatus;
 import io.agentsync.model.Problem;
-import io.agentsync.model.RegistrySurvey;
-import io.agentsync.model.SyncStatistics;
+import io.agentsync.model.report.Explanation;
 import io.agentsync.model.report.HealthProblem;
+import io.agentsync.model.report.Roster;
+import io.agentsync.model.report.WaitHistory;
+import io.agentsync.model.report.WaitStatus;
 import io.agentsync.model.text.Phrases;
+import io.agentsync.model.text.Scope;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -35,14 +36,14 @@ import java.util.Optional;
 public record StatsReport(
     String store,
     Instant now,
-    SyncStatistics generations,
-    RegistrySurvey agents,
+    WaitHistory generations,
+    Roster agents,
     AgentRoles roles,
     ProgressMark progress,
-    List<Cause> causes,
+    List<Explanation> causes,
     List<Problem> problems,
     Optional<List<HealthProblem>> unhealthy,
-    List<GatherStatus> gathers)
+    List<WaitStatus> gathers)
     implements Report {
 
   @Override
@@ -55,7 +56,7 @@ public record StatsReport(
   /** Returns the statistics without the store's location. */
   List<String> body(TextStyle style) {
     List<String> lines =
-        new ArrayList<>(new GenerationNumbers(generations).lines(style, now, roles));
+        new ArrayList<>(GenerationNumbers.of(generations).lines(style, now, roles));
     lines.add("");
     lines.addAll(new AgentNumbers(agents.stats()).lines(style));
     lines.add("");
@@ -70,7 +71,7 @@ public record StatsReport(
 
   @Override
   public List<String> plain() {
-    List<String> lines = new ArrayList<>(new GenerationNumbers(generations).plain());
+    List<String> lines = new ArrayList<>(GenerationNumbers.of(generations).plain());
     lines.addAll(new AgentNumbers(agents.stats()).plain());
     lines.addAll(storeNumbers().plain());
     unhealthy.ifPresent(found -> found.forEach(each -> lines.add(HealthRow.of(each, now).plain())));
@@ -83,15 +84,21 @@ public record StatsReport(
   }
 
   @Override
-  public Metrics metrics(Optional<String> run) {
-    return new Metrics(store, run)
-        .ofStore(generations, agents.stats(), causes, problems, unhealthy.map(List::size), now)
+  public Metrics metrics(Scope scope) {
+    return new Metrics(store, scope)
+        .ofStore(
+            generations.statistics(),
+            agents.stats(),
+            causes,
+            problems,
+            unhealthy.map(List::size),
+            now)
         .withProgress(agents.agents(), progress)
         .withGathers(gathers);
   }
 
   JsonFields content() {
-    return new GenerationNumbers(generations)
+    return GenerationNumbers.of(generations)
         .json()
         .put("agents", new AgentNumbers(agents.stats()).json())
         .put("storeHealth", storeNumbers().json())
@@ -104,14 +111,15 @@ public record StatsReport(
   }
 
   private String gatherCounts() {
-    long open = gathers.stream().filter(gather -> gather.point().open()).count();
+    long open =
+        gathers.stream().filter(gather -> gather.status().open() && !gather.calledOff()).count();
     return "%s: %d open, %d with deliveries that no lead has collected"
         .formatted(
             Phrases.count(gathers.size(), "gather"), open, GatherPhrases.countUncollected(gathers));
   }
 
   private StoreNumbers storeNumbers() {
-    return new StoreNumbers(generations.store(), problems);
+    return new StoreNumbers(generations.statistics().store(), problems);
   }
 
   private List<String> verdict(List<HealthProblem> found, TextStyle style) {

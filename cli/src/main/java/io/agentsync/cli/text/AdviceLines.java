@@ -22,7 +22,7 @@ public final class AdviceLines {
       Pattern.compile("(?:^|(?<=: ))((?:sync-diag|chmod)(?: " + WORD + ")++)(?:[;,] ?)?");
 
   /** What stays on one line: a word, or an option with its value. */
-  private static final Pattern ARGUMENT = Pattern.compile("(?:--store |--run )?" + WORD);
+  private static final Pattern ARGUMENT = Pattern.compile("(?:--store |--run |--job )?" + WORD);
 
   private AdviceLines() {}
 

@@ -12,6 +12,7 @@ import io.agentsync.model.AgentStatus;
 import io.agentsync.model.Liveness;
 import io.agentsync.model.SyncOutcome;
 import io.agentsync.model.SyncStatus;
+import io.agentsync.model.report.AgentEntry;
 import io.agentsync.model.report.WaitStatus;
 import java.util.ArrayList;
 import java.util.List;
@@ -41,7 +42,13 @@ class BusyScreensTest {
     for (int i = 1; i <= dead; i++) {
       agents.add(agent("gone-" + i, Liveness.DEAD, i));
     }
-    return new RegistryReport("/s", NOW, agents, ProgressMark.NONE, Optional.empty(), List.of());
+    return new RegistryReport(
+        "/s",
+        NOW,
+        agents.stream().map(AgentEntry::of).toList(),
+        ProgressMark.NONE,
+        Optional.empty(),
+        List.of());
   }
 
   private static AgentInfo agent(String name, Liveness liveness, int secondsAgo) {

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.agentsync.cli.monitor.Key.Kind;
 import io.agentsync.cli.monitor.ViewControls.Page;
 import io.agentsync.cli.render.SyncPointOrder;
+import io.agentsync.model.report.ScopedName;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -13,9 +14,9 @@ import org.junit.jupiter.api.Test;
 
 class KeyBindingsTest {
 
-  private static final List<SyncPointId> IDS = ids("a", "b", "c", "d", "e");
+  private static final List<ScopedName> IDS = ids("a", "b", "c", "d", "e");
 
-  private static List<SyncPointId> ids(String... names) {
+  private static List<ScopedName> ids(String... names) {
     return Stream.of(names).map(Snapshots::id).toList();
   }
 

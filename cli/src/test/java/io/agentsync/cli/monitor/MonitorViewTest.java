@@ -26,9 +26,11 @@ import io.agentsync.model.Severity;
 import io.agentsync.model.SyncOutcome;
 import io.agentsync.model.SyncStatus;
 import io.agentsync.model.report.Explanation;
+import io.agentsync.model.report.ScopedName;
 import io.agentsync.model.report.Survey;
 import io.agentsync.model.report.WaitDiagnosis;
 import io.agentsync.model.report.WaitStatus;
+import io.agentsync.model.text.Scope;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -176,7 +178,7 @@ class MonitorViewTest {
                     busy(), ViewControls.initial(), NOW, "", new ScreenSize(80, 24), UNICODE)
                 .range()
                 .shown())
-        .extracting(SyncPointId::syncId)
+        .extracting(ScopedName::id)
         .containsExactly(
             "nightly-merge", "deploy", "build", "review", "embed/batch-7", "phase1", "phase0");
   }
@@ -184,7 +186,7 @@ class MonitorViewTest {
   @ParameterizedTest
   @CsvSource({"ID,build,review", "AGE,deploy,phase1", "DEADLINE,nightly-merge,phase1"})
   void sortOrdersAreAsNamed(SyncPointOrder order, String first, String last) {
-    List<SyncPointId> shown =
+    List<ScopedName> shown =
         new MonitorView(
                 busy(),
                 ViewControls.initial().sorted(order),
@@ -338,7 +340,7 @@ class MonitorViewTest {
         new Survey(
             Optional.empty(),
             Snapshots.barriers(BUSY[0], REVIEW),
-            Collections.nCopies(causes, Explanation.of(died, List.of(), "died")),
+            Collections.nCopies(causes, Explanation.of(died, Scope.NONE, List.of(), "died")),
             List.of());
     return MonitorState.of("/srv/agents")
         .take(new PollResult.Snapshot(NOW, survey, List.of(), Optional.empty()));

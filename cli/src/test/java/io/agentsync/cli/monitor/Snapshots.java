@@ -4,9 +4,11 @@ import io.agentsync.model.Problem;
 import io.agentsync.model.SyncOutcome;
 import io.agentsync.model.SyncState;
 import io.agentsync.model.SyncStatus;
+import io.agentsync.model.report.ScopedName;
 import io.agentsync.model.report.Survey;
 import io.agentsync.model.report.WaitDiagnosis;
 import io.agentsync.model.report.WaitStatus;
+import io.agentsync.model.text.Scope;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -73,8 +75,8 @@ public final class Snapshots {
     return new PollResult.Failure(NOW, new Problem("/srv/agents", reason));
   }
 
-  static SyncPointId id(String syncId) {
-    return new SyncPointId(syncId, Optional.empty());
+  static ScopedName id(String syncId) {
+    return new ScopedName(syncId, Scope.NONE);
   }
 
   private static Set<String> names(String commas) {

@@ -8,6 +8,7 @@ import io.agentsync.model.SyncRepair;
 import io.agentsync.model.SyncState;
 import io.agentsync.model.SyncStatus;
 import io.agentsync.model.report.WaitRepair;
+import io.agentsync.model.report.WaitStatus;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
@@ -70,7 +71,7 @@ class RepairSummaryTest {
   private static WaitRepair report(SyncStatus before, SyncStatus after, boolean effective) {
     return new WaitRepair(
         new RepairReport(before, after, effective, false, "me", Optional.empty()),
-        Optional.empty());
+        WaitStatus.barrier(before));
   }
 
   private static SyncStatus point(SyncState state, Optional<SyncOutcome> outcome, int seconds) {

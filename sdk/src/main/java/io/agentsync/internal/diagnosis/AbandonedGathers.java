@@ -32,8 +32,12 @@ public final class AbandonedGathers {
         .toList();
   }
 
+  static boolean isAboutTheStore(Finding it) {
+    return ABOUT_THE_STORE.contains(it.code());
+  }
+
   static Finding withoutAlarm(Finding it) {
-    return ABOUT_THE_STORE.contains(it.code())
+    return isAboutTheStore(it)
         ? it
         : new Finding(
             it.code(), Severity.INFO, it.message(), it.evidence(), it.remedy(), it.agents());
@@ -56,6 +60,6 @@ public final class AbandonedGathers {
             it.evidence(),
             it.waits(),
             it.remedies());
-    return new Explanation(calm, found.advice(), found.key(), found.secondary());
+    return new Explanation(calm, found.scope(), found.advice(), found.key(), found.secondary());
   }
 }

@@ -52,9 +52,14 @@ public final class Diagnosis {
    * Returns the diagnosis of a sync point.
    *
    * @param found the causes of its waits and failures
+   * @param hints the findings that rest on other runs or jobs
    */
   public static WaitDiagnosis of(
-      Facts facts, Optional<GatherStatus> gather, List<Explanation> found, Audience audience) {
+      Facts facts,
+      WaitStatus point,
+      List<Explanation> found,
+      List<Finding> hints,
+      Audience audience) {
     boolean abandoned = facts.gather().filter(Gather::abandoned).isPresent();
     List<Explanation> rated =
         abandoned ? AbandonedGathers.withoutAlarms(found, Set.of(facts.status().syncId())) : found;
@@ -64,13 +69,17 @@ public final class Diagnosis {
     List<Explanation> shown =
         unused
             ? RootCauses.beforeFirstArrival(facts)
-            : causes.stream().filter(it -> !hasARemark(it.cause(), gather)).toList();
+            : causes.stream().filter(it -> !hasARemark(it.cause(), point.gather())).toList();
     // Before the first arrival, nothing suggests that an agent is using another store.
     Audience reader = unused ? audience.withoutDescription() : audience;
     List<Finding> ofCauses = shown.stream().map(it -> finding(it, facts, reader)).toList();
     List<Finding> ofState = state(facts, shown, reader);
     List<Finding> findings =
-        merged(ofCauses, Stream.concat(Remarks.on(facts, audience), ofState.stream()).toList());
+        merged(
+            ofCauses,
+            Stream.of(hints.stream(), Remarks.on(facts, audience), ofState.stream())
+                .flatMap(it -> it)
+                .toList());
     if (abandoned) {
       findings = findings.stream().map(AbandonedGathers::withoutAlarm).toList();
     }
@@ -84,7 +93,7 @@ public final class Diagnosis {
     List<Participant> participants = facts.participants();
     problems.addAll(facts.registry().problems());
     return new WaitDiagnosis(
-        new WaitStatus(facts.shown(), gather),
+        point,
         participants,
         causes,
         findings,
@@ -145,7 +154,9 @@ public final class Diagnosis {
             : cause.message(),
         cause.evidence() + chain,
         audience.text(found.advice()),
-        cause.over() ? facts.status().missing() : cause.agents());
+        cause.over() && facts.gather().filter(Gather::endedEarly).isEmpty()
+            ? facts.status().missing()
+            : cause.agents());
   }
 
   private static String code(Cause cause, Facts facts) {

@@ -1,6 +1,5 @@
 package io.agentsync.internal.diagnosis;
 
-import io.agentsync.internal.diagnosis.reason.WaitProblem.Canceled;
 import static io.agentsync.model.text.Phrases.some;
 
 import io.agentsync.internal.diagnosis.reason.EarlierWait.Latecomer;
@@ -9,6 +8,7 @@ import io.agentsync.internal.diagnosis.reason.EndedAgent.ReportedError;
 import io.agentsync.internal.diagnosis.reason.NameList;
 import io.agentsync.internal.diagnosis.reason.RootCause;
 import io.agentsync.internal.diagnosis.reason.RunningAgent.Busy;
+import io.agentsync.internal.diagnosis.reason.WaitProblem.Canceled;
 import io.agentsync.internal.diagnosis.reason.WaitProblem.Outage;
 import io.agentsync.internal.diagnosis.rules.LatecomerRules;
 import io.agentsync.internal.diagnosis.text.CauseText;
@@ -29,6 +29,7 @@ import io.agentsync.model.SyncStatus;
 import io.agentsync.model.report.Advice;
 import io.agentsync.model.report.Audience;
 import io.agentsync.model.report.Explanation;
+import io.agentsync.model.text.Scope;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -50,25 +51,40 @@ public final class FailedWaits {
    *
    * @param point the generation; in a gather, the leads stand for the arrived agents
    * @param due when the wait was over
-   * @param gather whether it is a gather
+   * @param occasion what has ended
    * @param uncollected whether it is a gather whose outcome no lead has received (G-9)
    */
   public record Failure(
-      SyncStatus point, Instant due, RootCause root, boolean gather, boolean uncollected) {
+      SyncStatus point,
+      Scope scope,
+      Instant due,
+      RootCause root,
+      CauseText.Occasion occasion,
+      boolean uncollected) {
 
     public Failure {
-      root = gather ? root.inGather(point.syncId()) : root;
+      root = occasion == CauseText.Occasion.ENDED_BARRIER ? root : root.inGather(point.syncId());
     }
 
-    public static Failure of(
-        String syncId, Optional<String> run, Generation ended, RootCause root) {
+    boolean gather() {
+      return occasion != CauseText.Occasion.ENDED_BARRIER;
+    }
+
+    static CauseText.Occasion ofAttempt(boolean reopened) {
+      return reopened ? CauseText.Occasion.EARLIER_ATTEMPT : CauseText.Occasion.ENDED_GATHER;
+    }
+
+    public static Failure of(String syncId, Scope scope, Generation ended, RootCause root) {
       End end = ended.end().orElseThrow();
-      SyncStatus status = SyncStatuses.status(syncId, ended, end.at()).inRun(run);
+      SyncStatus status = SyncStatuses.status(syncId, ended, end.at()).inRun(scope.run());
       return new Failure(
           SyncStatuses.withWaiting(status, ended.waiting()),
+          scope,
           end.due(),
           root,
-          ended instanceof Gather,
+          ended instanceof Gather attempt
+              ? ofAttempt(attempt.reopened())
+              : CauseText.Occasion.ENDED_BARRIER,
           ended instanceof Gather it && !it.collected());
     }
 
@@ -84,10 +100,7 @@ public final class FailedWaits {
 
     /** Returns the same for the agents of a process that may not have run at the deadline. */
     public Explanation explanation(Optional<Duration> ownPause) {
-      CauseText text =
-          text(
-              gather ? CauseText.Occasion.ENDED_GATHER : CauseText.Occasion.ENDED_BARRIER,
-              ownPause);
+      CauseText text = text(occasion, ownPause);
       Set<String> agents = responsible();
       Set<String> blocked = new TreeSet<>(point.arrived());
       blocked.removeAll(agents);
@@ -107,10 +120,10 @@ public final class FailedWaits {
           .formatted(point.syncId(), cause.message(), evidence);
     }
 
-    CauseText text(CauseText.Occasion occasion, Optional<Duration> ownPause) {
+    CauseText text(CauseText.Occasion purpose, Optional<Duration> ownPause) {
       boolean failed = point.state() == SyncState.ERROR && !(root.reason() instanceof Canceled);
       Severity severity = failed ? Severity.ERROR : Severity.INFO;
-      return new CauseText(root, severity, point.run(), due, occasion, ownPause);
+      return new CauseText(root, severity, scope, due, purpose, ownPause);
     }
 
     private Set<String> responsible() {
@@ -164,7 +177,10 @@ public final class FailedWaits {
           default -> same.get(0).gather() ? some(syncIds) + " failed" : were + "aborted";
         };
     List<Advice> remedies = new ArrayList<>(own.advice());
-    remedies.add(same.get(0).uncollected() ? Remedies.collect(point) : Remedies.cleanup(point));
+    remedies.add(
+        same.get(0).uncollected()
+            ? Remedies.collect(point, own.scope())
+            : Remedies.cleanup(own.scope()));
     Cause cause =
         new Cause(
             first.kind(),
@@ -184,15 +200,16 @@ public final class FailedWaits {
             first.evidence(),
             first.waits(),
             List.of());
-    return Explanation.of(cause, remedies, own.key() + syncIds);
+    return Explanation.of(cause, own.scope(), remedies, own.key() + syncIds);
   }
 
   /** Explains a timeout from its journal alone, when there was no time to read anything else. */
   public static RootCause ofTimeout(
-      String syncId, Optional<String> run, SyncPoint state, Generation failed) {
+      String syncId, Scope scope, SyncPoint state, Generation failed) {
     return state
         .whole(failed.number() - 1)
-        .flatMap(before -> LatecomerRules.inJournal(syncId, run.isPresent(), before, failed))
+        .flatMap(
+            before -> LatecomerRules.inJournal(syncId, scope.run().isPresent(), before, failed))
         .orElseGet(() -> RootCause.of(Busy.TOO_LATE, failed.missing()));
   }
 
@@ -201,14 +218,14 @@ public final class FailedWaits {
       JoinRequest call,
       SyncResult result,
       SyncPoint state,
-      Optional<String> run,
+      Scope scope,
       Instant now,
       Audience audience) {
     Refusal refusal = Refusal.of(NameList.of(call.expected()), NameList.of(result.required()));
     RootCause root = RootCause.of(refusal, Set.of(call.agent()));
-    CauseText text = new CauseText(root, Severity.ERROR, run, now, CauseText.Occasion.OPEN_WAIT);
+    CauseText text = new CauseText(root, Severity.ERROR, scope, now, CauseText.Occasion.OPEN_WAIT);
     long number = result.generation();
-    TeamChange change = new TeamChange(call.syncId(), number, run, state.boundSpec().isPresent());
+    TeamChange change = new TeamChange(call.syncId(), number, scope, state.boundSpec().isPresent());
     Advice advice =
         state.generation(number).filter(Generation::open).isPresent()
             ? change.afterRefusal(text, refusal)
@@ -216,7 +233,7 @@ public final class FailedWaits {
                 text,
                 refusal,
                 state.ended(number).filter(ended -> ended.outcome().success()).isPresent());
-    return ofCall(root, result, run, now).with(List.of(audience.remedy(advice)));
+    return ofCall(root, result, scope, now).with(List.of(audience.remedy(advice)));
   }
 
   /** Returns the cause for a call that began after its job was canceled (JOB-5). */
@@ -224,15 +241,15 @@ public final class FailedWaits {
       String syncId, String job, String actor, Optional<String> note, Instant at) {
     RootCause root = RootCause.of(new Canceled(actor, note), Set.of());
     CauseText text =
-        new CauseText(root, Severity.INFO, Optional.of(job), at, CauseText.Occasion.ENDED_BARRIER);
+        new CauseText(root, Severity.INFO, Scope.ofJob(job), at, CauseText.Occasion.ENDED_BARRIER);
     return cause(text, Set.of(), Set.of(), syncId, Optional.of(at)).cause();
   }
 
   /** Returns a cause that concerns one call, such as a warning about its outcome. */
-  public static Cause ofCall(RootCause root, SyncResult result, Optional<String> run, Instant now) {
+  public static Cause ofCall(RootCause root, SyncResult result, Scope scope, Instant now) {
     Severity severity = result.success() ? Severity.WARNING : Severity.ERROR;
     return cause(
-            new CauseText(root, severity, run, now, CauseText.Occasion.OPEN_WAIT),
+            new CauseText(root, severity, scope, now, CauseText.Occasion.OPEN_WAIT),
             root.agents(),
             Set.of(),
             result.syncId(),
@@ -250,7 +267,7 @@ public final class FailedWaits {
         new Cause(
             text.cause().kind(),
             text.severity(),
-            text.run(),
+            text.scope().run(),
             agents,
             blocked,
             Set.of(syncId),
@@ -261,6 +278,7 @@ public final class FailedWaits {
             text.evidence(),
             text.waits(),
             List.of());
-    return Explanation.of(cause, List.of(text.advice()), text.cause().identity(text.severity()));
+    return Explanation.of(
+        cause, text.scope(), List.of(text.advice()), text.cause().identity(text.severity()));
   }
 }

@@ -5,6 +5,7 @@ import io.agentsync.internal.diagnosis.reason.EarlierWait.RunReused;
 import io.agentsync.internal.diagnosis.reason.Reason;
 import io.agentsync.internal.diagnosis.reason.RootCause;
 import io.agentsync.internal.diagnosis.reason.RunningAgent.Busy;
+import io.agentsync.internal.diagnosis.reason.StoredReasons;
 import io.agentsync.internal.diagnosis.reason.Timing;
 import io.agentsync.internal.diagnosis.reason.Traits.Trait;
 import io.agentsync.internal.diagnosis.reason.UnknownAgent;
@@ -28,6 +29,7 @@ import io.agentsync.model.SyncStatus;
 import io.agentsync.model.WorkerFailure;
 import io.agentsync.model.report.Audience;
 import io.agentsync.model.text.Phrases;
+import io.agentsync.model.text.Scope;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -40,7 +42,7 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /** Puts the causes that are stored with a gather into words (G-11). */
-public record GatherOutcomes(GatherSnapshot gather, Audience audience) {
+public record GatherOutcomes(GatherSnapshot gather, Scope scope, Audience audience) {
 
   /** Returns the success of a lead that has no workers, which is recorded nowhere. */
   public static <T> Gathered<T> ofNoWorkers(
@@ -89,7 +91,21 @@ public record GatherOutcomes(GatherSnapshot gather, Audience audience) {
         status.changedAt());
   }
 
+  /** Returns false if a gather was ended on purpose while workers were still running. */
+  public static boolean neededMissingWorkers(GatherSnapshot gather) {
+    return !gather.endedEarly() && gather.cause().filter(StoredReasons::isCancellation).isEmpty();
+  }
+
   private WorkerFailure explained(String worker, WorkerFailure failure) {
+    if (failure.kind() == WorkerFailure.Kind.MISSING && !neededMissingWorkers(gather)) {
+      String why =
+          !gather.endedEarly()
+              ? "the job was canceled"
+              : point().state() == SyncState.COMPLETED
+                  ? "the quorum was reached"
+                  : "the gather could no longer succeed";
+      return WorkerFailure.of(failure.kind(), "not needed: " + why);
+    }
     RootCause root = JournalCauses.evidence(gather, worker).orElse(null);
     boolean absent =
         failure.kind() == WorkerFailure.Kind.LOST || failure.kind() == WorkerFailure.Kind.MISSING;
@@ -146,7 +162,9 @@ public record GatherOutcomes(GatherSnapshot gather, Audience audience) {
             ? copy(point(), SyncOutcome.MISMATCH, Map.of(), answer.mismatch(), false)
             : ofEnd(lead, answer, now.wall());
     List<String> warnings =
-        answer.mismatch().isPresent() ? List.of() : GatherWarnings.forLead(answer, now.wall());
+        answer.mismatch().isPresent()
+            ? List.of()
+            : GatherWarnings.forLead(answer, scope, now.wall());
     return new Gathered<>(result.withWaited(began.elapsedUntil(now)), status(), type, warnings);
   }
 
@@ -159,7 +177,7 @@ public record GatherOutcomes(GatherSnapshot gather, Audience audience) {
     RootCause replay =
         RootCause.of(new RunReused(result.syncId(), Optional.of(gather.due())), Set.of(lead))
             .inGather(result.syncId());
-    return result.withCause(FailedWaits.ofCall(replay, result, point().run(), now));
+    return result.withCause(FailedWaits.ofCall(replay, result, scope, now));
   }
 
   private static SyncResult copy(
@@ -219,7 +237,13 @@ public record GatherOutcomes(GatherSnapshot gather, Audience audience) {
 
   private Failure failure(RootCause root) {
     SyncStatus wait = SyncStatuses.withWaiting(point(), gather.status().leads());
-    return new Failure(wait, gather.due(), root, true, !gather.status().collected());
+    return new Failure(
+        wait,
+        scope,
+        gather.due(),
+        root,
+        Failure.ofAttempt(gather.reopened()),
+        !gather.status().collected());
   }
 
   private SyncStatus point() {

@@ -12,6 +12,7 @@ import io.agentsync.model.Finding;
 import io.agentsync.model.GatherStatus;
 import io.agentsync.model.Severity;
 import io.agentsync.model.SyncOutcome;
+import io.agentsync.model.SyncState;
 import io.agentsync.model.SyncStatus;
 import io.agentsync.model.WorkerFailure;
 import io.agentsync.model.report.Action;
@@ -26,7 +27,7 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /** The findings that only a gather has, and its wording of some that sync points have too. */
-record GatherRemarks(Facts facts, GatherStatus gather, Audience audience) {
+record GatherRemarks(Facts facts, GatherSnapshot snapshot, GatherStatus gather, Audience audience) {
 
   /** Keeps the evidence readable if many workers have failed. */
   private static final int MOST_FAILURES = 3;
@@ -36,12 +37,13 @@ record GatherRemarks(Facts facts, GatherStatus gather, Audience audience) {
   static Stream<Finding> on(Facts facts, Audience audience) {
     SyncStatus point = facts.status();
     return facts.gather().stream()
-        .map(it -> GatherSnapshot.of(point.syncId(), point.run(), it, it.changedAt()).status())
-        .flatMap(it -> new GatherRemarks(facts, it, audience).all());
+        .map(it -> GatherSnapshot.of(point.syncId(), point.run(), it, it.changedAt()))
+        .flatMap(it -> new GatherRemarks(facts, it, it.status(), audience).all());
   }
 
   private Stream<Finding> all() {
-    return Stream.of(failed(), unexpected(), late(), uncollected(), forced(), cleanedUp())
+    return Stream.of(
+            failed(), unexpected(), late(), reopened().or(this::uncollected), forced(), cleanedUp())
         .flatMap(Optional::stream);
   }
 
@@ -81,14 +83,17 @@ record GatherRemarks(Facts facts, GatherStatus gather, Audience audience) {
     if (failed.isEmpty()) {
       return Optional.empty();
     }
-    boolean doomed = gather.point().open() && JournalCauses.isDoomed(gather);
+    boolean doomed = gather.point().open() && JournalCauses.isDoomed(snapshot);
     return Optional.of(
         new Finding(
             "failed-workers",
             doomed ? Severity.WARNING : Severity.INFO,
             Phrases.some(failed.keySet())
                 + " ended without a result"
-                + (doomed ? ", so the gather cannot succeed as it is" : ""),
+                + (doomed ? ", so the gather cannot succeed as it is" : "")
+                + about(snapshot.awaitedRetries())
+                    .map("; the gather is waiting for a retry of "::concat)
+                    .orElse(""),
             Phrases.each(
                 failed.entrySet().stream().limit(MOST_FAILURES).toList(),
                 it ->
@@ -104,12 +109,44 @@ record GatherRemarks(Facts facts, GatherStatus gather, Audience audience) {
     String again =
         gather.point().open()
             ? "restart the worker; its result replaces the failure as long as the gather is open"
-            : "repeat that work in a new run or with a new ID";
+            : howToRepeat();
     if (failures.stream()
         .anyMatch(it -> StoredReasons.ofDelivery(it.message()) instanceof ResultTooLarge)) {
       return EndedAgentText.DELIVER_A_PATH + ", and " + again;
     }
     return (gather.point().open() ? "fix the error and " : "the gather has ended, so ") + again;
+  }
+
+  private String howToRepeat() {
+    if (!facts.scope().isJob()) {
+      return "repeat that work with a new ID; in a job (AGENT_SYNC_JOB), a gather can be reopened instead";
+    }
+    if (snapshot.reopened()) {
+      return "see its next attempt";
+    }
+    // Only a failed gather is reopened without being named.
+    Optional<String> id =
+        Optional.of(gather.point().syncId())
+            .filter(any -> gather.point().state() == SyncState.COMPLETED);
+    return "reopen it if you need that work: "
+        + audience.line(new Action.Reopen(facts.scope(), id));
+  }
+
+  private Optional<Finding> reopened() {
+    SyncStatus point = gather.point();
+    if (!point.open() || point.generation() == Gather.NUMBER || gather.expected().isPresent()) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        new Finding(
+            "reopened",
+            Severity.INFO,
+            "the gather has been reopened, and attempt %d has no lead yet"
+                .formatted(point.generation()),
+            "it holds %s, and has no deadline until a lead comes"
+                .formatted(Phrases.count(gather.succeeded().size(), "result")),
+            "start the lead and the workers again; only the workers without a result repeat their work",
+            Set.of()));
   }
 
   private Optional<Finding> unexpected() {
@@ -138,8 +175,17 @@ record GatherRemarks(Facts facts, GatherStatus gather, Audience audience) {
                     Severity.INFO,
                     workers + " delivered after the end",
                     "a late delivery is kept, but does not count",
-                    "give slow workers a longer timeout, and give each job its own run or ID",
+                    afterLateDelivery(),
                     gather.late()));
+  }
+
+  private String afterLateDelivery() {
+    if (snapshot.endedEarly()) {
+      return "nothing to do; the gather was meant to end before its last worker";
+    }
+    return facts.scope().isJob()
+        ? "give slow workers a longer timeout; a late result counts once the gather is reopened"
+        : "give slow workers a longer timeout, and give each job its own run or ID";
   }
 
   private static Optional<String> about(Set<String> workers) {
@@ -148,7 +194,10 @@ record GatherRemarks(Facts facts, GatherStatus gather, Audience audience) {
 
   private Optional<Finding> uncollected() {
     boolean open = gather.point().open();
-    if (facts.cleanedUp() || gather.collected() || (open && !gather.leads().isEmpty())) {
+    if (facts.cleanedUp()
+        || snapshot.reopened()
+        || gather.collected()
+        || (open && !gather.leads().isEmpty())) {
       return Optional.empty();
     }
     String message =
@@ -167,8 +216,7 @@ record GatherRemarks(Facts facts, GatherStatus gather, Audience audience) {
             open
                 ? "start the lead to collect the results"
                 : "read the results with: "
-                    + audience.line(
-                        new Action.Collect(gather.point().syncId(), gather.point().run())),
+                    + audience.line(new Action.Collect(gather.point().syncId(), facts.scope())),
             Set.of()));
   }
 

@@ -2,15 +2,18 @@ package io.agentsync.internal.diagnosis;
 
 import io.agentsync.internal.diagnosis.RootCauses.Root;
 import io.agentsync.internal.diagnosis.facts.Facts;
+import io.agentsync.internal.diagnosis.reason.EndedAgent.AwaitingRetry;
 import io.agentsync.internal.diagnosis.reason.EndedAgent.DiedWaiting;
 import io.agentsync.internal.diagnosis.reason.NameList;
 import io.agentsync.internal.diagnosis.reason.RootCause;
 import io.agentsync.internal.diagnosis.reason.WaitProblem.Damaged;
 import io.agentsync.internal.diagnosis.rules.JournalCauses;
 import io.agentsync.internal.syncpoint.Gather;
+import io.agentsync.internal.syncpoint.GatherRecord;
 import io.agentsync.internal.syncpoint.GatherSnapshot;
 import io.agentsync.model.CauseKind;
 import io.agentsync.model.Severity;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -55,7 +58,10 @@ record OtherRoots(Map<String, Facts> points) {
     return deaths;
   }
 
-  /** Finds the failed and lost workers without which an open gather cannot succeed. */
+  /**
+   * Finds the failed and lost workers without which an open gather cannot succeed, or that may be
+   * retried.
+   */
   List<Root> failedWorkers() {
     List<Root> roots = new ArrayList<>();
     for (Facts point : points.values()) {
@@ -65,14 +71,34 @@ record OtherRoots(Map<String, Facts> points) {
       }
       String id = point.status().syncId();
       GatherSnapshot gather = GatherSnapshot.of(id, point.status().run(), open, open.changedAt());
-      if (JournalCauses.isDoomed(gather.status())) {
+      if (JournalCauses.isDoomed(gather)) {
         // A worker that has started again may yet replace its failure.
-        JournalCauses.failedWorkers(gather, worker -> !gather.retrying().contains(worker)).stream()
+        JournalCauses.failedWorkers(
+                gather,
+                worker ->
+                    !gather.retrying().contains(worker)
+                        && !gather.awaitedRetries().contains(worker))
+            .stream()
             .limit(MOST_FAILURES)
             .forEach(cause -> roots.add(warning(cause.inGather(id), point)));
       }
+      awaitedRetries(open).stream()
+          .limit(MOST_FAILURES)
+          .forEach(cause -> roots.add(root(cause.inGather(id), point, Severity.INFO)));
     }
     return roots;
+  }
+
+  private static List<RootCause> awaitedRetries(Gather open) {
+    List<RootCause> causes = new ArrayList<>();
+    for (GatherRecord.Deliver failed : open.awaitedRetries()) {
+      Duration grace = open.plan().orElseThrow().endRules().retryGrace().orElseThrow();
+      causes.add(
+          RootCause.of(
+              new AwaitingRetry(failed.failure().orElseThrow().message(), grace),
+              Set.of(failed.agent())));
+    }
+    return RootCause.grouped(causes);
   }
 
   List<Root> damage() {
@@ -90,10 +116,13 @@ record OtherRoots(Map<String, Facts> points) {
   }
 
   private static Root warning(RootCause cause, Facts point) {
+    return root(cause, point, Severity.WARNING);
+  }
+
+  private static Root root(RootCause cause, Facts point, Severity severity) {
     String id = point.status().syncId();
     Set<String> waiting = point.awaits() ? point.status().arrived() : Set.of();
-    return new Root(
-        RootCauses.where(cause.agents(), waiting, Set.of(id), id), cause, Severity.WARNING);
+    return new Root(RootCauses.where(cause.agents(), waiting, Set.of(id), id), cause, severity);
   }
 
   private boolean isGather(String syncId) {

@@ -86,7 +86,16 @@ public final class RootCauses {
 
   /** Returns all causes, in any order. */
   public List<Explanation> all() {
-    List<Root> roots = new ArrayList<>(roots(false).stream().map(this::byDeadlines).toList());
+    List<Root> roots = new ArrayList<>(roots(false));
+    Set<String> explained = new HashSet<>();
+    roots.stream()
+        .filter(it -> !it.cause().is(Trait.SECONDARY))
+        .forEach(it -> explained.addAll(it.where().syncIds()));
+    roots.replaceAll(
+        it ->
+            it.cause().is(Trait.SECONDARY) && explained.contains(it.where().syncId())
+                ? it
+                : byDeadlines(it));
     OtherRoots others = new OtherRoots(points);
     roots.addAll(others.deaths(roots));
     roots.addAll(others.damage());
@@ -388,9 +397,7 @@ public final class RootCauses {
 
   /** Raises the severity of a cause if one of its waits is running out of time. */
   private Root byDeadlines(Root root) {
-    if (root.cause().is(Trait.SECONDARY)) {
-      return root;
-    }
+
     List<Facts> waits = root.where().syncIds().stream().map(this::point).toList();
     if (waits.stream().anyMatch(Facts::overdue)) {
       return new Root(root.where(), at(Timing.PASSED, root), Severity.ERROR);
@@ -407,7 +414,7 @@ public final class RootCauses {
         new CauseText(
             root.cause(),
             root.severity(),
-            first.status().run(),
+            first.scope(),
             first.now(),
             CauseText.Occasion.OPEN_WAIT);
     List<String> waits = new ArrayList<>(text.waits(wait -> !points.containsKey(wait.syncId())));
@@ -419,7 +426,7 @@ public final class RootCauses {
         new Cause(
             root.cause().kind(),
             root.severity(),
-            text.run(),
+            text.scope().run(),
             where.agents(),
             where.blocked(),
             where.syncIds(),
@@ -435,6 +442,7 @@ public final class RootCauses {
     Explanation found =
         Explanation.of(
             cause,
+            text.scope(),
             new Remedies(this::point).of(text, where),
             root.cause().identity(root.severity()));
     return root.cause().is(Trait.SECONDARY) && !cause.urgent() ? found.asSecondary() : found;

@@ -18,13 +18,11 @@ import io.agentsync.model.AgentActivity;
 import io.agentsync.model.AgentInfo;
 import io.agentsync.model.Problem;
 import io.agentsync.model.RegistrySurvey;
-import io.agentsync.model.StoreException;
 import io.agentsync.model.TimeSource;
+import io.agentsync.model.text.Scope;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -33,160 +31,78 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads what a diagnosis asks about agents, each thing once. To be created after the sync points
- * were read. This class is not thread-safe.
- *
- * <p>In a remote store, agents are read in groups, so the number of requests does not depend on the
- * number of agents.
+ * What a diagnosis knows of the agents in one of the {@link Registries}. This class is not
+ * thread-safe.
  */
 public final class AgentFacts implements Facts.Registry {
 
-  /** After this many groups, reading the whole registry is likely to take fewer requests. */
-  private static final int MOST_GROUPS = 3;
-
-  private final StoreView source;
+  private final Registries all;
+  private final Scope scope;
   private final StoreView store;
-  private final TimeSource time;
   private final AgentReader reader;
   private final SignsOfLifeReader statuses;
   private final ActivityReader activities;
-  private final AgentExits exits;
   private final Map<String, Optional<AgentInfo>> agents = new TreeMap<>();
-  private final Map<String, AgentHistory> histories = new HashMap<>();
   private final Set<Problem> problems = new LinkedHashSet<>();
   private final List<AgentInfo> proposing = new ArrayList<>();
-  private final Map<String, Optional<Registration>> registrations = new HashMap<>();
-  private final Map<String, List<?>> states = new HashMap<>();
-  private final AgentMemory memory;
-
-  /** The agents that were read in groups, whether or not a diagnosis has asked about them. */
-  private final Map<String, Optional<AgentInfo>> fetched = new HashMap<>();
-
-  /** The agents whose histories and activities are read together, when the first is needed. */
-  private final Set<String> expected = new HashSet<>();
-
-  private final Map<JournalName, Long> versions = new HashMap<>();
-  private int groups;
-  private boolean activitiesRead;
-  private OptionalLong version = OptionalLong.empty();
   private @Nullable Set<String> names;
   private @Nullable Set<String> listed;
   private boolean namesAreOld;
 
-  /** Creates a reader that reads only the agents that it is asked about. */
-  public AgentFacts(StoreView store, TimeSource time) {
-    this(store, time, AgentMemory.of(store, time));
+  // What areUnchanged compares, and what it has read.
+  private final Map<String, List<?>> states = new HashMap<>();
+  private final Map<String, Optional<Registration>> registrations = new HashMap<>();
+  private OptionalLong version = OptionalLong.empty();
+
+  AgentFacts(
+      Registries all, Scope scope, StoreView store, TimeSource time, SignsOfLifeReader statuses) {
+    this.all = all;
+    this.scope = scope;
+    this.store = store;
+    this.statuses = statuses;
+    this.reader = new AgentReader(store, time, scope);
+    this.activities = new ActivityReader(store, time, scope);
   }
 
-  AgentFacts(StoreView source, TimeSource time, AgentMemory memory) {
-    this.source = source;
-    this.store = source.whole();
-    this.memory = memory;
-    this.time = time;
-    this.reader = new AgentReader(store, time);
-    this.statuses = new SignsOfLifeReader(store);
-    this.activities = new ActivityReader(store, time);
-    this.exits = new AgentExits(store);
+  JournalName journal(String id) {
+    return AgentJournals.in(scope).journal(id);
   }
 
-  /** Reads all agents in one pass, with their proposals. */
-  public static AgentFacts ofAll(StoreView store, TimeSource time) {
-    AgentFacts all = new AgentFacts(store, time);
-    RegistrySurvey survey =
-        all.reader.survey((id, held) -> all.registrations.put(id, Optional.of(held)));
+  /** Takes all agents, with their proposals. */
+  void take(RegistrySurvey survey) {
     for (AgentInfo agent : survey.agents()) {
-      all.agents.put(agent.agentId(), Optional.of(agent));
-      agent.proposal().ifPresent(any -> all.proposing.add(agent));
+      agents.put(agent.agentId(), Optional.of(agent));
+      agent.proposal().ifPresent(any -> proposing.add(agent));
     }
-    all.names = Set.copyOf(all.agents.keySet());
-    survey.problems().stream().filter(problem -> !problem.unused()).forEach(all.problems::add);
-    return all;
+    names = Set.copyOf(agents.keySet());
+    survey.problems().stream().filter(problem -> !problem.unused()).forEach(problems::add);
   }
 
-  /**
-   * Returns a reader that reads agents again when it is asked about them. It keeps what is known of
-   * the registry as a whole: names, proposals and problems. Refresh this reader's view first.
-   */
-  public AgentFacts again() {
-    AgentFacts again = new AgentFacts(source, time, memory);
-    again.names = names;
-    again.namesAreOld = true;
-    again.proposing.addAll(proposing);
-    again.problems.addAll(problems);
-    return again;
+  void continueFrom(AgentFacts earlier) {
+    names = earlier.names;
+    namesAreOld = true;
+    proposing.addAll(earlier.proposing);
+    problems.addAll(earlier.problems);
+  }
+
+  void note(Problem problem) {
+    problems.add(problem);
   }
 
   @Override
   public Optional<AgentInfo> agent(String id) {
     return names != null && !namesAreOld && !names.contains(id)
         ? Optional.empty()
-        : agents.computeIfAbsent(id, this::fromGroup);
-  }
-
-  /** Announces the agents that a diagnosis is likely to ask about. */
-  void prefetch(Collection<String> ids) {
-    store
-        .readAhead(() -> readGroup(ids))
-        .ifPresent(
-            found -> {
-              fetched.putAll(found);
-              expected.addAll(ids);
-            });
-  }
-
-  private Optional<AgentInfo> fromGroup(String id) {
-    if (!fetched.containsKey(id)) {
-      Set<String> group = Set.of(id);
-      if (groups >= MOST_GROUPS) {
-        group = store.readAhead(() -> read(this::listNames, Set.<String>of())).orElse(group);
-      }
-      if (group.contains(id)) {
-        fetched.putAll(readGroup(group));
-      }
-    }
-    return fetched.getOrDefault(id, Optional.empty());
-  }
-
-  private Map<String, Optional<AgentInfo>> readGroup(Collection<String> ids) {
-    List<JournalName> unread =
-        ids.stream().filter(id -> !fetched.containsKey(id)).map(AgentJournals::of).toList();
-    if (unread.isEmpty()) {
-      return Map.of();
-    }
-    groups++;
-    Map<String, AgentInfo> found = read(() -> infos(unread), Map.of());
-    Map<String, Optional<AgentInfo>> group = new HashMap<>();
-    unread.forEach(name -> group.put(name.id(), Optional.ofNullable(found.get(name.id()))));
-    return group;
-  }
-
-  private Map<String, AgentInfo> infos(List<JournalName> journals) {
-    versions.putAll(source.versionsOf(journals));
-    Map<String, Registration> standing = new HashMap<>();
-    memory
-        .registrations()
-        .read(journals, versions)
-        .forEach(
-            (name, result) -> {
-              // An unreadable agent is not remembered, so that areUnchanged tries it again.
-              Optional<Registration> held =
-                  read(
-                      () -> registrations.computeIfAbsent(name.id(), id -> result.get()),
-                      Optional.empty());
-              held.ifPresent(it -> standing.put(name.id(), it));
-            });
-    return reader.infos(standing, statuses);
+        : agents.computeIfAbsent(id, any -> all.agent(journal(id)));
   }
 
   @Override
   public Optional<Assignment> assignment(String id) {
-    Optional<Registration> held =
-        agent(id).flatMap(any -> registrations.getOrDefault(id, Optional.empty()));
+    Optional<Registration> held = agent(id).flatMap(any -> all.registration(journal(id)));
     return held.isPresent()
         ? held.get().profile().assignment()
         : history(id).assignment(Instant.MAX);
@@ -202,14 +118,12 @@ public final class AgentFacts implements Facts.Registry {
 
   @Override
   public Optional<AgentActivity> activity(String id) {
-    return agent(id)
-        .flatMap(it -> activities().of(it, registrations.getOrDefault(id, Optional.empty())));
+    return agent(id).flatMap(it -> activities(id).of(it, all.registration(journal(id))));
   }
 
-  private ActivityReader activities() {
-    if (!activitiesRead) {
-      activitiesRead = true;
-      activities.prefetch(expected);
+  private ActivityReader activities(String id) {
+    if (all.isExpected(journal(id))) {
+      activities.prefetch(List.of(id));
     }
     return activities;
   }
@@ -233,14 +147,17 @@ public final class AgentFacts implements Facts.Registry {
     return names;
   }
 
-  private Set<String> listNames() {
+  Set<String> listNames() {
     if (listed == null) {
-      listed =
-          AgentJournals.all(store, stray -> {}).stream()
-              .map(JournalName::id)
-              .collect(Collectors.toSet());
+      listed = readNames();
     }
     return listed;
+  }
+
+  private Set<String> readNames() {
+    return AgentJournals.all(store, scope, stray -> {}).stream()
+        .map(JournalName::id)
+        .collect(Collectors.toSet());
   }
 
   @Override
@@ -254,9 +171,9 @@ public final class AgentFacts implements Facts.Registry {
   }
 
   /** Returns whether the same queries would lead to the same causes. Heartbeats change none. */
-  public boolean areUnchanged() {
+  boolean areUnchanged() {
     OptionalLong before = version;
-    version = store.version(AgentJournals.SPACE.kind());
+    version = store.version(AgentJournals.in(scope).kind());
     boolean written = version.isEmpty() || !version.equals(before);
     if (written) {
       registrations.clear();
@@ -267,23 +184,17 @@ public final class AgentFacts implements Facts.Registry {
         return false;
       }
     }
-    return (!written || names == null || names.equals(new AgentFacts(store, time).names()))
-        && statuses.areUnchanged()
-        && activities.areUnchanged();
+    return (!written || names == null || names.equals(readNames())) && activities.areUnchanged();
   }
 
   private Optional<AgentInfo> info(String id, SignsOfLifeReader sessions) {
-    return read(
+    return all.read(
+        List.of(journal(id)),
         () ->
             registrations
                 .computeIfAbsent(id, reader::registration)
                 .flatMap(held -> reader.info(id, held, sessions)),
         Optional.empty());
-  }
-
-  /** Returns whether a diagnosis has asked about an agent. */
-  public boolean wasAsked(String id) {
-    return agents.containsKey(id);
   }
 
   /** Returns the agents that a diagnosis has asked about. */
@@ -292,7 +203,7 @@ public final class AgentFacts implements Facts.Registry {
   }
 
   /** Notes the states of the agents that were asked about, for {@link #areUnchanged}. */
-  public void remember() {
+  void remember() {
     agents.forEach((id, agent) -> states.put(id, state(agent)));
   }
 
@@ -331,7 +242,7 @@ public final class AgentFacts implements Facts.Registry {
       @Override
       public Optional<AgentActivity> activity(String id) {
         Optional<Registration> held = history(id).registration(then);
-        return agent(id).flatMap(agent -> held.map(it -> activities().asOf(then, agent, it)));
+        return agent(id).flatMap(agent -> held.map(it -> activities(id).asOf(then, agent, it)));
       }
 
       @Override
@@ -399,27 +310,10 @@ public final class AgentFacts implements Facts.Registry {
 
   @Override
   public List<AgentExit> exits(String id) {
-    return read(() -> exits.in(history(id).changes()), List.of());
+    return all.exits(journal(id));
   }
 
   private AgentHistory history(String id) {
-    if (expected.contains(id) && !histories.containsKey(id)) {
-      List<JournalName> journals = expected.stream().map(AgentJournals::of).toList();
-      read(
-              () -> memory.histories().read(journals, versions),
-              Map.<JournalName, Supplier<AgentHistory>>of())
-          .forEach((name, result) -> histories.put(name.id(), read(result, new AgentHistory())));
-    }
-    return histories.computeIfAbsent(
-        id, any -> read(() -> AgentHistory.read(store, id), new AgentHistory()));
-  }
-
-  private <T> T read(Supplier<T> reading, T unreadable) {
-    try {
-      return reading.get();
-    } catch (StoreException e) {
-      problems.add(new Problem(e.place(), e.reason()));
-      return unreadable;
-    }
+    return all.history(journal(id));
   }
 }

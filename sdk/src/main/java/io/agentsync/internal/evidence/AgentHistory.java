@@ -11,6 +11,7 @@ import io.agentsync.internal.registry.Assignment;
 import io.agentsync.internal.registry.Registration;
 import io.agentsync.internal.registry.Registration.Need;
 import io.agentsync.internal.view.StoreView;
+import io.agentsync.journal.JournalName;
 import io.agentsync.model.AgentInfo;
 import io.agentsync.model.AgentStatus;
 import io.agentsync.model.Liveness;
@@ -36,10 +37,10 @@ final class AgentHistory {
    *
    * @throws StoreException if it cannot be read
    */
-  static AgentHistory read(StoreView store, String agent) {
+  static AgentHistory read(StoreView store, JournalName agent) {
     List<AgentState> journals = new ArrayList<>();
     new JournalReader<>(AgentJournals.KIND, store)
-        .readAll(AgentJournals.of(agent), past -> journals.add(past.state()))
+        .readAll(agent, past -> journals.add(past.state()))
         .ifPresent(present -> journals.add(present.state()));
     journals.sort(Comparator.comparingLong(AgentState::epoch));
     AgentHistory history = new AgentHistory();

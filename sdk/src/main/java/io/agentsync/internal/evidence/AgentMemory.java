@@ -3,6 +3,7 @@ package io.agentsync.internal.evidence;
 import io.agentsync.internal.follow.AgentReader;
 import io.agentsync.internal.registry.Registration;
 import io.agentsync.internal.view.StoreView;
+import io.agentsync.internal.view.SyncSpaces;
 import io.agentsync.internal.view.VersionCache;
 import io.agentsync.model.TimeSource;
 import java.util.Optional;
@@ -17,8 +18,9 @@ record AgentMemory(
     return new AgentMemory(
         new VersionCache<>(
             store.fresh()::prefetch,
-            (from, name) -> new AgentReader(from, time).registration(name.id())),
-        new VersionCache<>(
-            store::prefetchWithHistory, (from, name) -> AgentHistory.read(from, name.id())));
+            (from, name) ->
+                new AgentReader(from, time, SyncSpaces.scopeOf(name.space()))
+                    .registration(name.id())),
+        new VersionCache<>(store::prefetchWithHistory, AgentHistory::read));
   }
 }

@@ -2,10 +2,12 @@ package io.agentsync.internal.evidence;
 
 import io.agentsync.internal.deadlock.WaitingAgents;
 import io.agentsync.internal.diagnosis.AbandonedGathers;
+import io.agentsync.internal.diagnosis.CanceledJob;
 import io.agentsync.internal.diagnosis.Diagnosis;
 import io.agentsync.internal.diagnosis.FailedWaits;
 import io.agentsync.internal.diagnosis.FailedWaits.Failure;
 import io.agentsync.internal.diagnosis.RootCauses;
+import io.agentsync.internal.diagnosis.SplitGather;
 import io.agentsync.internal.diagnosis.facts.Facts;
 import io.agentsync.internal.diagnosis.facts.TrackRecord;
 import io.agentsync.internal.diagnosis.reason.EarlierWait.GoneOn;
@@ -19,7 +21,10 @@ import io.agentsync.internal.syncpoint.Gather;
 import io.agentsync.internal.syncpoint.Generation;
 import io.agentsync.internal.syncpoint.SyncRecord.Arrive;
 import io.agentsync.internal.syncpoint.SyncStatuses;
+import io.agentsync.internal.view.SyncSpaces;
 import io.agentsync.journal.JournalName;
+import io.agentsync.model.CauseKind;
+import io.agentsync.model.Finding;
 import io.agentsync.model.Moment;
 import io.agentsync.model.SyncOutcome;
 import io.agentsync.model.SyncState;
@@ -27,6 +32,7 @@ import io.agentsync.model.SyncStatus;
 import io.agentsync.model.report.Audience;
 import io.agentsync.model.report.Explanation;
 import io.agentsync.model.report.WaitDiagnosis;
+import io.agentsync.model.report.WaitStatus;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -42,8 +48,8 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Collects the facts about the sync points of one run, or of no run, and has them explained: open
- * waits as of now, failed ones as of their end. This class is not thread-safe.
+ * Collects the facts about the sync points of one scope, and has them explained: open waits as of
+ * now, failed ones as of their end. This class is not thread-safe.
  */
 public final class Diagnoser {
 
@@ -56,6 +62,7 @@ public final class Diagnoser {
   private final Moment now;
   private final Map<String, Subject> byId = new HashMap<>();
   private @Nullable Sightings sightings;
+  private Optional<CanceledJob> canceled = Optional.empty();
 
   /**
    * Takes sync points that were read, and follows no wait into another run. That is enough for
@@ -68,7 +75,7 @@ public final class Diagnoser {
       AgentFacts agents,
       Function<String, List<Subject>> otherRuns,
       Moment now) {
-    this(subjects, agents, new OtherRuns(otherRuns, List::of), now);
+    this(subjects, agents, new OtherRuns(otherRuns, id -> List.of(), List::of), now);
   }
 
   /** Takes sync points that were read. */
@@ -79,8 +86,56 @@ public final class Diagnoser {
     this.now = now;
   }
 
+  /**
+   * Takes the cancellation of the job. A wait that has ended since may show one that is not known
+   * yet.
+   */
+  public Diagnoser knowing(Optional<CanceledJob> cancellation) {
+    canceled =
+        cancellation.or(
+            () ->
+                subjects.stream()
+                    .filter(it -> it.name().space().inJob())
+                    .flatMap(
+                        it ->
+                            it
+                                .newest()
+                                .flatMap(wait -> CanceledJob.thatEnded(wait, it.scope()))
+                                .stream())
+                    .findFirst());
+    return this;
+  }
+
+  /** Returns the state of one of the sync points. */
+  public WaitStatus describe(Subject subject, Audience audience) {
+    return subject.describe(canceled.isPresent(), now, audience);
+  }
+
+  private List<Explanation> causesIn(CanceledJob job) {
+    List<Facts> damaged =
+        subjects.stream()
+            .filter(it -> !it.problems().isEmpty())
+            .map(it -> facts(it, false))
+            .toList();
+    List<Explanation> causes =
+        new ArrayList<>(new RootCauses(damaged, sightings(), Instant.MAX).all());
+    causes.removeIf(it -> it.cause().kind() != CauseKind.DAMAGED);
+    List<String> unfinished =
+        subjects.stream()
+            .filter(it -> it.status().state() != SyncState.COMPLETED)
+            .map(it -> it.name().id())
+            .toList();
+    if (!unfinished.isEmpty()) {
+      causes.add(job.explain(unfinished));
+    }
+    return causes;
+  }
+
   /** Finds the causes of all waits and failures. */
   public List<Explanation> causes() {
+    if (canceled.isPresent()) {
+      return causesIn(canceled.get());
+    }
     List<Facts> open = new ArrayList<>();
     List<Failure> failed = new ArrayList<>();
     Set<String> abandoned = new HashSet<>();
@@ -108,11 +163,34 @@ public final class Diagnoser {
    */
   public WaitDiagnosis diagnose(
       Subject subject, List<Explanation> causes, boolean cleanedUp, Audience audience) {
+    WaitStatus point = describe(subject, audience);
+    if (canceled.isPresent()) {
+      return canceled.get().diagnose(facts(subject, cleanedUp), point, causes, audience);
+    }
     // Failures with one cause are listed as one, but each has its own evidence.
     List<Explanation> own =
         new ArrayList<>(FailedWaits.explain(failure(subject).stream().toList()));
     causes.stream().filter(it -> !it.cause().over()).forEach(own::add);
-    return Diagnosis.of(facts(subject, cleanedUp), subject.gather(now, audience), own, audience);
+    return Diagnosis.of(facts(subject, cleanedUp), point, own, hints(subject), audience);
+  }
+
+  private List<Finding> hints(Subject subject) {
+    Gather own = subject.newest().flatMap(Generation::asGather).orElse(null);
+    if (own == null
+        || !(SplitGather.hasNeverBeenLed(own) || SplitGather.lacksUnnamedWorkers(own))) {
+      return List.of();
+    }
+    List<Finding> hints = new ArrayList<>();
+    for (Subject there : otherRuns.acrossJobs(subject.name().id())) {
+      if (there.newest().orElse(null) instanceof Gather other) {
+        SplitGather split =
+            own.plan().isPresent()
+                ? new SplitGather(own, subject.scope(), other, there.scope())
+                : new SplitGather(other, there.scope(), own, subject.scope());
+        split.finding().ifPresent(hints::add);
+      }
+    }
+    return hints;
   }
 
   /**
@@ -124,7 +202,8 @@ public final class Diagnoser {
         FailedWaits.explain(failure(earlier).stream().toList()).stream()
             .map(Explanation::withoutCommands)
             .toList();
-    return Diagnosis.of(facts(earlier, false), earlier.gather(now, audience), own, audience);
+    return Diagnosis.of(
+        facts(earlier, false), describe(earlier, audience), own, List.of(), audience);
   }
 
   private Optional<Failure> failure(Subject subject) {
@@ -145,7 +224,7 @@ public final class Diagnoser {
                     .end()
                     .filter(end -> end.outcome() == SyncOutcome.TIMED_OUT)
                     .flatMap(end -> inHindsight(name, ended, past, end.due())))
-        .map(cause -> Failure.of(name.id(), name.space().run(), ended, cause));
+        .map(cause -> Failure.of(name.id(), SyncSpaces.scopeOf(name.space()), ended, cause));
   }
 
   /** If a missing agent gave up elsewhere during this wait, what held it up there is the cause. */
@@ -253,7 +332,8 @@ public final class Diagnoser {
         died,
         time,
         wait.asGather(),
-        List.of());
+        List.of(),
+        SyncSpaces.scopeOf(name.space()));
   }
 
   /** Copies of a lead share its outcome, and do no harm (G-3). */
@@ -298,7 +378,8 @@ public final class Diagnoser {
         newest.filter(Generation::open).map(agents::died).orElse(Set.of()),
         now.wall(),
         gather,
-        subject.torn());
+        subject.torn(),
+        subject.scope());
   }
 
   private Sightings sightings() {

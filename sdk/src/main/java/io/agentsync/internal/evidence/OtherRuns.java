@@ -17,12 +17,14 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Reads what a diagnosis of one run asks about the others. This class is not thread-safe. */
 public final class OtherRuns {
 
   private final Function<String, List<Subject>> withId;
+  private final Function<String, List<Subject>> acrossJobs;
   private final Supplier<List<Subject>> readNearby;
   private final Map<JournalName, Optional<RootCause>> causes = new HashMap<>();
   private @Nullable Map<String, Subject> lastPlaces;
@@ -34,13 +36,23 @@ public final class OtherRuns {
    * @param withId reads the sync points with one ID
    * @param nearby reads the sync points of a few runs
    */
-  OtherRuns(Function<String, List<Subject>> withId, Supplier<List<Subject>> nearby) {
+  OtherRuns(
+      Function<String, List<Subject>> withId,
+      Function<String, List<Subject>> acrossJobs,
+      Supplier<List<Subject>> nearby) {
+    this.acrossJobs = acrossJobs;
     this.withId = withId;
     this.readNearby = nearby;
   }
 
+  /** Returns the sync points with one ID in other runs, and {@link #acrossJobs}. */
   List<Subject> withId(String syncId) {
-    return withId.apply(syncId);
+    return Stream.concat(withId.apply(syncId).stream(), acrossJobs(syncId).stream()).toList();
+  }
+
+  /** Returns where agents may be that disagree on the job. No wait is followed there (JOB-1). */
+  List<Subject> acrossJobs(String syncId) {
+    return acrossJobs.apply(syncId);
   }
 
   /** Returns an agent's latest wait in another run, unless that wait has succeeded. */

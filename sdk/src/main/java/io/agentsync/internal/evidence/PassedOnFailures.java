@@ -56,7 +56,11 @@ public final class PassedOnFailures {
 
   private LastSign exit() {
     Instant began =
-        new AgentFacts(view, time).agent(worker).map(AgentInfo::registeredAt).orElse(Instant.MIN);
+        new Registries(view, time)
+            .in(run)
+            .agent(worker)
+            .map(AgentInfo::registeredAt)
+            .orElse(Instant.MIN);
     return LastSign.NONE.withStart(began).withTime(time.now().wall());
   }
 
@@ -68,6 +72,6 @@ public final class PassedOnFailures {
     Generation ended = wait.generation().orElseThrow();
     return JournalCauses.of(wait.syncId(), ended)
         .filter(any -> !ended.completed())
-        .map(root -> Failure.of(wait.syncId(), run.run(), ended, root));
+        .map(root -> Failure.of(wait.syncId(), SyncSpaces.scopeOf(run), ended, root));
   }
 }

@@ -35,13 +35,14 @@ record Question(
 
   /** Returns the sync points at which the heartbeats of missing agents say that they wait. */
   static Map<JournalName, Predicate<Subject>> waitsOfMissingAgents(
-      List<Question> due, AgentFacts agents) {
+      List<Question> due, Registries agents) {
     Map<JournalName, Predicate<Subject>> points = new HashMap<>();
     for (Question question : due) {
       Space space = question.about().point().space();
       for (String missing : question.about().missing()) {
         Predicate<Subject> waitsThere = it -> it.status().open() && it.waiting().contains(missing);
         agents
+            .in(space)
             .agent(missing)
             .flatMap(AgentInfo::waitingAt)
             .ifPresent(id -> points.merge(space.journal(id), waitsThere, Predicate::and));

@@ -1,14 +1,17 @@
 package io.agentsync.internal.evidence;
 
+import io.agentsync.internal.follow.JobJournals;
 import io.agentsync.internal.follow.JournalReader.Reading;
 import io.agentsync.internal.follow.SyncPointReader;
 import io.agentsync.internal.syncpoint.SyncPoint;
 import io.agentsync.internal.view.StoreView;
+import io.agentsync.internal.view.SyncSpaces;
 import io.agentsync.journal.JournalName;
 import io.agentsync.journal.Space;
 import io.agentsync.model.StoreException;
 import io.agentsync.model.StoreUnreachableException;
 import io.agentsync.model.TimeSource;
+import io.agentsync.model.text.Scope;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -17,10 +20,12 @@ import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -57,11 +62,13 @@ public final class Surroundings {
   private final StoreView store;
   private final SyncPointReader reader;
   private final TimeSource time;
+  private final Supplier<Collection<String>> currentJobs;
   private final Map<Space, Set<JournalName>> listed = new HashMap<>();
   private final Set<Space> recent = new HashSet<>();
   private Map<JournalName, Known> known = new HashMap<>();
   private Map<JournalName, Known> earlier = Map.of();
   private @Nullable List<Space> spaces;
+  private @Nullable NavigableSet<String> jobs;
   private long bytes;
   private long cost;
   private int batches;
@@ -69,7 +76,14 @@ public final class Surroundings {
 
   private record Known(@Nullable Long version, Optional<Subject> subject, long bytes) {}
 
-  public Surroundings(StoreView source, TimeSource time) {
+  /** Creates the surroundings of a waiting process, which spends no request on listing the jobs. */
+  Surroundings(StoreView source, TimeSource time) {
+    this(source, time, () -> source.onOneMachine() ? JobJournals.current(source) : List.of());
+  }
+
+  /** Creates surroundings that also look for agents in the given jobs. */
+  public Surroundings(StoreView source, TimeSource time, Supplier<Collection<String>> currentJobs) {
+    this.currentJobs = currentJobs;
     this.store = source.whole();
     this.reader = new SyncPointReader(store);
     this.time = time;
@@ -88,6 +102,7 @@ public final class Surroundings {
     listed.clear();
     recent.clear();
     spaces = null;
+    jobs = null;
     bytes = 0;
     cost = 0;
     batches = 0;
@@ -114,10 +129,72 @@ public final class Surroundings {
     names.removeIf(
         name -> subject(name).filter(wanted.getOrDefault(name, any -> true)).isPresent());
     if (!names.isEmpty()) {
-      Map<JournalName, Long> versions = store.freshVersions(names);
+      // The same request shows whether their counterparts exist, which they rarely do.
+      List<JournalName> others =
+          store.readAhead(() -> unknownCounterparts(names)).orElse(List.of());
+      Map<JournalName, Long> versions =
+          store.freshVersions(Stream.concat(names.stream(), others.stream()).toList());
+      for (JournalName other : others) {
+        if (versions.getOrDefault(other, 0L) == 0) {
+          known.put(other, new Known(null, Optional.empty(), 0));
+        } else {
+          names.add(other);
+        }
+      }
       List<JournalName> changed = keepUnchanged(names, versions, false);
       read(new SyncPointReader(store.fresh().prefetch(changed)), changed, versions, Long.MAX_VALUE);
     }
+  }
+
+  private List<JournalName> unknownCounterparts(List<JournalName> names) {
+    Set<JournalName> others = new LinkedHashSet<>();
+    names.forEach(
+        name -> counterparts(name.space()).forEach(it -> others.add(it.journal(name.id()))));
+    names.forEach(others::remove);
+    return others.stream().filter(it -> !known.containsKey(it)).toList();
+  }
+
+  /** Returns where an agent ends up if it confuses a job with a run, or forgets the job. */
+  private static List<Space> counterparts(Space own) {
+    Stream<Scope> scopes =
+        own.inJob()
+            ? Stream.of(Scope.ofRun(own.run()), Scope.NONE)
+            : own.run().map(Scope::ofJob).stream();
+    return scopes.map(SyncSpaces::syncPoints).toList();
+  }
+
+  /**
+   * Returns the sync points of an ID in the {@link #counterparts} or, without a run, in a few jobs.
+   */
+  private List<Subject> acrossJobs(Space own, String syncId) {
+    List<Space> places =
+        own.run().isPresent()
+            ? counterparts(own)
+            : jobs().descendingSet().stream()
+                .limit(MOST_FOLLOWED_RUNS)
+                .map(id -> SyncSpaces.syncPoints(Scope.ofJob(id)))
+                .toList();
+    List<JournalName> names =
+        places.stream()
+            .map(it -> it.journal(syncId))
+            .filter(it -> known.containsKey(it) || exists(it))
+            .toList();
+    read(names, Long.MAX_VALUE);
+    return subjects(names);
+  }
+
+  private boolean exists(JournalName name) {
+    Space space = name.space();
+    return (!space.inJob() || jobs().contains(space.run().orElseThrow()))
+        && list(space).contains(name);
+  }
+
+  private NavigableSet<String> jobs() {
+    if (jobs == null) {
+      jobs = new TreeSet<>(currentJobs.get());
+      cost += jobs.size();
+    }
+    return jobs;
   }
 
   /** Returns the sync points of a space that have changed last, were open, or were asked for. */
@@ -166,7 +243,8 @@ public final class Surroundings {
 
   /** Returns a view of the runs other than one. */
   public OtherRuns otherRuns(Space own) {
-    return new OtherRuns(id -> inOtherRuns(own, id), () -> inNearestRuns(own));
+    return new OtherRuns(
+        id -> inOtherRuns(own, id), id -> acrossJobs(own, id), () -> inNearestRuns(own));
   }
 
   /** Returns the sync points of an ID outside of runs, and in the runs with the nearest names. */
@@ -195,6 +273,9 @@ public final class Surroundings {
   }
 
   private Set<Space> nearest(Space own, int most) {
+    if (own.inJob()) {
+      return Set.of();
+    }
     List<Space> all = spaces == null ? store.spaces(own.kind()).stream().sorted().toList() : spaces;
     cost += spaces == null ? all.size() : 0;
     spaces = all;

@@ -9,6 +9,7 @@ import io.agentsync.internal.diagnosis.rules.JournalCauses;
 import io.agentsync.internal.syncpoint.Generation;
 import io.agentsync.internal.thread.Threads;
 import io.agentsync.internal.view.StoreView;
+import io.agentsync.internal.view.SyncSpaces;
 import io.agentsync.journal.JournalName;
 import io.agentsync.journal.JournalStore;
 import io.agentsync.journal.Space;
@@ -17,6 +18,7 @@ import io.agentsync.model.CauseKind;
 import io.agentsync.model.Moment;
 import io.agentsync.model.TimeSource;
 import io.agentsync.model.report.Explanation;
+import io.agentsync.model.report.ScopedName;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -73,8 +75,6 @@ public final class WaitExplainer {
   /** Keeps the current state of processes from being blamed for a wait that ended longer ago. */
   private static final Duration JUST_NOW = Duration.ofSeconds(2);
 
-  private static final String KIND = "syncpoints";
-
   /** Bounds how long the search for a cause can delay the end of a wait. */
   private static final Duration MAX_WAIT = Duration.ofMillis(500);
 
@@ -95,11 +95,12 @@ public final class WaitExplainer {
   private final Surroundings surroundings;
   private final AgentMemory memory;
   private final PauseLog pauses = new PauseLog();
+  private boolean watchesJobs;
   private long listed;
   private long refreshed;
   private long restedAt = System.nanoTime();
   private OptionalLong version = OptionalLong.empty();
-  private @Nullable AgentFacts agents;
+  private @Nullable Registries agents;
 
   /** The answers that still hold, if neither a sync point nor an agent has changed. */
   private final Map<Wait, Answer> answers = new HashMap<>();
@@ -256,6 +257,8 @@ public final class WaitExplainer {
     }
     long start = System.nanoTime();
     boolean wasCold = isCold();
+    // Only a wait in a job is worth the requests for the version of the jobs.
+    watchesJobs |= !remote || due.stream().anyMatch(each -> each.about().point().space().inJob());
     try {
       if (repeatAnswers(due)) {
         return;
@@ -317,7 +320,17 @@ public final class WaitExplainer {
   /** Returns whether a sync point may have changed, and the thread has rested enough. */
   private boolean isWorthChecking() {
     return restedAt - System.nanoTime() <= CHECKS_AHEAD * REST_NANOS * listed
-        && (version.isEmpty() || !version.equals(store.version(KIND)));
+        && (version.isEmpty() || !version.equals(readVersion()));
+  }
+
+  private OptionalLong readVersion() {
+    OptionalLong runs = store.version(SyncSpaces.SYNC_POINTS);
+    if (runs.isEmpty() || !watchesJobs) {
+      return runs;
+    }
+    return store.version(SyncSpaces.JOB_POINTS).stream()
+        .map(jobs -> 31 * jobs + runs.getAsLong())
+        .findFirst();
   }
 
   /** Refreshes the view if the thread has rested enough. Returns whether all of it is current. */
@@ -330,18 +343,18 @@ public final class WaitExplainer {
       return false;
     }
     boolean all = ending || isCold();
-    AgentFacts last = agents;
+    Set<String> asked = lastAsked().stream().map(ScopedName::id).collect(Collectors.toSet());
     refresh(
         agent ->
             all
-                || (last != null && last.wasAsked(agent))
+                || asked.contains(agent)
                 || due.stream().anyMatch(each -> each.about().missing().contains(agent)));
     restedAt = now + Math.max(0, restedAt - now) + (ending ? 0 : REST_NANOS * cost);
     return all;
   }
 
   private void refresh(Predicate<String> ofInterest) {
-    version = store.version(KIND);
+    version = readVersion();
     surroundings.refresh(ofInterest);
     refreshed = System.nanoTime();
   }
@@ -350,7 +363,7 @@ public final class WaitExplainer {
     Map<JournalName, Predicate<Subject>> awaited = new HashMap<>();
     due.forEach(each -> awaited.merge(each.about().point(), each.about()::is, Predicate::and));
     surroundings.readUnlessFitting(awaited);
-    AgentFacts read = new AgentFacts(store, time, memory);
+    Registries read = new Registries(store, time, memory);
     read.prefetch(likelyAgents(due));
     if (remote) {
       early = earlyAnswers(due, read);
@@ -366,24 +379,27 @@ public final class WaitExplainer {
     return drafts;
   }
 
+  private Set<ScopedName> lastAsked() {
+    return agents == null ? Set.of() : agents.asked();
+  }
+
   /** Returns the agents of the waits, and those that the last diagnosis needed. */
-  private Set<String> likelyAgents(List<Question> due) {
-    Set<String> likely = new HashSet<>(agents == null ? Set.of() : agents.asked());
+  private Set<ScopedName> likelyAgents(List<Question> due) {
+    Set<ScopedName> likely = new HashSet<>(lastAsked());
     for (Question question : due) {
       // The workers that have delivered explain nothing.
       surroundings
           .subject(question.about().point())
           .ifPresent(
-              point -> {
-                likely.addAll(point.status().missing());
-                likely.addAll(point.waiting());
-              });
+              point ->
+                  Stream.concat(point.status().missing().stream(), point.waiting().stream())
+                      .forEach(id -> likely.add(ScopedName.ofAgent(id, point.scope()))));
     }
     return likely;
   }
 
   /** The worker confirms these answers, by checking that its wait is still the same (SP-22). */
-  private Map<JournalName, Answer> earlyAnswers(List<Question> due, AgentFacts agents) {
+  private Map<JournalName, Answer> earlyAnswers(List<Question> due, Registries agents) {
     Map<JournalName, Answer> found = new HashMap<>();
     Moment now = time.now();
     for (Question question : due) {
@@ -394,7 +410,7 @@ public final class WaitExplainer {
       if (needed && point != null && point.status().open()) {
         Generation open = point.newest().orElseThrow();
         RootCauses causes =
-            new Diagnoser(List.of(point), agents, id -> List.of(), now)
+            new Diagnoser(List.of(point), agents.in(point.name().space()), id -> List.of(), now)
                 .around(point.name(), open, point.past(), Optional.empty());
         Answer all =
             new Answer(
@@ -412,7 +428,7 @@ public final class WaitExplainer {
 
   /** Only a view of all sync points of a space can show that an agent was never seen. */
   private List<Draft> searchedDrafts(
-      Space space, List<Question> due, AgentFacts agents, boolean current) {
+      Space space, List<Question> due, Registries agents, boolean current) {
     List<Draft> drafts = drafts(space, due, agents);
     if (drafts.stream().noneMatch(Draft::claimsNeverSeen)) {
       return drafts;
@@ -423,11 +439,12 @@ public final class WaitExplainer {
     return current ? drafts(space, due, agents) : drafts;
   }
 
-  private List<Draft> drafts(Space space, List<Question> due, AgentFacts agents) {
+  private List<Draft> drafts(Space space, List<Question> due, Registries agents) {
     Moment now = time.now();
     List<Subject> subjects = surroundings.in(space);
     WaitEvidence waits = WaitEvidence.of(subjects);
-    Diagnoser diagnoser = new Diagnoser(subjects, agents, surroundings.otherRuns(space), now);
+    Diagnoser diagnoser =
+        new Diagnoser(subjects, agents.in(space), surroundings.otherRuns(space), now);
     List<Draft> drafts = new ArrayList<>();
     for (Question question : due) {
       Subject point = surroundings.subject(question.about().point()).orElse(null);

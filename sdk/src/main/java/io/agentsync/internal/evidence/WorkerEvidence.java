@@ -1,5 +1,6 @@
 package io.agentsync.internal.evidence;
 
+import io.agentsync.internal.diagnosis.GatherOutcomes;
 import io.agentsync.internal.diagnosis.RootCauses;
 import io.agentsync.internal.diagnosis.facts.TrackRecord;
 import io.agentsync.internal.diagnosis.reason.RootCause;
@@ -15,13 +16,14 @@ import io.agentsync.internal.view.StoreView;
 import io.agentsync.internal.view.SyncSpaces;
 import io.agentsync.journal.JournalName;
 import io.agentsync.journal.JournalStore;
-import io.agentsync.journal.Space;
 import io.agentsync.model.CauseKind;
 import io.agentsync.model.Moment;
 import io.agentsync.model.StoreException;
 import io.agentsync.model.SyncStatus;
 import io.agentsync.model.TimeSource;
 import io.agentsync.model.WorkerFailure;
+import io.agentsync.model.report.ScopedName;
+import io.agentsync.model.text.Scope;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -33,7 +35,7 @@ import java.util.Optional;
  * Finds the evidence about the missing workers of a gather (G-11), either for the process that ends
  * the gather, or afterward for a reader if that process did not have it in time.
  */
-public record WorkerEvidence(JournalStore store, TimeSource time) {
+public record WorkerEvidence(JournalStore store, TimeSource time, Scope scope) {
 
   /** Bounds the evidence about one gather. The workers that have started come first. */
   public static final int MOST_WORKERS = 50;
@@ -72,6 +74,7 @@ public record WorkerEvidence(JournalStore store, TimeSource time) {
     // After an outage, the workers are not to blame, and another read could take long.
     if (point.open()
         || lacking.isEmpty()
+        || !GatherOutcomes.neededMissingWorkers(gather)
         || gather
             .cause()
             .filter(it -> StoredReasons.read(it).reason() instanceof Outage)
@@ -107,20 +110,20 @@ public record WorkerEvidence(JournalStore store, TimeSource time) {
 
   private Map<String, RootCause> derive(GatherSnapshot gather, List<String> workers) {
     SyncStatus status = gather.status().point();
-    JournalName name = new Space(SyncSpaces.SYNC_POINTS, status.run()).journal(status.syncId());
+    JournalName name = SyncSpaces.syncPoints(scope).journal(status.syncId());
     StoreView view = StoreView.of(new CombinedStore(store.withShortTimeout()));
     Surroundings surroundings = new Surroundings(view, time);
     surroundings.readUnlessFitting(Map.of(name, any -> true));
     Generation ended = surroundings.subject(name).flatMap(Subject::newest).orElse(null);
-    if (!(ended instanceof Gather)) {
+    if (!(ended instanceof Gather) || ended.number() != status.generation()) {
       return Map.of();
     }
     List<Subject> subjects = surroundings.in(name.space());
-    AgentFacts agents = new AgentFacts(view, time);
-    agents.prefetch(workers);
+    Registries agents = new Registries(view, time);
+    agents.prefetch(workers.stream().map(it -> ScopedName.ofAgent(it, scope)).toList());
     Moment now = time.now();
     Diagnoser diagnoser =
-        new Diagnoser(subjects, agents, surroundings.otherRuns(name.space()), now);
+        new Diagnoser(subjects, agents.in(name.space()), surroundings.otherRuns(name.space()), now);
     Map<String, RootCause> found =
         new HashMap<>(
             diagnoser

@@ -1,6 +1,5 @@
 package io.agentsync.internal.follow;
 
-import io.agentsync.model.text.Scope;
 import io.agentsync.internal.machine.ProcessTable;
 import io.agentsync.internal.registry.AgentProcess;
 import io.agentsync.internal.registry.AgentRecord;
@@ -20,9 +19,11 @@ import io.agentsync.model.RegistrySurvey;
 import io.agentsync.model.StoreException;
 import io.agentsync.model.StoreUnreachableException;
 import io.agentsync.model.TimeSource;
+import io.agentsync.model.text.Scope;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -41,18 +42,23 @@ public final class AgentReader {
 
   private final StoreView store;
   private final TimeSource time;
-private final Scope scope;
+  private final Scope scope;
 
   public AgentReader(JournalStore store, TimeSource time) {
     this(StoreView.of(store), time);
   }
 
-  public AgentReader(StoreView store, TimeSource time) { this(store, time, Scope.NONE); }
+  public AgentReader(StoreView store, TimeSource time) {
+    this(store, time, Scope.NONE);
+  }
 
-public AgentReader(JournalStore store, TimeSource time, Scope scope) { this(StoreView.of(store), time, scope); }
+  public AgentReader(JournalStore store, TimeSource time, Scope scope) {
+    this(StoreView.of(store), time, scope);
+  }
 
-/** Reads the agents of a job, or else the agents that all runs share. */
-public AgentReader(StoreView store, TimeSource time, Scope scope) { this.scope = scope;
+  /** Reads the agents of a job, or else the agents that all runs share. */
+  public AgentReader(StoreView store, TimeSource time, Scope scope) {
+    this.scope = scope;
     this.store = store;
     this.time = time;
   }
@@ -92,7 +98,8 @@ public AgentReader(StoreView store, TimeSource time, Scope scope) { this.scope =
   }
 
   private Optional<Registration> registration(StoreView from, String agent) {
-    Optional<JournalReader.Reading<AgentState>> reading = read(from, agent);
+    Optional<JournalReader.Reading<AgentState>> reading =
+        read(from, AgentJournals.of(scope, agent));
     if (reading.isPresent() && reading.get().state().newest().isEmpty()) {
       for (Problem problem : reading.get().problems()) {
         throw new StoreException(problem.path(), problem.reason(), null);
@@ -131,31 +138,50 @@ public AgentReader(StoreView store, TimeSource time, Scope scope) { this.scope =
 
   /** Returns all registered agents, and what could not be read. */
   public RegistrySurvey survey() {
-    return survey((agent, held) -> {});
+    return Objects.requireNonNull(surveys(List.of(scope), (name, held) -> {}).get(scope));
   }
 
-  /** Returns the same, and passes on each registration so that it need not be read again. */
-  public RegistrySurvey survey(BiConsumer<String, Registration> registrations) {
-    List<Problem> problems = new ArrayList<>();
-    Map<String, Registration> standing = new TreeMap<>();
+  /**
+   * Returns the same for any number of registries, which share their requests. Passes on each
+   * registration, so that it need not be read again.
+   */
+  public Map<Scope, RegistrySurvey> surveys(
+      Collection<Scope> scopes, BiConsumer<JournalName, Registration> registrations) {
+    record Listed(Scope scope, Collection<JournalName> names, List<Problem> problems) {}
     StoreView all = store.whole();
-    Collection<JournalName> names = AgentJournals.all(all, scope, problems::add);
-    StoreView batch = all.prefetch(names);
-    for (JournalName name : names) {
-      try {
-        read(batch, name.id())
-            .ifPresent(
-                reading -> {
-                  reading.state().registration().ifPresent(held -> standing.put(name.id(), held));
-                  problems.addAll(reading.problems());
-                });
-      } catch (StoreException e) {
-        problems.add(new Problem(e.place(), e.reason()));
+    List<Listed> registries = new ArrayList<>();
+    for (Scope each : scopes) {
+      List<Problem> problems = new ArrayList<>();
+      registries.add(new Listed(each, AgentJournals.all(all, each, problems::add), problems));
+    }
+    StoreView batch = all.prefetch(registries.stream().flatMap(it -> it.names().stream()).toList());
+    Map<JournalName, Registration> standing = new TreeMap<>();
+    for (Listed registry : registries) {
+      for (JournalName name : registry.names()) {
+        readNoting(batch, name, registry.problems()).ifPresent(held -> standing.put(name, held));
       }
     }
     standing.forEach(registrations);
-    Map<String, AgentInfo> agents = infos(standing, new SignsOfLifeReader(store));
-    return new RegistrySurvey(List.copyOf(agents.values()), problems);
+    Map<JournalName, AgentInfo> agents = infosByName(standing, new SignsOfLifeReader(store));
+    Map<Scope, RegistrySurvey> surveys = new HashMap<>();
+    for (Listed registry : registries) {
+      List<AgentInfo> own =
+          registry.names().stream().map(agents::get).filter(Objects::nonNull).toList();
+      surveys.put(registry.scope(), new RegistrySurvey(own, registry.problems()));
+    }
+    return surveys;
+  }
+
+  private static Optional<Registration> readNoting(
+      StoreView from, JournalName agent, List<Problem> problems) {
+    try {
+      Optional<JournalReader.Reading<AgentState>> reading = read(from, agent);
+      reading.ifPresent(it -> problems.addAll(it.problems()));
+      return reading.flatMap(it -> it.state().registration());
+    } catch (StoreException e) {
+      problems.add(new Problem(e.place(), e.reason()));
+      return Optional.empty();
+    }
   }
 
   /**
@@ -173,14 +199,24 @@ public AgentReader(StoreView store, TimeSource time, Scope scope) { this.scope =
    */
   public Map<String, AgentInfo> infos(
       Map<String, Registration> standing, SignsOfLifeReader statuses) {
-    Map<String, AgentInfo> found = judge(standing, statuses);
-    Map<String, Registration> doubtful = new TreeMap<>(standing);
+    Map<JournalName, Registration> byName = new HashMap<>();
+    standing.forEach((agent, held) -> byName.put(AgentJournals.of(scope, agent), held));
+    Map<String, AgentInfo> found = new TreeMap<>();
+    infosByName(byName, statuses).forEach((name, agent) -> found.put(name.id(), agent));
+    return found;
+  }
+
+  /** Does the same for the agents of any registries. */
+  public Map<JournalName, AgentInfo> infosByName(
+      Map<JournalName, Registration> standing, SignsOfLifeReader statuses) {
+    Map<JournalName, AgentInfo> found = judge(standing, statuses);
+    Map<JournalName, Registration> doubtful = new TreeMap<>(standing);
     doubtful.keySet().removeIf(agent -> !isAlarming(found.get(agent)));
     if (doubtful.isEmpty()) {
       return found;
     }
-    StoreView afterwards = store.fresh().prefetch(journals(doubtful.keySet()));
-    Map<String, Registration> changed = new TreeMap<>();
+    StoreView afterwards = store.fresh().prefetch(doubtful.keySet());
+    Map<JournalName, Registration> changed = new TreeMap<>();
     doubtful.forEach(
         (agent, held) -> {
           boolean dead = Objects.requireNonNull(found.get(agent)).liveness() == Liveness.DEAD;
@@ -200,14 +236,14 @@ public AgentReader(StoreView store, TimeSource time, Scope scope) { this.scope =
   }
 
   private Optional<Registration> readAgain(
-      StoreView from, String agent, Registration standing, boolean dead) {
+      StoreView from, JournalName agent, Registration standing, boolean dead) {
     try {
       AgentState state = state(from, agent);
       for (long left = TIME_TO_RECORD_EXIT.dividedBy(PAUSE);
           left > 0 && dead && isExitUnrecorded(standing, state);
           left--) {
         Threads.pause(PAUSE.toNanos());
-        state = state(store.fresh().prefetch(journals(List.of(agent))), agent);
+        state = state(store.fresh().prefetch(List.of(agent)), agent);
       }
       return state.registration();
     } catch (StoreException unreadable) {
@@ -216,12 +252,13 @@ public AgentReader(StoreView store, TimeSource time, Scope scope) { this.scope =
     }
   }
 
-  private AgentState state(StoreView from, String agent) {
+  private static AgentState state(StoreView from, JournalName agent) {
     return read(from, agent).map(JournalReader.Reading::state).orElseGet(AgentState::new);
   }
 
-  private Optional<JournalReader.Reading<AgentState>> read(StoreView from, String agent) {
-    return new JournalReader<>(AgentJournals.KIND, from).read(AgentJournals.of(scope, agent));
+  private static Optional<JournalReader.Reading<AgentState>> read(
+      StoreView from, JournalName agent) {
+    return new JournalReader<>(AgentJournals.KIND, from).read(agent);
   }
 
   private List<JournalName> journals(Collection<String> agents) {
@@ -245,12 +282,12 @@ public AgentReader(StoreView store, TimeSource time, Scope scope) { this.scope =
             .isPresent();
   }
 
-  private Map<String, AgentInfo> judge(
-      Map<String, Registration> standing, SignsOfLifeReader statuses) {
+  private Map<JournalName, AgentInfo> judge(
+      Map<JournalName, Registration> standing, SignsOfLifeReader statuses) {
     statuses.prefetch(standing.values().stream().flatMap(it -> it.session().stream()).toList());
-    Map<String, AgentInfo> found = new TreeMap<>();
+    Map<JournalName, AgentInfo> found = new TreeMap<>();
     standing.forEach(
-        (agent, held) -> judge(agent, held, statuses).ifPresent(it -> found.put(agent, it)));
+        (agent, held) -> judge(agent.id(), held, statuses).ifPresent(it -> found.put(agent, it)));
     return found;
   }
 

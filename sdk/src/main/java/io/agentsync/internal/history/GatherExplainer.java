@@ -7,6 +7,7 @@ import static io.agentsync.model.text.Phrases.list;
 import static io.agentsync.model.text.Phrases.listOr;
 import static io.agentsync.model.text.Phrases.time;
 
+import io.agentsync.internal.diagnosis.GatherOutcomes;
 import io.agentsync.internal.history.RecordExplainer.Explanation;
 import io.agentsync.internal.syncpoint.End;
 import io.agentsync.internal.syncpoint.Gather;
@@ -15,13 +16,16 @@ import io.agentsync.internal.syncpoint.GatherRecord;
 import io.agentsync.internal.syncpoint.GatherRecord.Collect;
 import io.agentsync.internal.syncpoint.GatherRecord.Deliver;
 import io.agentsync.internal.syncpoint.GatherRecord.Evidence;
+import io.agentsync.internal.syncpoint.GatherRecord.GiveUp;
 import io.agentsync.internal.syncpoint.GatherRecord.Lead;
 import io.agentsync.internal.syncpoint.GatherRecord.Lose;
+import io.agentsync.internal.syncpoint.GatherRecord.Reopen;
 import io.agentsync.internal.syncpoint.GatherRecord.Start;
 import io.agentsync.internal.syncpoint.GatherSnapshot;
 import io.agentsync.internal.syncpoint.SyncPoint;
 import io.agentsync.model.Delivery.Status;
 import io.agentsync.model.GatherStatus;
+import io.agentsync.model.WorkerFailure;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -52,13 +56,42 @@ record GatherExplainer(SyncPoint point) {
         before
             .filter(it -> it.receipt(record.op()).isPresent() || it.lastOp().equals(record.op()))
             .isPresent();
+    boolean retry =
+        record instanceof Start it
+            && it.inJob()
+            && before.filter(known -> known.arrived().contains(it.agent())).isPresent();
     point.accept(record);
     Gather gather = point.gather().orElse(null);
     if (gather == null || repeated) {
       return event(
           record, ignored(repeated ? "repeats an earlier record" : "this journal has no gather"));
     }
-    return event(record, wasOpen ? whileOpen(record, gather, hadPlan) : afterTheEnd(record));
+    if (record instanceof Reopen it) {
+      return event(record, reopening(it, gather));
+    }
+    if (retry && gather.receipt(record.op()).equals(Optional.of(Status.RECORDED))) {
+      return event(record, effect("started a retry, which takes back its failure"));
+    }
+    boolean open = wasOpen && attemptOf(record) >= gather.number();
+    return event(record, open ? whileOpen(record, gather, hadPlan) : afterTheEnd(record));
+  }
+
+  /** Returns the attempt that a record belongs to, once the record has been applied (JOB-4). */
+  long attemptOf(GatherRecord record) {
+    if (record instanceof Lose it) {
+      return it.attempt();
+    }
+    return record instanceof Collect it
+        ? it.attempt()
+        : point.gather().map(Gather::number).orElse(Gather.NUMBER);
+  }
+
+  private static Explanation reopening(Reopen record, Gather newest) {
+    return newest.nonce().equals(record.op())
+        ? effect(
+            "began attempt %d, with the results of %s"
+                .formatted(newest.number(), listOr("no worker", newest.succeeded())))
+        : ignored("the gather had changed since the caller read it");
   }
 
   private static Event event(GatherRecord record, Explanation explanation) {
@@ -74,6 +107,10 @@ record GatherExplainer(SyncPoint point) {
       return new Event("evidence", it.agent(), explanation);
     } else if (record instanceof Collect it) {
       return new Event("collect", it.agent(), explanation);
+    } else if (record instanceof GiveUp it) {
+      return new Event("giveup", it.agent(), explanation);
+    } else if (record instanceof Reopen it) {
+      return new Event("reopen", it.actor(), explanation);
     }
     return new Event("discard", Optional.empty(), explanation);
   }
@@ -104,6 +141,10 @@ record GatherExplainer(SyncPoint point) {
       return it.cause()
           .map(cause -> effect("has no result; the recorded cause is " + cause.kind()))
           .orElse(ignored("its cause cannot be read"));
+    } else if (record instanceof GiveUp) {
+      return counted
+          ? effect("did not start again in time, so its failure counts")
+          : ignored("the gather was no longer waiting for that retry");
     } else if (record instanceof Collect) {
       return ignored("the gather had not ended");
     }
@@ -142,18 +183,25 @@ record GatherExplainer(SyncPoint point) {
   }
 
   private static String waitsFor(GatherPlan plan) {
-    return "began to wait: needs %s within %s".formatted(workers(plan), time(plan.timeout()));
+    return "began to wait: needs %s within %s".formatted(workers(plan), time(plan.timeout()))
+        + (plan.endRules().failFast() ? "; fails fast" : "")
+        + plan.endRules()
+            .retryGrace()
+            .map(it -> "; allows " + time(it) + " for a retry")
+            .orElse("");
   }
 
   private static String workers(GatherPlan plan) {
     String all =
         plan.workers().isEmpty() ? "any " + count(plan.size(), "worker") : list(plan.workers());
-    return plan.atLeast().map(least -> "at least %d of %s".formatted(least, all)).orElse(all);
+    String bound = plan.endRules().quorum() ? "the first" : "at least";
+    return plan.atLeast().map(least -> "%s %d of %s".formatted(bound, least, all)).orElse(all);
   }
 
   /** Says what became of the workers. */
   static String outcome(Gather gather, End end) {
-    GatherStatus status = GatherSnapshot.of("", Optional.empty(), gather, end.at()).status();
+    GatherSnapshot snapshot = GatherSnapshot.of("", Optional.empty(), gather, end.at());
+    GatherStatus status = snapshot.status();
     Set<String> failed = new TreeSet<>(gather.arrived());
     failed.removeAll(status.succeeded());
     List<String> parts = new ArrayList<>();
@@ -161,8 +209,24 @@ record GatherExplainer(SyncPoint point) {
     if (!failed.isEmpty()) {
       parts.add(list(failed) + " failed");
     }
-    if (!gather.missing().isEmpty()) {
-      parts.add(list(gather.missing()) + " missing");
+    Set<String> missing = new TreeSet<>(gather.missing());
+    Set<String> spare = new TreeSet<>();
+    if (!GatherOutcomes.neededMissingWorkers(snapshot)) {
+      status
+          .failures()
+          .forEach(
+              (worker, failure) -> {
+                if (failure.kind() == WorkerFailure.Kind.MISSING) {
+                  spare.add(worker);
+                }
+              });
+      missing.removeAll(spare);
+    }
+    if (!missing.isEmpty()) {
+      parts.add(list(missing) + " missing");
+    }
+    if (!spare.isEmpty()) {
+      parts.add(list(spare) + " not needed");
     }
     if (!status.unexpected().isEmpty()) {
       parts.add(list(status.unexpected()) + " unexpected");
@@ -183,6 +247,11 @@ record GatherExplainer(SyncPoint point) {
     }
     if (places > 0) {
       parts.add(count(places, "unnamed worker") + " missing");
+    }
+    if (!open.awaitedRetries().isEmpty()) {
+      parts.add(
+          "waiting for a retry of "
+              + list(open.awaitedRetries().stream().map(Deliver::agent).toList()));
     }
     if (open.waiting().isEmpty()) {
       parts.add("no lead is waiting");

@@ -3,6 +3,7 @@ package io.agentsync.internal.history;
 import static io.agentsync.model.text.Phrases.list;
 import static io.agentsync.model.text.Phrases.listOr;
 
+import io.agentsync.internal.diagnosis.reason.StoredReasons;
 import io.agentsync.internal.history.RecordExplainer.Explanation;
 import io.agentsync.internal.syncpoint.End;
 import io.agentsync.internal.syncpoint.Gather;
@@ -106,9 +107,11 @@ public final class JournalExplainer {
   private void explain(SyncRecord record) {
     closed = point.removed().isPresent();
     if (record instanceof GatherRecord it) {
-      GatherExplainer.Event event = new GatherExplainer(point).explain(it);
-      firstArrivals.putIfAbsent(Gather.NUMBER, it.at());
-      add(event.what(), Gather.NUMBER, event.who().orElse(null), it.at(), event.explanation());
+      GatherExplainer gather = new GatherExplainer(point);
+      GatherExplainer.Event event = gather.explain(it);
+      long attempt = gather.attemptOf(it);
+      firstArrivals.putIfAbsent(attempt, it.at());
+      add(event.what(), attempt, event.who().orElse(null), it.at(), event.explanation());
     } else if (record instanceof Arrive it) {
       Explanation arrival = records.arrive(it);
       if (arrival.counts()) {
@@ -164,6 +167,7 @@ public final class JournalExplainer {
   }
 
   private void explainEnd(Generation generation, End end) {
+    boolean canceled = end.cause().filter(StoredReasons::isCancellation).isPresent();
     String meaning =
         generation instanceof Gather gather
             ? GatherExplainer.outcome(gather, end)
@@ -173,7 +177,8 @@ public final class JournalExplainer {
         generation.number(),
         end.actor().orElse(null),
         end.at(),
-        Explanation.effect(end.outcome() + ": " + meaning));
+        Explanation.effect(
+            end.outcome() + (canceled ? " (the job was canceled): " : ": ") + meaning));
   }
 
   private static String outcome(Generation generation, End end) {

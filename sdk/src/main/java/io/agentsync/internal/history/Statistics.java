@@ -11,6 +11,7 @@ import io.agentsync.model.SyncOutcome;
 import io.agentsync.model.SyncState;
 import io.agentsync.model.SyncStatistics;
 import io.agentsync.model.WaitTimes;
+import io.agentsync.model.report.WaitStatus.Standing;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -23,6 +24,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Function;
 
 /**
  * Counts how generations ended, how long they took, and which agents arrived last. Journals may be
@@ -40,15 +42,21 @@ public final class Statistics {
 
   private final Map<SyncState, Long> byState = new EnumMap<>(SyncState.class);
   private final Map<SyncOutcome, Long> byOutcome = new EnumMap<>(SyncOutcome.class);
+  private final Map<Standing, Long> byStanding = new EnumMap<>(Standing.class);
   private final List<Duration> waits = new ArrayList<>();
   private final TreeSet<Instant> openSince = new TreeSet<>();
   private final Map<String, Straggler> stragglers = new HashMap<>();
   private final Set<String> seen = new HashSet<>();
 
-  /** Adds all generations of a journal. */
-  public void accept(SyncPoint journal) {
+  /** Adds all generations of a journal. Those that were called off count only in {@link #with}. */
+  public void accept(SyncPoint journal, Function<Generation, Standing> standings) {
     for (Generation generation : journal.generations()) {
-      if (seen.add(generation.nonce())) {
+      if (!seen.add(generation.nonce())) {
+        continue;
+      }
+      Standing standing = standings.apply(generation);
+      byStanding.merge(standing, 1L, Long::sum);
+      if (!standing.calledOff()) {
         byState.merge(generation.state(), 1L, Long::sum);
         if (generation.end().isPresent()) {
           count(generation, generation.end().get());
@@ -63,6 +71,11 @@ public final class Statistics {
   /** Adds a sync point of which only the spec is left, because its history has been pruned. */
   public void acceptUnopened() {
     byState.merge(SyncState.READY, 1L, Long::sum);
+  }
+
+  /** Returns the number of generations with a standing. */
+  public long with(Standing standing) {
+    return byStanding.getOrDefault(standing, 0L);
   }
 
   /** Returns the numbers for all journals added so far. */

@@ -1,8 +1,8 @@
 package io.agentsync.internal.inspect;
 
 import io.agentsync.internal.diagnosis.facts.TrackRecord;
-import io.agentsync.internal.evidence.AgentFacts;
 import io.agentsync.internal.evidence.Diagnoser;
+import io.agentsync.internal.evidence.Registries;
 import io.agentsync.internal.evidence.Subject;
 import io.agentsync.internal.evidence.Surroundings;
 import io.agentsync.internal.follow.JournalReader.Reading;
@@ -50,9 +50,12 @@ record EarlierGeneration(
             whole.seen(),
             whole.problems(),
             whole.torn());
-    Surroundings runs = new Surroundings(store, time);
+    Surroundings runs = new Surroundings(store, time, List::of);
     return new Diagnoser(
-            all, AgentFacts.ofAll(store, time), id -> runs.inOtherRuns(point.space(), id), now)
+            all,
+            new Registries(store, time).withAllOf(List.of(point.space())).in(point.space()),
+            id -> runs.inOtherRuns(point.space(), id),
+            now)
         .diagnoseEarlier(earlier, audience);
   }
 }

@@ -1,12 +1,13 @@
 package io.agentsync.internal.inspect;
 
-import io.agentsync.internal.evidence.AgentFacts;
 import io.agentsync.internal.evidence.Diagnoser;
+import io.agentsync.internal.evidence.Registries;
 import io.agentsync.internal.evidence.Subject;
 import io.agentsync.internal.evidence.Surroundings;
 import io.agentsync.internal.evidence.WaitEvidence;
 import io.agentsync.internal.inspect.SubjectReader.InSpace;
 import io.agentsync.internal.view.StoreView;
+import io.agentsync.internal.view.SyncSpaces;
 import io.agentsync.journal.JournalName;
 import io.agentsync.journal.Space;
 import io.agentsync.model.Cause;
@@ -36,7 +37,8 @@ final class Examination {
   private final StoreView store;
   private final TimeSource time;
   private final SpaceReader reader;
-  private final AgentFacts agents;
+  private final KnownJobs jobs;
+  private final Registries agents;
   private final Surroundings runs;
 
   /** Reads the sync points of some spaces from the given view of the store. */
@@ -65,12 +67,13 @@ final class Examination {
     }
   }
 
-  Examination(StoreView store, TimeSource time, SpaceReader reader) {
+  Examination(StoreView store, TimeSource time, KnownJobs jobs, SpaceReader reader) {
+    this.jobs = jobs;
     this.store = store.whole();
     this.time = time;
     this.reader = reader;
-    this.agents = AgentFacts.ofAll(this.store, time);
-    this.runs = new Surroundings(this.store, time);
+    this.agents = new Registries(this.store, time);
+    this.runs = new Surroundings(this.store, time, jobs::current);
   }
 
   /** Passes on the result for each space, in the given order. */
@@ -85,7 +88,8 @@ final class Examination {
   }
 
   private Map<Space, Examined> examineTogether(List<Space> spaces) {
-    Map<Space, Examined> found = explain(reader.read(store, spaces), agents);
+    Registries before = agents.withAllOf(spaces);
+    Map<Space, Examined> found = explain(reader.read(store, spaces), before);
     Map<Space, List<Cause>> doubtful = new LinkedHashMap<>();
     found.forEach((space, read) -> doubtful.put(space, read.alarms()));
     doubtful.values().removeIf(List::isEmpty);
@@ -109,14 +113,19 @@ final class Examination {
     List<InSpace> read = reader.read(store, spaces);
     // From a remote store, all agents together take fewer requests than a few, one at a time.
     return explain(
-        read, store.readAhead(() -> AgentFacts.ofAll(store, time)).orElseGet(agents::again));
+        read,
+        store
+            .readAhead(() -> new Registries(store, time).withAllOf(spaces))
+            .orElseGet(() -> agents.again(spaces)));
   }
 
-  private Map<Space, Examined> explain(List<InSpace> spaces, AgentFacts facts) {
+  private Map<Space, Examined> explain(List<InSpace> spaces, Registries facts) {
     Map<Space, Examined> found = new LinkedHashMap<>();
     for (InSpace read : spaces) {
       Diagnoser diagnoser =
-          new Diagnoser(read.subjects(), facts, runs.otherRuns(read.space()), time.now());
+          new Diagnoser(
+                  read.subjects(), facts.in(read.space()), runs.otherRuns(read.space()), time.now())
+              .knowing(jobs.cancellation(SyncSpaces.scopeOf(read.space())));
       found.put(
           read.space(),
           new Examined(read.subjects(), read.problems(), diagnoser, diagnoser.causes()));

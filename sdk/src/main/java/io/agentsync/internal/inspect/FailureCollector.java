@@ -3,20 +3,24 @@ package io.agentsync.internal.inspect;
 import io.agentsync.internal.diagnosis.FailedWaits.Failure;
 import io.agentsync.internal.diagnosis.facts.TrackRecord;
 import io.agentsync.internal.diagnosis.rules.JournalCauses;
-import io.agentsync.internal.evidence.AgentFacts;
 import io.agentsync.internal.evidence.Diagnoser;
+import io.agentsync.internal.evidence.Registries;
 import io.agentsync.internal.evidence.Subject;
 import io.agentsync.internal.evidence.Surroundings;
 import io.agentsync.internal.follow.JournalReader.Reading;
 import io.agentsync.internal.syncpoint.Generation;
 import io.agentsync.internal.syncpoint.SyncPoint;
 import io.agentsync.internal.view.StoreView;
+import io.agentsync.internal.view.SyncSpaces;
 import io.agentsync.journal.JournalName;
 import io.agentsync.journal.Space;
+import io.agentsync.model.Cause;
 import io.agentsync.model.FailedGeneration;
 import io.agentsync.model.SyncOutcome;
 import io.agentsync.model.SyncState;
 import io.agentsync.model.TimeSource;
+import io.agentsync.model.report.Audience;
+import io.agentsync.model.report.WaitHistory;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -39,18 +43,31 @@ final class FailureCollector {
   private final Surroundings runs;
   private final Map<Space, List<Subject>> subjects = new HashMap<>();
   private final Map<Space, Diagnoser> diagnosers = new HashMap<>();
-  private @Nullable AgentFacts agents;
+  private final Registries agents;
+  private final KnownJobs jobs;
+  private final List<Space> spaces;
+  private final Audience audience;
   private @Nullable JournalName lastName;
   private SyncPoint last = new SyncPoint();
 
   /** The failures by nonce: a journal that is archived meanwhile is read twice. */
-  private final Map<String, FailedGeneration> failures = new LinkedHashMap<>();
+  private final Map<String, WaitHistory.Failed> failures = new LinkedHashMap<>();
 
-  FailureCollector(StoreView store, TimeSource time, Function<Space, List<Subject>> readAll) {
+  FailureCollector(
+      StoreView store,
+      TimeSource time,
+      KnownJobs jobs,
+      List<Space> spaces,
+      Audience audience,
+      Function<Space, List<Subject>> readAll) {
     this.store = store;
     this.time = time;
     this.readAll = readAll;
-    this.runs = new Surroundings(store, time);
+    this.jobs = jobs;
+    this.spaces = spaces;
+    this.audience = audience;
+    this.agents = new Registries(store, time);
+    this.runs = new Surroundings(store, time, List::of);
   }
 
   /** Adds the failed generations of a journal. The journals of a sync point come oldest first. */
@@ -65,12 +82,12 @@ final class FailureCollector {
     Diagnoser diagnoser = null;
     for (int i = generations.size() - next.generations().size(); i < generations.size(); i++) {
       Generation ended = generations.get(i);
-      if (ended.state() != SyncState.ERROR) {
+      if (ended.state() != SyncState.ERROR || jobs.standingOf(name, ended).calledOff()) {
         continue;
       }
       Optional<Failure> failure =
           JournalCauses.of(name.id(), ended)
-              .map(cause -> Failure.of(name.id(), name.space().run(), ended, cause));
+              .map(cause -> Failure.of(name.id(), SyncSpaces.scopeOf(name.space()), ended, cause));
       if (failure.isEmpty() && ended.end().orElseThrow().outcome() == SyncOutcome.TIMED_OUT) {
         diagnoser = diagnoser == null ? diagnoser(name, journal) : diagnoser;
         failure = diagnoser.failure(name, ended, TrackRecord.of(generations.subList(0, i)));
@@ -80,12 +97,19 @@ final class FailureCollector {
   }
 
   List<FailedGeneration> result() {
+    return failures.values().stream().map(WaitHistory.Failed::generation).toList();
+  }
+
+  List<WaitHistory.Failed> withScopes() {
     return List.copyOf(failures.values());
   }
 
   private void add(JournalName name, Generation ended, Failure failure) {
     Duration cost = StatisticsCollector.times(name, ended).cost(failure.due());
-    failures.put(ended.nonce(), new FailedGeneration(ended.number(), failure.cause(), cost));
+    Cause cause = failure.explanation().to(audience).cause();
+    failures.put(
+        ended.nonce(),
+        new WaitHistory.Failed(new FailedGeneration(ended.number(), cause, cost), failure.scope()));
   }
 
   private Diagnoser diagnoser(JournalName name, SyncPoint journal) {
@@ -101,9 +125,8 @@ final class FailureCollector {
   }
 
   private Diagnoser diagnoser(Space space, List<Subject> all) {
-    if (agents == null) {
-      agents = AgentFacts.ofAll(store, time);
-    }
-    return new Diagnoser(all, agents, id -> runs.inOtherRuns(space, id), time.now());
+    List<Space> together = store.readAhead(() -> spaces).orElse(List.of(space));
+    return new Diagnoser(
+        all, agents.withAllOf(together).in(space), id -> runs.inOtherRuns(space, id), time.now());
   }
 }

@@ -22,6 +22,7 @@ import io.agentsync.model.StoreException;
 import io.agentsync.model.StoryLine;
 import io.agentsync.model.SyncStory;
 import io.agentsync.model.report.Story;
+import io.agentsync.model.report.WaitStatus.Standing;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -113,7 +114,7 @@ final class JournalHistory {
     }
 
     /** Explains all that happened; empty if nothing is known. */
-    Optional<Story> story(JournalName name, Moment now, FailureCollector failures) {
+    Optional<Story> story(JournalName name, Moment now, KnownJobs jobs, FailureCollector failures) {
       Set<Long> succeeded = new HashSet<>();
       for (JournalTranscript journal : journals) {
         if (journal.counts()) {
@@ -136,7 +137,10 @@ final class JournalHistory {
               damaged(),
               unreadable,
               failures.result());
-      return lines.isEmpty() ? Optional.empty() : Optional.of(new Story(story, succeeded));
+      Standing standing = newest.map(it -> jobs.standingOf(name, it)).orElse(Standing.ORDINARY);
+      return lines.isEmpty()
+          ? Optional.empty()
+          : Optional.of(new Story(story, succeeded, standing));
     }
   }
 

@@ -43,7 +43,7 @@ public record OperatorRepairs(
             .session()
             .run(SyncSpaces.locate(store, point), operation(point, generation, how))
             .inRun(point.space().run());
-    return new WaitRepair(report.foundAs(found.status()), found.gather());
+    return new WaitRepair(report.foundAs(found.status()), found);
   }
 
   /** Returns what a repair would do now, and writes nothing. */
@@ -51,7 +51,7 @@ public record OperatorRepairs(
     WaitStatus found = storeInspector.status(point);
     RepairReport report =
         preview(new CombinedStore(store), operation(point, generation, how), point, time.now());
-    return new WaitRepair(report.inRun(point.space().run()), found.gather());
+    return new WaitRepair(report.inRun(point.space().run()), found);
   }
 
   /**

@@ -7,6 +7,7 @@ import io.agentsync.internal.diagnosis.rules.Sightings.Sighting;
 import io.agentsync.internal.evidence.Subject;
 import io.agentsync.internal.inspect.KnownSyncPoints.Known;
 import io.agentsync.internal.syncpoint.Generation;
+import io.agentsync.internal.view.SyncSpaces;
 import io.agentsync.journal.Space;
 import io.agentsync.model.Names;
 import io.agentsync.model.SyncOutcome;
@@ -71,7 +72,7 @@ record SavedSyncPoints(
         }
         Map<String, Sighting> seen = new HashMap<>();
         for (String agent : agents) {
-          seen.put(agent, new Sighting(id, space.run(), time(in), Optional.empty()));
+          seen.put(agent, new Sighting(id, SyncSpaces.scopeOf(space), time(in), Optional.empty()));
         }
         SyncStatus status =
             new SyncStatus(

@@ -10,6 +10,7 @@ import io.agentsync.internal.syncpoint.SyncPoint;
 import io.agentsync.internal.syncpoint.SyncRecord.Arrive;
 import io.agentsync.internal.syncpoint.SyncStatuses;
 import io.agentsync.internal.view.StoreView;
+import io.agentsync.internal.view.SyncSpaces;
 import io.agentsync.journal.JournalName;
 import io.agentsync.journal.JournalStore.Life;
 import io.agentsync.journal.Space;
@@ -18,8 +19,10 @@ import io.agentsync.model.Moment;
 import io.agentsync.model.Problem;
 import io.agentsync.model.StoreException;
 import io.agentsync.model.StoreHealth;
-import io.agentsync.model.StoreTimeline;
 import io.agentsync.model.SyncStatistics;
+import io.agentsync.model.report.WaitHistory;
+import io.agentsync.model.report.WaitHistory.Timed;
+import io.agentsync.model.report.WaitStatus.Standing;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -44,6 +47,7 @@ public final class StatisticsCollector {
 
   private final StoreView store;
   private final List<Space> spaces;
+  private final KnownJobs jobs;
   private final FailureCollector failures;
   private final Statistics statistics = new Statistics();
   private final List<Problem> problems = new ArrayList<>();
@@ -52,15 +56,26 @@ public final class StatisticsCollector {
   private long historyBytes;
   private long tombstones;
 
-  StatisticsCollector(StoreView store, List<Space> spaces, FailureCollector failures) {
+  StatisticsCollector(
+      StoreView store, List<Space> spaces, KnownJobs jobs, FailureCollector failures) {
+    this.jobs = jobs;
     this.store = store;
     this.spaces = spaces;
     this.failures = failures;
   }
 
   /** Reads all journals. */
-  public SyncStatistics take() {
-    return take(name -> true, (name, journal) -> {});
+  public WaitHistory take() {
+    return history(take(name -> true, (name, journal) -> {}), List.of());
+  }
+
+  private WaitHistory history(SyncStatistics all, List<Timed> timeline) {
+    return new WaitHistory(
+        all,
+        statistics.with(Standing.CANCELED),
+        statistics.with(Standing.ABANDONED),
+        failures.withScopes(),
+        timeline);
   }
 
   /**
@@ -100,12 +115,12 @@ public final class StatisticsCollector {
               archived -> {
                 archivedJournals++;
                 historyBytes += archived.bytes();
-                count(archived);
+                count(name, archived);
                 each.accept(name, archived.state());
               })
           .ifPresent(
               current -> {
-                count(current);
+                count(name, current);
                 if (current.state().newest().isEmpty()
                     && current.state().known()
                     && archivedJournals == archivedBefore) {
@@ -118,20 +133,20 @@ public final class StatisticsCollector {
     }
   }
 
-  private void count(Reading<SyncPoint> reading) {
-    statistics.accept(reading.state());
+  private void count(JournalName name, Reading<SyncPoint> reading) {
+    statistics.accept(reading.state(), it -> jobs.standingOf(name, it));
     reading.problems().stream().filter(problem -> !problem.unused()).forEach(problems::add);
   }
 
   /** Puts the generations of all sync points, or of one, on one clock. */
-  public StoreTimeline timeline(Optional<String> syncId) {
+  public WaitHistory timeline(Optional<String> syncId) {
     // By nonce: a journal that is archived meanwhile is read twice.
-    Map<String, GenerationTimes> times = new HashMap<>();
+    Map<String, Timed> times = new HashMap<>();
     SyncStatistics all =
         take(
             name -> syncId.filter(id -> !id.equals(name.id())).isEmpty(),
             (name, journal) -> addTimes(name, journal, times));
-    List<GenerationTimes> newest =
+    List<Timed> newest =
         times.values().stream()
             .sorted(
                 Comparator.comparing(StatisticsCollector::interest)
@@ -140,23 +155,29 @@ public final class StatisticsCollector {
             .limit(MOST_GENERATIONS)
             .sorted(Comparator.comparing(StatisticsCollector::began))
             .toList();
-    return new StoreTimeline(newest, all);
+    return history(all, newest);
   }
 
   /** Keeps a flood of completed generations from hiding the open and the failed ones. */
-  private static int interest(GenerationTimes generation) {
-    return generation.outcome().map(outcome -> outcome.success() ? 0 : 1).orElse(2);
+  private static int interest(Timed generation) {
+    return generation.standing().calledOff()
+        ? 0
+        : generation.times().outcome().map(outcome -> outcome.success() ? 0 : 1).orElse(2);
   }
 
-  private static Instant began(GenerationTimes generation) {
-    return generation.arrivals().values().iterator().next();
+  private static Instant began(Timed generation) {
+    return generation.times().arrivals().values().iterator().next();
   }
 
-  private static void addTimes(
-      JournalName name, SyncPoint journal, Map<String, GenerationTimes> times) {
+  private void addTimes(JournalName name, SyncPoint journal, Map<String, Timed> times) {
     for (Generation generation : journal.generations()) {
       if (generation.first().isPresent()) {
-        times.put(generation.nonce(), times(name, generation));
+        times.put(
+            generation.nonce(),
+            new Timed(
+                times(name, generation),
+                SyncSpaces.scopeOf(name.space()),
+                jobs.standingOf(name, generation)));
       }
     }
   }

@@ -1,7 +1,7 @@
 package io.agentsync.internal.inspect;
 
 import io.agentsync.internal.diagnosis.RootCauses;
-import io.agentsync.internal.evidence.AgentFacts;
+import io.agentsync.internal.evidence.Registries;
 import io.agentsync.internal.evidence.Subject;
 import io.agentsync.internal.follow.JournalReader.Reading;
 import io.agentsync.internal.follow.SyncPointReader;
@@ -11,29 +11,36 @@ import io.agentsync.internal.inspect.SubjectReader.InSpace;
 import io.agentsync.internal.syncpoint.Generation;
 import io.agentsync.internal.syncpoint.SyncPoint;
 import io.agentsync.internal.view.StoreView;
+import io.agentsync.internal.view.SyncSpaces;
 import io.agentsync.journal.JournalName;
 import io.agentsync.journal.Space;
 import io.agentsync.model.AgentSyncException;
 import io.agentsync.model.GatherStatus;
 import io.agentsync.model.Problem;
-import io.agentsync.model.SyncStatus;
 import io.agentsync.model.TimeSource;
 import io.agentsync.model.UnknownSyncPointException;
 import io.agentsync.model.UnreadableSyncPointException;
 import io.agentsync.model.report.Audience;
 import io.agentsync.model.report.Diagnoses;
 import io.agentsync.model.report.Explanation;
+import io.agentsync.model.report.ScopedName;
 import io.agentsync.model.report.Story;
 import io.agentsync.model.report.Survey;
 import io.agentsync.model.report.WaitDiagnosis;
 import io.agentsync.model.report.WaitStatus;
+import io.agentsync.model.text.Scope;
+import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiConsumer;
+import java.util.function.BinaryOperator;
+import java.util.function.Consumer;
 import java.util.function.Function;
 
 /**
@@ -74,8 +81,7 @@ public final class StoreInspector {
 
   /** Returns the gather that a name stands for, even if it has been cleaned up. */
   public Optional<GatherStatus> gather(JournalName point) {
-    return currentOrArchived(point, reader.read(point))
-        .flatMap(it -> it.gather(time.now(), audience));
+    return currentOrArchived(point, reader.read(point)).flatMap(it -> statusOf(it).gather());
   }
 
   /** Returns the newest generation of a sync point as its journal has it. */
@@ -83,32 +89,33 @@ public final class StoreInspector {
     return reader.read(point).flatMap(reading -> reading.state().newest());
   }
 
-  /** Returns the newest generations of all sync points in some spaces. */
-  public Survey survey(Optional<String> run, List<Space> spaces) {
+  /** Returns the newest generations of all sync points in a run, a job or the whole store. */
+  public Survey survey(Scope scope) {
     List<WaitStatus> found = new ArrayList<>();
     List<Explanation> causes = new ArrayList<>();
     List<Problem> problems = new ArrayList<>();
-    examination(false)
-        .examine(
-            spaces,
-            read -> {
-              problems.addAll(read.problems());
-              for (Subject subject : read.subjects()) {
-                found.add(statusOf(subject));
-                problems.addAll(subject.problems());
-              }
-              causes.addAll(read.causes());
-            });
-    return new Survey(run, found, worstFirst(causes), problems);
+    examine(
+        scope,
+        false,
+        read -> {
+          problems.addAll(read.problems());
+          for (Subject subject : read.subjects()) {
+            found.add(read.diagnoser().describe(subject, audience));
+            problems.addAll(subject.problems());
+          }
+          causes.addAll(read.causes());
+        });
+    return new Survey(scope.run(), found, worstFirst(causes), problems);
   }
 
-  /** Returns the sync points of one ID in all runs, and in none. */
-  public List<SyncStatus> everywhere(String kind, String id) {
-    List<JournalName> names = store.spaces(kind).stream().map(space -> space.journal(id)).toList();
+  /** Returns the sync points of one ID in all runs and current jobs, and outside them. */
+  public List<WaitStatus> everywhere(String id) {
+    List<JournalName> names =
+        new KnownJobs(store, Scope.NONE).spaces().stream().map(space -> space.journal(id)).toList();
     SyncPointReader batch = new SyncPointReader(store.prefetch(names));
     return names.stream()
         .flatMap(name -> batch.read(name).flatMap(it -> Subject.of(name, it, time.now())).stream())
-        .map(Subject::status)
+        .map(this::statusOf)
         .toList();
   }
 
@@ -127,7 +134,7 @@ public final class StoreInspector {
           all.add(own);
           return List.of(new InSpace(point.space(), all, List.of()));
         };
-    Examined read = new Examination(store, time, ownLast).examine(point.space());
+    Examined read = new Examination(store, time, jobsFor(point), ownLast).examine(point.space());
     Subject subject = read.subjects().get(read.subjects().size() - 1);
     List<Explanation> causes =
         read.causes().stream().filter(it -> it.cause().concerns(subject.status())).toList();
@@ -148,11 +155,22 @@ public final class StoreInspector {
   }
 
   /** Returns the sync point at which each blocked agent is waiting, skipping unreadable ones. */
-  public Map<String, String> waitingAgents(List<Space> spaces) {
+  public Map<ScopedName, String> waitingAgents(Set<Scope> registries) {
+    List<Space> spaces = new ArrayList<>();
+    for (Scope each : registries) {
+      spaces.addAll(
+          each.isJob()
+              ? List.of(SyncSpaces.syncPoints(each))
+              : store.spaces(SyncSpaces.SYNC_POINTS));
+    }
     List<Subject> points = new ArrayList<>();
     StoreView view = store.whole();
     subjects.read(view, spaces, false).forEach(read -> points.addAll(read.subjects()));
-    return BlockedAgents.at(points, new AgentFacts(view, time));
+    return BlockedAgents.at(points, new Registries(view, time));
+  }
+
+  public AgentInspector agents() {
+    return new AgentInspector(store, time);
   }
 
   private Optional<Subject> currentOrArchived(
@@ -164,36 +182,62 @@ public final class StoreInspector {
 
   /** Explains all records of a sync point, also of one that was cleaned up. */
   public Story story(JournalName point) {
+    KnownJobs jobs = jobsFor(point);
     return history
         .read(point)
-        .story(point, time.now(), failures(store.whole()))
+        .story(point, time.now(), jobs, failures(store.whole(), jobs, List.of(point.space())))
         .orElseThrow(() -> unknown(point));
   }
 
-  /** Returns a collector for the statistics of some spaces. */
-  public StatisticsCollector statistics(List<Space> spaces) {
+  /** Returns a collector for the statistics of a run, a job or the whole store. */
+  public StatisticsCollector statistics(Scope scope) {
+    KnownJobs jobs = new KnownJobs(store, scope);
+    List<Space> spaces = jobs.spacesWithHistory();
     StoreView view = store.wholeWithHistory();
-    return new StatisticsCollector(view, spaces, failures(view));
+    return new StatisticsCollector(view, spaces, jobs, failures(view, jobs, spaces));
   }
 
-  private FailureCollector failures(StoreView view) {
-    return new FailureCollector(view, time, space -> subjects.read(view, space));
+  private KnownJobs jobsFor(JournalName point) {
+    return new KnownJobs(store, SyncSpaces.scopeOf(point.space()));
   }
 
-  /** Diagnoses all sync points in some spaces. */
-  public Diagnoses diagnoseAll(List<Space> spaces) {
+  private FailureCollector failures(StoreView view, KnownJobs jobs, List<Space> spaces) {
+    return new FailureCollector(
+        view,
+        time,
+        jobs,
+        spaces,
+        audience.withoutDescription(),
+        space -> subjects.read(view, space));
+  }
+
+  /** Diagnoses all sync points in a run, a job or the whole store. */
+  public Diagnoses diagnoseAll(Scope scope) {
+    Map<ScopedName, Instant> accountedFor = new HashMap<>();
     List<WaitDiagnosis> found = new ArrayList<>();
     List<Explanation> causes = new ArrayList<>();
     List<Problem> problems = new ArrayList<>();
-    examination(true)
-        .examine(
-            spaces,
-            read -> {
-              problems.addAll(read.problems());
-              causes.addAll(read.causes());
-              found.addAll(diagnoseEach(read));
-            });
-    return new Diagnoses(found, worstFirst(causes), problems);
+    examine(
+        scope,
+        true,
+        read -> {
+          problems.addAll(read.problems());
+          causes.addAll(read.causes());
+          found.addAll(diagnoseEach(read));
+          read.subjects().forEach(it -> addAccountedFor(it, accountedFor));
+        });
+    return new Diagnoses(found, worstFirst(causes), problems, accountedFor);
+  }
+
+  private static void addAccountedFor(Subject point, Map<ScopedName, Instant> all) {
+    point
+        .accountsFor()
+        .forEach(
+            (agent, until) ->
+                all.merge(
+                    ScopedName.ofAgent(agent, point.scope()),
+                    until,
+                    BinaryOperator.maxBy(Comparator.naturalOrder())));
   }
 
   private List<WaitDiagnosis> diagnoseEach(Examined read) {
@@ -212,12 +256,14 @@ public final class StoreInspector {
   }
 
   /**
-   * Begins to examine whole spaces.
+   * Examines each space that a scope covers.
    *
    * @param whole whether the sync points are diagnosed themselves
    */
-  private Examination examination(boolean whole) {
-    return new Examination(store, time, (view, spaces) -> subjects.read(view, spaces, whole));
+  private void examine(Scope scope, boolean whole, Consumer<Examined> each) {
+    KnownJobs jobs = new KnownJobs(store, scope);
+    new Examination(store, time, jobs, (view, spaces) -> subjects.read(view, spaces, whole))
+        .examine(jobs.spaces(), each);
   }
 
   private List<Explanation> worstFirst(List<Explanation> causes) {
@@ -227,7 +273,7 @@ public final class StoreInspector {
   }
 
   private WaitStatus statusOf(Subject subject) {
-    return new WaitStatus(subject.status(), subject.gather(time.now(), audience));
+    return subject.describe(false, time.now(), audience);
   }
 
   private AgentSyncException unknown(JournalName point, List<Problem> problems) {

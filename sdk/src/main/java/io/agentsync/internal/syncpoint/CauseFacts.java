@@ -80,7 +80,8 @@ public record CauseFacts(
     OMITTED,
     CANCELED,
     JOB,
-    QUEUED
+    QUEUED,
+    RETRY
   }
 
   /** The agents that wait at a sync point, and those that they wait for. */

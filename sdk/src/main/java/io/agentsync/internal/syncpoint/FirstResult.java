@@ -8,11 +8,12 @@ import java.time.Instant;
  * a repeated result from a new one without keeping the result itself.
  *
  * @param cameAgain whether the worker has started or delivered again while the gather was open
+ * @param carriedOver whether it was delivered in an earlier attempt (JOB-4)
  */
-public record FirstResult(Instant at, int hash, boolean cameAgain) {
+public record FirstResult(Instant at, int hash, boolean cameAgain, boolean carriedOver) {
 
   static FirstResult of(GatherRecord.Deliver record) {
-    return new FirstResult(record.at().wall(), record.payload().hashCode(), false);
+    return new FirstResult(record.at().wall(), record.payload().hashCode(), false, false);
   }
 
   /** Returns whether a delivery only repeats this result. */
@@ -21,6 +22,10 @@ public record FirstResult(Instant at, int hash, boolean cameAgain) {
   }
 
   FirstResult withReturn() {
-    return new FirstResult(at, hash, true);
+    return new FirstResult(at, hash, true, carriedOver);
+  }
+
+  FirstResult inNextAttempt() {
+    return new FirstResult(at, hash, false, true);
   }
 }

@@ -266,6 +266,11 @@ public final class Gather extends Generation {
     return !open() && hasBegun() && tally().isFinal() && !workers.allAccountedFor();
   }
 
+  /** Returns whether there is a later attempt. */
+  public boolean reopened() {
+    return attempt(number() + 1).isPresent();
+  }
+
   /** Returns whether failures stand in the way of a success or, without a plan, may do so. */
   boolean isFailing() {
     return hasBegun() ? tally().isHopeless() : workers.anyGivenUp();
@@ -324,7 +329,7 @@ public final class Gather extends Generation {
     return Optional.ofNullable(receipts.get(op));
   }
 
-  Set<String> succeeded() {
+  public Set<String> succeeded() {
     return workers.placed(it -> it.failure().isEmpty()).keySet();
   }
 
@@ -517,6 +522,7 @@ public final class Gather extends Generation {
     lateSuccesses.forEach(next.workers::set);
     next.firstResults.putAll(firstResults);
     next.firstResults.putAll(lateResults);
+    next.firstResults.replaceAll((worker, first) -> first.inNextAttempt());
     next.lastReceipts.putAll(lastReceipts);
     for (String worker : next.succeeded()) {
       next.see(worker, workersSeen.getOrDefault(worker, record.at()));

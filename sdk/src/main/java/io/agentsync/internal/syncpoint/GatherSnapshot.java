@@ -3,6 +3,7 @@ package io.agentsync.internal.syncpoint;
 import io.agentsync.model.Delivery;
 import io.agentsync.model.GatherStatus;
 import io.agentsync.model.Moment;
+import io.agentsync.model.Names;
 import io.agentsync.model.SyncResult;
 import java.time.Instant;
 import java.util.HashMap;
@@ -24,6 +25,10 @@ import java.util.stream.Collectors;
  * @param firstResults the first success of each worker
  * @param surplus the workers beyond the number that the lead gave
  * @param retrying the workers whose failure counts although they had started again
+ * @param awaitedRetries the failed workers that still have time to start again (JOB-2)
+ * @param endedEarly whether a quorum or {@code failFast} has ended it before its last worker
+ *     (JOB-3)
+ * @param reopened whether there is a later attempt
  */
 public record GatherSnapshot(
     GatherStatus status,
@@ -35,12 +40,27 @@ public record GatherSnapshot(
     Map<String, Delivery.Status> receipts,
     Map<String, FirstResult> firstResults,
     Set<String> surplus,
-    Set<String> retrying) {
+    Set<String> retrying,
+    Set<String> awaitedRetries,
+    boolean endedEarly,
+    boolean reopened) {
 
   /** Returns a copy with other evidence about the workers. */
   public GatherSnapshot withEvidence(Map<String, CauseFacts> other) {
     return new GatherSnapshot(
-        status, result, cause, other, unstarted, due, receipts, firstResults, surplus, retrying);
+        status,
+        result,
+        cause,
+        other,
+        unstarted,
+        due,
+        receipts,
+        firstResults,
+        surplus,
+        retrying,
+        awaitedRetries,
+        endedEarly,
+        reopened);
   }
 
   /** Copies a gather. */
@@ -71,6 +91,9 @@ public record GatherSnapshot(
         Map.copyOf(gather.lastReceipts),
         Map.copyOf(gather.firstResults),
         gather.surplus(),
-        gather.retrying());
+        gather.retrying(),
+        Names.sorted(gather.awaitedRetries().stream().map(GatherRecord.Deliver::agent).toList()),
+        gather.endedEarly(),
+        gather.reopened());
   }
 }

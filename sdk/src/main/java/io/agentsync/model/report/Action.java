@@ -1,5 +1,6 @@
 package io.agentsync.model.report;
 
+import io.agentsync.model.text.Scope;
 import io.agentsync.model.text.WaitKind;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -27,23 +28,31 @@ public sealed interface Action {
   record Doctor() implements Action {
     @Override
     public List<String> command() {
-      return words(Optional.empty(), "doctor");
+      return words(Scope.NONE, "doctor");
     }
   }
 
   /** Removing the failed sync points. */
-  record Cleanup(Optional<String> run) implements Action {
+  record Cleanup(Scope scope) implements Action {
     @Override
     public List<String> command() {
-      return words(run, "cleanup", "--state", "error");
+      return words(scope, "cleanup", "--state", "error");
     }
   }
 
   /** Reading the results of a gather that has ended. */
-  record Collect(String gatherId, Optional<String> run) implements Action {
+  record Collect(String gatherId, Scope scope) implements Action {
     @Override
     public List<String> command() {
-      return words(run, "wait", gatherId);
+      return words(scope, "wait", gatherId);
+    }
+  }
+
+  /** Giving the failed gathers of a job, or the gather that is named, a new attempt. */
+  record Reopen(Scope job, Optional<String> gatherId) implements Action {
+    @Override
+    public List<String> command() {
+      return gatherId.isPresent() ? words(job, "reopen", gatherId.get()) : words(job, "reopen");
     }
   }
 
@@ -60,7 +69,7 @@ public sealed interface Action {
 
     @Override
     public List<String> command() {
-      return words(target.run(), "extend", target.id(), by.toMinutes() + "m");
+      return words(target.scope(), "extend", target.id(), by.toMinutes() + "m");
     }
   }
 
@@ -68,7 +77,7 @@ public sealed interface Action {
   record Excuse(Target target, String agent) implements Repair {
     @Override
     public List<String> command() {
-      return words(target.run(), "excuse", target.id(), agent);
+      return words(target.scope(), "excuse", target.id(), agent);
     }
   }
 
@@ -76,7 +85,7 @@ public sealed interface Action {
   record Force(Target target) implements Repair {
     @Override
     public List<String> command() {
-      return words(target.run(), "force", target.id());
+      return words(target.scope(), "force", target.id());
     }
   }
 
@@ -84,14 +93,14 @@ public sealed interface Action {
   record Abort(Target target) implements Repair {
     @Override
     public List<String> command() {
-      return words(target.run(), "abort", target.id());
+      return words(target.scope(), "abort", target.id());
     }
   }
 
   /**
    * What a repair changes. It names the generation, so a stale command cannot affect a later wait.
    */
-  record Target(WaitKind kind, Optional<String> run, String syncId, long generation) {
+  record Target(WaitKind kind, Scope scope, String syncId, long generation) {
 
     /** Returns the generation as commands name it, such as {@code review#3}. */
     public String id() {
@@ -99,10 +108,10 @@ public sealed interface Action {
     }
   }
 
-  private static List<String> words(Optional<String> run, String... arguments) {
+  private static List<String> words(Scope scope, String... arguments) {
     List<String> words = new ArrayList<>(List.of("sync-diag"));
     words.addAll(List.of(arguments));
-    run.ifPresent(name -> words.addAll(List.of("--run", name)));
+    words.addAll(scope.arguments());
     return words;
   }
 }

@@ -24,6 +24,9 @@ public record Audience(
 
   /** Words advice as a remedy, whose command names the store so that it works in any shell. */
   public Remedy remedy(Advice advice) {
+    if (needsMethod(advice.action())) {
+      return new Remedy(sentence(advice) + " " + line(advice.action()), List.of());
+    }
     Remedy remedy = new Remedy(sentence(advice), advice.action().command());
     return advice.hasCommand() && store.isPresent() ? remedy.in(store.get()) : remedy;
   }
@@ -44,6 +47,10 @@ public record Audience(
 
   /** Returns the command of an action for use in running text. */
   public String line(Action action) {
+    if (needsMethod(action)) {
+      return "SyncJob.reopen(%s)"
+          .formatted(((Action.Reopen) action).gatherId().map("\"%s\""::formatted).orElse(""));
+    }
     return (isDefault ? ANYONE : this).remedy(new Advice("", action)).line();
   }
 
@@ -59,6 +66,12 @@ public record Audience(
   /** Returns the same reader, for advice that does not describe the store. */
   public Audience withoutDescription() {
     return new Audience(store, Optional.empty(), isDefault);
+  }
+
+  /** No command can reach a store in the memory of another process. */
+  private boolean needsMethod(Action action) {
+    return action instanceof Action.Reopen
+        && store.filter(it -> it.startsWith("memory:")).isPresent();
   }
 
   private String sentence(Advice advice) {

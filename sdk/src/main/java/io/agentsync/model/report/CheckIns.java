@@ -40,7 +40,7 @@ public final class CheckIns {
     }
     Cause cause = notCheckedIn(found.cause());
     Advice advice = new Advice(cause.remedies().get(0).advice(), new Action.Manual());
-    return Explanation.of(cause, List.of(advice), found.key());
+    return Explanation.of(cause, found.scope(), List.of(advice), found.key());
   }
 
   private static boolean isUnknown(Cause cause) {

@@ -4,8 +4,11 @@ import io.agentsync.model.Cause;
 import io.agentsync.model.CauseKind;
 import io.agentsync.model.Remedy;
 import io.agentsync.model.text.CauseTraits;
+import io.agentsync.model.text.Scope;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * A cause, with what code needs to act on it without reading its words.
@@ -14,33 +17,55 @@ import java.util.Optional;
  * @param key an opaque value that is equal if the same cause is found again
  * @param secondary whether it is likely to follow from another cause
  */
-public record Explanation(Cause cause, List<Advice> advice, String key, boolean secondary) {
+public record Explanation(
+    Cause cause, Scope scope, List<Advice> advice, String key, boolean secondary) {
 
   public Explanation {
     advice = List.copyOf(advice);
   }
 
   /** Gives a cause the remedies for some advice, without naming a store. */
-  public static Explanation of(Cause cause, List<Advice> advice, String key) {
-    return new Explanation(cause, advice, key, false).to(Audience.ANYONE);
+  public static Explanation of(Cause cause, Scope scope, List<Advice> advice, String key) {
+    return new Explanation(cause, scope, advice, key, false).to(Audience.ANYONE);
   }
 
   public static List<Cause> causes(List<Explanation> explanations) {
     return explanations.stream().map(Explanation::cause).toList();
   }
 
+  /** Leaves out the causes that only explain canceled or abandoned waits. */
+  public static List<Explanation> stillRelevant(List<Explanation> all, List<WaitStatus> points) {
+    Set<ScopedName> calledOff =
+        points.stream()
+            .filter(WaitStatus::calledOff)
+            .map(WaitStatus::name)
+            .collect(Collectors.toSet());
+    return all.stream()
+        .filter(
+            it ->
+                it.cause.urgent()
+                    || !it.cause.syncIds().stream()
+                        .allMatch(id -> calledOff.contains(new ScopedName(id, it.scope))))
+        .toList();
+  }
+
   /** Returns this explanation with its remedies worded for a reader. */
   public Explanation to(Audience audience) {
     return new Explanation(
-        cause.with(advice.stream().map(audience::remedy).toList()), advice, key, secondary);
+        cause.with(advice.stream().map(audience::remedy).toList()), scope, advice, key, secondary);
   }
 
   public Explanation withoutCommands() {
-    return of(cause, advice.stream().filter(it -> !it.hasCommand()).toList(), key);
+    return of(cause, scope, advice.stream().filter(it -> !it.hasCommand()).toList(), key);
   }
 
   public Explanation asSecondary() {
-    return new Explanation(cause, advice, key, true);
+    return new Explanation(cause, scope, advice, key, true);
+  }
+
+  /** Returns whether the cause affects a wait. */
+  public boolean concerns(WaitStatus point) {
+    return scope.equals(point.scope()) && cause.concerns(point.status());
   }
 
   public List<Action> actions() {

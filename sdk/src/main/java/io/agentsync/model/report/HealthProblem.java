@@ -2,7 +2,7 @@ package io.agentsync.model.report;
 
 import io.agentsync.model.Cause;
 import io.agentsync.model.Severity;
-import io.agentsync.model.text.Phrases;
+import io.agentsync.model.text.Scope;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.Set;
@@ -19,7 +19,7 @@ import java.util.Set;
 public record HealthProblem(
     Kind kind,
     String id,
-    Optional<String> run,
+    Scope scope,
     Severity severity,
     String message,
     String topic,
@@ -32,9 +32,9 @@ public record HealthProblem(
     AGENT
   }
 
-  /** Returns the ID with its run. */
+  /** Returns the ID with its run or job. */
   public String name() {
-    return Phrases.inRun(id, run);
+    return new ScopedName(id, scope).label();
   }
 
   /** Returns the IDs of everything that the problem affects. */

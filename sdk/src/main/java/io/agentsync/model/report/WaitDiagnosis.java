@@ -45,7 +45,7 @@ public record WaitDiagnosis(
   /** Returns this diagnosis with a fuller description of its gather. */
   public WaitDiagnosis withGather(GatherStatus gather) {
     return new WaitDiagnosis(
-        new WaitStatus(status(), Optional.of(gather)),
+        point.with(status(), Optional.of(gather)),
         participants,
         explanations,
         findings,

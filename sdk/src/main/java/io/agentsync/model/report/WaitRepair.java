@@ -7,11 +7,17 @@ import java.util.Optional;
 /**
  * The effect of a repair on a barrier or a gather.
  *
- * @param gather the gather as it was before the repair; empty for a barrier
+ * @param found the wait as it was read before the repair
  */
-public record WaitRepair(RepairReport report, Optional<GatherStatus> gather) {
+public record WaitRepair(RepairReport report, WaitStatus found) {
+
+  /** Returns the gather as it was before the repair; empty for a barrier. */
+  public Optional<GatherStatus> gather() {
+    return found.gather();
+  }
+
   /** Returns the wait as it was before the repair. */
   public WaitStatus before() {
-    return new WaitStatus(report.before(), gather);
+    return found.with(report.before(), gather());
   }
 }

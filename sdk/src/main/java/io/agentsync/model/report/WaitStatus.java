@@ -1,7 +1,9 @@
 package io.agentsync.model.report;
 
 import io.agentsync.model.GatherStatus;
+import io.agentsync.model.SyncState;
 import io.agentsync.model.SyncStatus;
+import io.agentsync.model.text.Scope;
 import io.agentsync.model.text.WaitKind;
 import java.util.List;
 import java.util.Optional;
@@ -11,11 +13,58 @@ import java.util.Set;
  * The state of a barrier or a gather, from one read of its journal.
  *
  * @param gather what only a gather has; empty for a barrier
+ * @param awaitedRetries the failed workers that still have time to start again
  */
-public record WaitStatus(SyncStatus status, Optional<GatherStatus> gather) {
+public record WaitStatus(
+    SyncStatus status,
+    Optional<GatherStatus> gather,
+    Scope scope,
+    Standing standing,
+    Set<String> awaitedRetries) {
 
+  /** Says whether anyone still needs the agents that are missing. */
+  public enum Standing {
+    ORDINARY,
+    /** A quorum or {@code failFast} has ended the gather before its last worker (JOB-3). */
+    ENDED_EARLY,
+    /** The gather has not succeeded, and its leads have left on purpose (G-14). */
+    ABANDONED,
+    /** The wait has not succeeded, and its job was canceled (JOB-5). */
+    CANCELED;
+
+    /** Returns whether the wait counts as neither a success nor a failure. */
+    public boolean calledOff() {
+      return this == ABANDONED || this == CANCELED;
+    }
+  }
+
+  /** Returns a barrier outside any job. */
   public static WaitStatus barrier(SyncStatus status) {
-    return new WaitStatus(status, Optional.empty());
+    return new WaitStatus(
+        status, Optional.empty(), Scope.ofRun(status.run()), Standing.ORDINARY, Set.of());
+  }
+
+  /** Returns the same wait from another read. */
+  public WaitStatus with(SyncStatus otherStatus, Optional<GatherStatus> otherGather) {
+    return new WaitStatus(otherStatus, otherGather, scope, standing, awaitedRetries);
+  }
+
+  public ScopedName name() {
+    return new ScopedName(status.syncId(), scope);
+  }
+
+  public boolean calledOff() {
+    return standing.calledOff();
+  }
+
+  /** Returns whether the wait has a state, and has not been called off. */
+  public boolean countsAs(SyncState state) {
+    return status.state() == state && !calledOff();
+  }
+
+  /** Returns the missing agents, unless they are no longer needed. */
+  public Set<String> missing() {
+    return standing == Standing.ORDINARY ? status.missing() : Set.of();
   }
 
   public WaitKind kind() {
@@ -29,11 +78,11 @@ public record WaitStatus(SyncStatus status, Optional<GatherStatus> gather) {
 
   /** Returns how many agents are missing whose names are not known. */
   public int unnamed() {
-    return gather.map(GatherStatus::unnamed).orElse(0);
+    return standing == Standing.ORDINARY ? gather.map(GatherStatus::unnamed).orElse(0) : 0;
   }
 
   /** Returns the gathers among some waits. */
-  public static List<GatherStatus> gathers(List<WaitStatus> points) {
-    return points.stream().flatMap(point -> point.gather().stream()).toList();
+  public static List<WaitStatus> gathers(List<WaitStatus> points) {
+    return points.stream().filter(point -> point.gather().isPresent()).toList();
   }
 }

@@ -26,7 +26,9 @@ import io.agentsync.model.SyncState;
 import io.agentsync.model.SyncStatus;
 import io.agentsync.model.report.Audience;
 import io.agentsync.model.report.Explanation;
+import io.agentsync.model.report.WaitStatus;
 import io.agentsync.model.text.CauseTraits;
+import io.agentsync.model.text.Scope;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -412,10 +414,12 @@ class DiagnosisTest {
             died,
             Instant.EPOCH.plusSeconds(60),
             Optional.empty(),
-            List.of());
+            List.of(),
+            Scope.NONE);
     Sightings none = new Sightings(List.of(), id -> List.of());
     List<Explanation> causes = new RootCauses(List.of(facts), none, Instant.MAX).all();
-    return Diagnosis.of(facts, Optional.empty(), causes, Audience.ANYONE).toSyncDiagnosis();
+    return Diagnosis.of(facts, WaitStatus.barrier(status), causes, List.of(), Audience.ANYONE)
+        .toSyncDiagnosis();
   }
 
   private List<String> codes() {

@@ -31,6 +31,7 @@ import io.agentsync.model.SyncStatus;
 import io.agentsync.model.ThreadEvidence;
 import io.agentsync.model.ThreadEvidence.State;
 import io.agentsync.model.report.Explanation;
+import io.agentsync.model.text.Scope;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -117,7 +118,7 @@ class RunningAgentsTest {
   void anArrivalElsewhereEndsThePauseAndTheStep() {
     b.longest(1).expecting(10);
     sightings.add(
-        Map.of("b", new Sighting("q", Optional.empty(), NOW.minusSeconds(20), Optional.empty())));
+        Map.of("b", new Sighting("q", Scope.NONE, NOW.minusSeconds(20), Optional.empty())));
 
     assertThat(live().urgent()).isFalse();
   }
@@ -293,7 +294,7 @@ class RunningAgentsTest {
     return new CauseText(
         StoredReasons.read(StoredReasons.write(causes().ofFailure("p").orElseThrow())),
         Severity.ERROR,
-        Optional.empty(),
+        Scope.NONE,
         NOW,
         CauseText.Occasion.ENDED_BARRIER);
   }
@@ -340,7 +341,8 @@ class RunningAgentsTest {
             Set.of(),
             NOW,
             Optional.empty(),
-            List.of());
+            List.of(),
+            Scope.NONE);
     return new RootCauses(List.of(facts), new Sightings(sightings, id -> List.of()), Instant.MAX);
   }
 

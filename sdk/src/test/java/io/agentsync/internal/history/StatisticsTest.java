@@ -22,6 +22,7 @@ import io.agentsync.model.SyncOutcome;
 import io.agentsync.model.SyncState;
 import io.agentsync.model.SyncStatistics;
 import io.agentsync.model.WaitTimes;
+import io.agentsync.model.report.WaitStatus.Standing;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -242,7 +243,7 @@ class StatisticsTest {
 
   private static SyncStatistics count(SyncPoint... journals) {
     Statistics statistics = new Statistics();
-    List.of(journals).forEach(statistics::accept);
+    List.of(journals).forEach(it -> statistics.accept(it, any -> Standing.ORDINARY));
     return statistics.result(HEALTH, List.of(), List.of());
   }
 

@@ -16,9 +16,9 @@ import io.agentsync.model.Cause;
 import io.agentsync.model.CauseKind;
 import io.agentsync.model.Liveness;
 import io.agentsync.model.report.Audience;
+import io.agentsync.model.text.Scope;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Future;
 import java.util.function.Function;
@@ -200,10 +200,9 @@ class ConfirmedCausesTest {
         new StoreInspector(StoreView.of(seen), SystemTime.INSTANCE, Audience.ANYONE);
     List<Cause> causes =
         switch (read) {
-          case SURVEY, SURVEY_IN_BATCHES ->
-              inspector.survey(Optional.empty(), List.of(SPACE)).causes();
+          case SURVEY, SURVEY_IN_BATCHES -> inspector.survey(Scope.NONE).causes();
           case DIAGNOSE, DIAGNOSE_IN_BATCHES -> inspector.diagnose(SPACE.journal("p")).causes();
-          case DIAGNOSE_ALL -> inspector.diagnoseAll(List.of(SPACE)).causes();
+          case DIAGNOSE_ALL -> inspector.diagnoseAll(Scope.NONE).causes();
         };
     return causes.stream().filter(Cause::urgent).toList();
   }

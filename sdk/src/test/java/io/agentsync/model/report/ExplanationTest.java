@@ -6,6 +6,7 @@ import io.agentsync.model.Cause;
 import io.agentsync.model.CauseKind;
 import io.agentsync.model.Remedy;
 import io.agentsync.model.Severity;
+import io.agentsync.model.text.Scope;
 import io.agentsync.model.text.WaitKind;
 import java.time.Duration;
 import java.util.List;
@@ -18,7 +19,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 class ExplanationTest {
 
   private static final Action.Target TARGET =
-      new Action.Target(WaitKind.BARRIER, Optional.of("job"), "p", 3);
+      new Action.Target(WaitKind.BARRIER, Scope.ofRun(Optional.of("job")), "p", 3);
   private static final Audience READER =
       new Audience(Optional.of("/s"), Optional.of(() -> "/s (set by an option)"), false);
 
@@ -68,7 +69,7 @@ class ExplanationTest {
         new Cause(
             kind,
             Severity.ERROR,
-            TARGET.run(),
+            TARGET.scope().run(),
             Set.of("b"),
             Set.of("a"),
             Set.of("p"),
@@ -79,6 +80,15 @@ class ExplanationTest {
             "",
             List.of(),
             List.of());
-    return Explanation.of(cause, List.of(advice), "key");
+    return Explanation.of(cause, TARGET.scope(), List.of(advice), "key");
+  }
+
+  @Test
+  void aJobInMemoryIsReopenedByAMethod() {
+    Audience inMemory = new Audience(Optional.of("memory:test"), Optional.empty(), false);
+    Advice advice =
+        new Advice("Reopen the job:", new Action.Reopen(Scope.ofJob("7"), Optional.empty()));
+    assertThat(inMemory.remedy(advice))
+        .isEqualTo(new Remedy("Reopen the job: SyncJob.reopen()", List.of()));
   }
 }

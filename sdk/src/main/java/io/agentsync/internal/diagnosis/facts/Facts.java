@@ -17,6 +17,7 @@ import io.agentsync.model.Participant;
 import io.agentsync.model.Problem;
 import io.agentsync.model.SyncState;
 import io.agentsync.model.SyncStatus;
+import io.agentsync.model.text.Scope;
 import io.agentsync.model.text.WaitKind;
 import java.time.Duration;
 import java.time.Instant;
@@ -65,7 +66,8 @@ public record Facts(
     Set<String> died,
     Instant now,
     Optional<Gather> gather,
-    List<Problem> torn) {
+    List<Problem> torn,
+    Scope scope) {
 
   private static final int NEAR_PERCENT = 80;
 

@@ -58,6 +58,10 @@ public record TrackRecord(
 
   /** Judges the last of some ended generations, the oldest first. */
   public static TrackRecord of(List<Generation> all) {
+    // The attempts of a gather await different workers, so one says nothing about the next.
+    if (!all.isEmpty() && all.get(0).asGather().isPresent()) {
+      return NONE;
+    }
     List<Generation> generations = all.subList(Math.max(0, all.size() - MOST), all.size());
     int failures = 0;
     Set<String> missing = new TreeSet<>();

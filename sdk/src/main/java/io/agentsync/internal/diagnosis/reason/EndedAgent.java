@@ -4,6 +4,7 @@ import io.agentsync.internal.diagnosis.reason.Traits.Repairs;
 import io.agentsync.internal.diagnosis.reason.Traits.Trait;
 import io.agentsync.internal.syncpoint.Gather;
 import io.agentsync.model.CauseKind;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -271,6 +272,24 @@ public sealed interface EndedAgent extends Reason {
     }
   }
 
+  /** The worker has failed, and its gather gives it time to start again (JOB-2). */
+  record AwaitingRetry(String error, Duration grace) implements EndedAgent {
+    @Override
+    public Traits traits() {
+      return Traits.of(CauseKind.FAILED, Repairs.NONE);
+    }
+
+    @Override
+    public List<?> key() {
+      return List.of(error);
+    }
+
+    @Override
+    public <T> T accept(Visitor<T> visitor) {
+      return visitor.visit(this);
+    }
+  }
+
   /** Handles every reason of this topic. */
   interface Visitor<T> {
     T visit(Exited reason);
@@ -292,6 +311,8 @@ public sealed interface EndedAgent extends Reason {
     T visit(ExitLoop reason);
 
     T visit(DiedWaiting reason);
+
+    T visit(AwaitingRetry reason);
   }
 
   <T> T accept(Visitor<T> visitor);

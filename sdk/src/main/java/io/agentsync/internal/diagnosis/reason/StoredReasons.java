@@ -1,7 +1,5 @@
 package io.agentsync.internal.diagnosis.reason;
 
-import io.agentsync.internal.diagnosis.reason.WaitProblem.Canceled;
-import java.util.Set;
 import io.agentsync.internal.diagnosis.reason.EarlierWait.GoneOn;
 import io.agentsync.internal.diagnosis.reason.EarlierWait.Latecomer;
 import io.agentsync.internal.diagnosis.reason.EarlierWait.QuorumMismatch;
@@ -10,6 +8,7 @@ import io.agentsync.internal.diagnosis.reason.EarlierWait.RunReused;
 import io.agentsync.internal.diagnosis.reason.EarlierWait.TeamMismatch;
 import io.agentsync.internal.diagnosis.reason.EarlierWait.Withdrew;
 import io.agentsync.internal.diagnosis.reason.EndedAgent.ArrivedFailed;
+import io.agentsync.internal.diagnosis.reason.EndedAgent.AwaitingRetry;
 import io.agentsync.internal.diagnosis.reason.EndedAgent.CrashLoop;
 import io.agentsync.internal.diagnosis.reason.EndedAgent.Death;
 import io.agentsync.internal.diagnosis.reason.EndedAgent.Died;
@@ -28,6 +27,7 @@ import io.agentsync.internal.diagnosis.reason.RunningAgent.NoHeartbeat;
 import io.agentsync.internal.diagnosis.reason.RunningAgent.Stuck;
 import io.agentsync.internal.diagnosis.reason.RunningAgent.Suspended;
 import io.agentsync.internal.diagnosis.reason.RunningAgent.TimeoutTooShort;
+import io.agentsync.internal.diagnosis.reason.UnknownAgent.AwaitingThread;
 import io.agentsync.internal.diagnosis.reason.UnknownAgent.AwaitsOwnResult;
 import io.agentsync.internal.diagnosis.reason.UnknownAgent.DuplicateAgent;
 import io.agentsync.internal.diagnosis.reason.UnknownAgent.MisspeltAgent;
@@ -42,6 +42,7 @@ import io.agentsync.internal.diagnosis.reason.UnknownAgent.SpellingOfWaiter;
 import io.agentsync.internal.diagnosis.reason.UnknownAgent.UnnamedWorkers;
 import io.agentsync.internal.diagnosis.reason.UnknownAgent.Unstarted;
 import io.agentsync.internal.diagnosis.reason.WaitProblem.Aborted;
+import io.agentsync.internal.diagnosis.reason.WaitProblem.Canceled;
 import io.agentsync.internal.diagnosis.reason.WaitProblem.Damaged;
 import io.agentsync.internal.diagnosis.reason.WaitProblem.Deadlock;
 import io.agentsync.internal.diagnosis.reason.WaitProblem.Incomplete;
@@ -52,6 +53,7 @@ import io.agentsync.internal.syncpoint.CauseFacts.Fact;
 import io.agentsync.internal.syncpoint.Gather;
 import io.agentsync.internal.syncpoint.SyncRecord.Lost;
 import io.agentsync.model.SyncOutcome;
+import io.agentsync.model.text.Scope;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
@@ -60,6 +62,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.NoSuchElementException;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -234,6 +237,11 @@ public final class StoredReasons {
     }
 
     @Override
+    public CauseFacts visit(AwaitingRetry it) {
+      return bare.with(Fact.TEXT, it.error()).with(Fact.RETRY, it.grace().toMillis());
+    }
+
+    @Override
     public CauseFacts visit(Busy it) {
       return work(it);
     }
@@ -287,6 +295,11 @@ public final class StoredReasons {
     }
 
     @Override
+    public CauseFacts visit(AwaitingThread it) {
+      return bare.with(Fact.QUEUED, true);
+    }
+
+    @Override
     public CauseFacts visit(NameInUse it) {
       // Older versions need the name for the text of DUPLICATE_AGENT.
       Optional<String> name = bare.agents().stream().findFirst().filter(any -> !it.otherRun());
@@ -295,7 +308,10 @@ public final class StoredReasons {
 
     @Override
     public CauseFacts visit(OtherRun it) {
-      return bare.with(Fact.POINT, it.syncId()).with(Fact.RUN, it.run()).with(Fact.SINCE, it.at());
+      return bare.with(Fact.POINT, it.syncId())
+          .with(Fact.RUN, it.scope().run())
+          .with(Fact.JOB, it.scope().job())
+          .with(Fact.SINCE, it.at());
     }
 
     @Override
@@ -472,7 +488,7 @@ public final class StoredReasons {
                 ? new ExitLoop(count(Fact.EXITS), sign(), time(Fact.RESTARTED))
                 : new Left(sign());
         case DIED_WAITING -> new DiedWaiting(names(Fact.POINT));
-        case BUSY -> late(Timing.IN_TIME);
+        case BUSY -> has(Fact.QUEUED) ? new AwaitingThread() : late(Timing.IN_TIME);
         case DEADLINE_NEAR -> late(Timing.NEAR);
         case DEADLINE_PASSED ->
             has(Fact.OUTAGE)
@@ -498,7 +514,7 @@ public final class StoredReasons {
         case OTHER_RUN ->
             has(Fact.BEGAN)
                 ? new NameInUse(sign(), facts.get(Fact.RUN), true)
-                : new OtherRun(text(Fact.POINT), facts.get(Fact.RUN), time(Fact.SINCE));
+                : new OtherRun(text(Fact.POINT), scope(), time(Fact.SINCE));
         case MISSPELT_AGENT -> new MisspeltAgent(text(Fact.NAME));
         case WAITS_FOR_ITSELF ->
             has(Fact.GATHER) && !has(Fact.NAME)
@@ -533,6 +549,9 @@ public final class StoredReasons {
 
     private Reason failure() {
       Optional<String> error = facts.get(Fact.TEXT);
+      if (has(Fact.RETRY)) {
+        return new AwaitingRetry(text(Fact.TEXT), length(Fact.RETRY).orElseThrow());
+      }
       if (has(Fact.GENERATION)) {
         return new ArrivedFailed(count(Fact.GENERATION), error, sign());
       }
@@ -585,6 +604,10 @@ public final class StoredReasons {
               time(Fact.SINCE),
               facts.get(Fact.NAMES).map(FactReader::split));
       return has(Fact.LATE) ? new Latecomer(gone, names(Fact.LATE), time(Fact.BEGAN)) : gone;
+    }
+
+    private Scope scope() {
+      return facts.get(Fact.JOB).map(Scope::ofJob).orElse(Scope.ofRun(facts.get(Fact.RUN)));
     }
 
     private LastSign sign() {

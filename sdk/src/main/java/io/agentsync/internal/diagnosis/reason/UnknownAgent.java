@@ -3,6 +3,7 @@ package io.agentsync.internal.diagnosis.reason;
 import io.agentsync.internal.diagnosis.reason.Traits.Repairs;
 import io.agentsync.internal.diagnosis.reason.Traits.Trait;
 import io.agentsync.model.CauseKind;
+import io.agentsync.model.text.Scope;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -104,9 +105,26 @@ public sealed interface UnknownAgent extends Reason {
     }
   }
 
-  /** It has used this ID in another run. */
-  record OtherRun(String syncId, Optional<String> run, Optional<Instant> at)
-      implements UnknownAgent {
+  /** A fan-out has submitted the worker to an executor, which has not run it yet. */
+  record AwaitingThread() implements UnknownAgent {
+    @Override
+    public Traits traits() {
+      return Traits.of(CauseKind.BUSY, Repairs.NONE, Trait.SECONDARY, Trait.SELF_EXPLANATORY);
+    }
+
+    @Override
+    public List<?> key() {
+      return List.of();
+    }
+
+    @Override
+    public <T> T accept(Visitor<T> visitor) {
+      return visitor.visit(this);
+    }
+  }
+
+  /** It has used this ID in another run, or only one side is in a job. */
+  record OtherRun(String syncId, Scope scope, Optional<Instant> at) implements UnknownAgent {
     @Override
     public Traits traits() {
       return Traits.of(CauseKind.OTHER_RUN, Repairs.CONTINUE_WITHOUT, Trait.EXPLAINS_LOSS);
@@ -114,7 +132,7 @@ public sealed interface UnknownAgent extends Reason {
 
     @Override
     public List<?> key() {
-      return List.of(run);
+      return List.of(scope);
     }
 
     @Override
@@ -273,6 +291,8 @@ public sealed interface UnknownAgent extends Reason {
     T visit(NotStartedAgain reason);
 
     T visit(Queued reason);
+
+    T visit(AwaitingThread reason);
 
     T visit(NameInUse reason);
 

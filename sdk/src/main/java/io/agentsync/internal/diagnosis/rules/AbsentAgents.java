@@ -31,6 +31,7 @@ public final class AbsentAgents {
       List.of(
           // What the agent did at a sync point comes first: it also explains why its process ended.
           EarlierWaitRules::refused,
+          GatherRules::endedInEarlierAttempt,
           FailedBlockRules::threw,
           EarlierWaitRules::cameEarlier,
           UnknownAgentRules::atOtherSpelling,
@@ -47,6 +48,7 @@ public final class AbsentAgents {
           EndedAgentRules::failed,
           EndedAgentRules::died,
           RunningAgentRules::suspended,
+          GatherRules::awaitsThread,
           RunningAgentRules::needsPerson,
           UnknownAgentRules::nameInUse,
           RunningAgentRules::stuck,

@@ -4,6 +4,7 @@ import io.agentsync.internal.diagnosis.facts.Facts;
 import io.agentsync.internal.diagnosis.reason.LastSign;
 import io.agentsync.internal.diagnosis.reason.NameList;
 import io.agentsync.internal.diagnosis.reason.Reason;
+import io.agentsync.internal.diagnosis.reason.UnknownAgent.AwaitingThread;
 import io.agentsync.internal.diagnosis.reason.UnknownAgent.AwaitsOwnResult;
 import io.agentsync.internal.diagnosis.reason.UnknownAgent.MisspeltAgent;
 import io.agentsync.internal.diagnosis.reason.UnknownAgent.MisspeltGather;
@@ -19,6 +20,7 @@ import io.agentsync.model.AgentInfo;
 import io.agentsync.model.AgentStatus;
 import io.agentsync.model.Liveness;
 import io.agentsync.model.NearNames;
+import io.agentsync.model.text.Scope;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.Optional;
@@ -36,6 +38,37 @@ public final class GatherRules {
         .gather()
         .filter(any -> worker.here().arrived().contains(worker.id()))
         .map(any -> worker.info(new AwaitsOwnResult()));
+  }
+
+  /** Applies if a fan-out in a running process has marked the worker as queued. */
+  static Optional<Absence> awaitsThread(MissingAgent worker) {
+    return worker
+        .registered()
+        .filter(it -> it.liveness() != Liveness.DEAD && it.liveness() != Liveness.SUSPECT)
+        .filter(
+            it ->
+                it.status() == AgentStatus.INACTIVE && it.metadata().containsKey(AgentInfo.QUEUED))
+        .map(any -> worker.info(new AwaitingThread()));
+  }
+
+  /**
+   * Applies if the worker has ended, and has not been started since the gather was reopened
+   * (JOB-7).
+   */
+  static Optional<Absence> endedInEarlierAttempt(MissingAgent worker) {
+    Gather attempt = worker.at().gather().orElse(null);
+    if (attempt == null
+        || attempt.number() == Gather.NUMBER
+        || !hasNotStarted(worker)
+        || !worker.at().hasEnded(worker.id())) {
+      return Optional.empty();
+    }
+    return worker
+        .registered()
+        .map(AgentInfo::lastSeen)
+        .or(worker.at().registry().end(worker.id())::departed)
+        .filter(ended -> !ended.isAfter(attempt.openedAt().wall()))
+        .map(ended -> afterEarlierWork(worker, LastSign.NONE.withTime(ended), Optional.empty()));
   }
 
   /** Applies if a worker with a similar name has started or delivered instead (G-8). */
@@ -69,22 +102,28 @@ public final class GatherRules {
     }
     return worker
         .sightings()
-        .inOtherRuns(worker.id(), worker.here().syncId(), Set.of())
+        .inOtherRuns(worker, Set.of())
         .filter(seen -> isAstray(seen, worker))
         .max(Comparator.comparing(Sighting::at))
         .map(
             seen ->
                 astray(
-                    worker, seen, new OtherRun(seen.syncId(), seen.run(), Optional.of(seen.at()))));
+                    worker,
+                    seen,
+                    new OtherRun(seen.syncId(), seen.scope(), Optional.of(seen.at()))));
   }
 
   /** A delivery stays evidence until a lead collects it. A mere start may be an old job's. */
   private static boolean isAstray(Sighting seen, MissingAgent worker) {
     Gather there = seen.workerOf().orElse(null);
+    // Otherwise, one delivery that lacked its job would be held against every later job.
+    Scope here = worker.at().scope();
+    boolean lasts = here.isJob() == seen.scope().isJob() || here.run().equals(seen.scope().run());
     return there != null
         && there.open()
         && there.plan().isEmpty()
-        && (isRecent(seen, worker) || there.arrived().contains(worker.id()))
+        && there.number() == Gather.NUMBER
+        && (isRecent(seen, worker) || (lasts && there.arrived().contains(worker.id())))
         && !seen.at().isAfter(worker.horizon())
         && !worker.startedAfter(seen.at());
   }
@@ -128,7 +167,7 @@ public final class GatherRules {
         .at()
         .registry()
         .assignment(worker.id())
-        .filter(work -> !work.run().equals(worker.here().run()))
+        .filter(work -> !worker.at().scope().isJob() && !work.run().equals(worker.here().run()))
         // An agent with neither may have been about to enter this run, so its end is worth
         // reporting.
         .filter(work -> work.run().isPresent() || work.gather().isPresent());

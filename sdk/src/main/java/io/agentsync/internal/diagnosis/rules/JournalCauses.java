@@ -1,6 +1,5 @@
 package io.agentsync.internal.diagnosis.rules;
 
-import io.agentsync.internal.diagnosis.reason.WaitProblem.Canceled;
 import io.agentsync.internal.diagnosis.reason.EndedAgent.ArrivedFailed;
 import io.agentsync.internal.diagnosis.reason.LastSign;
 import io.agentsync.internal.diagnosis.reason.Reason;
@@ -8,6 +7,7 @@ import io.agentsync.internal.diagnosis.reason.RootCause;
 import io.agentsync.internal.diagnosis.reason.StoredReasons;
 import io.agentsync.internal.diagnosis.reason.Traits.Trait;
 import io.agentsync.internal.diagnosis.reason.WaitProblem.Aborted;
+import io.agentsync.internal.diagnosis.reason.WaitProblem.Canceled;
 import io.agentsync.internal.diagnosis.text.OtherAgentsText;
 import io.agentsync.internal.syncpoint.Barrier;
 import io.agentsync.internal.syncpoint.CauseFacts.Wait;
@@ -60,6 +60,15 @@ public final class JournalCauses {
     if (stored.isPresent() && stored.get().reason() instanceof Canceled) {
       return stored;
     }
+    if (point.outcome().equals(Optional.of(SyncOutcome.COMPLETED))) {
+      return Optional.empty();
+    }
+    boolean aborted = point.outcome().equals(Optional.of(SyncOutcome.ABORTED));
+    boolean endedByReopening = aborted && gather.reopened() && point.actor().isEmpty();
+    if ((gather.endedEarly() || endedByReopening) && count(status, Kind.FAILED, Kind.LOST) > 0) {
+      // The other workers did not get their time, so they are not to blame.
+      return OtherAgentsText.firstOf(failedWorkers(gather, any -> true));
+    }
     boolean allAccountedFor =
         status
             .expected()
@@ -68,7 +77,7 @@ public final class JournalCauses {
                     status.succeeded().size()
                         + count(status, Kind.FAILED, Kind.LOST, Kind.EXCUSED)));
     if (allAccountedFor
-        || (point.outcome().equals(Optional.of(SyncOutcome.TIMED_OUT)) && isDoomed(status))) {
+        || (point.outcome().equals(Optional.of(SyncOutcome.TIMED_OUT)) && isDoomed(gather))) {
       List<RootCause> causes = new ArrayList<>(failedWorkers(gather, any -> true));
       List<RootCause> missing =
           status.failures().entrySet().stream()
@@ -79,7 +88,6 @@ public final class JournalCauses {
       causes.addAll(missing.isEmpty() ? stored.stream().toList() : RootCause.grouped(missing));
       return OtherAgentsText.firstOf(causes);
     }
-    boolean aborted = point.outcome().equals(Optional.of(SyncOutcome.ABORTED));
     return stored.isEmpty() && aborted
         ? abort(point.actor(), point.reason(), status.leads())
         : stored;
@@ -95,9 +103,10 @@ public final class JournalCauses {
   }
 
   /** Returns whether a gather cannot succeed unless a failed or lost worker delivers after all. */
-  public static boolean isDoomed(GatherStatus gather) {
+  public static boolean isDoomed(GatherSnapshot snapshot) {
+    GatherStatus gather = snapshot.status();
     int size = gather.expected().orElse(0);
-    int failed = count(gather, Kind.FAILED, Kind.LOST);
+    int failed = count(gather, Kind.FAILED, Kind.LOST) - snapshot.awaitedRetries().size();
     return size > 0
         && failed > 0
         && size - failed - count(gather, Kind.EXCUSED) < gather.atLeast().orElse(size);

@@ -8,6 +8,7 @@ import io.agentsync.internal.syncpoint.End;
 import io.agentsync.internal.syncpoint.Gather;
 import io.agentsync.internal.syncpoint.Generation;
 import io.agentsync.internal.syncpoint.SyncStatuses;
+import io.agentsync.model.text.Scope;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -104,15 +105,21 @@ public final class Sightings {
   }
 
   /** Returns an agent in other runs, except in those where the waiting agents exist too. */
-  Stream<Sighting> inOtherRuns(String agent, String syncId, Set<String> waiting) {
-    return otherRuns.apply(syncId).stream()
+  Stream<Sighting> inOtherRuns(MissingAgent agent, Set<String> waiting) {
+    return otherRuns.apply(agent.here().syncId()).stream()
         .flatMap(
             point ->
-                Stream.ofNullable(point.get(agent))
+                Stream.ofNullable(point.get(agent.id()))
                     .filter(
-                        seen ->
-                            seen.run().isEmpty()
-                                || waiting.stream().noneMatch(point::containsKey)));
+                        seen -> mayBe(agent, seen, waiting.stream().anyMatch(point::containsKey))));
+  }
+
+  private static boolean mayBe(MissingAgent agent, Sighting seen, boolean hasOwnTeam) {
+    if (seen.scope().isJob() || agent.at().scope().isJob()) {
+      // Each side has its own agents, so one that is registered here has only a namesake there.
+      return !hasOwnTeam && agent.registered().isEmpty();
+    }
+    return !hasOwnTeam || seen.scope().run().isEmpty();
   }
 
   Optional<WaitInOtherRun> waitInOtherRun(String agent) {
@@ -138,15 +145,14 @@ public final class Sightings {
    */
   public record Sighting(
       String syncId,
-      Optional<String> run,
+      Scope scope,
       Instant at,
       Optional<Generation> generation,
       Optional<Gather> workerOf) {
 
     /** Creates the sighting of an agent that is not a worker there. */
-    public Sighting(
-        String syncId, Optional<String> run, Instant at, Optional<Generation> generation) {
-      this(syncId, run, at, generation, Optional.empty());
+    public Sighting(String syncId, Scope scope, Instant at, Optional<Generation> generation) {
+      this(syncId, scope, at, generation, Optional.empty());
     }
 
     /** Returns the cause with which its wait ended. In a gather, that may be a failed worker. */

@@ -1,6 +1,7 @@
 package io.agentsync.internal.diagnosis.rules;
 
 import io.agentsync.internal.diagnosis.reason.RootCause;
+import io.agentsync.internal.diagnosis.reason.UnknownAgent.AwaitingThread;
 import io.agentsync.internal.diagnosis.reason.UnknownAgent.Unstarted;
 import io.agentsync.internal.diagnosis.rules.Sightings.Sighting;
 import io.agentsync.internal.syncpoint.Generation;
@@ -45,7 +46,7 @@ final class ThreadPoolRules {
         registered
             .map(info -> info.active() && hasNotRun(agent, info))
             .orElse(own.reason() instanceof Unstarted);
-    if (!hasNotRun) {
+    if (!hasNotRun || own.reason() instanceof AwaitingThread) {
       return Optional.empty();
     }
     return agent.here().arrived().stream()

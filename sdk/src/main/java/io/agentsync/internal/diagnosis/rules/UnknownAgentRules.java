@@ -72,7 +72,7 @@ public final class UnknownAgentRules {
     }
     return agent
         .sightings()
-        .inOtherRuns(agent.id(), here.syncId(), here.arrived())
+        .inOtherRuns(agent, here.arrived())
         .filter(
             seen ->
                 !seen.at().isAfter(agent.horizon())
@@ -80,7 +80,8 @@ public final class UnknownAgentRules {
         .filter(seen -> awaits(seen, here) && seen.waitedUntil().isAfter(agent.waitBegan()))
         .filter(seen -> seen.generation().orElseThrow().waiting().contains(agent.id()))
         .findFirst()
-        .map(seen -> agent.error(new OtherRun(seen.syncId(), seen.run(), Optional.of(seen.at()))));
+        .map(
+            seen -> agent.error(new OtherRun(seen.syncId(), seen.scope(), Optional.of(seen.at()))));
   }
 
   /**

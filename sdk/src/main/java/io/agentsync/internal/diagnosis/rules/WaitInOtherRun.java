@@ -84,7 +84,7 @@ public record WaitInOtherRun(Sighting seen, RootCause cause) {
 
   private Absence asAbsence() {
     return new Absence(
-        cause.fromRun(seen.run()),
+        cause.fromRun(seen.scope().run()),
         cause.kind() == CauseKind.SILENT ? Severity.WARNING : Severity.ERROR);
   }
 

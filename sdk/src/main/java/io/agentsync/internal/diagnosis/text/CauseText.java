@@ -9,8 +9,10 @@ import io.agentsync.internal.diagnosis.reason.WaitProblem.Paused;
 import io.agentsync.internal.syncpoint.CauseFacts;
 import io.agentsync.internal.syncpoint.CauseFacts.Wait;
 import io.agentsync.model.Severity;
+import io.agentsync.model.report.Action;
 import io.agentsync.model.report.Advice;
 import io.agentsync.model.text.Phrases;
+import io.agentsync.model.text.Scope;
 import io.agentsync.model.text.WaitKind;
 import java.time.Duration;
 import java.time.Instant;
@@ -24,7 +26,7 @@ import java.util.function.Predicate;
  * this class supplies the grammar. A cause may name several agents, so verbs and pronouns have to
  * agree with their number, but the evidence describes only the first agent.
  *
- * @param run the run of the waiting agents
+ * @param scope the run or job of the waiting agents
  * @param now the current time, or the end of the wait if it is over, so that the text for a failed
  *     wait never changes
  * @param ownPause how long the reader's own process did not run while the deadline passed
@@ -32,14 +34,17 @@ import java.util.function.Predicate;
 public record CauseText(
     RootCause cause,
     Severity severity,
-    Optional<String> run,
+    Scope scope,
     Instant now,
     Occasion occasion,
     Optional<Duration> ownPause) {
 
   /** Takes the place of "then retry" (G-7). */
   private static final String SPENT =
-      "A gather ID is used only once, so repeat the job in a new run or with a new ID.";
+      "A gather ID is used only once, so repeat the work with a new ID. In a job (AGENT_SYNC_JOB), a failed gather can be reopened and keeps its results.";
+
+  private static final String REOPEN =
+      "To repeat only the workers without a result, reopen the job and start it again:";
 
   private static final int FIRST_OF_MANY = 5;
   private static final int SHORT_LIST = 3;
@@ -49,13 +54,15 @@ public record CauseText(
     OPEN_WAIT,
     ENDED_BARRIER,
     ENDED_GATHER,
+    /** An attempt of a gather that has been reopened since. */
+    EARLIER_ATTEMPT,
     /** The entry for one worker of a gather that has ended. It follows the worker's name. */
     WORKER_ENTRY
   }
 
   public CauseText(
-      RootCause cause, Severity severity, Optional<String> run, Instant now, Occasion occasion) {
-    this(cause, severity, run, now, occasion, Optional.empty());
+      RootCause cause, Severity severity, Scope scope, Instant now, Occasion occasion) {
+    this(cause, severity, scope, now, occasion, Optional.empty());
   }
 
   private Wording wording() {
@@ -96,7 +103,13 @@ public record CauseText(
     Advice advice = wording().advice();
     String step = advice.text();
     if (spent() && severity == Severity.ERROR) {
-      return new Advice((step.isEmpty() ? "" : step + ". ") + SPENT, advice.action());
+      String first = step.isEmpty() ? "" : step + ". ";
+      if (occasion == Occasion.EARLIER_ATTEMPT) {
+        return Advice.manual(first + "The gather has been reopened since.");
+      }
+      return scope.isJob()
+          ? new Advice(first + REOPEN, new Action.Reopen(scope, Optional.empty()))
+          : new Advice(first + SPENT, advice.action());
     }
     String end = over() && severity == Severity.ERROR ? ", then retry." : ".";
     return step.isEmpty() ? advice : new Advice(step + end, advice.action());
@@ -120,7 +133,7 @@ public record CauseText(
                       ? "waited"
                       : wait.arrived().size() == 1 ? "is waiting" : "are waiting",
                   wait.syncId(),
-                  foreign.map(it -> " " + place(it.run())).orElse(""),
+                  foreign.map(it -> " " + place(Scope.ofRun(it.run()))).orElse(""),
                   wait.missing().isEmpty() ? "more workers" : Phrases.some(wait.missing())));
     }
     return sentences;
@@ -259,8 +272,17 @@ public record CauseText(
     return seen.isEmpty() && over() ? " when this wait ended" : seen;
   }
 
-  String place(Optional<String> someRun) {
-    return someRun.map("in run "::concat).orElse("outside any run");
+  /** Returns a phrase such as {@code in job 7}. */
+  String place(Scope where) {
+    return place(where, scope);
+  }
+
+  /** Returns the same in contrast to another scope. */
+  public static String place(Scope where, Scope other) {
+    return where
+        .run()
+        .map(name -> "in " + where.noun() + " " + name)
+        .orElse("outside any " + other.noun());
   }
 
   /** Returns {@code a, b and c}, shortened if the list is long. */

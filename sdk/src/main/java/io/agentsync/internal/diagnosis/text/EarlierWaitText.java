@@ -83,12 +83,13 @@ record EarlierWaitText(CauseText text) implements EarlierWait.Visitor<Wording> {
   @Override
   public Wording visit(RunReused reason) {
     return new Wording(
-        "run %s is being reused".formatted(text.run().orElse("?")),
+        "%s %s is being reused".formatted(text.scope().noun(), text.scope().run().orElse("?")),
         "%s already completed %s%s, so it received that outcome and its payloads without waiting"
             .formatted(text.first(), reason.syncId(), text.when(reason.completed())),
         text.inGather()
             ? GatherWarnings.NEW_ID
-            : "Unless this is a restart, give each job its own run name, such as one that includes the date");
+            : "Unless this is a restart, give each job its own %s, such as one that includes the date"
+                .formatted(text.scope().isJob() ? "ID" : "run name"));
   }
 
   /** Returns what a refused agent and the others disagree on. */

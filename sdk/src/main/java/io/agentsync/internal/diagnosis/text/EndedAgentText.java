@@ -2,6 +2,7 @@ package io.agentsync.internal.diagnosis.text;
 
 import io.agentsync.internal.diagnosis.reason.EndedAgent;
 import io.agentsync.internal.diagnosis.reason.EndedAgent.ArrivedFailed;
+import io.agentsync.internal.diagnosis.reason.EndedAgent.AwaitingRetry;
 import io.agentsync.internal.diagnosis.reason.EndedAgent.CrashLoop;
 import io.agentsync.internal.diagnosis.reason.EndedAgent.Death;
 import io.agentsync.internal.diagnosis.reason.EndedAgent.Died;
@@ -96,6 +97,17 @@ public record EndedAgentText(CauseText text) implements EndedAgent.Visitor<Wordi
                 restarted(reason.restarted())),
         "Restarting has not helped. Check the log of %s for a crash or an early exit"
             .formatted(text.agents()));
+  }
+
+  @Override
+  public Wording visit(AwaitingRetry reason) {
+    return new Wording(
+        text.headline(text.have() + " failed, and the gather is waiting for a retry"),
+        "a failed worker has %s to start again%s"
+            .formatted(
+                Phrases.time(reason.grace()),
+                text.say("; the failure was: %s", Optional.of(reason.error()))),
+        "Restart %s, unless a launcher is about to do so".formatted(text.agents()));
   }
 
   @Override

@@ -8,6 +8,7 @@ import io.agentsync.internal.syncpoint.LeadOperation.Answer;
 import io.agentsync.model.Names;
 import io.agentsync.model.SyncStatus;
 import io.agentsync.model.text.Phrases;
+import io.agentsync.model.text.Scope;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -22,7 +23,7 @@ import java.util.function.Predicate;
 public final class GatherWarnings {
 
   static final String NEW_ID =
-      "Unless this is a restart, put the round into the ID, or give each job its own run";
+      "Unless this is a restart, put the round into the ID, or use a new job ID";
 
   /** Outside a run, a result that is this much older than its lead may be from another job. */
   private static final Duration OLD = Duration.ofHours(1);
@@ -39,6 +40,10 @@ public final class GatherWarnings {
 
   /** Tells a worker that starts again how old its result is. */
   public static String ofSkippedWork(String id, String worker, FirstResult first, Instant now) {
+    if (first.carriedOver()) {
+      return "The result of %s in \"%s\" was carried over from an earlier attempt."
+          .formatted(worker, id);
+    }
     return "The result of %s in \"%s\" was delivered %s ago. %s."
         .formatted(worker, id, Phrases.since(first.at(), now), NEW_ID);
   }
@@ -50,11 +55,11 @@ public final class GatherWarnings {
   }
 
   /** Returns the warnings for a lead that has received an outcome, the most important first. */
-  public static List<String> forLead(Answer answer, Instant now) {
+  public static List<String> forLead(Answer answer, Scope scope, Instant now) {
     GatherWarnings about = new GatherWarnings(answer.gather(), now);
     List<String> warnings = new ArrayList<>();
     if (answer.replayed() || answer.latecomer()) {
-      warnings.add(about.earlierOutcome(answer.replayed()));
+      warnings.add(about.earlierOutcome(scope, answer.replayed()));
     }
     about.retries().ifPresent(warnings::add);
     about.returns().ifPresent(warnings::add);
@@ -64,7 +69,7 @@ public final class GatherWarnings {
     return warnings;
   }
 
-  private String earlierOutcome(boolean replayed) {
+  private String earlierOutcome(Scope scope, boolean replayed) {
     return "These are the earlier results of \"%s\", which already ended %s ago%s. %s."
         .formatted(
             point.syncId(),
@@ -72,7 +77,7 @@ public final class GatherWarnings {
             point
                 .run()
                 .filter(any -> replayed)
-                .map(": run %s is being reused"::formatted)
+                .map(name -> ": %s %s is being reused".formatted(scope.noun(), name))
                 .orElse(""),
             NEW_ID);
   }
@@ -82,12 +87,12 @@ public final class GatherWarnings {
       return Optional.empty();
     }
     return Optional.of(
-        "%s had failed and started again, but \"%s\" ended before the retry had delivered. Retry inside the worker, so that only the last attempt is reported."
+        "%s had failed and started again, but \"%s\" ended before the retry had delivered. Use a job (AGENT_SYNC_JOB), whose gathers wait for a retry."
             .formatted(Phrases.some(Names.sorted(gather.retrying())), point.syncId()));
   }
 
   private Optional<String> returns() {
-    Map<String, Instant> results = results(FirstResult::cameAgain);
+    Map<String, Instant> results = results(it -> it.cameAgain() && !it.carriedOver());
     if (results.isEmpty()) {
       return Optional.empty();
     }
@@ -109,7 +114,7 @@ public final class GatherWarnings {
       return Optional.empty();
     }
     return Optional.of(
-        "%s delivered to \"%s\" long before the lead came. An earlier job may have left the %s. Give each job its own run."
+        "%s delivered to \"%s\" long before the lead came. An earlier job may have left the %s. Give each job its own job ID (AGENT_SYNC_JOB)."
             .formatted(Phrases.some(results.keySet()), point.syncId(), withAge(results)));
   }
 

@@ -8,6 +8,7 @@ import io.agentsync.internal.diagnosis.reason.EndedAgent.ReportedError;
 import io.agentsync.internal.diagnosis.reason.Reason;
 import io.agentsync.internal.diagnosis.reason.RootCause;
 import io.agentsync.internal.diagnosis.reason.Traits.Trait;
+import io.agentsync.internal.diagnosis.reason.UnknownAgent.AwaitingThread;
 import io.agentsync.internal.diagnosis.reason.UnknownAgent.Queued;
 import io.agentsync.internal.diagnosis.reason.UnknownAgent.UnnamedWorkers;
 import io.agentsync.internal.diagnosis.reason.Work;
@@ -89,6 +90,8 @@ public final class OtherAgentsText {
       return Optional.of("died" + error(it.error()));
     } else if (reason instanceof ReportedError it) {
       return Optional.of("failed" + error(it.error()));
+    } else if (reason instanceof AwaitingThread) {
+      return Optional.of("queued");
     } else if (reason instanceof Queued) {
       return Optional.of("may be queued");
     }

@@ -13,6 +13,7 @@ import io.agentsync.internal.diagnosis.reason.UnknownAgent.SpellingOfWaiter;
 import io.agentsync.model.SyncStatus;
 import io.agentsync.model.report.Action;
 import io.agentsync.model.report.Advice;
+import io.agentsync.model.text.Scope;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -98,7 +99,7 @@ public final class Remedies {
       }
       TeamChange change =
           new TeamChange(
-              status.syncId(), status.generation(), status.run(), point.past().usage().declared());
+              status.syncId(), status.generation(), point.scope(), point.past().usage().declared());
       Advice remedy;
       if (reason instanceof Refusal refusal && hasRefused(point, missing)) {
         remedy = change.afterRefusal(cause, refusal);
@@ -205,17 +206,16 @@ public final class Remedies {
     return firstOf(found);
   }
 
-  public static Advice cleanup(SyncStatus point) {
-    return new Advice(
-        "To remove failed sync points from the list:", new Action.Cleanup(point.run()));
+  public static Advice cleanup(Scope scope) {
+    return new Advice("To remove failed sync points from the list:", new Action.Cleanup(scope));
   }
 
   /** Suggests no cleanup, because only a person can decide to discard results (G-9). */
-  public static Advice collect(SyncStatus gather) {
+  public static Advice collect(SyncStatus gather, Scope scope) {
     return new Advice(
         "No lead has collected the results of %s, so a cleanup keeps them unless it is given --uncollected-older-than. To read them:"
             .formatted(gather.syncId()),
-        new Action.Collect(gather.syncId(), gather.run()));
+        new Action.Collect(gather.syncId(), scope));
   }
 
   /** Returns a command for each blocked sync point that lets the other agents continue. */
@@ -286,6 +286,6 @@ public final class Remedies {
 
   public static Action.Target target(Facts point) {
     SyncStatus status = point.status();
-    return new Action.Target(point.kind(), status.run(), status.syncId(), status.generation());
+    return new Action.Target(point.kind(), point.scope(), status.syncId(), status.generation());
   }
 }

@@ -5,8 +5,8 @@ import io.agentsync.internal.diagnosis.reason.EarlierWait.TeamMismatch;
 import io.agentsync.model.NearNames;
 import io.agentsync.model.report.Action;
 import io.agentsync.model.report.Advice;
+import io.agentsync.model.text.Scope;
 import io.agentsync.model.text.WaitKind;
-import java.util.Optional;
 
 /**
  * Builds the advice for agents that have to change their team or quorum. A generation keeps both
@@ -16,7 +16,7 @@ import java.util.Optional;
  * @param generation the generation that has the old team
  * @param declared whether a declaration binds the sync point
  */
-public record TeamChange(String syncId, long generation, Optional<String> run, boolean declared) {
+public record TeamChange(String syncId, long generation, Scope scope, boolean declared) {
 
   private static final String SAME = "Give every agent the same %s.";
   private static final String DECLARE = "declare %s again with createSyncPoint";
@@ -66,10 +66,16 @@ public record TeamChange(String syncId, long generation, Optional<String> run, b
   public Advice withoutOpenGeneration(CauseText cause, Refusal refusal, boolean completed) {
     String setting = EarlierWaitText.disputedSetting(refusal);
     String advice;
-    if (completed && run.isPresent()) {
+    if (completed && scope.run().isPresent()) {
       advice =
-          "%s Generation %d of %s has already completed in run %s, so use a new run to change the %s."
-              .formatted(SAME.formatted(setting), generation, syncId, run.get(), setting);
+          "%s Generation %d of %s has already completed %s, so use a new %s to change the %s."
+              .formatted(
+                  SAME.formatted(setting),
+                  generation,
+                  syncId,
+                  cause.place(scope),
+                  scope.noun(),
+                  setting);
     } else if (declared) {
       advice =
           "%s To change the declared %s, %s."
@@ -89,6 +95,6 @@ public record TeamChange(String syncId, long generation, Optional<String> run, b
                 generation,
                 setting,
                 declared ? DECLARE.formatted(syncId) + " and " : ""),
-        new Action.Abort(new Action.Target(WaitKind.BARRIER, run, syncId, generation)));
+        new Action.Abort(new Action.Target(WaitKind.BARRIER, scope, syncId, generation)));
   }
 }

@@ -1,6 +1,7 @@
 package io.agentsync.internal.diagnosis.text;
 
 import io.agentsync.internal.diagnosis.reason.UnknownAgent;
+import io.agentsync.internal.diagnosis.reason.UnknownAgent.AwaitingThread;
 import io.agentsync.internal.diagnosis.reason.UnknownAgent.AwaitsOwnResult;
 import io.agentsync.internal.diagnosis.reason.UnknownAgent.DuplicateAgent;
 import io.agentsync.internal.diagnosis.reason.UnknownAgent.MisspeltAgent;
@@ -18,6 +19,7 @@ import io.agentsync.model.Severity;
 import io.agentsync.model.report.Action;
 import io.agentsync.model.report.Advice;
 import io.agentsync.model.text.Phrases;
+import io.agentsync.model.text.Scope;
 import java.util.Optional;
 
 /** Words the reasons of an {@link UnknownAgent}. */
@@ -69,8 +71,18 @@ record UnknownAgentText(CauseText text) implements UnknownAgent.Visitor<Wording>
   }
 
   @Override
+  public Wording visit(AwaitingThread reason) {
+    return new Wording(
+        text.headline(text.be() + " queued"),
+        "the executor of the fan-out %s not given %s a thread"
+            .formatted(text.over() ? "had" : "has", text.them()),
+        "Check what is occupying the executor, or give it more threads");
+  }
+
+  @Override
   public Wording visit(NameInUse reason) {
-    String job = reason.otherRun() ? text.place(reason.run()) : "for a gather that has ended";
+    String job =
+        reason.otherRun() ? text.place(Scope.ofRun(reason.run())) : "for a gather that has ended";
     return new Wording(
         text.headline("%s still registered %s".formatted(text.be(), job)),
         "a process%s took the name%s%s, and no other process can register under it until that one ends"
@@ -78,22 +90,32 @@ record UnknownAgentText(CauseText text) implements UnknownAgent.Visitor<Wording>
                 text.pid(),
                 text.when(reason.sign().began()),
                 text.say(" to work on %s", reason.sign().point())),
-        "If that process is left over from an earlier job, stop it%s. Give jobs that overlap different agent names"
+        "If that process is left over from an earlier job, stop it%s. If jobs overlap, give each its own job ID (AGENT_SYNC_JOB), so that they can use the same agent names"
             .formatted(text.over() ? "" : " and start %s again".formatted(text.agents())));
   }
 
   @Override
   public Wording visit(OtherRun reason) {
     String where =
-        "%s %s%s".formatted(reason.syncId(), text.place(reason.run()), text.when(reason.at()));
+        "%s %s%s".formatted(reason.syncId(), text.place(reason.scope()), text.when(reason.at()));
     String evidence =
         text.inGather()
             ? "%s used %s, but the lead %s ".formatted(text.first(), where, text.isOrWas())
             : "%s arrived at %s, but the waiting agents %s "
                 .formatted(text.first(), where, text.over() ? "were" : "are");
+    String here = CauseText.place(text.scope(), reason.scope());
+    Optional<String> job = text.scope().job().or(reason.scope()::job);
+    if (job.isPresent()) {
+      return new Wording(
+          text.headline(
+              "%s %s instead of %s".formatted(text.be(), text.place(reason.scope()), here)),
+          evidence + here,
+          "Give every agent the same job (AGENT_SYNC_JOB or --job %s) and no run%s"
+              .formatted(job.get(), andDeliverAgain()));
+    }
     return new Wording(
         text.headline(text.be() + " in a different run"),
-        evidence + text.place(text.run()),
+        evidence + here,
         "Give every agent the same run (AGENT_SYNC_RUN or --run)" + andDeliverAgain());
   }
 
@@ -167,7 +189,7 @@ record UnknownAgentText(CauseText text) implements UnknownAgent.Visitor<Wording>
             + (itsOwnCopy ? "" : ", while " + text.agents() + " never arrived"),
         "several processes%s share that name, and only the last payload counts"
             .formatted(text.say(" (%s)", Optional.of(reason.processes().joined()))),
-        "Give each process its own agent name, or each job its own run");
+        "Give each process its own agent name, or each job its own job ID");
   }
 
   @Override
@@ -183,8 +205,8 @@ record UnknownAgentText(CauseText text) implements UnknownAgent.Visitor<Wording>
     return new Wording(
         message,
         "the lead gave only the number of workers, so nothing is known about a worker until it starts or delivers",
-        "Check that enough workers %s started, each under its own name and with this store, run and ID"
-            .formatted(text.over() ? "were" : "have been"));
+        "Check that enough workers %s started, each under its own name and with this store, %s and ID"
+            .formatted(text.over() ? "were" : "have been", text.scope().noun()));
   }
 
   private String notStarted() {
@@ -202,11 +224,13 @@ record UnknownAgentText(CauseText text) implements UnknownAgent.Visitor<Wording>
 
   private Advice start() {
     String step =
-        "Start %s with this store%s".formatted(text.agents(), text.say(" in run %s", text.run()));
+        "Start %s with this store%s"
+            .formatted(
+                text.agents(), text.say(" in " + text.scope().noun() + " %s", text.scope().run()));
     if (text.over() && text.inGather()) {
       step =
-          "Make sure that %s %s started with this store and the lead's run"
-              .formatted(text.agents(), text.are());
+          "Make sure that %s %s started with this store and the lead's %s"
+              .formatted(text.agents(), text.are(), text.scope().noun());
     } else if (text.over()) {
       step +=
           " (if %s already running, register %s at startup so that %s progress can be seen)"

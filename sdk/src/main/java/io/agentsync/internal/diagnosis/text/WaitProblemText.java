@@ -1,8 +1,8 @@
 package io.agentsync.internal.diagnosis.text;
 
-import io.agentsync.internal.diagnosis.reason.WaitProblem.Canceled;
 import io.agentsync.internal.diagnosis.reason.WaitProblem;
 import io.agentsync.internal.diagnosis.reason.WaitProblem.Aborted;
+import io.agentsync.internal.diagnosis.reason.WaitProblem.Canceled;
 import io.agentsync.internal.diagnosis.reason.WaitProblem.Damaged;
 import io.agentsync.internal.diagnosis.reason.WaitProblem.Deadlock;
 import io.agentsync.internal.diagnosis.reason.WaitProblem.Incomplete;
@@ -47,7 +47,7 @@ record WaitProblemText(CauseText text) implements WaitProblem.Visitor<Wording> {
   public Wording visit(Canceled reason) {
     return new Wording(
         "%s was canceled by %s"
-            .formatted(text.run().map("job "::concat).orElse("the job"), reason.actor()),
+            .formatted(text.scope().job().map("job "::concat).orElse("the job"), reason.actor()),
         Phrases.reason(reason.note().map(CauseFacts::line)),
         "Nothing needs repair. To do the work after all, use a new job ID");
   }

@@ -31,6 +31,7 @@ import io.agentsync.model.SyncOutcome;
 import io.agentsync.model.SyncResult;
 import io.agentsync.model.report.Audience;
 import io.agentsync.model.report.Explanation;
+import io.agentsync.model.text.Scope;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
@@ -373,10 +374,11 @@ public final class WaitCauses {
 
   private Optional<Cause> causeOf(
       SyncResult result, @Nullable JoinRequest call, SyncPoint state, Moment now) {
-    Optional<String> run = point.space().run();
-    Function<RootCause, Cause> ofCall = facts -> FailedWaits.ofCall(facts, result, run, now.wall());
+    Scope scope = SyncSpaces.scopeOf(point.space());
+    Function<RootCause, Cause> ofCall =
+        facts -> FailedWaits.ofCall(facts, result, scope, now.wall());
     if (call != null && result.outcome() == SyncOutcome.MISMATCH) {
-      return Optional.of(FailedWaits.ofRefusal(call, result, state, run, now.wall(), audience()));
+      return Optional.of(FailedWaits.ofRefusal(call, result, state, scope, now.wall(), audience()));
     }
     Generation ended = state.whole(result.generation()).orElse(null);
     if (ended == null || !result.outcome().ofGeneration()) {
@@ -386,7 +388,7 @@ public final class WaitCauses {
     if (call != null
         && result.success()
         && result.late()
-        && run.isPresent()
+        && scope.run().isPresent()
         && result.arrived().contains(call.agent())
         && !collects(call.agent(), ended, now)) {
       return Optional.of(
@@ -398,7 +400,7 @@ public final class WaitCauses {
       // An older process has ended it, or one that knew no cause in time.
       cause =
           ofEnd(ended, end.due(), any -> true)
-              .or(() -> Optional.of(FailedWaits.ofTimeout(point.id(), run, state, ended)));
+              .or(() -> Optional.of(FailedWaits.ofTimeout(point.id(), scope, state, ended)));
     }
     Optional<PausedProcess> pause =
         call != null && end.outcome() == SyncOutcome.TIMED_OUT
@@ -407,7 +409,7 @@ public final class WaitCauses {
     return cause
         .map(
             facts ->
-                Failure.of(point.id(), run, ended, facts)
+                Failure.of(point.id(), scope, ended, facts)
                     .explanation(pause.map(PausedProcess::length))
                     .to(audience())
                     .cause())

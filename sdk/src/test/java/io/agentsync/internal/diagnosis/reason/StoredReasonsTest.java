@@ -1,6 +1,5 @@
 package io.agentsync.internal.diagnosis.reason;
 
-import io.agentsync.internal.diagnosis.reason.WaitProblem.Canceled;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.agentsync.internal.diagnosis.reason.EarlierWait.GoneOn;
@@ -11,6 +10,7 @@ import io.agentsync.internal.diagnosis.reason.EarlierWait.RunReused;
 import io.agentsync.internal.diagnosis.reason.EarlierWait.TeamMismatch;
 import io.agentsync.internal.diagnosis.reason.EarlierWait.Withdrew;
 import io.agentsync.internal.diagnosis.reason.EndedAgent.ArrivedFailed;
+import io.agentsync.internal.diagnosis.reason.EndedAgent.AwaitingRetry;
 import io.agentsync.internal.diagnosis.reason.EndedAgent.CrashLoop;
 import io.agentsync.internal.diagnosis.reason.EndedAgent.Died;
 import io.agentsync.internal.diagnosis.reason.EndedAgent.DiedWaiting;
@@ -27,6 +27,7 @@ import io.agentsync.internal.diagnosis.reason.RunningAgent.NoHeartbeat;
 import io.agentsync.internal.diagnosis.reason.RunningAgent.Stuck;
 import io.agentsync.internal.diagnosis.reason.RunningAgent.Suspended;
 import io.agentsync.internal.diagnosis.reason.RunningAgent.TimeoutTooShort;
+import io.agentsync.internal.diagnosis.reason.UnknownAgent.AwaitingThread;
 import io.agentsync.internal.diagnosis.reason.UnknownAgent.AwaitsOwnResult;
 import io.agentsync.internal.diagnosis.reason.UnknownAgent.DuplicateAgent;
 import io.agentsync.internal.diagnosis.reason.UnknownAgent.MisspeltAgent;
@@ -40,6 +41,7 @@ import io.agentsync.internal.diagnosis.reason.UnknownAgent.Queued;
 import io.agentsync.internal.diagnosis.reason.UnknownAgent.SpellingOfWaiter;
 import io.agentsync.internal.diagnosis.reason.UnknownAgent.UnnamedWorkers;
 import io.agentsync.internal.diagnosis.reason.WaitProblem.Aborted;
+import io.agentsync.internal.diagnosis.reason.WaitProblem.Canceled;
 import io.agentsync.internal.diagnosis.reason.WaitProblem.Damaged;
 import io.agentsync.internal.diagnosis.reason.WaitProblem.Deadlock;
 import io.agentsync.internal.diagnosis.reason.WaitProblem.Incomplete;
@@ -50,6 +52,7 @@ import io.agentsync.internal.syncpoint.CauseFacts.Fact;
 import io.agentsync.internal.syncpoint.CauseFacts.Wait;
 import io.agentsync.model.CauseKind;
 import io.agentsync.model.SyncOutcome;
+import io.agentsync.model.text.Scope;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -114,7 +117,10 @@ class StoredReasonsTest {
         new Queued(new NeverSeen(NameList.EMPTY), 2),
         new NameInUse(SIGN, RUN, true),
         new NameInUse(SIGN, Optional.empty(), false),
-        new OtherRun("p", RUN, THEN),
+        new OtherRun("p", Scope.ofRun(RUN), THEN),
+        new OtherRun("p", Scope.ofJob("7"), THEN),
+        new AwaitingThread(),
+        new AwaitingRetry("disk full", MINUTE),
         new MisspeltAgent("b"),
         new SpellingOfWaiter("b"),
         new AwaitsOwnResult(),

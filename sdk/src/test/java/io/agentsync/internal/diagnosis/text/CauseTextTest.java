@@ -9,10 +9,10 @@ import io.agentsync.internal.syncpoint.CauseFacts.Wait;
 import io.agentsync.model.CauseKind;
 import io.agentsync.model.Severity;
 import io.agentsync.model.SyncOutcome;
+import io.agentsync.model.text.Scope;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -136,7 +136,7 @@ class CauseTextTest {
     return new CauseText(
         StoredReasons.read(cause),
         Severity.ERROR,
-        Optional.empty(),
+        Scope.NONE,
         Instant.EPOCH,
         CauseText.Occasion.OPEN_WAIT);
   }
@@ -145,7 +145,7 @@ class CauseTextTest {
     return new CauseText(
         StoredReasons.read(cause),
         Severity.ERROR,
-        Optional.empty(),
+        Scope.NONE,
         Instant.EPOCH,
         CauseText.Occasion.ENDED_BARRIER);
   }

@@ -1,0 +1,244 @@
+package io.agentsync.internal.evidence;
+
+import io.agentsync.internal.diagnosis.facts.AgentExit;
+import io.agentsync.internal.follow.ActivityJournals;
+import io.agentsync.internal.follow.AgentReader;
+import io.agentsync.internal.follow.SignsOfLifeReader;
+import io.agentsync.internal.registry.Registration;
+import io.agentsync.internal.view.StoreView;
+import io.agentsync.internal.view.SyncSpaces;
+import io.agentsync.journal.JournalName;
+import io.agentsync.journal.Space;
+import io.agentsync.model.AgentInfo;
+import io.agentsync.model.Problem;
+import io.agentsync.model.StoreException;
+import io.agentsync.model.TimeSource;
+import io.agentsync.model.report.ScopedName;
+import io.agentsync.model.text.Scope;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+
+/**
+ * Reads the agents of any number of jobs, and those outside jobs, each agent once. A diagnosis sees
+ * only one registry, through {@link #in} (JOB-1). To be created after the sync points were read.
+ * This class is not thread-safe.
+ *
+ * <p>In a remote store, agents are read in groups, so the number of requests depends on neither the
+ * number of agents nor the number of jobs.
+ */
+public final class Registries {
+
+  /** After this many groups, reading whole registries is likely to take fewer requests. */
+  private static final int MOST_GROUPS = 3;
+
+  /**
+   * Checking a registry for changes scans those of all jobs, so with more, new answers cost less.
+   */
+  private static final int MOST_COMPARED = 3;
+
+  private final StoreView source;
+  private final StoreView store;
+  private final TimeSource time;
+  private final AgentMemory memory;
+  private final AgentReader reader;
+  private final SignsOfLifeReader statuses;
+  private final AgentExits exits;
+  private final Map<Scope, AgentFacts> facts = new HashMap<>();
+  private final Map<JournalName, Registration> registrations = new HashMap<>();
+  private final Map<JournalName, AgentHistory> histories = new HashMap<>();
+  private final Map<JournalName, Long> versions = new HashMap<>();
+
+  /** The agents that were read in groups, whether or not a diagnosis has asked about them. */
+  private final Map<JournalName, Optional<AgentInfo>> fetched = new HashMap<>();
+
+  /** The agents whose histories and activities are read together, when the first is needed. */
+  private final Set<JournalName> expected = new HashSet<>();
+
+  private int groups;
+
+  /** Creates a reader that reads only the agents that it is asked about. */
+  public Registries(StoreView store, TimeSource time) {
+    this(store, time, AgentMemory.of(store, time));
+  }
+
+  Registries(StoreView source, TimeSource time, AgentMemory memory) {
+    this.source = source;
+    this.store = source.whole();
+    this.time = time;
+    this.memory = memory;
+    this.reader = new AgentReader(store, time);
+    this.statuses = new SignsOfLifeReader(store);
+    this.exits = new AgentExits(store);
+  }
+
+  /** Returns the registry that the sync points of a space use. */
+  public AgentFacts in(Space space) {
+    return in(registryOf(space));
+  }
+
+  private AgentFacts in(Scope registry) {
+    return facts.computeIfAbsent(
+        registry, any -> new AgentFacts(this, registry, store, time, statuses));
+  }
+
+  private static Scope registryOf(Space space) {
+    return ScopedName.registryOf(SyncSpaces.scopeOf(space));
+  }
+
+  /**
+   * Reads all agents of some spaces in one pass, except in the registries that are in use already.
+   */
+  public Registries withAllOf(Collection<Space> spaces) {
+    List<Scope> unread =
+        spaces.stream()
+            .map(Registries::registryOf)
+            .distinct()
+            .filter(it -> !facts.containsKey(it))
+            .toList();
+    if (!unread.isEmpty()) {
+      reader.surveys(unread, registrations::put).forEach((scope, survey) -> in(scope).take(survey));
+    }
+    return this;
+  }
+
+  /**
+   * Returns a reader that reads agents again when it is asked about them. It keeps what is known of
+   * the registries of some spaces as a whole: names, proposals and problems. Refresh this reader's
+   * view first.
+   */
+  public Registries again(Collection<Space> spaces) {
+    Registries again = new Registries(source, time, memory);
+    spaces.stream()
+        .map(Registries::registryOf)
+        .distinct()
+        .forEach(it -> again.in(it).continueFrom(in(it)));
+    return again;
+  }
+
+  /** Announces the agents that are likely to be asked about. */
+  public void prefetch(Collection<ScopedName> agents) {
+    List<JournalName> names = agents.stream().map(it -> in(it.scope()).journal(it.id())).toList();
+    store
+        .readAhead(() -> readGroup(names))
+        .ifPresent(
+            found -> {
+              fetched.putAll(found);
+              expected.addAll(names);
+              store.prefetch(
+                  agents.stream()
+                      .map(it -> ActivityJournals.in(it.scope()).journal(it.id()))
+                      .toList());
+            });
+  }
+
+  Optional<AgentInfo> agent(JournalName name) {
+    if (!fetched.containsKey(name)) {
+      Set<JournalName> group = Set.of(name);
+      if (groups >= MOST_GROUPS) {
+        group =
+            store
+                .readAhead(() -> read(List.of(name), this::allNames, Set.<JournalName>of()))
+                .orElse(group);
+      }
+      if (group.contains(name)) {
+        fetched.putAll(readGroup(group));
+      }
+    }
+    return fetched.getOrDefault(name, Optional.empty());
+  }
+
+  private Set<JournalName> allNames() {
+    return facts.values().stream()
+        .flatMap(it -> it.listNames().stream().map(it::journal))
+        .collect(Collectors.toSet());
+  }
+
+  private Map<JournalName, Optional<AgentInfo>> readGroup(Collection<JournalName> names) {
+    List<JournalName> unread = names.stream().filter(it -> !fetched.containsKey(it)).toList();
+    if (unread.isEmpty()) {
+      return Map.of();
+    }
+    groups++;
+    Map<JournalName, AgentInfo> found = read(unread, () -> infos(unread), Map.of());
+    Map<JournalName, Optional<AgentInfo>> group = new HashMap<>();
+    unread.forEach(name -> group.put(name, Optional.ofNullable(found.get(name))));
+    return group;
+  }
+
+  private Map<JournalName, AgentInfo> infos(List<JournalName> journals) {
+    versions.putAll(source.versionsOf(journals));
+    Map<JournalName, Registration> standing = new HashMap<>();
+    memory
+        .registrations()
+        .read(journals, versions)
+        .forEach(
+            (name, result) ->
+                read(List.of(name), result, Optional.empty())
+                    .ifPresent(it -> standing.put(name, it)));
+    registrations.putAll(standing);
+    return reader.infosByName(standing, statuses);
+  }
+
+  /** Returns the registration of an agent that has been read. */
+  Optional<Registration> registration(JournalName name) {
+    return Optional.ofNullable(registrations.get(name));
+  }
+
+  boolean isExpected(JournalName name) {
+    return expected.contains(name);
+  }
+
+  AgentHistory history(JournalName name) {
+    if (expected.contains(name) && !histories.containsKey(name)) {
+      read(
+              expected,
+              () -> memory.histories().read(expected, versions),
+              Map.<JournalName, Supplier<AgentHistory>>of())
+          .forEach(
+              (each, result) ->
+                  histories.put(each, read(List.of(each), result, new AgentHistory())));
+    }
+    return histories.computeIfAbsent(
+        name, any -> read(List.of(name), () -> AgentHistory.read(store, name), new AgentHistory()));
+  }
+
+  List<AgentExit> exits(JournalName name) {
+    return read(List.of(name), () -> exits.in(history(name).changes()), List.of());
+  }
+
+  /** Returns the agents that a diagnosis has asked about. */
+  Set<ScopedName> asked() {
+    Set<ScopedName> asked = new HashSet<>();
+    facts.forEach((scope, its) -> its.asked().forEach(id -> asked.add(new ScopedName(id, scope))));
+    return asked;
+  }
+
+  /** Notes the states of the agents that were asked about, for {@link #areUnchanged}. */
+  void remember() {
+    facts.values().forEach(AgentFacts::remember);
+  }
+
+  /** Returns whether the same queries would lead to the same causes. Heartbeats change none. */
+  boolean areUnchanged() {
+    return facts.size() <= MOST_COMPARED
+        && facts.values().stream().allMatch(AgentFacts::areUnchanged)
+        && statuses.areUnchanged();
+  }
+
+  /** Runs a read, and notes its failure in the registries of the agents that it is about. */
+  <T> T read(Collection<JournalName> about, Supplier<T> reading, T unreadable) {
+    try {
+      return reading.get();
+    } catch (StoreException e) {
+      about.forEach(name -> in(name.space()).note(new Problem(e.place(), e.reason())));
+      return unreadable;
+    }
+  }
+}

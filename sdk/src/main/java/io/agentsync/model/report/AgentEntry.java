@@ -1,0 +1,22 @@
+package io.agentsync.model.report;
+
+import io.agentsync.model.AgentInfo;
+import io.agentsync.model.text.Scope;
+
+/**
+ * A registered agent, with the job that owns it.
+ *
+ * @param scope the job, or {@link Scope#NONE}
+ * @param canceled whether that job was canceled
+ */
+public record AgentEntry(AgentInfo info, Scope scope, boolean canceled) {
+
+  /** Returns an agent outside any job. */
+  public static AgentEntry of(AgentInfo info) {
+    return new AgentEntry(info, Scope.NONE, false);
+  }
+
+  public ScopedName name() {
+    return new ScopedName(info.agentId(), scope);
+  }
+}

@@ -1,0 +1,18 @@
+package io.agentsync.model.report;
+
+import io.agentsync.model.AgentInfo;
+import io.agentsync.model.Problem;
+import io.agentsync.model.RegistryStats;
+import io.agentsync.model.RegistrySurvey;
+import java.util.List;
+
+/** The registered agents of a job or a store, along with any read errors. */
+public record Roster(List<AgentEntry> agents, List<Problem> problems) {
+
+  /** Counts the agents, apart from those of canceled jobs. */
+  public RegistryStats stats() {
+    List<AgentInfo> counted =
+        agents.stream().filter(it -> !it.canceled()).map(AgentEntry::info).toList();
+    return new RegistrySurvey(counted, problems).stats();
+  }
+}
