@@ -15,6 +15,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
@@ -33,6 +34,7 @@ final class SituationAgents {
   private final AgentSynchronizer synchronizer;
   private final Map<String, Process> processes = new HashMap<>();
   private final Map<String, SituationStep> starts = new HashMap<>();
+  private final List<Process> namesakes = new ArrayList<>();
   private final Map<Process, Path> clocks = new HashMap<>();
 
   SituationAgents(Path store, SituationClock clock, AgentSynchronizer synchronizer) {
@@ -83,7 +85,8 @@ final class SituationAgents {
     String agent = step.word(1);
     ProcessBuilder shell = new ProcessBuilder("sh").redirectErrorStream(true);
     shell.environment().put("AGENT_SYNC_STORE", store.toString());
-    processes.put(agent, inRun(step).registry().startAgent(agent, "", shell));
+    Optional.ofNullable(processes.put(agent, inRun(step).registry().startAgent(agent, "", shell)))
+        .ifPresent(namesakes::add);
     starts.put(agent, step);
     step.option("--deliver-to").ifPresent(id -> inRun(step).gathers().start(id, agent));
   }
@@ -104,14 +107,15 @@ final class SituationAgents {
       return;
     }
     kill(agent);
+    SituationStep start = Objects.requireNonNull(starts.get(agent));
     if (code == 0) {
-      synchronizer.registry().deregisterAgent(agent);
+      inRun(start).registry().deregisterAgent(agent);
       return;
     }
-    SituationStep start = Objects.requireNonNull(starts.get(agent));
+
     WorkerFailure failure = WorkerFailure.exited(code, "exited with code " + code);
     start.option("--deliver-to").ifPresent(id -> inRun(start).gathers().fail(id, agent, failure));
-    synchronizer.registry().updateAgentStatus(agent, AgentStatus.ERROR, "exit code " + code);
+    inRun(start).registry().updateAgentStatus(agent, AgentStatus.ERROR, "exit code " + code);
   }
 
   void runFailingBlock(SituationStep step) {
@@ -155,6 +159,7 @@ final class SituationAgents {
 
   void killAll() {
     processes.keySet().forEach(this::kill);
+    namesakes.forEach(it -> it.destroyForcibly().onExit().join());
   }
 
   void suspend(String agent, boolean stopped) throws Exception {
@@ -178,6 +183,6 @@ final class SituationAgents {
   }
 
   private AgentSynchronizer inRun(SituationStep step) {
-    return step.run().map(synchronizer::inRun).orElse(synchronizer);
+    return step.scope().run().isPresent() ? synchronizer.in(step.scope()) : synchronizer;
   }
 }

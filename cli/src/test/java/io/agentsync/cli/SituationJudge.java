@@ -70,9 +70,7 @@ final class SituationJudge {
       }
       for (SyncStatus point : maker.points()) {
         if (situation.concerns(point.syncId()) && point.state() != SyncState.COMPLETED) {
-          causes.put(
-              key(point),
-              firstCause(form, SituationMaker.inRun(point, "diagnose", point.syncId())));
+          causes.put(key(point), firstCause(form, maker.inRun(point, "diagnose", point.syncId())));
         }
       }
     }

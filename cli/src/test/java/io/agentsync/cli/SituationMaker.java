@@ -2,6 +2,8 @@ package io.agentsync.cli;
 
 import io.agentsync.AgentSynchronizer;
 import io.agentsync.SynchronizerBuilder;
+import io.agentsync.internal.view.SyncSpaces;
+import io.agentsync.journal.Space;
 import io.agentsync.model.GatherFailedException;
 import io.agentsync.model.Gathered;
 import io.agentsync.model.Moment;
@@ -9,6 +11,8 @@ import io.agentsync.model.SyncFailedException;
 import io.agentsync.model.SyncResult;
 import io.agentsync.model.SyncState;
 import io.agentsync.model.SyncStatus;
+import io.agentsync.model.report.WaitStatus;
+import io.agentsync.model.text.Scope;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -19,8 +23,10 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.Future;
@@ -41,12 +47,13 @@ final class SituationMaker implements AutoCloseable {
   private final AgentSynchronizer synchronizer;
   private final SituationAgents agents;
   private final List<Call> calls = new ArrayList<>();
+  private final Map<SyncStatus, Scope> scopes = new IdentityHashMap<>();
   private final List<String> failedSteps = new ArrayList<>();
 
   /** A call of {@code sync}, {@code gather} or {@code wait}. */
   record Call(SituationStep step, Thread thread, Future<Tool.Ran> result) {
-    boolean isAt(SyncStatus point) {
-      return step.run().equals(point.run())
+    boolean isAt(SyncStatus point, Scope scope) {
+      return step.scope().equals(scope)
           && step.word(1).replaceFirst("#.*", "").equals(point.syncId());
     }
 
@@ -57,7 +64,7 @@ final class SituationMaker implements AutoCloseable {
 
   SituationMaker(Path store) {
     this.store = store;
-    this.synchronizer = open(Optional.empty());
+    this.synchronizer = open(Scope.NONE);
     this.agents = new SituationAgents(store, clock, synchronizer);
   }
 
@@ -75,7 +82,13 @@ final class SituationMaker implements AutoCloseable {
   }
 
   List<SyncStatus> points() {
-    return synchronizer.admin().survey().syncPoints();
+    List<WaitStatus> all = synchronizer.admin().reports().survey().points();
+    all.forEach(it -> scopes.put(it.status(), it.scope()));
+    return all.stream().map(WaitStatus::status).toList();
+  }
+
+  private Scope scopeOf(SyncStatus point) {
+    return Objects.requireNonNull(scopes.get(point));
   }
 
   List<SyncStatus> waits() {
@@ -137,7 +150,7 @@ final class SituationMaker implements AutoCloseable {
       return;
     }
     for (SyncStatus point : points()) {
-      List<Call> here = waiting.stream().filter(call -> call.isAt(point)).toList();
+      List<Call> here = waiting.stream().filter(call -> call.isAt(point, scopeOf(point))).toList();
       if (!here.isEmpty() && outcome(point).isPresent()) {
         for (Call call : here) {
           call.await();
@@ -228,14 +241,14 @@ final class SituationMaker implements AutoCloseable {
   }
 
   Optional<SyncResult> outcome(SyncStatus point) throws InterruptedException {
-    try (AgentSynchronizer its = open(point.run())) {
+    try (AgentSynchronizer its = open(scopeOf(point))) {
       return its.awaitSyncPoint(point.syncId(), point.generation(), Duration.ofMillis(1));
     }
   }
 
   /** Returns the exception that a Java agent gets for a wait, if that has failed. */
   Optional<SyncFailedException> failure(SyncStatus point) throws InterruptedException {
-    try (AgentSynchronizer its = open(point.run())) {
+    try (AgentSynchronizer its = open(scopeOf(point))) {
       Optional<Gathered<Object>> gathered = its.gathers().result(point.syncId(), Object.class);
       if (gathered.isPresent()) {
         return gathered.filter(it -> !it.success()).map(it -> new GatherFailedException(it, ""));
@@ -244,8 +257,8 @@ final class SituationMaker implements AutoCloseable {
     }
   }
 
-  static String[] inRun(SyncStatus point, String... words) {
-    return point.run().map(run -> Tool.plus(words, "--run", run)).orElse(words);
+  String[] inRun(SyncStatus point, String... words) {
+    return Tool.plus(words, scopeOf(point).arguments().toArray(String[]::new));
   }
 
   private void explainAt(Instant time) throws Exception {
@@ -265,12 +278,12 @@ final class SituationMaker implements AutoCloseable {
     return point.deadline().orElseThrow();
   }
 
-  private AgentSynchronizer open(Optional<String> run) {
+  private AgentSynchronizer open(Scope scope) {
     SynchronizerBuilder builder =
         AgentSynchronizer.builder().environment(Map.of()).store(store.toString()).time(clock);
     // On a slow machine, the shells that stand in for agents would be caught reading their input.
     builder.sampling(false);
-    run.ifPresent(builder::run);
+    scope.run().ifPresent(scope.isJob() ? builder::job : builder::run);
     return builder.build();
   }
 
@@ -306,11 +319,11 @@ final class SituationMaker implements AutoCloseable {
   }
 
   private Path journal(SituationStep step) {
-    return step.run()
-        .map(store.resolve("runs")::resolve)
-        .orElse(store)
-        .resolve(step.word(0).equals("gather") ? "gathers" : "syncpoints")
-        .resolve(step.word(1) + ".jsonl");
+    Space space =
+        step.word(0).equals("gather")
+            ? SyncSpaces.gathers(step.scope())
+            : SyncSpaces.syncPoints(step.scope());
+    return store.resolve(space.journal(step.word(1)) + ".jsonl");
   }
 
   private Call inThread(SituationStep step) {

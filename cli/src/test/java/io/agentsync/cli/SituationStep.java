@@ -1,5 +1,6 @@
 package io.agentsync.cli;
 
+import io.agentsync.model.text.Scope;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.MatchResult;
@@ -45,8 +46,8 @@ record SituationStep(List<String> words) {
     return words.contains(name) ? Optional.of(word(words.indexOf(name) + 1)) : Optional.empty();
   }
 
-  Optional<String> run() {
-    return option("--run");
+  Scope scope() {
+    return option("--job").map(Scope::ofJob).orElse(Scope.ofRun(option("--run")));
   }
 
   /** Returns the arguments for the tool. */

@@ -126,7 +126,8 @@ final class SituationTranscript {
                       .store()
                       .relativize(file)
                       .toString()
-                      .matches("(runs/[^/]+/)?(syncpoints|gathers)/[^/]+\\.jsonl"))
+                      .matches(
+                          "(runs/[^/]+/)?(syncpoints|gathers|jobpoints|jobgathers)/[^/]+\\.jsonl"))
           .sorted()
           .toList();
     }
