@@ -36,6 +36,8 @@ class SpellingTest {
     "force stuck --dry-run --json, --dry-run --json --force stuck",
     "abort stuck --dry-run, --abort=stuck --dry-run",
     "abort late, --abort late",
+    "cancel --job j, --job j --cancel",
+    "reopen g --job list, --job list --reopen=g",
     "excuse stuck b --dry-run --json, --json --excuse stuck b --dry-run",
     "excuse stuck b --dry-run, --dry-run --excuse=stuck b",
     "excuse stuck a, --excuse stuck a",

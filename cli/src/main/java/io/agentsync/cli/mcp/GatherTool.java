@@ -255,10 +255,7 @@ final class GatherTool {
 
   private static Pages pagesOf(Gathered<Object> gathered) {
     Map<String, WorkerFailure> failures =
-        new TreeMap<>(
-            JobText.isCancellation(gathered.result().outcome(), gathered.result().cause())
-                ? Map.of()
-                : gathered.failures());
+        new TreeMap<>(gathered.canceled() ? Map.of() : gathered.failures());
     failures.replaceAll(
         (worker, failure) ->
             failure.cause().map(CheckIns::optional).map(failure::withCause).orElse(failure));
@@ -282,12 +279,7 @@ final class GatherTool {
             gathered, pages, cursor.page(), cursor.next(attempt).text(), reopen, now());
     JsonFields json = answer.json(notes);
     job.ifPresent(
-        id ->
-            json.put("job", id)
-                .put(
-                    "canceled",
-                    JobText.isCancellation(gathered.result().outcome(), gathered.result().cause()))
-                .put("attempt", attempt));
+        id -> json.put("job", id).put("canceled", gathered.canceled()).put("attempt", attempt));
     return new ToolAnswer(notes + answer.text(), Optional.of(json), false);
   }
 

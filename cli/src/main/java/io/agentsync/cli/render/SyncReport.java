@@ -33,6 +33,7 @@ import java.util.stream.Stream;
  * @param deadline when it times out; empty if it has ended
  * @param waited how long this call took
  * @param cause why it has failed or is still open, or a warning about its outcome
+ * @param canceled whether the wait ended because its job was canceled
  */
 public record SyncReport(
     String store,
@@ -50,7 +51,8 @@ public record SyncReport(
     Optional<String> actor,
     Optional<Instant> deadline,
     Duration waited,
-    Optional<Cause> cause)
+    Optional<Cause> cause,
+    boolean canceled)
     implements Report {
 
   /** Reports the result of an agent or, without one, the outcome that a user waited for. */
@@ -72,7 +74,8 @@ public record SyncReport(
         result.actor(),
         Optional.empty(),
         result.waited(),
-        result.cause());
+        result.cause(),
+        result.canceled());
   }
 
   /** Reports that an agent has arrived, and other agents are missing. */
@@ -126,7 +129,8 @@ public record SyncReport(
         Optional.empty(),
         Optional.empty(),
         waited,
-        Optional.empty());
+        Optional.empty(),
+        false);
   }
 
   private static SyncReport open(
@@ -153,7 +157,8 @@ public record SyncReport(
         Optional.empty(),
         point.deadline(),
         waited,
-        cause);
+        cause,
+        false);
   }
 
   /** Returns whether the generation has not ended. */
@@ -164,11 +169,6 @@ public record SyncReport(
   /** Returns the last generation that has ended: the agent's next call comes after it. */
   public long after() {
     return outcome.filter(SyncOutcome::ofGeneration).isPresent() ? generation : generation - 1;
-  }
-
-  /** Returns whether the wait ended because its job was canceled. */
-  public boolean canceled() {
-    return outcome.filter(it -> JobText.isCancellation(it, cause)).isPresent();
   }
 
   /** Returns the job or run, as a part of the heading. */

@@ -2,7 +2,6 @@ package io.agentsync.cli.mcp.answer;
 
 import static java.util.stream.Collectors.joining;
 
-import io.agentsync.cli.render.JobText;
 import io.agentsync.cli.text.JsonFields;
 import io.agentsync.cli.text.TimeText;
 import io.agentsync.model.Cause;
@@ -91,11 +90,7 @@ public record GatherAnswer(
             ? "Call gather again with cursor=%s for the next page.".formatted(next)
             : lastStep(gathered, reopen);
     String message =
-        (number == 1
-                    && !JobText.isCancellation(
-                        gathered.result().outcome(), gathered.result().cause())
-                ? outcome(gathered, now)
-                : "")
+        (number == 1 && !gathered.canceled() ? outcome(gathered, now) : "")
             + (pages.size() == 1
                 ? ""
                 : "This is page %d of %d of %s. "
@@ -110,7 +105,7 @@ public record GatherAnswer(
   }
 
   private static String lastStep(Gathered<?> gathered, Optional<String> reopen) {
-    if (JobText.isCancellation(gathered.result().outcome(), gathered.result().cause())) {
+    if (gathered.canceled()) {
       return ModelAdvice.canceled(gathered.result());
     }
     if (!gathered.success()) {

@@ -2,7 +2,6 @@ package io.agentsync.cli.mcp.answer;
 
 import static java.util.stream.Collectors.joining;
 
-import io.agentsync.cli.render.JobText;
 import io.agentsync.cli.text.JsonFields;
 import io.agentsync.cli.text.JsonText;
 import io.agentsync.cli.text.ScopeOption;
@@ -170,7 +169,7 @@ public record MeetAnswer(
   }
 
   private boolean canceled() {
-    return result.filter(end -> JobText.isCancellation(end.outcome(), end.cause())).isPresent();
+    return result.filter(SyncResult::canceled).isPresent();
   }
 
   /** Says how a missed generation ended, and what the other agents were told. */
