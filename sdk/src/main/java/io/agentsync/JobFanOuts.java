@@ -1,5 +1,6 @@
 package io.agentsync;
 
+import io.agentsync.admin.Courier;
 import io.agentsync.internal.syncpoint.GatherPlan;
 import io.agentsync.internal.syncpoint.GatherSnapshot;
 import io.agentsync.internal.syncpoint.LeadOperation.Request;
@@ -52,11 +53,26 @@ final class JobFanOuts {
     FanOutTeam team = new FanOutTeam(lasting, lead.id(), left, executor);
     teams.removeIf(FanOutTeam::isOver);
     teams.add(team);
-    if (closed.get()) {
-      // close() may have missed it.
-      team.end();
+    try {
+      // close() may have missed the team.
+      requireOpen();
+      if (known != null) {
+        takeBackFailures(known, left.keySet());
+      }
+      return team;
+    } catch (RuntimeException e) {
+      Failures.inSpiteOf(e, team::end);
+      throw e;
     }
-    return team;
+  }
+
+  /** Otherwise, a failure from before a restart could end the gather while its retry is queued. */
+  private void takeBackFailures(GatherStatus known, Set<String> toRun) {
+    Courier.startAll(
+        known.failures().keySet().stream()
+            .filter(toRun::contains)
+            .map(worker -> lasting.gathers().courier(known.point().syncId(), worker))
+            .toList());
   }
 
   /** The lead is about to get {@code MISMATCH} if this is true (G-3). */

@@ -34,11 +34,12 @@ final class ResultStream {
             converted(success, type).ifPresent(value -> callback.accept(success.worker(), value)));
   }
 
+  @SuppressWarnings("unchecked") // It is converted to the type that T stands for.
   private static <T> Optional<T> converted(Success success, ResultType<T> type) {
     try {
       return success
           .result()
-          .map(it -> PayloadReader.get().read(type, it.parse(), success.worker()));
+          .map(it -> (T) PayloadReader.get().convert(type.type(), it.parse(), success.worker()));
     } catch (AgentSyncException unreadable) {
       return Optional.empty();
     }

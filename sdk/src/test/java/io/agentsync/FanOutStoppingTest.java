@@ -207,6 +207,23 @@ class FanOutStoppingTest extends SyncJobTestBase {
     assertThat(found.values()).hasSize(3);
   }
 
+  @Test
+  void aFailureFromBeforeARestartDoesNotCountWhileItsRetryIsQueued() throws Exception {
+    Future<?> first =
+        fanOut((me, input) -> input.equals("a") ? broken() : hang(me, input))
+            .on(oneThread)
+            .awaitAsync();
+    started.acquire();
+    first.cancel(false);
+
+    assertThat(
+            job.fanOut("g", List.of("b", "c", "a"), String.class, this::echo)
+                .on(oneThread)
+                .await()
+                .values())
+        .hasSize(3);
+  }
+
   /** Lets the first worker act once the other two are hanging. */
   private FanOut<String, String> othersHang(FanOut.Worker<String, String> first) {
     return fanOut(

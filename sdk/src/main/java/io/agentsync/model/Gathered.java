@@ -80,11 +80,13 @@ public final class Gathered<T> {
       String worker = stored.getKey();
       String what = "The payload of agent %s at %s".formatted(worker, result.syncId());
       try {
-        converted.put(
-            worker,
-            Optional.ofNullable(
-                    PayloadReader.get().read(type, Payloads.parse(stored.getValue()), what))
-                .orElseThrow(() -> new AgentSyncException(what + " is null as a " + type + ".")));
+        @SuppressWarnings("unchecked") // It is converted to the type that T stands for.
+        T value =
+            (T) PayloadReader.get().convert(type.type(), Payloads.parse(stored.getValue()), what);
+        if (value == null) {
+          throw new AgentSyncException("%s is null when it is read as %s.".formatted(what, type));
+        }
+        converted.put(worker, value);
       } catch (AgentSyncException e) {
         failed.put(worker, WorkerFailure.of(Kind.UNREADABLE, String.valueOf(e.getMessage())));
       }

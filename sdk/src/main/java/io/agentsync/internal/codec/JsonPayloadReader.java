@@ -1,8 +1,8 @@
 package io.agentsync.internal.codec;
 
-import io.agentsync.model.ResultType;
 import io.agentsync.model.text.PayloadReader;
 import io.agentsync.model.text.Payloads;
+import java.lang.reflect.Type;
 
 /** Reads payloads by the JSON library. */
 public final class JsonPayloadReader implements PayloadReader {
@@ -17,11 +17,9 @@ public final class JsonPayloadReader implements PayloadReader {
   }
 
   @Override
-  @SuppressWarnings("unchecked") // The value is converted to the type that T stands for.
-  public <T> T read(ResultType<T> type, Object payload, String what) {
-    return (T)
-        (type.type() instanceof Class<?> simple
-            ? read(simple, payload, what)
-            : PayloadMapper.convert(type.type(), payload, what));
+  public Object convert(Type type, Object payload, String what) {
+    return type instanceof Class<?> simple
+        ? read(simple, payload, what)
+        : PayloadMapper.convert(type, payload, what);
   }
 }

@@ -1,6 +1,6 @@
 package io.agentsync.model.text;
 
-import io.agentsync.model.ResultType;
+import java.lang.reflect.Type;
 
 /** Converts payloads to objects. This interface keeps the model independent of the JSON library. */
 public interface PayloadReader {
@@ -27,6 +27,6 @@ public interface PayloadReader {
    */
   <T> T read(Class<T> type, Object payload, String what);
 
-  /** Like the other form, for a type that may be generic. */
-  <T> T read(ResultType<T> type, Object payload, String what);
+  /** Like {@link #read}, for a type that may be generic. */
+  Object convert(Type type, Object payload, String what);
 }
