@@ -77,7 +77,7 @@ public final class Surroundings {
   private record Known(@Nullable Long version, Optional<Subject> subject, long bytes) {}
 
   /** Creates the surroundings of a waiting process, which spends no request on listing the jobs. */
-  Surroundings(StoreView source, TimeSource time) {
+  public Surroundings(StoreView source, TimeSource time) {
     this(source, time, () -> source.onOneMachine() ? JobJournals.current(source) : List.of());
   }
 
