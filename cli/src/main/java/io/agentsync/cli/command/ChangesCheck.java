@@ -104,6 +104,9 @@ final class ChangesCheck {
                 synchronizer.admin().reports().agents());
       } catch (CommandException | StoreException e) {
         if (e instanceof CommandException && !memory.exists()) {
+          if (call.scope().isJob()) {
+            throw e;
+          }
 
           // No agent has created the store yet.
           return ExitCode.DONE;
