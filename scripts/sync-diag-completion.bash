@@ -3,33 +3,35 @@
 
 _sync_diag_options() {
   case $1 in
-    abort) echo "--color --dry-run --help --json --no-input --outfile --output --quiet --reason --run --store --verbose --version" ;;
-    arrive) echo "--after --agent --at-least --color --help --json --no-input --outfile --output --payload --quiet --round --run --status --store --timeout --verbose --version --with" ;;
-    cleanup) echo "--color --dry-run --help --history-older-than --json --no-input --older-than --outfile --output --quiet --run --stale-agents --state --store --uncollected-older-than --verbose --version" ;;
-    deliver) echo "--agent --color --fail --help --json --no-input --outfile --output --payload --quiet --run --store --verbose --version" ;;
-    deregister) echo "--color --help --json --no-input --outfile --output --quiet --run --store --verbose --version" ;;
-    diagnose) echo "--all --color --fix --help --json --no-input --outfile --output --quiet --run --store --verbose --version --yes" ;;
-    doctor) echo "--color --help --json --no-input --outfile --output --quiet --run --sql --store --strict --verbose --version" ;;
-    excuse) echo "--color --dry-run --help --json --no-input --outfile --output --quiet --reason --run --store --verbose --version" ;;
-    exec) echo "--color --deliver-to --help --json --no-input --outfile --output --payload --quiet --role --run --store --verbose --version" ;;
-    explain) echo "--color --help --json --no-input --outfile --output --quiet --run --store --verbose --version" ;;
-    extend) echo "--color --dry-run --help --json --no-input --outfile --output --quiet --reason --run --store --verbose --version" ;;
-    force) echo "--color --dry-run --help --json --no-input --outfile --output --quiet --reason --run --store --verbose --version" ;;
-    gather) echo "--agent --at-least --color --expect --from --help --json --loss-grace --no-input --outfile --output --quiet --run --store --timeout --verbose --version" ;;
-    heartbeat) echo "--color --help --json --no-input --outfile --output --quiet --run --store --verbose --version" ;;
-    help) echo "--all --color --help --json --no-input --outfile --output --quiet --run --store --verbose --version" ;;
-    list) echo "--agent --color --help --json --limit --no-input --outfile --output --quiet --run --sort --state --store --verbose --version" ;;
-    mcp) echo "--color --help --json --no-input --outfile --output --quiet --run --store --verbose --version" ;;
-    monitor) echo "--color --count --help --interval --json --monitor-duration --no-input --notify --outfile --output --quiet --run --store --verbose --version" ;;
-    register) echo "--capability --color --help --json --meta --no-input --outfile --output --quiet --role --run --store --verbose --version" ;;
-    registry) echo "--capability --color --help --json --no-input --outfile --output --quiet --run --stale-after --status --store --verbose --version" ;;
-    setup) echo "--allow --color --dry-run --help --json --no-input --outfile --output --quiet --remove --run --store --user --verbose --version" ;;
-    stats) echo "--changes --check --color --fail-after --help --json --no-input --outfile --output --quiet --run --store --verbose --version --warn-after" ;;
-    status) echo "--action --color --expect --help --json --no-input --outfile --output --quiet --run --store --verbose --version" ;;
-    sync) echo "--agent --at-least --color --fail-fast --help --json --loss-grace --no-input --outfile --output --payload --quiet --quorum --round --run --status --store --timeout --verbose --version --with" ;;
-    wait) echo "--color --help --json --no-input --outfile --output --quiet --run --store --timeout --verbose --version" ;;
-    withdraw) echo "--agent --color --help --json --no-input --outfile --output --quiet --run --store --verbose --version" ;;
-    *) echo "--color --help --json --no-input --outfile --output --quiet --run --store --verbose --version" ;;
+    abort) echo "--color --dry-run --help --job --json --no-input --outfile --output --quiet --reason --run --store --verbose --version" ;;
+    arrive) echo "--after --agent --at-least --color --help --job --json --no-input --outfile --output --payload --quiet --round --run --status --store --timeout --verbose --version --with" ;;
+    cancel) echo "--color --dry-run --help --job --json --no-input --outfile --output --quiet --reason --run --store --verbose --version" ;;
+    cleanup) echo "--color --dry-run --help --history-older-than --job --json --no-input --older-than --outfile --output --quiet --run --stale-agents --state --store --uncollected-older-than --verbose --version" ;;
+    deliver) echo "--agent --color --fail --help --job --json --no-input --outfile --output --payload --quiet --run --store --verbose --version" ;;
+    deregister) echo "--color --help --job --json --no-input --outfile --output --quiet --run --store --verbose --version" ;;
+    diagnose) echo "--all --color --fix --help --job --json --no-input --outfile --output --quiet --run --store --verbose --version --yes" ;;
+    doctor) echo "--color --help --job --json --no-input --outfile --output --quiet --run --sql --store --strict --verbose --version" ;;
+    excuse) echo "--color --dry-run --help --job --json --no-input --outfile --output --quiet --reason --run --store --verbose --version" ;;
+    exec) echo "--color --deliver-to --help --job --json --kill-after --no-input --outfile --output --payload --quiet --role --run --stop-when-ended --store --verbose --version" ;;
+    explain) echo "--color --help --job --json --no-input --outfile --output --quiet --run --store --verbose --version" ;;
+    extend) echo "--color --dry-run --help --job --json --no-input --outfile --output --quiet --reason --run --store --verbose --version" ;;
+    force) echo "--color --dry-run --help --job --json --no-input --outfile --output --quiet --reason --run --store --verbose --version" ;;
+    gather) echo "--agent --at-least --color --expect --fail-fast --from --help --job --json --loss-grace --no-input --outfile --output --quiet --quorum --retry-grace --run --store --timeout --verbose --version" ;;
+    heartbeat) echo "--color --help --job --json --no-input --outfile --output --quiet --run --store --verbose --version" ;;
+    help) echo "--all --color --help --job --json --no-input --outfile --output --quiet --run --store --verbose --version" ;;
+    list) echo "--agent --color --help --job --json --limit --no-input --outfile --output --quiet --run --sort --state --store --verbose --version" ;;
+    mcp) echo "--color --help --job --json --no-input --outfile --output --quiet --run --store --verbose --version" ;;
+    monitor) echo "--color --count --help --interval --job --json --monitor-duration --no-input --notify --outfile --output --quiet --run --store --verbose --version" ;;
+    register) echo "--capability --color --help --job --json --meta --no-input --outfile --output --quiet --role --run --store --verbose --version" ;;
+    registry) echo "--capability --color --help --job --json --no-input --outfile --output --quiet --run --stale-after --status --store --verbose --version" ;;
+    reopen) echo "--color --dry-run --help --job --json --no-input --outfile --output --quiet --run --store --verbose --version" ;;
+    setup) echo "--allow --color --dry-run --help --job --json --no-input --outfile --output --quiet --remove --run --store --user --verbose --version" ;;
+    stats) echo "--changes --check --color --fail-after --help --job --json --no-input --outfile --output --quiet --run --store --verbose --version --warn-after" ;;
+    status) echo "--action --color --expect --help --job --json --no-input --outfile --output --quiet --run --store --verbose --version" ;;
+    sync) echo "--agent --at-least --color --fail-fast --help --job --json --loss-grace --no-input --outfile --output --payload --quiet --quorum --round --run --status --store --timeout --verbose --version --with" ;;
+    wait) echo "--color --help --job --json --no-input --outfile --output --quiet --run --store --timeout --verbose --version" ;;
+    withdraw) echo "--agent --color --help --job --json --no-input --outfile --output --quiet --run --store --verbose --version" ;;
+    *) echo "--color --help --job --json --no-input --outfile --output --quiet --run --store --verbose --version" ;;
   esac
 }
 
@@ -49,6 +51,8 @@ _sync_diag_values() {
     --from) echo "?" ;;
     --history-older-than) echo "?" ;;
     --interval) echo "?" ;;
+    --job) echo "?" ;;
+    --kill-after) echo "?" ;;
     --limit) echo "?" ;;
     --loss-grace) echo "?" ;;
     --meta) echo "?" ;;
@@ -60,6 +64,7 @@ _sync_diag_values() {
     --payload) echo "?" ;;
     --quorum) echo "?" ;;
     --reason) echo "?" ;;
+    --retry-grace) echo "?" ;;
     --role) echo "?" ;;
     --round) echo "?" ;;
     --run) echo "?" ;;
@@ -117,16 +122,16 @@ _sync_diag() {
   ((${#words[@]} > 1)) && prev=${words[${#words[@]}-2]}
   for ((i = 1; i < ${#words[@]} - 1; i++)); do
     case ${words[i]} in
-      --store | --run) place+=("${words[i]}" "${words[i+1]/#~\//$HOME/}") ;;
-      --store=* | --run=*) place+=("${words[i]}") ;;
+      --store | --job | --run) place+=("${words[i]}" "${words[i+1]/#~\//$HOME/}") ;;
+      --store=* | --job=* | --run=*) place+=("${words[i]}") ;;
     esac
-    [[ -z $subcommand && " abort arrive cleanup deliver deregister diagnose doctor excuse exec explain extend force gather heartbeat help list mcp monitor register registry setup stats status sync wait withdraw " == *" ${words[i]#--} "* ]] && subcommand=${words[i]#--}
+    [[ -z $subcommand && " abort arrive cancel cleanup deliver deregister diagnose doctor excuse exec explain extend force gather heartbeat help list mcp monitor register registry reopen setup stats status sync wait withdraw " == *" ${words[i]#--} "* ]] && subcommand=${words[i]#--}
   done
   case $cur in
     --*=*)
       prev=${cur%%=*}
       cur=${cur#*=}
-      [[ -z $subcommand && " abort arrive cleanup deliver deregister diagnose doctor excuse exec explain extend force gather heartbeat help list mcp monitor register registry setup stats status sync wait withdraw " == *" ${prev#--} "* ]] && subcommand=${prev#--}
+      [[ -z $subcommand && " abort arrive cancel cleanup deliver deregister diagnose doctor excuse exec explain extend force gather heartbeat help list mcp monitor register registry reopen setup stats status sync wait withdraw " == *" ${prev#--} "* ]] && subcommand=${prev#--}
       ;;
   esac
   local values
@@ -142,8 +147,8 @@ _sync_diag() {
   elif [[ $cur == -* ]]; then
     _sync_diag_offer "$(_sync_diag_options "$subcommand")" "$cur"
   elif [[ -z $subcommand ]]; then
-    _sync_diag_offer "abort arrive cleanup deliver deregister diagnose doctor excuse exec explain extend force gather heartbeat help list mcp monitor register registry setup stats status sync wait withdraw" "$cur"
-  elif [[ " abort arrive deliver diagnose excuse explain extend force gather sync wait " == *" $subcommand "* && ${prev#--} == "$subcommand" ]]; then
+    _sync_diag_offer "abort arrive cancel cleanup deliver deregister diagnose doctor excuse exec explain extend force gather heartbeat help list mcp monitor register registry reopen setup stats status sync wait withdraw" "$cur"
+  elif [[ " abort arrive deliver diagnose excuse explain extend force gather reopen sync wait " == *" $subcommand "* && ${prev#--} == "$subcommand" ]]; then
     _sync_diag_offer "$("${words[0]}" "${place[@]}" __complete 2>/dev/null)" "$cur"
   fi
   # Readline treats the part before a colon as a word of its own.
