@@ -1,6 +1,7 @@
 package io.agentsync.internal.session.watch;
 
 import io.agentsync.internal.diagnosis.reason.EndedAgent.ArrivedFailed;
+import io.agentsync.internal.diagnosis.reason.EndedAgent.Exited;
 import io.agentsync.internal.diagnosis.reason.LastSign;
 import io.agentsync.internal.diagnosis.reason.RootCause;
 import io.agentsync.internal.diagnosis.reason.StoredReasons;
@@ -132,7 +133,6 @@ final class JobFailures {
     return life.failure().filter(it -> counts(agent, it.at())).map(it -> Loss.ofBlock(agent, it));
   }
 
-  /** The cause is left to the diagnosis, because the command may only have passed a failure on. */
   private Optional<Loss> exited(String agent, AgentLife life, Duration grace, Moment now) {
     Registration last = life.last().orElse(null);
     if (last == null
@@ -140,18 +140,18 @@ final class JobFailures {
         || life.state() == AgentLife.State.DEREGISTERED) {
       return Optional.empty();
     }
+    Optional<Long> code = last.action().flatMap(StoredReasons::exitCode);
     // A running agent that reports ERROR may recover.
-    boolean ended =
-        life.state() == AgentLife.State.DEAD
-            || last.action().flatMap(StoredReasons::exitCode).isPresent();
+    boolean ended = life.state() == AgentLife.State.DEAD || code.isPresent();
     Moment at = new Moment(last.reported().at(), Optional.empty(), 0);
-    return ended && !isRecent(at, grace, now) && counts(agent, at)
-        ? Optional.of(
-            new Loss(
-                "its process ended with an error"
-                    + last.action().map(" (%s)"::formatted).orElse(""),
-                Optional.empty()))
-        : Optional.empty();
+    if (!ended || isRecent(at, grace, now) || !counts(agent, at)) {
+      return Optional.empty();
+    }
+    LastSign sign = LastSign.NONE.withStart(last.since().wall()).withTime(at.wall());
+    return Optional.of(
+        new Loss(
+            "its process ended with an error" + last.action().map(" (%s)"::formatted).orElse(""),
+            code.map(it -> RootCause.of(new Exited(it, sign, Optional.empty()), Set.of(agent)))));
   }
 
   private static boolean isRecent(Moment failure, Duration grace, Moment now) {

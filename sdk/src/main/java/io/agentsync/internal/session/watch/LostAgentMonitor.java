@@ -1,5 +1,6 @@
 package io.agentsync.internal.session.watch;
 
+import io.agentsync.internal.diagnosis.reason.EndedAgent.Exited;
 import io.agentsync.internal.diagnosis.reason.EndedAgent.PassedOn;
 import io.agentsync.internal.diagnosis.reason.RootCause;
 import io.agentsync.internal.diagnosis.reason.StoredReasons;
@@ -290,13 +291,13 @@ final class LostAgentMonitor {
 
   /**
    * Adds the cause to a record of {@link #lost}. An agent's own exception needs no diagnosis. For
-   * one that was passed on, the diagnosis can find the agent that failed first.
+   * one that was passed on, or an exit code, the diagnosis can find the agent that failed first.
    *
    * @param diagnosis finds a cause that meets a condition
    */
   static Lost explained(Lost lost, Function<Predicate<RootCause>, Optional<RootCause>> diagnosis) {
     RootCause thrown = lost.cause().map(StoredReasons::read).orElse(null);
-    if (thrown != null && !isPassedOn(thrown)) {
+    if (thrown != null && !isPassedOn(thrown) && !(thrown.reason() instanceof Exited)) {
       return lost;
     }
     Optional<RootCause> found = diagnosis.apply(it -> thrown == null || !it.is(Trait.VAGUE));

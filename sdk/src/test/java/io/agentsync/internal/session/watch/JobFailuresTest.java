@@ -3,6 +3,7 @@ package io.agentsync.internal.session.watch;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.agentsync.internal.diagnosis.reason.EndedAgent.ArrivedFailed;
+import io.agentsync.internal.diagnosis.reason.EndedAgent.Exited;
 import io.agentsync.internal.diagnosis.reason.StoredReasons;
 import io.agentsync.internal.follow.AgentJournals;
 import io.agentsync.internal.follow.JournalFollower;
@@ -86,11 +87,12 @@ class JobFailuresTest {
   }
 
   @Test
-  void aFailedCommandIsLost() {
+  void aFailedCommandIsLostWithItsExitCode() {
     reportError("exit code 3");
     process.close();
 
-    assertThat(lostAfter(GRACE).orElseThrow().reason()).contains("exit code 3");
+    assertThat(lostAfter(GRACE).flatMap(Lost::cause).map(it -> StoredReasons.read(it).reason()))
+        .containsInstanceOf(Exited.class);
   }
 
   @Test
