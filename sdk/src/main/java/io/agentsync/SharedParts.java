@@ -36,13 +36,13 @@ final class SharedParts {
   final TimeSource time;
   final Duration timeout;
   final ArrivalLog arrivals;
-  final List<WaitObserver> observers;
 
   /** The handle of the synchronizer itself. Each view has its own. */
   final StoreHandle handle;
 
   private final Supplier<Audience> findAudience;
   private final String operator;
+  private final List<WaitObserver> observers;
   private final @Nullable PolledRuns polled;
   private final Optional<ListenerThread> listener;
 

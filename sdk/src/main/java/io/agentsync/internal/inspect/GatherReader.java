@@ -26,7 +26,11 @@ public record GatherReader(JournalStore store, TimeSource time) {
 
   private Optional<GatherSnapshot> read(JournalName point, SyncPointJournals kind) {
     JournalName name = SyncSpaces.gather(point);
-    StoreView view = StoreView.of(store);
+    // Each fan-out asks for a gather that does not exist yet, which takes one request this way.
+    StoreView view =
+        name.space().inJob()
+            ? StoreView.of(store).prefetchWithHistory(List.of(name))
+            : StoreView.of(store);
     return new SyncPointReader(kind, view.prefetch(List.of(name)))
         .read(name)
         .or(() -> new JournalHistory(kind, view).read(name).newest())

@@ -131,6 +131,7 @@ public final class StoreSession {
 
     this.activityLog = new ActivityLog(context.store(), time);
     this.agents = new RegisteredAgents(store, context, notifications, activityLog);
+    lives.recognizeOwn(agents::isHeld);
     this.work = new OngoingWork(ticker);
     this.calls = new CallContext(time, work, notifications, agents, callbacks);
 

@@ -154,6 +154,11 @@ public final class RegisteredAgents {
     }
   }
 
+  /** Returns whether this session holds an agent, without reading the store. */
+  public boolean isHeld(JournalName agent) {
+    return heartbeats.held(agent).isPresent();
+  }
+
   /** Reserves a note slot that no agent's heartbeats will use. */
   public int reserveSlot() {
     return slots.take();

@@ -23,6 +23,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -51,11 +52,17 @@ public final class AgentLives {
   private final Map<JournalName, Long> probesPaidAt = RecentlyUsed.map();
 
   private volatile @Nullable Unregistered unregistered;
+  private volatile Predicate<JournalName> own = agent -> false;
 
   public AgentLives(JournalStore store, TimeSource time, Ticker ticker) {
     this.store = store;
     this.time = time;
     this.watched = new WatchedAgents(store, time, ticker, this);
+  }
+
+  /** Names the agents that this session holds. */
+  public void recognizeOwn(Predicate<JournalName> held) {
+    own = held;
   }
 
   JournalStore store() {
@@ -170,6 +177,10 @@ public final class AgentLives {
 
   /** Returns whether to read an agent. Otherwise, counts it as alive unless it was found dead. */
   private boolean needsProbe(JournalName agent, Moment now) {
+    // Such an agent cannot die without this process, and a deregistration has a timestamp.
+    if (agent.space().inJob() && own.test(agent)) {
+      return false;
+    }
     if (mayProbe(agent, now)) {
       return true;
     }
