@@ -5,14 +5,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.agentsync.internal.syncpoint.CauseFacts;
+import io.agentsync.internal.syncpoint.EndRules;
 import io.agentsync.internal.syncpoint.GatherPlan;
 import io.agentsync.internal.syncpoint.GatherRecord;
 import io.agentsync.internal.syncpoint.GatherRecord.Collect;
 import io.agentsync.internal.syncpoint.GatherRecord.Deliver;
 import io.agentsync.internal.syncpoint.GatherRecord.Discard;
 import io.agentsync.internal.syncpoint.GatherRecord.Evidence;
+import io.agentsync.internal.syncpoint.GatherRecord.GiveUp;
 import io.agentsync.internal.syncpoint.GatherRecord.Lead;
 import io.agentsync.internal.syncpoint.GatherRecord.Lose;
+import io.agentsync.internal.syncpoint.GatherRecord.Reopen;
 import io.agentsync.internal.syncpoint.GatherRecord.Start;
 import io.agentsync.internal.syncpoint.SyncRecord;
 import io.agentsync.model.CauseKind;
@@ -68,6 +71,22 @@ class GatherRecordCodecTest {
         new Lose("o", 1, "w", Optional.empty(), "it died", AT),
         new Evidence("o", "w", Optional.of(CauseFacts.of(CauseKind.DIED, Set.of("w"))), AT),
         new Collect("o", 1, "lead", AT),
+        new Collect("o", 2, "lead", AT),
+        new Lose("o", 3, "w", Optional.empty(), "it died", AT),
+        new Start("o", "w", Optional.empty(), true, AT),
+        new Lead(
+            "o",
+            "lead",
+            Optional.empty(),
+            new GatherPlan(
+                Set.of(),
+                3,
+                Optional.of(2),
+                Duration.ofSeconds(5),
+                new EndRules(true, true, Optional.of(Duration.ofSeconds(2)))),
+            AT),
+        new GiveUp("o", "w", "d", AT),
+        new Reopen("o", 2, Optional.of("d"), "operator", AT),
         new Discard("o", "last", AT));
   }
 

@@ -1,0 +1,202 @@
+package io.agentsync.internal.syncpoint.explorer;
+
+import static io.agentsync.internal.syncpoint.explorer.JobWorld.Hazard.CANCEL;
+import static io.agentsync.internal.syncpoint.explorer.JobWorld.Hazard.COLLECT_NAMES_NO_ATTEMPT;
+import static io.agentsync.internal.syncpoint.explorer.JobWorld.Hazard.DEADLINE;
+import static io.agentsync.internal.syncpoint.explorer.JobWorld.Hazard.EXPIRY;
+import static io.agentsync.internal.syncpoint.explorer.JobWorld.Hazard.GIVE_UP_NAMES_NO_FAILURE;
+import static io.agentsync.internal.syncpoint.explorer.JobWorld.Hazard.LEADS_IGNORE_THE_CANCELLATION;
+import static io.agentsync.internal.syncpoint.explorer.JobWorld.Hazard.LOSS;
+import static io.agentsync.internal.syncpoint.explorer.JobWorld.Hazard.LOSS_NAMES_NO_ATTEMPT;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.agentsync.internal.syncpoint.DeliverOperation;
+import io.agentsync.internal.syncpoint.DeliverOperation.Content;
+import io.agentsync.internal.syncpoint.EndRules;
+import io.agentsync.internal.syncpoint.GatherPlan;
+import io.agentsync.internal.syncpoint.LeadOperation;
+import io.agentsync.internal.syncpoint.Operation;
+import io.agentsync.internal.syncpoint.ReopenOperation;
+import io.agentsync.internal.syncpoint.explorer.JobWorld.Hazard;
+import io.agentsync.internal.syncpoint.explorer.JobWorld.Script;
+import io.agentsync.model.WorkerFailure;
+import io.agentsync.model.text.Scope;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/**
+ * Visits every order of retries, reopening, canceling, early ends and cleanups in small jobs, and
+ * checks the {@link JobInvariants}. The last tests break a rule, to show that it is needed.
+ */
+@Tag("slow")
+class JobExplorationTest {
+  private static final Scope JOB = Scope.ofJob("job");
+  private static final EndRules RETRIES =
+      new EndRules(false, false, Optional.of(Duration.ofSeconds(5)));
+  private static final EndRules FAIL_FAST = new EndRules(false, true, Optional.empty());
+  private static final EndRules QUORUM = new EndRules(true, true, Optional.empty());
+  private static final Operation<?> REOPEN =
+      ReopenOperation.of("operator", false, Optional.empty());
+  private static final Operation<?> LEAD = lead(EndRules.USUAL, 1, "a");
+
+  private static final Script RETRYING = Script.of("a", failure("a"), start("a"), result("a"));
+  private static final Script FAILING = Script.of("a", failure("a"));
+  private static final Script OPERATOR = Script.of("operator", REOPEN);
+
+  @Test
+  void job02_aRetryRacesWithTheLastWorker() {
+    assertThat(
+            explore(
+                0,
+                Set.of(DEADLINE),
+                RETRYING,
+                worker("b"),
+                leading(lead(EndRules.USUAL, 2, "a", "b"))))
+        .isEmpty();
+  }
+
+  @Test
+  void job02_aRetryRacesWithTheEndOfItsGracePeriod_andMayBeKilled() {
+    assertThat(explore(1, Set.of(LOSS), RETRYING, leading(lead(RETRIES, 1, "a")))).isEmpty();
+  }
+
+  @Test
+  void job02_aRetryFreesItsPlaceForAnotherWorker() {
+    assertThat(explore(0, Set.of(), RETRYING, worker("b"), leading(lead(RETRIES, 1)))).isEmpty();
+  }
+
+  @Test
+  void job03_aQuorumRacesWithARetry() {
+    assertThat(explore(0, Set.of(), RETRYING, worker("b"), leading(lead(QUORUM, 1, "a", "b"))))
+        .isEmpty();
+  }
+
+  @Test
+  void job04_aGatherThatFailedFastIsReopenedWhileAWorkerIsStillRunning() {
+    Operation<?> lead = lead(FAIL_FAST, 2, "a", "b");
+
+    assertThat(explore(0, Set.of(), RETRYING, worker("b"), leading(lead, REOPEN, lead))).isEmpty();
+  }
+
+  @Test
+  void job04_twoOperatorsReopenAtOnce() {
+    assertThat(explore(0, Set.of(), FAILING, leading(LEAD), OPERATOR, Script.of("other", REOPEN)))
+        .isEmpty();
+  }
+
+  @Test
+  void job04_anyProcessIsKilledAroundTheReopening() {
+    assertThat(explore(1, Set.of(DEADLINE, LOSS), worker("a"), leading(LEAD), OPERATOR)).isEmpty();
+  }
+
+  @Test
+  void job05_cancelingRacesWithARetry_reopening_andTheCleanup() {
+    assertThat(explore(0, Set.of(CANCEL, EXPIRY), RETRYING, leading(LEAD), OPERATOR)).isEmpty();
+  }
+
+  @Test
+  void job08_theHistoryExpiresWhileALateResultIsCarriedOver() {
+    assertThat(explore(0, Set.of(DEADLINE, EXPIRY), worker("a"), leading(LEAD, LEAD), OPERATOR))
+        .isEmpty();
+  }
+
+  @Test
+  void job02_givingUpHasToNameTheFailure() {
+    Script failingTwice = Script.of("a", failure("a"), start("a"), failure("a"));
+
+    assertThat(
+            explore(
+                0, Set.of(GIVE_UP_NAMES_NO_FAILURE), failingTwice, leading(lead(RETRIES, 1, "a"))))
+        .get()
+        .asString()
+        .startsWith("a worker had no time for a retry");
+  }
+
+  @Test
+  void job04_aLossHasToNameItsAttempt() {
+    assertThat(
+            explore(1, Set.of(LOSS, LOSS_NAMES_NO_ATTEMPT), FAILING, leading(LEAD, REOPEN, LEAD)))
+        .get()
+        .asString()
+        .startsWith("a loss counted in another attempt");
+  }
+
+  @Test
+  void job04_collectingHasToNameItsAttempt() {
+    assertThat(
+            explore(0, Set.of(CANCEL, COLLECT_NAMES_NO_ATTEMPT), FAILING, leading(LEAD), OPERATOR))
+        .get()
+        .asString()
+        .startsWith("results can be removed");
+  }
+
+  @Test
+  void job05_aWaitingLeadHasToCheckForTheCancellation() {
+    assertThat(explore(0, Set.of(CANCEL, LEADS_IGNORE_THE_CANCELLATION), leading(LEAD)))
+        .get()
+        .asString()
+        .startsWith("a call never ends");
+  }
+
+  /** Returns the first broken invariant with its state, breadth first. */
+  private static Optional<String> explore(int crashes, Set<Hazard> hazards, Script... scripts) {
+    Set<JobWorld> seen = new HashSet<>();
+    Queue<JobWorld> ahead = new ArrayDeque<>();
+    ahead.add(new JobWorld(List.of(), false, List.of(scripts), null, Set.of(), crashes));
+    while (!ahead.isEmpty()) {
+      JobWorld world = ahead.remove();
+      List<JobWorld> next = world.progress(hazards);
+      Optional<String> broken = JobInvariants.broken(world);
+      if (broken.isEmpty() && next.isEmpty()) {
+        broken = JobInvariants.brokenAtRest(world, hazards);
+      }
+      if (broken.isPresent()) {
+        return Optional.of(broken.get() + " in " + world);
+      }
+      Stream.concat(next.stream(), world.accidents(hazards).stream())
+          .filter(seen::add)
+          .forEach(ahead::add);
+    }
+    System.out.printf("%,d states with %s%n", seen.size(), hazards);
+    return Optional.empty();
+  }
+
+  private static Script worker(String name) {
+    return Script.of(name, result(name));
+  }
+
+  private static Script leading(Operation<?>... calls) {
+    return Script.of("lead", calls);
+  }
+
+  private static Operation<?> start(String worker) {
+    return DeliverOperation.of(worker, JOB, Optional.empty());
+  }
+
+  private static Operation<?> result(String worker) {
+    return DeliverOperation.of(
+        worker, JOB, Optional.of(new Content(Optional.empty(), 0, Optional.empty())));
+  }
+
+  private static Operation<?> failure(String worker) {
+    return DeliverOperation.of(worker, JOB, Optional.of(Content.of(WorkerFailure.reported("x"))));
+  }
+
+  /** Without names, the lead expects as many workers as it needs. */
+  private static Operation<?> lead(EndRules rules, int needed, String... workers) {
+    int size = Math.max(needed, workers.length);
+    GatherPlan plan =
+        new GatherPlan(Set.of(workers), size, Optional.of(needed), Duration.ofSeconds(30), rules);
+    return LeadOperation.of(
+        new LeadOperation.Request(
+            "g", JOB.run(), "store", "lead", Optional.empty(), plan, false, false, true));
+  }
+}

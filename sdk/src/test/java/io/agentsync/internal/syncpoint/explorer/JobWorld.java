@@ -1,0 +1,281 @@
+package io.agentsync.internal.syncpoint.explorer;
+
+import io.agentsync.internal.codec.SyncRecordCodec;
+import io.agentsync.internal.syncpoint.DeliverOperation;
+import io.agentsync.internal.syncpoint.DeliverOperation.Content;
+import io.agentsync.internal.syncpoint.DeliverOperation.Receipt;
+import io.agentsync.internal.syncpoint.Gather;
+import io.agentsync.internal.syncpoint.GatherRecord.Collect;
+import io.agentsync.internal.syncpoint.GatherRecord.Deliver;
+import io.agentsync.internal.syncpoint.GatherRecord.GiveUp;
+import io.agentsync.internal.syncpoint.GatherRecord.Lead;
+import io.agentsync.internal.syncpoint.GatherRecord.Lose;
+import io.agentsync.internal.syncpoint.Generation;
+import io.agentsync.internal.syncpoint.LeadOperation;
+import io.agentsync.internal.syncpoint.LeadOperation.Answer;
+import io.agentsync.internal.syncpoint.Operation;
+import io.agentsync.internal.syncpoint.Operation.Step;
+import io.agentsync.internal.syncpoint.ReopenOperation;
+import io.agentsync.internal.syncpoint.SyncPoint;
+import io.agentsync.internal.syncpoint.SyncRecord;
+import io.agentsync.internal.syncpoint.SyncRecord.Abort;
+import io.agentsync.internal.syncpoint.SyncRecord.Head;
+import io.agentsync.model.Delivery.Status;
+import io.agentsync.model.Moment;
+import io.agentsync.model.SyncOutcome;
+import io.agentsync.model.SyncResult;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * One state of a job with one gather, and the states that can follow. A process checks the job,
+ * reads the gather and appends to it in separate steps, so anything can come between them.
+ *
+ * @param pending the record of a monitor, a cancellation or a cleanup that is on its way, or null
+ * @param crashes how many more processes may be killed
+ */
+record JobWorld(
+    List<SyncRecord> journal,
+    boolean canceled,
+    List<Script> scripts,
+    SyncRecord pending,
+    Set<Told> told,
+    int crashes) {
+  private static final Moment NOW = new Moment(Instant.EPOCH, Optional.empty(), 0);
+
+  /** What can happen besides the calls. The last four break a rule on purpose. */
+  enum Hazard {
+    DEADLINE,
+    LOSS,
+    CANCEL,
+    EXPIRY,
+    LOSS_NAMES_NO_ATTEMPT,
+    COLLECT_NAMES_NO_ATTEMPT,
+    GIVE_UP_NAMES_NO_FAILURE,
+    LEADS_IGNORE_THE_CANCELLATION
+  }
+
+  /**
+   * A process that makes calls one after another, and starts over after it was killed.
+   *
+   * @param current the call in progress; null before the job has been checked for it
+   * @param writing the record that it has decided on, but not appended yet
+   */
+  record Script(
+      String name,
+      List<Operation<?>> calls,
+      int life,
+      int call,
+      Operation<?> current,
+      SyncRecord writing) {
+    private static final int DEAD = -1;
+
+    static Script of(String name, Operation<?>... calls) {
+      return new Script(name, List.of(calls), 0, 0, null, null);
+    }
+
+    Script at(int index) {
+      return new Script(name, calls, call == DEAD ? life + 1 : life, index, null, null);
+    }
+
+    Script with(Operation<?> operation, SyncRecord record) {
+      return new Script(name, calls, life, call, operation, record);
+    }
+
+    boolean running() {
+      return call != DEAD && call < calls.size();
+    }
+
+    String callId() {
+      return name + "." + life + "." + call;
+    }
+  }
+
+  /** The outcome that a lead has received, with the record by which it had joined, if any. */
+  record Told(
+      Optional<Lead> joined, long attempt, SyncOutcome outcome, Map<String, Object> results) {}
+
+  SyncPoint fold() {
+    return fold(journal.size());
+  }
+
+  /** Returns the state after the first records. */
+  SyncPoint fold(int records) {
+    SyncPoint point = SyncPoint.startingAt(Head.FIRST);
+    journal.subList(0, records).forEach(point::accept);
+    return point;
+  }
+
+  /** Returns the states that follow if nothing goes wrong. */
+  List<JobWorld> progress(Set<Hazard> hazards) {
+    SyncPoint point = fold();
+    List<JobWorld> next = new ArrayList<>();
+    for (Script it : scripts) {
+      if (it.writing() != null) {
+        next.add(appended(it.writing(), hazards).with(it.with(it.current(), null)));
+      } else if (it.current() != null) {
+        next.add(step(it, it.current(), point));
+      } else if (it.running()) {
+        next.add(with(begin(it, point)));
+      }
+    }
+    if (pending != null) {
+      next.add(sending(null).appended(pending, hazards));
+    } else if (!point.closed()) {
+      point
+          .gather()
+          .ifPresent(it -> decisions(it, hazards).forEach(record -> next.add(sending(record))));
+    }
+    next.removeIf(this::equals);
+    return next;
+  }
+
+  /** Returns the states that may or may not follow. The canceling process can be killed, too. */
+  List<JobWorld> accidents(Set<Hazard> hazards) {
+    List<JobWorld> next = new ArrayList<>();
+    for (Script it : scripts) {
+      if (it.call() == Script.DEAD) {
+        next.add(with(it.at(0)));
+      } else if (it.running() && crashes > 0) {
+        next.add(
+            new JobWorld(journal, canceled, scripts, pending, told, crashes - 1)
+                .with(it.at(Script.DEAD)));
+      }
+    }
+    if (hazards.contains(Hazard.CANCEL) && !canceled) {
+      next.add(new JobWorld(journal, true, scripts, pending, told, crashes));
+    } else if (canceled && pending == null) {
+      fold().open().ifPresent(open -> next.add(sending(abort(open))));
+    }
+    return next;
+  }
+
+  /** Checks the job (JOB-5). Each result names its call, so that all results differ. */
+  private Script begin(Script script, SyncPoint point) {
+    Operation<?> call = script.calls().get(script.call());
+    if (call instanceof DeliverOperation it && it.content().isPresent()) {
+      Content own = new Content(SyncRecordCodec.payload("w", script.callId()), 1, Optional.empty());
+      boolean fails = it.content().get().failure().isPresent();
+      return script.with(
+          fails ? call : DeliverOperation.of(it.worker(), it.scope(), Optional.of(own)), null);
+    }
+    if (call instanceof ReopenOperation it && !hasWaitingLead()) {
+      call = ReopenOperation.of(it.actor(), it.partial(), point.gather().map(Gather::lastOp));
+    }
+    return canceled ? script.at(script.calls().size()) : script.with(call, null);
+  }
+
+  private boolean hasWaitingLead() {
+    return scripts.stream()
+        .anyMatch(it -> it.current() instanceof LeadOperation lead && lead.written().isPresent());
+  }
+
+  private <T> JobWorld step(Script script, Operation<T> operation, SyncPoint point) {
+    String op = "%s.%d.%s".formatted(script.callId(), point.nextNumber(), point.open().isPresent());
+    Step<T> step = operation.next(point, NOW, op);
+    if (step instanceof Step.Append<T> append) {
+      return with(script.with(append.then(), append.record()));
+    }
+    if (step instanceof Step.Wait<T> wait) {
+      return with(script.with(wait.then(), null));
+    }
+    Object result = ((Step.Done<T>) step).result();
+    Set<Told> more = new HashSet<>(told);
+    if (operation instanceof LeadOperation lead) {
+      SyncResult got =
+          ((Answer) ((Optional<?>) result).orElseThrow()).gather().result().orElseThrow();
+      more.add(
+          new Told(lead.written(), got.generation(), got.outcome(), Map.copyOf(got.payloads())));
+    }
+    // The delivery is the call after the start (JOB-6).
+    boolean skipsWork =
+        operation instanceof DeliverOperation it
+            && it.content().isEmpty()
+            && ((Receipt) result).status() != Status.RECORDED;
+    return new JobWorld(journal, canceled, scripts, pending, more, crashes)
+        .with(script.at(script.call() + (skipsWork ? 2 : 1)));
+  }
+
+  /** Returns what a lead's monitors or the cleanup would write now. */
+  private List<SyncRecord> decisions(Gather gather, Set<Hazard> hazards) {
+    List<SyncRecord> records = new ArrayList<>();
+    if (hazards.contains(Hazard.DEADLINE)) {
+      gather
+          .deadlines()
+          .forEach(it -> records.add(gather.endAtDeadline(it, "timeout" + gather.number(), NOW)));
+    }
+    if (hazards.contains(Hazard.EXPIRY) && (canceled || gather.collected())) {
+      fold().closing(false, any -> true, "removed", NOW).ifPresent(records::add);
+    }
+    if (!gather.open() || gather.plan().isEmpty() || !hasWaitingLead()) {
+      return records;
+    }
+    for (Deliver failure : gather.awaitedRetries()) {
+      records.add(new GiveUp("giveup." + failure.op(), failure.agent(), failure.op(), NOW));
+    }
+    for (Script it : scripts) {
+      if (hazards.contains(Hazard.LOSS)
+          && it.call() == Script.DEAD
+          && gather.missing().contains(it.name())) {
+        Optional<String> start = gather.startOf(it.name());
+        records.add(
+            new Lose(
+                "lose." + gather.number() + it.callId(),
+                gather.number(),
+                it.name(),
+                start,
+                gather.nonce(),
+                NOW));
+      }
+    }
+    if (canceled && !hazards.contains(Hazard.LEADS_IGNORE_THE_CANCELLATION)) {
+      records.add(abort(gather));
+    }
+    return records;
+  }
+
+  private static Abort abort(Generation open) {
+    return new Abort(
+        "abort" + open.number(), open.number(), open.nonce(), "operator", Optional.empty(), NOW);
+  }
+
+  private JobWorld appended(SyncRecord record, Set<Hazard> hazards) {
+    SyncPoint point = fold();
+    if (point.closed()) {
+      return this;
+    }
+    List<SyncRecord> longer = new ArrayList<>(journal);
+    longer.add(point.gather().map(newest -> naive(record, newest, hazards)).orElse(record));
+    return new JobWorld(longer, canceled, scripts, pending, told, crashes);
+  }
+
+  /** Returns a record as it would be understood if it did not say what it is about. */
+  private static SyncRecord naive(SyncRecord record, Gather newest, Set<Hazard> hazards) {
+    if (record instanceof Lose it && hazards.contains(Hazard.LOSS_NAMES_NO_ATTEMPT)) {
+      return new Lose(it.op(), newest.number(), it.agent(), it.start(), it.reason(), NOW);
+    }
+    if (record instanceof Collect it && hazards.contains(Hazard.COLLECT_NAMES_NO_ATTEMPT)) {
+      return new Collect(it.op(), newest.number(), it.agent(), NOW);
+    }
+    if (record instanceof GiveUp it && hazards.contains(Hazard.GIVE_UP_NAMES_NO_FAILURE)) {
+      String failure = newest.awaitedRetries().stream().map(Deliver::op).findFirst().orElse("");
+      return new GiveUp(it.op(), it.agent(), failure, NOW);
+    }
+    return record;
+  }
+
+  private JobWorld sending(SyncRecord record) {
+    return new JobWorld(journal, canceled, scripts, record, told, crashes);
+  }
+
+  private JobWorld with(Script changed) {
+    List<Script> all =
+        scripts.stream().map(it -> it.name().equals(changed.name()) ? changed : it).toList();
+    return new JobWorld(journal, canceled, all, pending, told, crashes);
+  }
+}
