@@ -21,8 +21,8 @@ class GatherCheckerTest {
     deliver("g", "a", "a2", ALREADY_DELIVERED);
     deliver("g", "b", "failure-2", RECORDED);
     deliver("g", "b", "b1", LATE);
-    outcome("g one ABORTED a=a1 b=FAILED ");
-    outcome("g two ABORTED a=a1 b=FAILED ");
+    outcome("g one 1 ABORTED a=a1 b=FAILED ");
+    outcome("g two 1 ABORTED a=a1 b=FAILED ");
 
     assertThat(violations()).isEmpty();
   }
@@ -31,7 +31,7 @@ class GatherCheckerTest {
   void aDeliveryWithoutAReceiptMayCountOrNot() {
     log.take("gather deliver g a a1");
     log.take("gather deliver g b b1");
-    outcome("g lead AGENT_LOST a=a1 b=LOST ");
+    outcome("g lead 1 AGENT_LOST a=a1 b=LOST ");
 
     assertThat(violations()).isEmpty();
   }
@@ -39,7 +39,7 @@ class GatherCheckerTest {
   @Test
   void aRecordedResultThatTheLeadDidNotGetIsLost() {
     deliver("g", "a", "a1", RECORDED);
-    outcome("g lead TIMED_OUT  a=MISSING,b=MISSING ");
+    outcome("g lead 1 TIMED_OUT  a=MISSING,b=MISSING ");
 
     assertOnly("lost");
   }
@@ -55,7 +55,7 @@ class GatherCheckerTest {
   void aRecordedResultThatWasReplacedIsLost() {
     deliver("g", "a", "a1", RECORDED);
     log.take("gather deliver g a a2");
-    outcome("g lead FORCED a=a2 b=MISSING ");
+    outcome("g lead 1 FORCED a=a2 b=MISSING ");
 
     assertOnly("lost");
   }
@@ -63,7 +63,7 @@ class GatherCheckerTest {
   @Test
   void aRecordedFailureThatTheLeadDidNotGetIsLost() {
     deliver("g", "a", "failure-1", RECORDED);
-    outcome("g lead TIMED_OUT  a=MISSING,b=MISSING ");
+    outcome("g lead 1 TIMED_OUT  a=MISSING,b=MISSING ");
 
     assertOnly("lost");
   }
@@ -71,7 +71,7 @@ class GatherCheckerTest {
   @Test
   void anEarlierResultThatWasPromisedButIsAbsentIsLost() {
     deliver("g", "a", "a2", ALREADY_DELIVERED);
-    outcome("g lead TIMED_OUT  a=MISSING,b=MISSING ");
+    outcome("g lead 1 TIMED_OUT  a=MISSING,b=MISSING ");
 
     assertOnly("lost");
   }
@@ -79,11 +79,11 @@ class GatherCheckerTest {
   @Test
   void aResultMayBeUnexpectedOnlyIfOthersHaveAllPlaces() {
     deliver("full", "c", "c1", RECORDED);
-    outcome("full lead TIMED_OUT  a=MISSING,b=MISSING c");
+    outcome("full lead 1 TIMED_OUT  a=MISSING,b=MISSING c");
     assertThat(violations()).isEmpty();
 
     deliver("g", "c", "c2", RECORDED);
-    outcome("g lead TIMED_OUT  a=MISSING c");
+    outcome("g lead 1 TIMED_OUT  a=MISSING c");
     assertOnly("lost");
   }
 
@@ -91,7 +91,7 @@ class GatherCheckerTest {
   void twoRecordedResultsOfOneWorkerAreCountedTwice() {
     deliver("g", "a", "a1", RECORDED);
     deliver("g", "a", "a2", RECORDED);
-    outcome("g lead FORCED a=a1 b=MISSING ");
+    outcome("g lead 1 FORCED a=a1 b=MISSING ");
 
     assertThat(violations()).anyMatch(it -> it.startsWith("counted twice:"));
   }
@@ -99,7 +99,7 @@ class GatherCheckerTest {
   @Test
   void aResultUnderTwoNamesIsCountedTwice() {
     deliver("g", "a", "a1", RECORDED);
-    outcome("g lead COMPLETED a=a1,b=a1  ");
+    outcome("g lead 1 COMPLETED a=a1,b=a1  ");
 
     assertOnly("counted twice");
   }
@@ -107,7 +107,7 @@ class GatherCheckerTest {
   @Test
   void aWorkerWithAResultAndAFailureIsCountedTwice() {
     deliver("g", "a", "a1", RECORDED);
-    outcome("g lead ABORTED a=a1 a=FAILED ");
+    outcome("g lead 1 ABORTED a=a1 a=FAILED ");
 
     assertOnly("counted twice");
   }
@@ -115,7 +115,7 @@ class GatherCheckerTest {
   @Test
   void aResultThatDiffersAtItsEndIsChanged() {
     log.take("gather deliver g a " + GatherChecker.digest("a1 xxx"));
-    outcome("g lead FORCED a=" + GatherChecker.digest("a1 xx") + " b=MISSING ");
+    outcome("g lead 1 FORCED a=" + GatherChecker.digest("a1 xx") + " b=MISSING ");
 
     assertOnly("changed");
   }
@@ -123,15 +123,33 @@ class GatherCheckerTest {
   @Test
   void aLateResultInTheNextJobIsCountedForAnotherGather() {
     deliver("g", "a", "a1", LATE);
-    outcome("next lead FORCED a=a1 b=MISSING ");
+    outcome("next lead 1 FORCED a=a1 b=MISSING ");
 
     assertOnly("counted for another gather");
   }
 
   @Test
+  void aLateResultCountsInTheNextAttempt() {
+    deliver("g", "a", "a1", LATE);
+    outcome("g lead 1 TIMED_OUT  a=MISSING,b=MISSING ");
+    outcome("g lead 2 FORCED a=a1 b=MISSING ");
+
+    assertThat(violations()).isEmpty();
+  }
+
+  @Test
+  void aResultThatIsNotInTheNextAttemptIsLost() {
+    log.take("gather deliver g a a1");
+    outcome("g lead 1 TIMED_OUT a=a1 b=MISSING ");
+    outcome("g lead 2 TIMED_OUT  a=MISSING,b=MISSING ");
+
+    assertOnly("lost by reopening");
+  }
+
+  @Test
   void aLateResultMustNotCount() {
     deliver("g", "a", "a1", LATE);
-    outcome("g lead FORCED a=a1 b=MISSING ");
+    outcome("g lead 1 FORCED a=a1 b=MISSING ");
 
     assertOnly("counted against its receipt");
   }
@@ -139,10 +157,10 @@ class GatherCheckerTest {
   @Test
   void leadsMustAgreeOnTheOutcomeTheResultsAndTheFailures() {
     deliver("g", "a", "a1", RECORDED);
-    outcome("g first FORCED a=a1 b=MISSING ");
-    outcome("g outcome TIMED_OUT a=a1 b=MISSING ");
-    outcome("g results FORCED a=a2 b=MISSING ");
-    outcome("g failures FORCED a=a1 b=LOST ");
+    outcome("g first 1 FORCED a=a1 b=MISSING ");
+    outcome("g outcome 1 TIMED_OUT a=a1 b=MISSING ");
+    outcome("g results 1 FORCED a=a2 b=MISSING ");
+    outcome("g failures 1 FORCED a=a1 b=LOST ");
 
     assertThat(violations()).hasSize(3).allMatch(it -> it.startsWith("leads disagree:"));
   }

@@ -16,7 +16,12 @@ final class GatherAudit {
   private GatherAudit() {}
 
   static List<String> violations(AgentSynchronizer sync, List<GatherLog> logs) {
-    List<Attempt> attempts = logs.stream().flatMap(log -> log.attempts().stream()).toList();
+    // In a job, a retry or a reopening takes a failure back, so only results must last.
+    List<Attempt> attempts =
+        logs.stream()
+            .flatMap(log -> log.attempts().stream())
+            .filter(it -> !it.isFailure() || !TortureJob.named(it.gather()).isJob())
+            .toList();
     List<Outcome> outcomes = new ArrayList<>();
     logs.forEach(log -> outcomes.addAll(log.outcomes()));
     attempts.stream()

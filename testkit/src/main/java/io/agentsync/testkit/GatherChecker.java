@@ -6,6 +6,7 @@ import io.agentsync.model.SyncOutcome;
 import io.agentsync.model.WorkerFailure.Kind;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -16,8 +17,8 @@ import java.util.TreeMap;
 
 /**
  * Compares what workers delivered with what leads received. No result may be lost, changed, counted
- * twice or counted for another gather, and all leads must agree (G-2 to G-8). It uses only what the
- * agents saw, so that it shares no mistake with the code that reads the journals.
+ * twice or counted for another gather, and all leads must agree (G-2 to G-8, JOB-4). It uses only
+ * what the agents saw, so that it shares no mistake with the code that reads the journals.
  */
 final class GatherChecker {
 
@@ -50,6 +51,7 @@ final class GatherChecker {
   record Outcome(
       String gather,
       String lead,
+      long generation,
       SyncOutcome outcome,
       Map<String, String> results,
       Map<String, String> failures,
@@ -61,13 +63,34 @@ final class GatherChecker {
       Map<String, String> failures = new TreeMap<>();
       found.failures().forEach((worker, failure) -> failures.put(worker, failure.kind().name()));
       return new Outcome(
-          gather, lead, found.result().outcome(), results, failures, found.status().unexpected());
+          gather,
+          lead,
+          found.result().generation(),
+          found.result().outcome(),
+          results,
+          failures,
+          found.status().unexpected());
+    }
+
+    /** An attempt without a lead may have had results that this one's lead does not ask for. */
+    boolean carriesOver(Outcome earlier) {
+      return earlier.results.entrySet().stream()
+          .allMatch(
+              it ->
+                  it.getValue().equals(results.get(it.getKey()))
+                      || unexpected.contains(it.getKey()));
     }
 
     boolean agreesWith(Outcome other) {
       return equals(
           new Outcome(
-              gather, lead, other.outcome, other.results, other.failures, other.unexpected));
+              gather,
+              lead,
+              generation,
+              other.outcome,
+              other.results,
+              other.failures,
+              other.unexpected));
     }
   }
 
@@ -95,18 +118,22 @@ final class GatherChecker {
       int size, Collection<Attempt> attempts, Collection<Outcome> outcomes) {
     GatherChecker checker = new GatherChecker(size);
     attempts.forEach(attempt -> checker.attempts.put(attempt.content(), attempt));
-    outcomes.forEach(checker::check);
+    outcomes.stream().sorted(Comparator.comparingLong(Outcome::generation)).forEach(checker::check);
     attempts.forEach(checker::checkNotLost);
     checker.checkOneSuccessEach(attempts);
     return checker.violations;
   }
 
   private void check(Outcome outcome) {
-    Outcome first = outcomes.putIfAbsent(outcome.gather(), outcome);
-    if (first == null) {
+    Outcome previous = outcomes.put(outcome.gather(), outcome);
+    if (previous == null || previous.generation() < outcome.generation()) {
       outcome.results().forEach((worker, result) -> checkOrigin(outcome, worker, result));
-    } else if (!first.agreesWith(outcome)) {
-      violations.add("leads disagree: %s, but %s".formatted(first, outcome));
+    } else if (!previous.agreesWith(outcome)) {
+      violations.add("leads disagree: %s, but %s".formatted(previous, outcome));
+      return;
+    }
+    if (previous != null && !outcome.carriesOver(previous)) {
+      violations.add("lost by reopening: %s, but then %s".formatted(previous, outcome));
     }
   }
 
@@ -118,9 +145,15 @@ final class GatherChecker {
       violations.add("counted for another gather: %s in %s".formatted(origin, outcome));
     } else if (!origin.worker().equals(worker) || outcome.failures().containsKey(worker)) {
       violations.add("counted twice: %s in %s".formatted(origin, outcome));
-    } else if (origin.receipt().isPresent() && !origin.got(Status.RECORDED)) {
+    } else if (origin.receipt().isPresent()
+        && !origin.got(Status.RECORDED)
+        && !mayBeCarriedOver(origin, outcome)) {
       violations.add("counted against its receipt: %s in %s".formatted(origin, outcome));
     }
+  }
+
+  private static boolean mayBeCarriedOver(Attempt origin, Outcome outcome) {
+    return outcome.generation() > 1 && (origin.got(Status.LATE) || origin.got(Status.UNEXPECTED));
   }
 
   private void checkNotLost(Attempt attempt) {

@@ -24,7 +24,7 @@ import java.util.stream.Stream;
  * gather deliver JOB WORKER CONTENT
  * gather receipt CONTENT STATUS
  * gather lead JOB LEAD
- * gather outcome JOB LEAD OUTCOME WORKER=RESULT,... WORKER=FAILURE,... UNEXPECTED,...
+ * gather outcome JOB LEAD GENERATION OUTCOME WORKER=RESULT,... WORKER=FAILURE,... UNEXPECTED,...
  * gather left JOB LEAD
  * }</pre>
  */
@@ -75,10 +75,11 @@ final class GatherLog {
               new Outcome(
                   words[2],
                   words[3],
-                  SyncOutcome.valueOf(words[4]),
-                  map(words[5]),
+                  Long.parseLong(words[4]),
+                  SyncOutcome.valueOf(words[5]),
                   map(words[6]),
-                  items(words[7]).collect(Collectors.toSet())));
+                  map(words[7]),
+                  items(words[8]).collect(Collectors.toSet())));
       default -> throw new IllegalArgumentException("The log has an unknown line: " + line);
     }
   }
@@ -89,6 +90,7 @@ final class GatherLog {
         " ",
         it.gather(),
         it.lead(),
+        String.valueOf(it.generation()),
         it.outcome().name(),
         word(it.results()),
         word(it.failures()),

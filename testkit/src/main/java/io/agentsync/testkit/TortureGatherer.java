@@ -3,12 +3,14 @@ package io.agentsync.testkit;
 import io.agentsync.Agent;
 import io.agentsync.AgentSynchronizer;
 import io.agentsync.Gathering;
+import io.agentsync.SyncJob;
 import io.agentsync.model.AgentConflictException;
 import io.agentsync.model.AgentSyncException;
 import io.agentsync.model.Delivery;
 import io.agentsync.model.Gathered;
 import io.agentsync.model.InvalidRequestException;
 import io.agentsync.model.StoreBusyException;
+import io.agentsync.model.StoreException;
 import io.agentsync.model.UnknownSyncPointException;
 import io.agentsync.model.WorkerFailure;
 import io.agentsync.testkit.GatherChecker.Outcome;
@@ -148,6 +150,9 @@ final class TortureGatherer {
       if (oneIn(3)) {
         view.cleanupSyncPoint(job.id());
       }
+      if (job.isJob()) {
+        reopenOrCancel(view.job(job.toString()), job.id());
+      }
       if (job.inRun() && oneIn(2)) {
         logOutcome(job, lead, job.gathering(view, lead).awaitOutcome());
       }
@@ -163,7 +168,27 @@ final class TortureGatherer {
     }
   }
 
+  private void reopenOrCancel(SyncJob job, String gatherId) {
+    if (oneIn(6)) {
+      job.cancel();
+      return;
+    }
+    try {
+      job.reopen(gatherId);
+    } catch (StoreException e) {
+      throw e;
+    } catch (AgentSyncException refused) {
+      if (!job.isCanceled()) {
+        throw refused;
+      }
+    }
+  }
+
   private void logOutcome(TortureJob job, String lead, Gathered<String> gathered) {
+    if (gathered.canceled()) {
+      // The call may have been refused, and then has the outcome of no attempt.
+      return;
+    }
     log("outcome", GatherLog.words(Outcome.of(job.toString(), lead, gathered)));
   }
 

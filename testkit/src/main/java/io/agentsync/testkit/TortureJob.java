@@ -27,7 +27,12 @@ record TortureJob(Series series, long number) {
     /** Two of the named workers are enough. */
     NAMED(2, 3),
     /** The leads give only the number of workers, two of which are enough. */
-    COUNTED(4, 0);
+    COUNTED(4, 0),
+    /**
+     * Real jobs, which all use the same names. They end early or await retries, and are reopened or
+     * canceled.
+     */
+    JOB(1, 3);
 
     private final int lead;
     private final int otherLead;
@@ -67,7 +72,11 @@ record TortureJob(Series series, long number) {
   }
 
   boolean inRun() {
-    return series == Series.RUN;
+    return series == Series.RUN || isJob();
+  }
+
+  boolean isJob() {
+    return series == Series.JOB;
   }
 
   String id() {
@@ -75,12 +84,17 @@ record TortureJob(Series series, long number) {
   }
 
   AgentSynchronizer view(AgentSynchronizer outsideRuns) {
+    if (isJob()) {
+      return outsideRuns.job(toString()).synchronizer();
+    }
     return inRun() ? outsideRuns.inRun(toString()) : outsideRuns;
   }
 
   /** Names are used again, but not so soon that a restart would hide every death. */
   String worker(int process) {
-    return "worker-%s-%d-%d".formatted(series, process, Math.floorMod(number, 3));
+    return isJob()
+        ? "worker-" + process
+        : "worker-%s-%d-%d".formatted(series, process, Math.floorMod(number, 3));
   }
 
   Gathering<String> gathering(AgentSynchronizer view, String lead) {
@@ -98,6 +112,12 @@ record TortureJob(Series series, long number) {
       case RUN -> gathering.from(workers);
       case NAMED -> gathering.from(workers).atLeast(2);
       case COUNTED -> gathering.expect(SIZE).atLeast(2);
+      case JOB ->
+          switch (Math.floorMod(number, 3)) {
+            case 0 -> gathering.from(workers).failFast();
+            case 1 -> gathering.from(workers).quorum(3);
+            default -> gathering.from(workers).retryGrace(Duration.ofMillis(300));
+          };
     };
   }
 
