@@ -99,7 +99,7 @@ class JobExplorationTest {
 
   @Test
   void job05_cancelingRacesWithARetry_reopening_andTheCleanup() {
-    assertThat(explore(0, Set.of(CANCEL, EXPIRY), RETRYING, leading(LEAD), OPERATOR)).isEmpty();
+    assertThat(explore(0, Set.of(CANCEL, EXPIRY), RETRYING, leading(LEAD, REOPEN))).isEmpty();
   }
 
   @Test

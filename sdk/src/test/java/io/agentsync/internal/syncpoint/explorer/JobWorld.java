@@ -125,7 +125,9 @@ record JobWorld(
       }
     }
     if (pending != null) {
-      next.add(sending(null).appended(pending, hazards));
+      JobWorld written = sending(null).appended(pending, hazards);
+      // Leaving out the records that have no effect saves most states.
+      next.add(trace(written.fold()).equals(trace(point)) ? sending(null) : written);
     } else if (!point.closed()) {
       point
           .gather()
@@ -237,6 +239,11 @@ record JobWorld(
       records.add(abort(gather));
     }
     return records;
+  }
+
+  private static List<Object> trace(SyncPoint point) {
+    Gather newest = point.gather().orElseThrow();
+    return List.of(point.closed(), newest.open(), newest.lastOp());
   }
 
   private static Abort abort(Generation open) {
