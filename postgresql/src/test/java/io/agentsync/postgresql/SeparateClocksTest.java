@@ -40,6 +40,8 @@ class SeparateClocksTest {
 
   @Test
   void sp12_anArrivalDoesNotCompleteAnOverdueGeneration() {
+    // Otherwise, this call would end the generation itself if its append were slow.
+    asleep.set(System.nanoTime());
     fast.arrive("p", "a", TEAM, within(Duration.ofMillis(100)));
     soon(
         () ->
