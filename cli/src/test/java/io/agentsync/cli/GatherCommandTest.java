@@ -229,7 +229,7 @@ class GatherCommandTest {
     Ran ran = run("gather job --agent lead --from a");
 
     assertThat(ran.code()).isEqualTo(2);
-    assertThat(ran.err()).contains("AGENT_SYNC_RUN", "sync-diag wait job");
+    assertThat(ran.err()).contains("AGENT_SYNC_JOB", "sync-diag wait job");
   }
 
   @Test

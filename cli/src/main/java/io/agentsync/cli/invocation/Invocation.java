@@ -243,11 +243,6 @@ public final class Invocation {
             here ? ". To use the store in this directory, add --store " + USUAL_NAME : "");
   }
 
-  /** Opens one run of the store, whichever run the user named. */
-  public AgentSynchronizer openRun(String run) {
-    return builder().run(run).build();
-  }
-
   /**
    * Opens the store for a coding agent, which by default is the repository's store even if it does
    * not exist yet. From then on, suggested commands name the store, because people may run them in
@@ -351,11 +346,6 @@ public final class Invocation {
   /** Returns the job or run that the user named. */
   public Scope scope() {
     return options.scope(console);
-  }
-
-  /** Returns the name of the run, or the ID of the job, that the user named. */
-  public Optional<String> run() {
-    return scope().run();
   }
 
   /** Returns the option or variable that named the job or run. */

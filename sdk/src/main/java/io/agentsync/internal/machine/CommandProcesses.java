@@ -11,7 +11,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 
 /**
@@ -92,8 +96,21 @@ public final class CommandProcesses {
     while ((command.isAlive() || !members.isEmpty())
         && Duration.ofNanos(System.nanoTime() - began).compareTo(limit) < 0) {
       members.values().forEach(action);
-      Thread.sleep(POLL_MILLIS);
+      awaitAnExit(command);
       search(command);
+    }
+  }
+
+  /** Waits briefly for the end of one process, because the others may be forking meanwhile. */
+  private void awaitAnExit(Process command) throws InterruptedException {
+    Optional<ProcessHandle> first =
+        members.keySet().stream().findFirst().flatMap(ProcessHandle::of);
+    CompletableFuture<?> exit =
+        command.isAlive() || first.isEmpty() ? command.onExit() : first.get().onExit();
+    try {
+      exit.get(POLL_MILLIS, TimeUnit.MILLISECONDS);
+    } catch (TimeoutException | ExecutionException e) {
+      // The next reading shows what is left.
     }
   }
 
