@@ -46,6 +46,17 @@ record DirectoryLayout(Path root) {
     return checked(base(space), space.kind());
   }
 
+  /**
+   * Rules a space out with one listing, because trying its missing directories is slow in thousands
+   * of jobs.
+   */
+  boolean isAbsentFromItsRun(Space space) {
+    List<String> places = List.of(space.kind(), "tombstones", "history");
+    return space.run().isPresent()
+        && StateFiles.list(base(space)).stream()
+            .noneMatch(entry -> places.stream().anyMatch(entry::endsWith));
+  }
+
   Path journal(JournalName name) {
     return journalIn(space(name.space()), name);
   }

@@ -255,6 +255,9 @@ final class DirectoryStore implements JournalStore, StoreCheckup {
   /** Includes a space that cannot be listed: listing it reports the reason. */
   private boolean holdsAnything(Space space) {
     try {
+      if (layout.isAbsentFromItsRun(space)) {
+        return false;
+      }
       return StateFiles.holds(
               layout.space(space), file -> DirectoryLayout.journalIn(space, file).isPresent())
           || !archived(space).isEmpty()
