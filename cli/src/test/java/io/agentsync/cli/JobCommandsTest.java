@@ -62,6 +62,15 @@ class JobCommandsTest {
     assertThat(store).isEmptyDirectory();
   }
 
+  @Test
+  void aCleanupCountsAJobAsOneItem() {
+    run("deliver g --agent a");
+    run("deliver h --agent a");
+    run("cancel");
+
+    assertThat(run("cleanup").out()).contains("Removed 1 job").doesNotContain("sync point");
+  }
+
   @ParameterizedTest
   @ValueSource(strings = {"cancel", "reopen", "abort g", "cleanup"})
   void anUnknownJobExitsWith3_andChangesNothing(String call) {

@@ -1,6 +1,7 @@
 package io.agentsync.model;
 
 import java.util.List;
+import java.util.Optional;
 
 /**
  * The result of a cleanup or of a dry run.
@@ -59,5 +60,21 @@ public record CleanupReport(
    * @param id the item's ID or name
    * @param reason why the item was removed or kept
    */
-  public record Item(Kind kind, String id, String reason) {}
+  public record Item(Kind kind, String id, String reason) {
+    /** No name contains a space, so no other item's ID begins like this. */
+    private static final String JOB = "job ";
+
+    /**
+     * Returns the item for a whole job: a {@code SYNC_POINT} while it is current, and a {@code
+     * LEFTOVER} in the history.
+     */
+    public static Item ofJob(Kind kind, String job, String reason) {
+      return new Item(kind, JOB + job, reason);
+    }
+
+    /** Returns the ID of the job, if this item is a whole job. */
+    public Optional<String> job() {
+      return id.startsWith(JOB) ? Optional.of(id.substring(JOB.length())) : Optional.empty();
+    }
+  }
 }

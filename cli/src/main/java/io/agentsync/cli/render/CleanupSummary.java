@@ -10,8 +10,11 @@ import io.agentsync.model.CleanupReport.Item;
 import io.agentsync.model.CleanupReport.Kind;
 import io.agentsync.model.text.Phrases;
 import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.stream.Stream;
+import java.util.Map;
+import java.util.stream.Collectors;
 
 /** What a cleanup removed, or would remove. */
 public record CleanupSummary(String store, CleanupReport cleanup) implements Report {
@@ -66,39 +69,45 @@ public record CleanupSummary(String store, CleanupReport cleanup) implements Rep
 
   private static void rows(Table table, String action, List<Item> items) {
     if (items.size() > BusyStore.MOST_LISTED) {
-      Stream.of(Kind.values()).forEach(kind -> examples(table, action, items, kind));
+      byNoun(items).forEach((noun, its) -> examples(table, action, its, noun));
     } else {
       items.forEach(item -> row(table, action, item));
     }
   }
 
   /** Adds the first items of a kind, and one row that counts the others. */
-  private static void examples(Table table, String action, List<Item> all, Kind kind) {
-    List<Item> items = all.stream().filter(item -> item.kind() == kind).toList();
+  private static void examples(Table table, String action, List<Item> items, String noun) {
     items.stream().limit(EXAMPLES).forEach(item -> row(table, action, item));
     if (items.size() > EXAMPLES) {
-      row(table, action, new Item(kind, "and %d more".formatted(items.size() - EXAMPLES), ""));
+      row(table, action, noun, "and %d more".formatted(items.size() - EXAMPLES), "");
     }
   }
 
   private String sentence() {
-    String all =
-        count(Kind.SYNC_POINT, true) + count(Kind.AGENT, false) + count(Kind.LEFTOVER, false);
+    List<String> counts = new ArrayList<>();
+    if (cleanup.removed().stream().noneMatch(item -> item.kind() == Kind.SYNC_POINT)) {
+      counts.add("0 sync points");
+    }
+    byNoun(cleanup.removed())
+        .forEach((noun, items) -> counts.add(Phrases.count(items.size(), noun)));
     return (cleanup.dryRun() ? "Would remove" : "Removed")
         + " "
-        + all
+        + String.join(", ", counts)
         + (cleanup.skipped().isEmpty() ? "" : "; skipped " + cleanup.skipped().size());
   }
 
-  private String count(Kind kind, boolean first) {
-    long number = cleanup.removed().stream().filter(item -> item.kind() == kind).count();
-    return first
-        ? Phrases.count(number, noun(kind))
-        : number == 0 ? "" : ", " + Phrases.count(number, noun(kind));
+  private static Map<String, List<Item>> byNoun(List<Item> items) {
+    return items.stream()
+        .sorted(Comparator.comparing(Item::kind))
+        .collect(
+            Collectors.groupingBy(CleanupSummary::noun, LinkedHashMap::new, Collectors.toList()));
   }
 
-  private static String noun(Kind kind) {
-    return kind == Kind.SYNC_POINT ? "sync point" : kind.label();
+  private static String noun(Item item) {
+    if (item.job().isPresent()) {
+      return item.kind() == Kind.SYNC_POINT ? "job" : "past job";
+    }
+    return item.kind() == Kind.SYNC_POINT ? "sync point" : item.kind().label();
   }
 
   private String removing() {
@@ -106,11 +115,12 @@ public record CleanupSummary(String store, CleanupReport cleanup) implements Rep
   }
 
   private static void row(Table table, String action, Item item) {
+    row(table, action, noun(item), item.job().orElse(item.id()), item.reason());
+  }
+
+  private static void row(Table table, String action, String noun, String id, String reason) {
     table.row(
-        Table.cell(action),
-        Table.cell(noun(item.kind())),
-        Table.shortened(Tone.STRONG, item.id()),
-        Table.cell(item.reason()));
+        Table.cell(action), Table.cell(noun), Table.shortened(Tone.STRONG, id), Table.cell(reason));
   }
 
   private static String plain(String action, Item item) {

@@ -314,7 +314,7 @@ public record SyncReport(
       return style.paint(Tone.WAITING, (style.unicode() ? "◐" : "~") + " still open");
     }
     if (canceled()) {
-      return style.paint(Tone.MUTED, "- canceled");
+      return style.paint(Tone.MUTED, (style.unicode() ? "○" : "-") + " CANCELED");
     }
     return success()
         ? style.paint(Tone.GOOD, (style.unicode() ? "✓ " : "+ ") + outcome.get())

@@ -109,7 +109,7 @@ final class JobCleanup {
     Map<String, Past> expired = past.expired(historyAge, selected, log.warnings::add);
     for (List<String> group : JobContents.groups(expired.keySet())) {
       for (String job : expire(group, expired, past)) {
-        log.removed(Kind.LEFTOVER, "job " + job, "older than " + Durations.format(historyAge));
+        log.removedJob(Kind.LEFTOVER, job, "older than " + Durations.format(historyAge));
         removed.add(job);
       }
     }
@@ -143,7 +143,7 @@ final class JobCleanup {
       unlist(jobs.stream().filter(it -> reasons.containsKey(it.id())).toList(), past);
     }
     reasons.keySet().removeIf(job -> !past.contains(job));
-    reasons.forEach((job, reason) -> log.removed(Kind.SYNC_POINT, "job " + job, reason));
+    reasons.forEach((job, reason) -> log.removedJob(Kind.SYNC_POINT, job, reason));
   }
 
   private void keep(JobContents job) {

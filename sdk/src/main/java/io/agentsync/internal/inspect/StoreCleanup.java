@@ -440,8 +440,12 @@ public final class StoreCleanup {
       skipped.add(new Item(kind, id, reason));
     }
 
+    void removedJob(Kind kind, String job, String reason) {
+      removed.add(Item.ofJob(kind, job, reason));
+    }
+
     void skippedJob(String job, String reason) {
-      skipped(Kind.SYNC_POINT, "job " + job, reason);
+      skipped.add(Item.ofJob(Kind.SYNC_POINT, job, reason));
     }
 
     /**
