@@ -294,7 +294,7 @@ public final class StoreAdmin {
    * command, or a method for an in-memory store, which no other process can see.
    */
   public String adviceOn(String syncId) {
-    if (store.location().startsWith("memory://")) {
+    if (store.location().startsWith("memory:")) {
       return " For details, call diagnoseSyncIssues(\"%s\").".formatted(syncId);
     }
     String run = space.run().map(name -> " --" + scope().noun() + " " + name).orElse("");
