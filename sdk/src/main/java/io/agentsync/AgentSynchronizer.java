@@ -180,11 +180,7 @@ public final class AgentSynchronizer implements AutoCloseable {
     return in(Scope.ofRun(Optional.of(Names.require("run name", name))));
   }
 
-  /**
-   * Returns a view in a run or a job. This is only for {@code sync-diag}.
-   *
-   * @hidden
-   */
+  /** Returns a view in a run or a job. This is only for {@code sync-diag}. */
   @SuppressWarnings("exports")
   public AgentSynchronizer in(Scope scope) {
     return new AgentSynchronizer(shared, scope, true);

@@ -299,7 +299,7 @@ public final class FanOut<I extends @Nullable Object, T> {
     @Override
     public void prepare(Request request) {
       if (!isRunning()) {
-        Map<String, Agent.Task<?, ?>> tasks = new LinkedHashMap<>();
+        Map<String, FanOutWorker.Task> tasks = new LinkedHashMap<>();
         positions.forEach((name, index) -> tasks.put(name, me -> work(me, inputs.get(index))));
         team = Optional.of(job.register(request, tasks, executor));
       }

@@ -57,7 +57,7 @@ final class FanOutTeam implements Need {
   FanOutTeam(
       AgentSynchronizer synchronizer,
       String gatherId,
-      Map<String, Agent.Task<?, ?>> tasks,
+      Map<String, FanOutWorker.Task> tasks,
       Optional<Executor> executor) {
     this.executor = executor;
     this.starts = new WorkerStarts(synchronizer.gathers(), gatherId, this, tasks.size());

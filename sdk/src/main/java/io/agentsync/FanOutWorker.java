@@ -18,6 +18,11 @@ final class FanOutWorker {
 
   private static final Logger LOG = LoggerFactory.getLogger(FanOutWorker.class);
 
+  /** The work for one input. */
+  interface Task {
+    @Nullable Object call(Agent me) throws Exception;
+  }
+
   final String name;
   final AgentLease lease;
   final JoinedAgent joined;
@@ -30,7 +35,7 @@ final class FanOutWorker {
 
   private final AgentSynchronizer synchronizer;
   private final WorkerBlock block;
-  private final Agent.Task<?, ?> task;
+  private final Task task;
   private final AtomicBoolean taken = new AtomicBoolean();
   private volatile Optional<Throwable> thrown = Optional.empty();
   private volatile boolean interruptedByOthers;
@@ -43,7 +48,7 @@ final class FanOutWorker {
       String name,
       AgentLease lease,
       Need need,
-      Agent.Task<?, ?> task) {
+      Task task) {
     this.synchronizer = synchronizer;
     this.name = name;
     this.lease = lease;

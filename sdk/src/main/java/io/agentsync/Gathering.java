@@ -215,8 +215,6 @@ public final class Gathering<T> {
   /**
    * Like {@link #onResult}, with the results as they were written. This is only for {@code
    * sync-diag}.
-   *
-   * @hidden
    */
   @SuppressWarnings("exports")
   public Gathering<T> onStoredResult(BiConsumer<String, Optional<StoredPayload>> callback) {

@@ -72,7 +72,7 @@ final class InputDigest {
           OptionalDouble.class);
 
   private final Function<Object, String> instanceId;
-  private final Map<Object, Integer> ancestors = new IdentityHashMap<>();
+  private final IdentityHashMap<Object, Integer> ancestors = new IdentityHashMap<>();
   private int objects;
 
   private InputDigest(Function<Object, String> instanceId) {

@@ -41,9 +41,9 @@ final class JobFanOuts {
 
   /** Registers a lead with those of its workers that have work to do. */
   FanOutTeam register(
-      Request lead, Map<String, Agent.Task<?, ?>> tasks, Optional<Executor> executor) {
+      Request lead, Map<String, FanOutWorker.Task> tasks, Optional<Executor> executor) {
     attempts.refuseSecondRound(lead.id());
-    Map<String, Agent.Task<?, ?>> left = new LinkedHashMap<>(tasks);
+    Map<String, FanOutWorker.Task> left = new LinkedHashMap<>(tasks);
     GatherStatus known = view.admin().gather(lead.id()).map(GatherSnapshot::status).orElse(null);
     if (known != null && (!known.point().open() || hasOtherPlan(known, lead.plan()))) {
       left.clear();

@@ -2,9 +2,9 @@ package io.agentsync;
 
 import io.agentsync.admin.NewCauses;
 import io.agentsync.internal.thread.Threads;
-import io.agentsync.model.Cause;
 import io.agentsync.model.SyncResult;
 import io.agentsync.model.TimeSource;
+import io.agentsync.model.report.Explanation;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ScheduledFuture;
@@ -54,16 +54,16 @@ final class ListenerThread implements AutoCloseable, BiConsumer<String, SyncResu
     thread.execute(() -> notifyListeners(listener -> listener.onResult(agent, result)));
   }
 
-  void watchCauses(Supplier<List<Cause>> current, TimeSource time) {
+  void watchCauses(Supplier<List<Explanation>> current, TimeSource time) {
     ScheduledFuture<?> unused =
         thread.scheduleWithFixedDelay(
             () -> pollCauses(current, time), 0, PERIOD_SECONDS, TimeUnit.SECONDS);
   }
 
-  private void pollCauses(Supplier<List<Cause>> current, TimeSource time) {
+  private void pollCauses(Supplier<List<Explanation>> current, TimeSource time) {
     try {
-      for (Cause cause : causes.among(current.get(), time.now().wall())) {
-        notifyListeners(listener -> listener.onCause(cause));
+      for (Explanation news : causes.amongExplanations(current.get(), time.now().wall())) {
+        notifyListeners(listener -> listener.onCause(news.cause()));
       }
       failed = false;
     } catch (RuntimeException e) {

@@ -1,7 +1,7 @@
 package io.agentsync;
 
 import io.agentsync.admin.StoreAdmin;
-import io.agentsync.model.Cause;
+import io.agentsync.model.report.Explanation;
 import io.agentsync.model.text.Scope;
 import java.util.ArrayList;
 import java.util.List;
@@ -40,11 +40,11 @@ final class PolledRuns {
   }
 
   /** Reads the current causes from the store. */
-  List<Cause> causes() {
-    List<Cause> causes = new ArrayList<>(ownAdmin.survey().causes());
+  List<Explanation> causes() {
+    List<Explanation> causes = new ArrayList<>(ownAdmin.reports().survey().explanations());
     for (Scope run : List.copyOf(waits.keySet())) {
       waits.remove(run, 0);
-      causes.addAll(admins.apply(run).survey().causes());
+      causes.addAll(admins.apply(run).reports().survey().explanations());
     }
     return causes;
   }

@@ -20,8 +20,6 @@ public final class RunName {
   /**
    * Returns the given scope, or else the job named in the environment, or else its run. This is
    * only for {@code sync-diag}.
-   *
-   * @hidden
    */
   @SuppressWarnings("exports")
   public static Scope scope(Scope given, Map<String, String> environment) {

@@ -116,8 +116,6 @@ public final class Gathered<T> {
   /**
    * Like the other form, with the workers in the order of a fan-out's inputs. This is only for the
    * library.
-   *
-   * @hidden
    */
   public <U> Gathered<U> as(ResultType<U> type, List<String> inputOrder) {
     return new Gathered<>(result, status, Arguments.require("type", type), warnings, inputOrder);

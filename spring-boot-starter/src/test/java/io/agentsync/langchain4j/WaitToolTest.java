@@ -1,6 +1,5 @@
 package io.agentsync.langchain4j;
 
-import io.agentsync.SyncJob;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.langchain4j.agent.tool.ToolExecutionRequest;
@@ -13,6 +12,7 @@ import dev.langchain4j.model.chat.response.ChatResponse;
 import dev.langchain4j.service.AiServices;
 import io.agentsync.Agent;
 import io.agentsync.AgentSynchronizer;
+import io.agentsync.SyncJob;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
@@ -67,7 +67,7 @@ class WaitToolTest {
       AgentSynchronizer synchronizer, String name, String other, Duration timeout) {
     ChatModel model = new ToolCallingModel("done by " + name);
     try (SyncJob job = synchronizer.job("article-7");
-    Agent agent = job.agent(name).with(other).join()) {
+        Agent agent = job.agent(name).with(other).join()) {
       Assistant assistant =
           AiServices.builder(Assistant.class)
               .chatModel(model)

@@ -91,11 +91,6 @@ public final class Phrases {
         .collect(Collectors.joining(", "));
   }
 
-  /** Returns the name of a sync point, such as {@code build} or {@code build (run 7)}. */
-  public static String inRun(String syncId, Optional<String> run) {
-    return syncId + run.map(name -> " (run " + name + ")").orElse("");
-  }
-
   /** Returns the reason that an operator gave, or says that there is none. */
   public static String reason(Optional<String> reason) {
     return reason.orElse("no reason was given");
