@@ -249,7 +249,9 @@ public final class AgentLives {
           lived(observed, newest.since(), newest.lastSeen(), deregistered.at()),
           now);
     }
-    SignsOfLife session = sessions.of(agent.id(), newest);
+    // A fan-out's session can have thousands of heartbeats, and its own agents need none as proof.
+    boolean isOwn = agent.space().inJob() && own.test(agent);
+    SignsOfLife session = isOwn ? sessions.probe(newest) : sessions.of(agent.id(), newest);
     AgentLiveness liveness = AgentLiveness.of(newest, session, now);
     Observation observed = observe(agent, newest, session, liveness, now);
     AgentLife life;
