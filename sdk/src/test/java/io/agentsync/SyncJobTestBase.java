@@ -59,6 +59,7 @@ abstract class SyncJobTestBase {
     }
   }
 
+  @SuppressWarnings("DoNotCallSuggester") // It stands in for a worker.
   static String broken() throws IOException {
     throw new IOException("no sources");
   }

@@ -47,7 +47,7 @@ final class SituationMaker implements AutoCloseable {
   private final AgentSynchronizer synchronizer;
   private final SituationAgents agents;
   private final List<Call> calls = new ArrayList<>();
-  private final Map<SyncStatus, Scope> scopes = new IdentityHashMap<>();
+  private final IdentityHashMap<SyncStatus, Scope> scopes = new IdentityHashMap<>();
   private final List<String> failedSteps = new ArrayList<>();
 
   /** A call of {@code sync}, {@code gather} or {@code wait}. */

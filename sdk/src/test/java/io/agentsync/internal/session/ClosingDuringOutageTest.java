@@ -1,13 +1,13 @@
 package io.agentsync.internal.session;
 
-import java.time.Duration;
-import java.util.Optional;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.agentsync.internal.registry.Profile;
 import io.agentsync.internal.session.context.Ticker;
 import io.agentsync.model.ManualTime;
+import java.time.Duration;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
@@ -24,8 +24,9 @@ class ClosingDuringOutageTest {
     OngoingWork work = new OngoingWork(Ticker.SYSTEM);
     try (TestRegistry registry = new TestRegistry(store.scripted(), new ManualTime())) {
       Profile profile = new Profile("role", Set.of(), Map.of());
-      StoreHandle owner = new StoreHandle(store.plain(), new ManualTime(), Duration.ZERO, Optional.empty());
-for (int i = 0; i < agents; i++) {
+      StoreHandle owner =
+          new StoreHandle(store.plain(), new ManualTime(), Duration.ZERO, Optional.empty());
+      for (int i = 0; i < agents; i++) {
         AgentLease.takeAll(registry.agents, work, owner, Map.of("agent-" + i, any -> profile));
       }
       store.cutOff();
