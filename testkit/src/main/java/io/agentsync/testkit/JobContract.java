@@ -9,9 +9,12 @@ import io.agentsync.AgentSynchronizer;
 import io.agentsync.Gathering;
 import io.agentsync.Gathers;
 import io.agentsync.SyncJob;
+import io.agentsync.journal.Engines;
+import io.agentsync.journal.JournalStore;
 import io.agentsync.model.Cause;
 import io.agentsync.model.CleanupOptions;
 import io.agentsync.model.Delivery.Status;
+import io.agentsync.model.Durability;
 import io.agentsync.model.GatherStatus;
 import io.agentsync.model.Gathered;
 import io.agentsync.model.InvalidRequestException;
@@ -46,6 +49,22 @@ public interface JobContract extends StoreOfTest {
       }
 
       assertThat(lead(job, "a").await().values()).containsExactly(entry("a", "from a"));
+    }
+  }
+
+  /** A version without jobs would compute other outcomes, so it must find nothing of a job. */
+  @Test
+  default void job01_aJobUsesNoSpaceThatOlderVersionsRead() throws Exception {
+    try (AgentSynchronizer sync = synchronizer();
+        SyncJob job = sync.job("nightly");
+        JournalStore store = Engines.open(location(), Durability.PROCESS)) {
+      job.agent("x").with("y").run(me -> me.at("p").arrive());
+      failOnce(job);
+      job.reopen();
+      job.cancel();
+
+      assertThat(List.of("syncpoints", "gathers", "agents", "activity"))
+          .allSatisfy(kind -> assertThat(store.spaces(kind)).isEmpty());
     }
   }
 
