@@ -14,6 +14,7 @@ import io.agentsync.journal.JournalName;
 import io.agentsync.journal.JournalStore;
 import io.agentsync.journal.Space;
 import io.agentsync.model.AgentSyncException;
+import io.agentsync.model.Arguments;
 import io.agentsync.model.Cause;
 import io.agentsync.model.Check;
 import io.agentsync.model.CleanupOptions;
@@ -183,7 +184,7 @@ public final class AgentSynchronizer implements AutoCloseable {
   /** Returns a view in a run or a job. This is only for {@code sync-diag}. */
   @SuppressWarnings("exports")
   public AgentSynchronizer in(Scope scope) {
-    return new AgentSynchronizer(shared, scope, true);
+    return new AgentSynchronizer(shared, Arguments.require("scope", scope), true);
   }
 
   /** Returns, in a job, a view that stays open when this one is closed. */

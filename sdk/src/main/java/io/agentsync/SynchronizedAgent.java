@@ -228,7 +228,9 @@ public abstract class SynchronizedAgent {
    * @throws Exception if the work throws it
    */
   public Delivery deliverToGather(String gatherId, Callable<?> work) throws Exception {
-    return current().deliver(gatherId, Arguments.require("work", work));
+    Names.require("gather ID", gatherId);
+    Arguments.require("work", work);
+    return current().deliver(gatherId, work);
   }
 
   /**
@@ -242,6 +244,8 @@ public abstract class SynchronizedAgent {
 
   /** Like the other form, for generic results such as {@code List<Finding>}. */
   public <T> Gathering<T> gatherAsLead(String gatherId, ResultType<T> type) {
+    Names.require("gather ID", gatherId);
+    Arguments.require("type", type);
     return synchronizer.gathers().gather(gatherId, name, type, current().gathers);
   }
 

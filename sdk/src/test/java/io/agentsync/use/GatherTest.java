@@ -258,7 +258,7 @@ class GatherTest {
 
     assertThatThrownBy(() -> lead().from("a").await())
         .isInstanceOf(InvalidRequestException.class)
-        .hasMessageContaining("use a run");
+        .hasMessageContaining("AGENT_SYNC_JOB");
     assertThat(sync.awaitSyncPoint("g").payloads()).containsOnlyKeys("a");
   }
 

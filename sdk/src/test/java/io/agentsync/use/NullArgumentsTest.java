@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.agentsync.Agent;
 import io.agentsync.AgentSynchronizer;
+import io.agentsync.SyncJob;
 import io.agentsync.SynchronizedAgent;
 import io.agentsync.SynchronizedAgentRegistry;
 import io.agentsync.SynchronizerBuilder;
@@ -47,6 +48,7 @@ class NullArgumentsTest {
           AgentSynchronizer.class,
           SynchronizerBuilder.class,
           Agent.Builder.class,
+          SyncJob.class,
           SynchronizedAgentRegistry.class,
           SynchronizedAgent.class,
           SyncOptions.Builder.class);
@@ -142,6 +144,7 @@ class NullArgumentsTest {
                 sync.registry(),
                 AgentSynchronizer.builder(),
                 sync.agent("a"),
+                sync.job("j"),
                 new Idle(sync),
                 SyncOptions.builder())
             .filter(type::isInstance)

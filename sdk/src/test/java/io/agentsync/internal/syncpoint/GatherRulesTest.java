@@ -13,6 +13,7 @@ import io.agentsync.internal.syncpoint.GatherRecord.Deliver;
 import io.agentsync.internal.syncpoint.GatherRecord.Discard;
 import io.agentsync.internal.syncpoint.GatherRecord.Lead;
 import io.agentsync.internal.syncpoint.GatherRecord.Lose;
+import io.agentsync.internal.syncpoint.GatherRecord.Reopen;
 import io.agentsync.internal.syncpoint.GatherRecord.Start;
 import io.agentsync.internal.syncpoint.SyncRecord.Excuse;
 import io.agentsync.internal.syncpoint.SyncRecord.Head;
@@ -328,6 +329,57 @@ class GatherRulesTest {
     point.accept(new Deliver("large", "a", Optional.empty(), 0, Optional.of(stored), at(1)));
 
     assertThat(gather().receipt("large")).contains(Status.TOO_LARGE);
+  }
+
+  @Test
+  void job02_outsideAJobAStartLeavesAFailureInPlace() {
+    lead(Optional.empty(), "a", "b");
+    point.accept(failure("a"));
+    start("a");
+    deliver("b", 1);
+
+    assertThat(outcome()).contains(SyncOutcome.ABORTED);
+  }
+
+  @Test
+  void job03_anExcuseDoesNotLowerAQuorum() {
+    lead(
+        new GatherPlan(
+            Set.of("a", "b"),
+            2,
+            Optional.of(2),
+            TIMEOUT,
+            new EndRules(true, false, Optional.empty())));
+    deliver("a", 1);
+    excuse("b");
+
+    assertThat(outcome()).contains(SyncOutcome.ABORTED);
+  }
+
+  @Test
+  void job03_anExcuseIsNoReasonToFailFast() {
+    lead(
+        new GatherPlan(
+            Set.of("a", "b"),
+            2,
+            Optional.empty(),
+            TIMEOUT,
+            new EndRules(false, true, Optional.empty())));
+    excuse("b");
+    deliver("a", 1);
+
+    assertThat(outcome()).contains(SyncOutcome.COMPLETED);
+  }
+
+  @Test
+  void job04_aFailureThatIsAppendedAgainDoesNotCountInTheNextAttempt() {
+    lead(Optional.empty(), "a");
+    Deliver failure = failure("a");
+    point.accept(failure);
+    point.accept(new Reopen(op(), 2, Optional.empty(), "operator", at(2)));
+    point.accept(failure);
+
+    assertThat(gather().failures()).isEmpty();
   }
 
   private Gather gather() {
