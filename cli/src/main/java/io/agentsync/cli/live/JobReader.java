@@ -24,11 +24,7 @@ public record JobReader(AgentSynchronizer synchronizer) {
 
   /** Returns nothing outside a job. */
   public Optional<JobReceipt> receipt(Delivery delivery) {
-    return synchronizer
-        .admin()
-        .scope()
-        .job()
-        .map(job -> new JobReceipt(job, delivery, status(delivery.gatherId()), cancellation()));
+    return synchronizer.admin().scope().job().map(job -> receiptIn(job, delivery));
   }
 
   /** Like {@link #receipt}, but reads nothing unless the worker is late. */
@@ -36,11 +32,12 @@ public record JobReader(AgentSynchronizer synchronizer) {
     return delivery.status() == Delivery.Status.LATE ? receipt(delivery) : Optional.empty();
   }
 
-  private Optional<GatherStatus> status(String gatherId) {
+  private JobReceipt receiptIn(String job, Delivery delivery) {
     try {
-      return synchronizer.gathers().status(gatherId);
+      Optional<GatherStatus> gather = synchronizer.gathers().status(delivery.gatherId());
+      return new JobReceipt(job, delivery, gather, gather.isEmpty(), cancellation());
     } catch (StoreException e) {
-      return Optional.empty();
+      return new JobReceipt(job, delivery, Optional.empty(), false, cancellation());
     }
   }
 }

@@ -10,11 +10,13 @@ import java.util.Optional;
  * A worker's receipt in a job, with the state of the job just afterward.
  *
  * @param gather empty if there is none, or it could not be read
+ * @param expired whether a cleanup has deleted the gather (JOB-8)
  */
 public record JobReceipt(
     String job,
     Delivery delivery,
     Optional<GatherStatus> gather,
+    boolean expired,
     Optional<Cancellation> cancellation) {
 
   /** Returns whether the job is canceled or the gather has ended. */
@@ -26,7 +28,11 @@ public record JobReceipt(
   public String reason() {
     return cancellation
         .map(JobText::canceled)
-        .orElse("The gather \"%s\" has already ended.".formatted(delivery.gatherId()));
+        .orElse(
+            "The gather \"%s\" has %s."
+                .formatted(
+                    delivery.gatherId(),
+                    expired ? "been used and cleaned up, so use a new job ID" : "already ended"));
   }
 
   /** Says why a late worker's command was not run. */
@@ -57,6 +63,7 @@ public record JobReceipt(
   /** A gather that has all of its results cannot be reopened. */
   private boolean canCount() {
     return cancellation.isEmpty()
+        && !expired
         && gather.filter(it -> it.expected().equals(Optional.of(it.succeeded().size()))).isEmpty();
   }
 

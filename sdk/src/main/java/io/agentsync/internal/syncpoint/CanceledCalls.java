@@ -63,15 +63,9 @@ public record CanceledCalls(CancelOperation cancel, SyncPoint point, Moment now)
       return SyncStatuses.status(declare.syncId(), barrier(declare.spec()), now);
     }
     if (call instanceof LeadOperation lead) {
-      return resumes(lead.request()) ? null : Optional.of(gather(lead.request()));
+      return lead.resumesEndedWait(point) ? null : Optional.of(gather(lead.request()));
     }
     return new DeliverOperation.Receipt(Delivery.Status.LATE, Optional.empty(), Optional.empty());
-  }
-
-  /** A lead that resumes its wait gets the outcome of the attempt that it joined (JOB-4). */
-  private boolean resumes(LeadOperation.Request lead) {
-    return lead.resumes()
-        && point.gather().filter(it -> !it.open() && it.hasLed(lead.lead())).isPresent();
   }
 
   private Answer gather(LeadOperation.Request lead) {

@@ -3,6 +3,7 @@ package io.agentsync.internal.syncpoint;
 import io.agentsync.internal.syncpoint.GatherRecord.Deliver;
 import io.agentsync.internal.syncpoint.GatherRecord.Start;
 import io.agentsync.model.Delivery.Status;
+import io.agentsync.model.InvalidRequestException;
 import io.agentsync.model.Moment;
 import io.agentsync.model.WorkerFailure;
 import io.agentsync.model.text.Scope;
@@ -66,10 +67,15 @@ public record DeliverOperation(
 
   @Override
   public Step<Receipt> next(Optional<Gather> gather, boolean spent, Moment now, String freshOp) {
-    Optional<String> own = written.map(GatherRecord::op).or(() -> op);
+    if (spent && gather.isEmpty() && content.isEmpty() && scope.isJob()) {
+      // With LATE, the worker would skip its work as if a lead had an outcome to report (JOB-6).
+      throw new InvalidRequestException(
+          "%s was not started, because its gather in job %s has been used and cleaned up. The results are deleted, but the ID cannot be used again yet. Use a new job ID."
+              .formatted(worker, scope.job().orElseThrow()));
+    }
     Optional<Status> status =
         gather
-            .flatMap(it -> own.flatMap(it::receipt).or(() -> known(it)))
+            .flatMap(it -> ownReceipt(it).or(() -> known(it)))
             .or(() -> spent ? Optional.of(Status.LATE) : Optional.empty());
     if (status.isPresent()) {
       return new Step.Done<>(receipt(status.get(), gather));
@@ -82,6 +88,11 @@ public record DeliverOperation(
     }
     return new Step.Append<>(
         record, new DeliverOperation(worker, scope, content, supervisor, op, Optional.of(record)));
+  }
+
+  /** Returns what became of this call's record, if a gather has it. */
+  public Optional<Status> ownReceipt(Gather gather) {
+    return written.map(GatherRecord::op).or(() -> op).flatMap(gather::receipt);
   }
 
   private Receipt receipt(Status status, Optional<Gather> gather) {

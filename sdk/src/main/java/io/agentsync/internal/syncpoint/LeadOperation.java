@@ -73,7 +73,8 @@ public record LeadOperation(
     Gather gather = found.map(this::ownAttempt).orElse(null);
     if (gather == null) {
       if (spent) {
-        throw refusal("has been used and cleaned up. Use a new job or a new ID.");
+        throw refusal(
+            "has been used and cleaned up. Its results are deleted, but its ID cannot be used again yet. Use a new job or a new ID.");
       }
       return givenUpAlready ? new Step.Done<>(Optional.empty()) : join(now, freshOp);
     }
@@ -109,6 +110,12 @@ public record LeadOperation(
         .newestAttempt(it -> request.resumes() && it.hasLed(request.lead()))
         .filter(it -> !it.collectedBy(request.lead()) && isOwnCall(it))
         .orElse(newest);
+  }
+
+  /** Returns whether the call comes for the outcome of a wait that its lead began (JOB-4). */
+  public boolean resumesEndedWait(SyncPoint point) {
+    return request.resumes()
+        && point.gather().filter(it -> !it.open() && it.hasLed(request.lead())).isPresent();
   }
 
   private boolean isOwnCall(Gather led) {

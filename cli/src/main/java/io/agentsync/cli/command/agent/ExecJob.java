@@ -55,6 +55,9 @@ final class ExecJob {
 
   /** Returns the exit code for a worker that is late. */
   static ExitCode codeOf(JobReceipt late) {
+    if (late.expired()) {
+      return ExitCode.FINDINGS;
+    }
     return codeOf(late.cancellation().isPresent() ? Stop.CANCELED : Stop.GATHER_ENDED);
   }
 

@@ -4,7 +4,9 @@ import io.agentsync.internal.diagnosis.FailedWaits;
 import io.agentsync.internal.session.watch.SessionJobs;
 import io.agentsync.internal.syncpoint.CancelOperation;
 import io.agentsync.internal.syncpoint.CanceledCalls;
+import io.agentsync.internal.syncpoint.DeliverOperation;
 import io.agentsync.internal.syncpoint.Gather;
+import io.agentsync.internal.syncpoint.LeadOperation;
 import io.agentsync.internal.syncpoint.Operation;
 import io.agentsync.internal.syncpoint.SyncPoint;
 import io.agentsync.internal.syncpoint.WatchOperation;
@@ -82,6 +84,21 @@ final class JobGate {
       unchecked.forEach(call -> operations.fail(call, e));
     }
     unchecked.clear();
+  }
+
+  /**
+   * Returns whether a call has to be answered by the next journal, because it has no part in the
+   * one that is being left. That one may hold the deleted results of an expired job (JOB-8).
+   */
+  boolean isStrangerTo(SyncPoint left, Operation<?> call) {
+    if (job == null) {
+      return false;
+    }
+    if (call instanceof DeliverOperation delivery) {
+      return left.gather().flatMap(delivery::ownReceipt).isEmpty();
+    }
+    return CanceledCalls.needsCheck(call)
+        && !(call instanceof LeadOperation lead && lead.resumesEndedWait(left));
   }
 
   private static boolean observes(PendingOperation<?> call) {

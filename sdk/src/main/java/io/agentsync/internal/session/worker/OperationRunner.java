@@ -420,6 +420,9 @@ final class OperationRunner implements LocalOperations {
   }
 
   private <T> boolean isFinished(PendingOperation<T> operation, Moment now) {
+    if (job.isStrangerTo(journal.state(), operation.operation())) {
+      return false;
+    }
     try {
       if (operation.operation().next(journal.state(), now, ids.next())
           instanceof Step.Done<T> done) {
