@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.agentsync.internal.follow.JobJournals;
 import io.agentsync.internal.view.SyncSpaces;
 import io.agentsync.journal.JournalStore.Life;
+import io.agentsync.model.AgentStatus;
 import io.agentsync.model.CleanupOptions;
 import io.agentsync.model.CleanupReport;
 import io.agentsync.model.Delivery;
@@ -297,6 +298,92 @@ class JobCleanupTest {
     assertThat(preview.removed())
         .hasSize(2)
         .isEqualTo(jobs.outside().cleanup(EVERYTHING).removed());
+  }
+
+  @Test
+  void anExpiredGatherRefusesALeadWhoseProcessHasItCached() throws Exception {
+    Gathers gathers = processWithExpiredGather();
+
+    assertThatThrownBy(gathers.gather("g", "lead", String.class).from("a")::await)
+        .hasMessageContaining("cleaned up");
+  }
+
+  @Test
+  void anExpiredGatherRefusesAWorkerInEveryProcess() throws Exception {
+    for (Gathers gathers : List.of(processWithExpiredGather(), jobs.in("j").gathers())) {
+      assertThatThrownBy(() -> gathers.start("g", "a")).hasMessageContaining("cleaned up");
+    }
+  }
+
+  @Test
+  void aDeletedResultDoesNotCountAsDelivered() throws Exception {
+    assertThat(processWithExpiredGather().deliver("g", "a", "A").counts()).isFalse();
+  }
+
+  @Test
+  void aLeadThatHadJoinedKeepsItsOutcomeWhenTheJobExpires() throws Exception {
+    Gathering<String> lead = jobs.in("j").gathers().gather("g", "first", String.class).from("a");
+    assertThat(lead.poll(Duration.ofMillis(50))).isEmpty();
+    jobs.complete("j");
+    jobs.outside().cleanup(EVERYTHING);
+
+    assertThat(lead.await().values()).containsEntry("a", "A");
+  }
+
+  @Test
+  void anAbandonedGatherWithoutResultsMovesAfterItsDeadline() {
+    abandon("empty");
+    abandon("partial");
+    jobs.in("partial").gathers().deliver("g", "a", "A");
+    clean();
+    assertThat(current()).containsExactly("empty", "partial");
+
+    jobs.time.advance(WEEK);
+    clean();
+
+    assertThat(current()).containsExactly("partial");
+  }
+
+  @Test
+  void aJobWhoseAgentFailsAfterItsLastWaitHasFailed() throws Exception {
+    jobs.complete("j");
+    leaveFailedAgent("a");
+
+    assertThat(jobs.outside().cleanup(EVERYTHING).removed())
+        .extracting(CleanupReport.Item::reason)
+        .contains("it has failed");
+  }
+
+  @Test
+  void aJobThatSucceededWithoutAFailedWorkerHasCompleted() throws Exception {
+    leaveFailedAgent("b");
+    JobProcesses.deliverOneOfTwo(jobs.in("j"));
+    lead(jobs.in("j")).atLeast(1).await();
+
+    clean();
+
+    assertThat(current()).isEmpty();
+  }
+
+  private void leaveFailedAgent(String name) {
+    try (AgentSynchronizer process = jobs.in("j")) {
+      process.registry().registerAgent(name, "worker", List.of());
+      process.registry().updateAgentStatus(name, AgentStatus.ERROR, "exit code 1");
+    }
+  }
+
+  private void abandon(String job) {
+    try (AgentSynchronizer process = jobs.in(job)) {
+      lead(process).awaitAsync().cancel(true);
+    }
+  }
+
+  private Gathers processWithExpiredGather() throws InterruptedException {
+    Gathers gathers = jobs.in("j").gathers();
+    gathers.deliver("g", "a", "A");
+    gathers.gather("g", "lead", String.class).from("a").await();
+    jobs.outside().cleanup(EVERYTHING);
+    return gathers;
   }
 
   private CleanupReport clean() {

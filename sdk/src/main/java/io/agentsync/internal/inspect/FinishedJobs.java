@@ -3,18 +3,24 @@ package io.agentsync.internal.inspect;
 import io.agentsync.internal.inspect.StoreCleanup.CleanupLog;
 import io.agentsync.internal.registry.AgentRecord.Deregister;
 import io.agentsync.internal.registry.AgentState;
+import io.agentsync.internal.syncpoint.DeadlineClock;
 import io.agentsync.internal.syncpoint.End;
 import io.agentsync.internal.syncpoint.Gather;
 import io.agentsync.internal.syncpoint.Generation;
 import io.agentsync.internal.syncpoint.SyncPoint;
 import io.agentsync.journal.JournalName;
+import io.agentsync.model.AgentStatus;
 import io.agentsync.model.CleanupOptions;
 import io.agentsync.model.Moment;
 import io.agentsync.model.SyncState;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * Decides which current jobs a cleanup moves to the history (JOB-8), and reports why others stay.
@@ -47,14 +53,22 @@ record FinishedJobs(
   }
 
   private Optional<String> ofOther(JobContents job, boolean anyRunning) {
-    if (job.newest().anyMatch(it -> it.open() && !uncollected.contains(it))) {
+    List<Generation> waits = job.newest().filter(it -> !isCalledOff(it)).toList();
+    if (waits.stream().anyMatch(it -> it.open() && !uncollected.contains(it))) {
       return Optional.empty();
     }
-    if (job.newest().anyMatch(uncollected::contains)) {
+    if (waits.stream().anyMatch(uncollected::contains)) {
       return anyRunning ? Optional.empty() : ofUncollected(job);
     }
-    if (job.newest().findAny().isPresent()) {
-      return ofEnded(job, job.newest().anyMatch(it -> !it.completed()));
+    if (waits.stream().anyMatch(it -> !it.completed())) {
+      return ofEnded(job, true);
+    }
+    if (job.newest().anyMatch(this::isCalledOff)) {
+      return Optional.of("it has ended with an abandoned gather")
+          .filter(any -> isWanted(job, SyncState.COMPLETED));
+    }
+    if (!waits.isEmpty()) {
+      return ofEnded(job, hasFailedOutsideItsWaits(job));
     }
     if (job.agents().values().stream().anyMatch(AgentState::known)) {
       return ofEnded(job, job.agents().values().stream().anyMatch(FinishedJobs::hasFailed));
@@ -63,6 +77,42 @@ record FinishedJobs(
     return age.compareTo(TO_BEGIN) >= 0 && isOld(age)
         ? Optional.of("it is empty")
         : Optional.empty();
+  }
+
+  /** An abandoned gather that is over and holds no result counts like a cancellation (G-14). */
+  private boolean isCalledOff(Generation wait) {
+    return wait instanceof Gather gather
+        && gather.abandoned()
+        && !gather.anySuccess()
+        && (uncollected.contains(gather) || new DeadlineClock().judge(gather, now).isPresent());
+  }
+
+  /** Returns whether an agent has ended with an error that no wait of the job has dealt with. */
+  private static boolean hasFailedOutsideItsWaits(JobContents job) {
+    Set<String> dealtWith =
+        job.waits().values().stream()
+            .flatMap(it -> it.generations().stream())
+            .flatMap(it -> unsuccessfulIn(it).stream())
+            .collect(Collectors.toSet());
+    return job.agents().entrySet().stream()
+        .anyMatch(it -> reportedError(it.getValue()) && !dealtWith.contains(it.getKey().id()));
+  }
+
+  private static Set<String> unsuccessfulIn(Generation wait) {
+    Set<String> agents = new HashSet<>(wait.missing());
+    agents.addAll(wait.excused());
+    if (wait instanceof Gather gather) {
+      agents.addAll(gather.workersSeen().keySet());
+      agents.removeAll(gather.succeeded());
+    }
+    return agents;
+  }
+
+  private static boolean reportedError(AgentState agent) {
+    return agent
+        .registration()
+        .map(it -> it.status() == AgentStatus.ERROR)
+        .orElseGet(() -> agent.deregistered().flatMap(Deregister::failure).isPresent());
   }
 
   /** An agent that is still registered, but not running, has died. */
@@ -81,7 +131,7 @@ record FinishedJobs(
     Optional<String> reason = Optional.empty();
     for (Map.Entry<JournalName, SyncPoint> wait : job.waits().entrySet()) {
       Gather gather = wait.getValue().gather().filter(uncollected::contains).orElse(null);
-      if (gather != null) {
+      if (gather != null && !isCalledOff(gather)) {
         String words = uncollected.describeInJob(gather, wait.getKey().id());
         if (!uncollected.old(gather)) {
           log.skippedJob(job.id(), words);
@@ -92,7 +142,7 @@ record FinishedJobs(
     }
     boolean othersWanted =
         job.newest()
-            .filter(it -> !uncollected.contains(it))
+            .filter(it -> !uncollected.contains(it) && !isCalledOff(it))
             .allMatch(
                 it ->
                     endedLongAgo(it)

@@ -256,6 +256,11 @@ public final class Gather extends Generation {
     return leads.allMeantToStay() && claims.empty() && leads.collectors().isEmpty();
   }
 
+  /** Returns whether any worker has succeeded, even late or unexpectedly. */
+  public boolean anySuccess() {
+    return !firstResults.isEmpty() || !lateResults.isEmpty();
+  }
+
   /** Returns the failures whose workers still have time to start again (JOB-2). */
   public Collection<Deliver> awaitedRetries() {
     return open() ? workers.retriable() : List.of();
@@ -354,8 +359,16 @@ public final class Gather extends Generation {
     return workers.isAwaited(worker) && startOf(worker).isEmpty() && workers.anyStarted();
   }
 
+  /** Omits results that were only carried over, because a new attempt may have other workers. */
   Set<String> unexpected() {
-    return workers.unexpected();
+    Set<String> others = workers.unexpected();
+    firstResults.forEach(
+        (worker, first) -> {
+          if (first.carriedOver() && !first.cameAgain()) {
+            others.remove(worker);
+          }
+        });
+    return others;
   }
 
   /** Returns the workers beyond the number that the lead gave, whether they delivered or not. */
