@@ -259,6 +259,9 @@ public final class Gathering<T> {
           .result()
           .cause()
           .ifPresent(cause -> cause.summary().stream().skip(1).forEach(advice::add));
+      if (gathered.result().outcome().ofGeneration() && !gathered.result().success()) {
+        advice.add("In Java, job.reopen() gives a failed gather a new attempt.");
+      }
     }
     advice.add(gathers.synchronizer.admin().adviceOn(name.id()).strip());
     return new GatherFailedException(gathered, String.join("\n", advice));
@@ -409,7 +412,7 @@ public final class Gathering<T> {
       LOG.warn(
           "Agent {}'s gather {} ended with {}: {}",
           lead,
-          name.id(),
+          gathers.synchronizer.scope().inLog(name.id()),
           gathered.result().outcome(),
           String.join(" ", cause.summary()));
     }

@@ -45,7 +45,9 @@ class JobReopeningTest {
     jobs.fail("j");
 
     assertThat(reopen())
-        .isEqualTo(new ReopenReport.Item("g", Effect.REOPENED, 2, Set.of("a"), Set.of("b")));
+        .isEqualTo(
+            new ReopenReport.Item(
+                "g", Effect.REOPENED, 2, Set.of("a"), Set.of("b"), Optional.empty()));
     jobs.in("j").gathers().deliver("g", "b", "B");
     assertThat(lead(jobs.in("j")).await().values()).isEqualTo(Map.of("a", "A", "b", "B"));
   }
@@ -56,7 +58,9 @@ class JobReopeningTest {
     reopen();
 
     assertThat(reopen())
-        .isEqualTo(new ReopenReport.Item("g", Effect.ALREADY_OPEN, 2, Set.of("a"), Set.of("b")));
+        .isEqualTo(
+            new ReopenReport.Item(
+                "g", Effect.ALREADY_OPEN, 2, Set.of("a"), Set.of("b"), Optional.empty()));
   }
 
   @Test

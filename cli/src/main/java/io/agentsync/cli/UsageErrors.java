@@ -1,5 +1,6 @@
 package io.agentsync.cli;
 
+import io.agentsync.RunName;
 import io.agentsync.cli.invocation.CommandException;
 import io.agentsync.cli.invocation.ExitCode;
 import io.agentsync.cli.invocation.SuggestedCommand;
@@ -50,10 +51,30 @@ record UsageErrors(ErrorMessages errors) implements IParameterExceptionHandler {
     return errors.print(
         ExitCode.USAGE,
         mistake.problem()
+            + jobToCancel(line)
             + meant
                 .map(SuggestedCommand::question)
                 .orElse(
                     "%s (see: %s --help)".formatted(mistake.remark(), command.qualifiedName())));
+  }
+
+  /** Without a job, the argument of {@code cancel} is as likely to name a job as a wait. */
+  private String jobToCancel(TypedLine line) {
+    boolean hasScope =
+        line.has("--job")
+            || line.has("--run")
+            || !errors.console().environment().getOrDefault(RunName.JOB_VARIABLE, "").isBlank();
+    if (!line.command.name().equals("cancel")
+        || hasScope
+        || line.arguments.size() != 1
+        || !line.unknownOptions.isEmpty()) {
+      return "";
+    }
+    int at = line.arguments.get(0);
+    return Names.allowed(line.words.get(at))
+        ? "; if that is a job, run `%s`"
+            .formatted(SuggestedCommand.of(line.replace(at, at, "--job")))
+        : "";
   }
 
   private Optional<List<String>> firstThatParses(TypedLine line, Mistake mistake, int left) {

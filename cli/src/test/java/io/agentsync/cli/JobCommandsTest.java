@@ -2,8 +2,12 @@ package io.agentsync.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.agentsync.AgentSynchronizer;
 import io.agentsync.cli.Tool.Ran;
+import java.io.IOException;
+import java.io.OutputStream;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -41,6 +45,9 @@ class JobCommandsTest {
         "cancel | cancel needs a job; use --job JOB or set AGENT_SYNC_JOB",
         "reopen --run r | reopen needs a job, but --run names the run r",
         "cancel build --dry-run | did you mean: sync-diag abort build --dry-run",
+        "cancel build --dry-run | run `sync-diag cancel --job build --dry-run`",
+        "cancel build --job j | one wait; did you mean: sync-diag abort build --job j",
+        "reopen build --dry-run | did you mean: sync-diag reopen --job build --dry-run",
         "stop --job j | did you mean: sync-diag cancel --job j",
         "stop build | did you mean: sync-diag abort build",
         "retry --job j | did you mean: sync-diag reopen --job j",
@@ -218,5 +225,87 @@ class JobCommandsTest {
     run("arrive p --agent a --with b");
     run("abort p");
     assertThat(run("wait p --json").json().get("canceled").asBoolean()).isFalse();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {GATHER, "deliver g --agent a", "exec a --deliver-to g true"})
+  void job08_theGatherOfAnExpiredJobIsRefused(String call) {
+    try (AgentSynchronizer older = AgentSynchronizer.builder().store(store).build()) {
+      older.registry().registerAgent("bystander", "", List.of());
+      oneOfTwoFails(" --at-least 1");
+      run("cleanup --history-older-than 0s");
+
+      Ran ran = run(call);
+
+      assertThat(ran.err()).contains("cleaned up", "new job").doesNotContain("is stored");
+      assertThat(ran.code()).isNotZero();
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"gather g --agent lead --from a", "sync p --agent a --with b"})
+  void aReplayIsNotCalledAMistake(String call) {
+    run("deliver g --agent a");
+    run("arrive p --agent b --with a");
+    run(call);
+
+    assertThat(run(call).err()).contains("restarted or reopened").doesNotContain("reused");
+  }
+
+  @Test
+  void aResultThatWasCarriedOverIsNoTypo() {
+    oneOfTwoFails("");
+    run("reopen");
+    run("deliver g --agent b");
+    run("gather g --agent lead --from b");
+
+    assertThat(run("list").out() + run("diagnose g").out()).doesNotContain("typo");
+  }
+
+  @Test
+  void reopeningSaysThatTheSameQuorumIsAlreadyReached() {
+    oneOfTwoFails(" --quorum 1");
+
+    assertThat(run("reopen g").out()).contains("same quorum of 1, it will complete immediately");
+  }
+
+  @Test
+  void theOverviewGivesTheReasonForACancellation() {
+    run("deliver g --agent a");
+    run("cancel --reason obsolete");
+
+    assertThat(Tool.on(store).run().out()).contains("obsolete");
+  }
+
+  @Test
+  void aFailureInAnOpenGatherMentionsReopening() {
+    run("deliver g --agent a --fail broken");
+    try (AgentSynchronizer job = AgentSynchronizer.builder().store(store).job("j").build()) {
+      var unused = job.gathers().gather("g", "lead", Object.class).from("a", "b").awaitAsync();
+
+      assertThat(run("diagnose g").out()).contains("restart a, or reopen the job");
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"2, 6", "1, 0"})
+  void aClosedPipeEndsAStreamWithoutHidingAnOutcome(int workers, int code) {
+    run("deliver g --agent a");
+    OutputStream closed =
+        new OutputStream() {
+          @Override
+          public void write(int b) throws IOException {
+            throw new IOException("Broken pipe");
+          }
+        };
+
+    Ran ran =
+        Tool.on(store)
+            .runInto(
+                closed,
+                ("gather g --job j --agent lead -o jsonl --expect " + workers).split(" ", -1));
+
+    assertThat(ran.code()).isEqualTo(code);
+    assertThat(run("list").out()).contains(code == 0 ? "COMPLETED" : "ABANDONED");
   }
 }

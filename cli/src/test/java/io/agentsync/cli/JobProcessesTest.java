@@ -271,4 +271,18 @@ class JobProcessesTest {
     assertExit(0, start("AGENT_SYNC_RUN=other sync-diag " + option + " exec a work"));
     assertThat(text("log")).isEqualTo(seen);
   }
+
+  @Test
+  void execDoesNotAdviseStoppingAWorkerOfTheEarlierAttempt() throws Exception {
+    write("work", "echo $$ >>pids; " + AWAIT_GO);
+    start("sync-diag exec a --deliver-to g work");
+    pids(1);
+    run("deliver g --agent b --fail broken");
+    run("gather g --agent lead --from a,b --fail-fast");
+    run("reopen");
+
+    assertThat(run("exec a --deliver-to g true").err())
+        .contains("is still working", "its result will count.")
+        .doesNotContain("Stop");
+  }
 }

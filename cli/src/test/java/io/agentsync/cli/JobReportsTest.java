@@ -205,6 +205,7 @@ class JobReportsTest {
     }
     given("kill w", "later 2h");
     assertThat(run("list").out()).contains("ABANDONED").doesNotContainIgnoringCase("overdue");
+    assertThat(run("diagnose g --run x").out()).containsPattern("w +no result");
     assertThat(run("stats --warn-after 1m").out())
         .contains("Not counted: 1 abandoned", "\nHEALTHY");
   }
@@ -307,5 +308,12 @@ class JobReportsTest {
         "cleanup");
     assertThat(run("list -o plain").out()).isEmpty();
     assertThat(run("stats -o plain").lines()).contains("count\tCOMPLETED\t1");
+  }
+
+  @Test
+  void statsMentionsTheAgentsThatItDoesNotCount() throws Exception {
+    aCanceledJob();
+
+    assertThat(run("stats").out()).contains("of canceled jobs").doesNotContain("No registered");
   }
 }

@@ -6,7 +6,9 @@ import io.agentsync.internal.diagnosis.reason.StoredReasons;
 import io.agentsync.internal.diagnosis.rules.FailedBlockRules;
 import io.agentsync.internal.diagnosis.text.GatherWarnings;
 import io.agentsync.internal.evidence.PassedOnFailures;
+import io.agentsync.internal.follow.AgentReader;
 import io.agentsync.internal.inspect.GatherReader;
+import io.agentsync.internal.registry.Assignment;
 import io.agentsync.internal.session.ArrivalLog;
 import io.agentsync.internal.session.StoreHandle;
 import io.agentsync.internal.session.StoreSession;
@@ -104,6 +106,16 @@ public final class Courier {
     return record(DeliverOperation.supervisedStart(worker, scope, route.handle().session().id()));
   }
 
+  /** Returns whether the agent with this worker's name was registered to deliver to this gather. */
+  public boolean isAssigned() {
+    return new AgentReader(route.store(), route.time(), scope)
+        .registration(worker)
+        .flatMap(it -> it.profile().assignment())
+        .flatMap(Assignment::gather)
+        .filter(id::equals)
+        .isPresent();
+  }
+
   private Delivery record(DeliverOperation start) {
     StoreSession session = route.handle().session();
     return started(session, session.run(route.gather(), start));
@@ -136,7 +148,8 @@ public final class Courier {
     }
     receipt
         .earlier()
-        .ifPresent(first -> notes.accept(GatherWarnings.ofSkippedWork(id, worker, first, now())));
+        .ifPresent(
+            first -> notes.accept(GatherWarnings.ofSkippedWork(id, scope, worker, first, now())));
     return new Delivery(id, worker, receipt.status());
   }
 
@@ -145,7 +158,7 @@ public final class Courier {
     return new GatherReader(route.store(), route.time())
         .read(route.gather())
         .map(gather -> gather.firstResults().get(worker))
-        .map(first -> GatherWarnings.ofSkippedWork(id, worker, first, now()));
+        .map(first -> GatherWarnings.ofSkippedWork(id, scope, worker, first, now()));
   }
 
   /** Delivers a result, or a success without one. */

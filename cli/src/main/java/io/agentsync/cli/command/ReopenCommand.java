@@ -6,14 +6,18 @@ import io.agentsync.cli.invocation.CommandException;
 import io.agentsync.cli.invocation.ExitCode;
 import io.agentsync.cli.invocation.Invocation;
 import io.agentsync.cli.invocation.Subcommand;
+import io.agentsync.cli.invocation.SuggestedCommand;
 import io.agentsync.cli.render.ReopenSummary;
 import io.agentsync.model.InvalidRequestException;
 import io.agentsync.model.Names;
 import io.agentsync.model.report.ReopenReport;
+import java.util.List;
 import java.util.Optional;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
 
 /** Gives the failed gathers of a job a new attempt (JOB-4). */
 @Command(
@@ -31,6 +35,8 @@ import picocli.CommandLine.Parameters;
         """)
 final class ReopenCommand extends Subcommand<ExitCode> {
 
+  @Spec CommandSpec spec = CommandSpec.create();
+
   @Parameters(
       arity = "0..1",
       paramLabel = "ID",
@@ -46,7 +52,7 @@ final class ReopenCommand extends Subcommand<ExitCode> {
 
   @Override
   public ExitCode call() {
-    call.jobFor("reopen");
+    requireJob();
     id.ifPresent(it -> Names.require("gather ID", it));
     try (AgentSynchronizer synchronizer = call.open()) {
       call.requireJob(synchronizer);
@@ -56,6 +62,18 @@ final class ReopenCommand extends Subcommand<ExitCode> {
           dryRun);
       return ExitCode.DONE;
     }
+  }
+
+  /** Without a job, the argument probably names the job instead of a gather. */
+  private void requireJob() {
+    if (call.scope().run().isEmpty() && id.filter(Names::allowed).isPresent()) {
+      List<String> words = SuggestedCommand.typed(spec);
+      words.add(words.lastIndexOf(id.orElseThrow()), "--job");
+      throw CommandException.usage(
+          "reopen needs a job (--job or AGENT_SYNC_JOB), and its argument names a gather in that job"
+              + SuggestedCommand.question(words));
+    }
+    call.jobFor("reopen");
   }
 
   private ReopenReport reopen(JobAdmin job) {

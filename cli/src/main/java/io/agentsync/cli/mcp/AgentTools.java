@@ -18,6 +18,7 @@ import io.agentsync.model.Liveness;
 import io.agentsync.model.Problem;
 import io.agentsync.model.SyncRepair;
 import io.agentsync.model.TimeSource;
+import io.agentsync.model.UnknownSyncPointException;
 import io.agentsync.model.report.AgentEntry;
 import io.agentsync.model.report.CheckIns;
 import io.agentsync.model.report.Diagnoses;
@@ -27,6 +28,7 @@ import io.agentsync.model.report.Survey;
 import io.agentsync.model.report.WaitDiagnosis;
 import io.agentsync.model.report.WaitRepair;
 import io.agentsync.model.report.WaitStatus;
+import io.agentsync.model.text.Phrases;
 import io.agentsync.model.text.ShellWord;
 import java.time.Duration;
 import java.time.Instant;
@@ -106,6 +108,8 @@ final class AgentTools {
       };
     } catch (AgentConflictException e) {
       return ToolAnswer.failure(arguments.notes() + nameTaken(e, call));
+    } catch (UnknownSyncPointException e) {
+      return ToolAnswer.failure(arguments.notes() + e.getMessage() + jobsThatHave(arguments));
     } catch (AgentSyncException e) {
       return ToolAnswer.failure(arguments.notes() + e.getMessage());
     }
@@ -131,6 +135,25 @@ final class AgentTools {
       return request.method().equals("tasks/get") ? state : new JsonFields();
     } catch (AgentSyncException e) {
       throw McpException.invalidParameters(request, String.valueOf(e.getMessage()));
+    }
+  }
+
+  /** Names the other jobs that have a sync point which was not found. */
+  private String jobsThatHave(ToolArguments arguments) {
+    try {
+      List<String> jobs =
+          synchronizer.admin().reports().findInAllRuns(arguments.syncPoint()).stream()
+              .map(WaitStatus::scope)
+              .filter(it -> !it.equals(synchronizer.admin().scope()))
+              .flatMap(it -> it.job().stream())
+              .toList();
+      return jobs.isEmpty()
+          ? ""
+          : " It exists in %s %s, so pass the argument `job`."
+              .formatted(jobs.size() == 1 ? "job" : "the jobs", Phrases.some(jobs));
+    } catch (AgentSyncException e) {
+      // The first error matters more than this hint.
+      return "";
     }
   }
 

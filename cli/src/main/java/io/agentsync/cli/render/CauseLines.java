@@ -34,7 +34,8 @@ public final class CauseLines {
     List<String> lines = new ArrayList<>();
     for (Explanation found : causes.subList(0, Math.min(most, causes.size()))) {
       lines.addAll(style.wrap(headline(found, now, style)));
-      if (!found.cause().over()) {
+      // The evidence of a cancellation is its reason.
+      if (!found.cause().over() || isCancellation(found.cause())) {
         lines.addAll(evidence(found.cause(), style));
       }
     }
@@ -66,10 +67,14 @@ public final class CauseLines {
   public static String headline(Explanation found, Instant now, TextStyle style) {
     Cause cause = found.cause();
     // The message of a cancellation names its job.
-    boolean canceled = cause.kind() == CauseKind.ABORTED && !cause.urgent();
-    String job = canceled ? "" : found.scope().job().map(id -> "job " + id + ": ").orElse("");
+    String job =
+        isCancellation(cause) ? "" : found.scope().job().map(id -> "job " + id + ": ").orElse("");
     return style.paint(Tone.of(cause.severity()), mark(cause, style) + " " + job + cause.message())
         + style.plain(effect(cause, now));
+  }
+
+  private static boolean isCancellation(Cause cause) {
+    return cause.kind() == CauseKind.ABORTED && !cause.urgent();
   }
 
   /** Returns why agents are missing; empty if they simply have not arrived yet. */

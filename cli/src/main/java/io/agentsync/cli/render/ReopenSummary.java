@@ -51,13 +51,19 @@ public record ReopenSummary(String store, ReopenReport report, UnaryOperator<Str
             : " No result from %s.".formatted(Phrases.first(gather.remaining(), MOST_NAMES));
     return switch (gather.effect()) {
       case REOPENED ->
-          "%s %s as attempt %d, keeping %s.%s"
+          "%s %s as attempt %d, keeping %s.%s%s"
               .formatted(
                   report.dryRun() ? "Would reopen" : "Reopened",
                   gather.id(),
                   gather.attempt(),
                   results,
-                  remaining);
+                  remaining,
+                  gather
+                      .reachedQuorum()
+                      .map(
+                          " With the same quorum of %d, it will complete immediately. To get more results, raise or omit the quorum."
+                              ::formatted)
+                      .orElse(""));
       case ALREADY_OPEN ->
           "Attempt %d of %s is already open, with %s."
               .formatted(gather.attempt(), gather.id(), results);

@@ -49,11 +49,15 @@ final class WorkerRows {
     if (wait.standing() != Standing.ORDINARY) {
       Set<String> spare = new TreeSet<>(gather.point().missing());
       spare.removeIf(it -> !open && failure(it).kind() == Kind.LOST);
-      add(
-          spare,
-          Tone.MUTED,
-          wait.standing() == Standing.CANCELED ? "canceled" : "not needed",
-          any -> Table.cell("-"));
+      if (wait.standing() == Standing.ABANDONED) {
+        add(spare, Tone.MUTED, "no result", any -> Table.cell("the lead stopped waiting"));
+      } else {
+        add(
+            spare,
+            Tone.MUTED,
+            wait.standing() == Standing.CANCELED ? "canceled" : "not needed",
+            any -> Table.cell("-"));
+      }
     } else if (open) {
       add(gather.point().missing(), absence, "not yet", awaited);
     } else {

@@ -6,6 +6,8 @@ import io.agentsync.cli.text.TextStyle;
 import io.agentsync.model.AgentStatus;
 import io.agentsync.model.Liveness;
 import io.agentsync.model.RegistryStats;
+import io.agentsync.model.report.AgentEntry;
+import io.agentsync.model.report.Roster;
 import io.agentsync.model.text.Phrases;
 import java.util.ArrayList;
 import java.util.List;
@@ -13,12 +15,22 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/** Statistics of registered agents. */
-record AgentNumbers(RegistryStats numbers) {
+/**
+ * Statistics of registered agents.
+ *
+ * @param canceled the number of agents that are not counted, because their jobs were canceled
+ */
+record AgentNumbers(RegistryStats numbers, long canceled) {
+
+  AgentNumbers(Roster roster) {
+    this(roster.stats(), roster.agents().stream().filter(AgentEntry::canceled).count());
+  }
 
   List<String> lines(TextStyle style) {
+    String uncounted =
+        "Not counted: %s of canceled jobs".formatted(Phrases.count(canceled, "registered agent"));
     if (numbers.total() == 0) {
-      return List.of("No registered agents");
+      return style.wrap(List.of(canceled == 0 ? "No registered agents" : uncounted));
     }
     List<String> lines = new ArrayList<>();
     lines.add(
@@ -35,6 +47,9 @@ record AgentNumbers(RegistryStats numbers) {
                   + capabilities().entrySet().stream()
                       .map(each -> each.getKey() + " (" + each.getValue() + ")")
                       .collect(Collectors.joining(", "))));
+    }
+    if (canceled > 0) {
+      lines.add(uncounted);
     }
     return style.wrap(lines);
   }

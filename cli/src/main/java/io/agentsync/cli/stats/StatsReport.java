@@ -58,7 +58,7 @@ public record StatsReport(
     List<String> lines =
         new ArrayList<>(GenerationNumbers.of(generations).lines(style, now, roles));
     lines.add("");
-    lines.addAll(new AgentNumbers(agents.stats()).lines(style));
+    lines.addAll(new AgentNumbers(agents).lines(style));
     lines.add("");
     if (!gathers.isEmpty()) {
       lines.addAll(style.wrap(style.plain(gatherCounts())));
@@ -72,7 +72,7 @@ public record StatsReport(
   @Override
   public List<String> plain() {
     List<String> lines = new ArrayList<>(GenerationNumbers.of(generations).plain());
-    lines.addAll(new AgentNumbers(agents.stats()).plain());
+    lines.addAll(new AgentNumbers(agents).plain());
     lines.addAll(storeNumbers().plain());
     unhealthy.ifPresent(found -> found.forEach(each -> lines.add(HealthRow.of(each, now).plain())));
     return lines;
@@ -100,7 +100,7 @@ public record StatsReport(
   JsonFields content() {
     return GenerationNumbers.of(generations)
         .json()
-        .put("agents", new AgentNumbers(agents.stats()).json())
+        .put("agents", new AgentNumbers(agents).json())
         .put("storeHealth", storeNumbers().json())
         .put("healthy", unhealthy.map(List::isEmpty))
         .put(

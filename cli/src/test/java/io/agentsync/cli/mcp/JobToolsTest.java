@@ -194,4 +194,13 @@ class JobToolsTest {
     assertThat(job("j").registry().getAgent("a").orElseThrow().status())
         .isEqualTo(AgentStatus.INACTIVE);
   }
+
+  @Test
+  void aDiagnosisWithoutAJobNamesTheJobsThatHaveTheId() {
+    job("j").gathers().deliver("g", "a", "A");
+    job("k").gathers().deliver("g", "a", "A");
+
+    assertThat(TestClient.text(client.call("diagnose", Map.of("sync_point", "g"))))
+        .contains("the jobs j and k", "`job`");
+  }
 }

@@ -4,6 +4,7 @@ import io.agentsync.model.Cause;
 import io.agentsync.model.CauseKind;
 import io.agentsync.model.Finding;
 import io.agentsync.model.Severity;
+import io.agentsync.model.report.Advice;
 import io.agentsync.model.report.Explanation;
 import java.util.List;
 import java.util.Set;
@@ -17,6 +18,10 @@ public final class AbandonedGathers {
   /** Damage concerns the store, whether or not anyone needs the gather. */
   private static final Set<String> ABOUT_THE_STORE =
       Set.of("damaged-records", "unreadable-registry");
+
+  private static final Advice NO_REPAIR =
+      Advice.manual(
+          "The lead has left too, so nothing needs repair. To finish the work, run the job again, and reopen it first if the gather is over.");
 
   private AbandonedGathers() {}
 
@@ -60,6 +65,10 @@ public final class AbandonedGathers {
             it.evidence(),
             it.waits(),
             it.remedies());
+    // A fan-out stops its workers when its lead leaves, which is no fault of theirs.
+    if (found.scope().isJob() && it.kind() == CauseKind.LEFT) {
+      return Explanation.of(calm, found.scope(), List.of(NO_REPAIR), found.key());
+    }
     return new Explanation(calm, found.scope(), found.advice(), found.key(), found.secondary());
   }
 }

@@ -38,10 +38,10 @@ final class PauseLog {
       return;
     }
     for (Explanation pause : causes.pauses(point.syncId())) {
-      if (logged.add(List.of(point.run(), point.syncId(), point.generation(), pause.key()))) {
+      if (logged.add(List.of(pause.scope(), point.syncId(), point.generation(), pause.key()))) {
         LOG.info(
             "This process is still waiting at {}: {}",
-            point.syncId(),
+            pause.scope().inLog(point.syncId()),
             String.join(" ", pause.cause().summary()));
       }
       if (logged.size() > MOST_REMEMBERED) {

@@ -5,6 +5,7 @@ import io.agentsync.internal.follow.SyncPointReader;
 import io.agentsync.internal.session.StoreHandle;
 import io.agentsync.internal.syncpoint.DeadlineClock;
 import io.agentsync.internal.syncpoint.Gather;
+import io.agentsync.internal.syncpoint.GatherPlan;
 import io.agentsync.internal.syncpoint.Operation.Step;
 import io.agentsync.internal.syncpoint.ReopenOperation;
 import io.agentsync.internal.syncpoint.ReopenOperation.Result;
@@ -42,7 +43,11 @@ public record JobReopening(
 
   /** What to do to one gather, and what that would lead to. */
   private record Plan(
-      JournalName name, ReopenOperation operation, Set<String> workers, Result expected) {}
+      JournalName name,
+      ReopenOperation operation,
+      Set<String> workers,
+      Optional<Integer> quorum,
+      Result expected) {}
 
   /** Reopens one gather, or all that have failed. Nothing is written unless all can be read. */
   public ReopenReport run(Optional<String> gatherId, boolean dryRun) {
@@ -111,7 +116,10 @@ public record JobReopening(
     if (newest.plan().isEmpty()) {
       point.attempt(newest.number() - 1).ifPresent(it -> workers.addAll(it.spec().required()));
     }
-    return Optional.of(new Plan(name, operation, workers, ((Step.Done<Result>) step).result()));
+    Optional<Integer> quorum =
+        newest.plan().filter(it -> it.endRules().quorum()).flatMap(GatherPlan::atLeast);
+    return Optional.of(
+        new Plan(name, operation, workers, quorum, ((Step.Done<Result>) step).result()));
   }
 
   private static SyncPoint read(StoreView view, JournalName name) {
@@ -167,6 +175,7 @@ public record JobReopening(
         effect,
         result.attempt(),
         Names.sorted(result.succeeded()),
-        Names.sorted(remaining));
+        Names.sorted(remaining),
+        plan.quorum().filter(it -> it <= result.succeeded().size()));
   }
 }

@@ -29,6 +29,7 @@ import java.util.stream.Collectors;
  * @param endedEarly whether a quorum or {@code failFast} has ended it before its last worker
  *     (JOB-3)
  * @param reopened whether there is a later attempt
+ * @param collectors the number of leads that have received the outcome
  */
 public record GatherSnapshot(
     GatherStatus status,
@@ -43,7 +44,8 @@ public record GatherSnapshot(
     Set<String> retrying,
     Set<String> awaitedRetries,
     boolean endedEarly,
-    boolean reopened) {
+    boolean reopened,
+    int collectors) {
 
   /** Returns a copy with other evidence about the workers. */
   public GatherSnapshot withEvidence(Map<String, CauseFacts> other) {
@@ -60,7 +62,8 @@ public record GatherSnapshot(
         retrying,
         awaitedRetries,
         endedEarly,
-        reopened);
+        reopened,
+        collectors);
   }
 
   /** Copies a gather. */
@@ -94,6 +97,7 @@ public record GatherSnapshot(
         gather.retrying(),
         Names.sorted(gather.awaitedRetries().stream().map(GatherRecord.Deliver::agent).toList()),
         gather.endedEarly(),
-        gather.reopened());
+        gather.reopened(),
+        gather.leads.collectors().size());
   }
 }

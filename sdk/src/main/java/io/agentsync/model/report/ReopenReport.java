@@ -1,6 +1,7 @@
 package io.agentsync.model.report;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -26,9 +27,15 @@ public record ReopenReport(String job, boolean dryRun, List<Item> gathers) {
    * @param attempt the newest attempt after the call
    * @param succeeded the workers whose results are kept
    * @param remaining the workers without a result, as far as their names are known
+   * @param reachedQuorum the quorum of the attempt that was found, if these results reach it
    */
   public record Item(
-      String id, Effect effect, long attempt, Set<String> succeeded, Set<String> remaining) {}
+      String id,
+      Effect effect,
+      long attempt,
+      Set<String> succeeded,
+      Set<String> remaining,
+      Optional<Integer> reachedQuorum) {}
 
   /** Returns the IDs of the gathers that got a new attempt. */
   public List<String> reopened() {

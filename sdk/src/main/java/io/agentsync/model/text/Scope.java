@@ -32,6 +32,11 @@ public record Scope(Optional<String> run, boolean isJob) {
     return isJob ? "job" : "run";
   }
 
+  /** Returns the name of a wait for a log that concurrent jobs share, as in {@code g in job 7}. */
+  public String inLog(String wait) {
+    return isJob ? wait + " in job " + run.orElseThrow() : wait;
+  }
+
   /** Returns the arguments that select this scope in {@code sync-diag}. */
   public List<String> arguments() {
     return run.isPresent() ? List.of("--" + noun(), run.get()) : List.of();

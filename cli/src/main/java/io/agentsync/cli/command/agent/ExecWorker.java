@@ -9,6 +9,7 @@ import io.agentsync.cli.invocation.Invocation;
 import io.agentsync.cli.live.JobReader;
 import io.agentsync.cli.live.SignalHandlers;
 import io.agentsync.cli.render.JobReceipt;
+import io.agentsync.model.AgentConflictException;
 import io.agentsync.model.AgentSyncException;
 import io.agentsync.model.Delivery;
 import io.agentsync.model.InvalidRequestException;
@@ -71,6 +72,8 @@ final class ExecWorker {
               SignalHandlers.forwardingTo(
                   CompletableFuture.completedFuture(process), courier::stop));
       return process;
+    } catch (AgentConflictException e) {
+      throw call.scope().isJob() && courier.isAssigned() ? stillWorking(e) : e;
     } catch (CommandException | InvalidRequestException e) {
       deregister();
       throw e;
@@ -79,6 +82,19 @@ final class ExecWorker {
       deregister();
       throw e;
     }
+  }
+
+  /** A worker that has outlived its attempt delivers to the newest one (JOB-4). */
+  private CommandException stillWorking(AgentConflictException conflict) {
+    boolean ended = gathers.status(id).filter(it -> !it.point().open()).isPresent();
+    return new CommandException(
+        ExitCode.FINDINGS,
+        "%s%s is still working on the gather \"%s\", and its result will count%s. The command was not run a second time."
+            .formatted(
+                agent,
+                conflict.process().map(" (%s)"::formatted).orElse(""),
+                id,
+                ended ? " if you reopen the gather" : ""));
   }
 
   private void started(Delivery start) {

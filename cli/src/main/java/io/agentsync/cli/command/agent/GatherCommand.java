@@ -115,6 +115,8 @@ public final class GatherCommand extends Subcommand<ExitCode> {
               + " such as `parallel --retries` restarts the workers. Requires a job.")
   Optional<Duration> retryGrace = Optional.empty();
 
+  private boolean readerGone;
+
   public GatherCommand(Invocation call) {
     super(call);
   }
@@ -133,7 +135,8 @@ public final class GatherCommand extends Subcommand<ExitCode> {
     try (AgentSynchronizer synchronizer = call.openOrCreate();
         ExitDelay unused = new ExitDelay()) {
       synchronizer.admin().recordArrivalsOf(lead);
-      Gathering<Object> gathering = prepare(synchronizer.gathers().gather(id, lead, Object.class));
+      Gathering<Object> gathering =
+          prepare(synchronizer, synchronizer.gathers().gather(id, lead, Object.class));
       Gathered<Object> gathered =
           call.tellingCauses(synchronizer, id, () -> await(synchronizer, gathering)).orElse(null);
       if (gathered == null) {
@@ -166,7 +169,7 @@ public final class GatherCommand extends Subcommand<ExitCode> {
     }
   }
 
-  private Gathering<Object> prepare(Gathering<Object> gathering) {
+  private Gathering<Object> prepare(AgentSynchronizer synchronizer, Gathering<Object> gathering) {
     expected.ifPresentOrElse(gathering::expect, () -> gathering.from(workers));
     atLeast.ifPresent(gathering::atLeast);
     quorum.ifPresent(gathering::quorum);
@@ -178,10 +181,23 @@ public final class GatherCommand extends Subcommand<ExitCode> {
     lossGrace.ifPresent(
         grace -> grace.time().ifPresentOrElse(gathering::lossGrace, gathering::waitForLost));
     if (GatherOutput.streams(call)) {
-      gathering.onStoredResult(
-          (worker, result) -> GatherOutput.printResult(call, id, worker, result));
+      gathering.onStoredResult((worker, result) -> stream(synchronizer, worker, result));
     }
     return gathering;
+  }
+
+  /** Prints a result. If the reader has gone while the gather is open, the lead withdraws. */
+  private void stream(AgentSynchronizer synchronizer, String worker, Optional<?> result) {
+    if (readerGone || GatherOutput.printResult(call, id, worker, result)) {
+      return;
+    }
+    readerGone = true;
+    if (synchronizer.gathers().status(id).filter(it -> it.point().open()).isPresent()) {
+      throw new CommandException(
+          ExitCode.OPEN,
+          "the reader has closed the pipe; the gather %s stays open. %s"
+              .formatted(id, GatherOutput.howToGetResults(call, id)));
+    }
   }
 
   /** Returns the outcome, or nothing if the process is exiting. */

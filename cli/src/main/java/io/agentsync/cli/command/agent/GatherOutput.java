@@ -22,17 +22,23 @@ final class GatherOutput {
     return call.format() == Format.JSONL && !call.hasOutfile();
   }
 
-  static void printResult(Invocation call, String id, String worker, Optional<?> result) {
-    write(call, id, () -> call.print(GatherFields.line(id, worker, result)));
+  /** Prints one result, and returns false if the reader has closed the pipe. */
+  static boolean printResult(Invocation call, String id, String worker, Optional<?> result) {
+    call.requireReader();
+    return write(call, id, () -> call.print(GatherFields.line(id, worker, result))).isEmpty();
   }
 
   /** Prints the outcome, and returns the exit code. */
   static ExitCode print(Invocation call, GatherReport report) {
     call.requireReader();
+    // As with sync, a closed pipe does not change the exit code.
     write(
-        call,
-        report.outcome().syncId(),
-        streams(call) ? () -> call.print(report.outcomeLine()) : () -> call.print(report, false));
+            call,
+            report.outcome().syncId(),
+            streams(call)
+                ? () -> call.print(report.outcomeLine())
+                : () -> call.print(report, false))
+        .ifPresent(call::printError);
     report.warnings().forEach(warning -> call.printTrouble(List.of("warning: " + warning)));
     call.printTrouble(report.trouble());
     if (report.outcome().success()) {
@@ -41,10 +47,14 @@ final class GatherOutput {
     return report.outcome().open() ? ExitCode.OPEN : ExitCode.FINDINGS;
   }
 
-  /** Writes output and, if that fails, says how to get it again. */
-  private static void write(Invocation call, String id, Runnable output) {
+  /**
+   * Writes output and, if that fails, says how to get it again. For a closed pipe, that message is
+   * returned instead of thrown.
+   */
+  private static Optional<String> write(Invocation call, String id, Runnable output) {
     try {
       output.run();
+      return Optional.empty();
     } catch (CommandException e) {
       throw new CommandException(
           e.code(), "%s. %s".formatted(e.getMessage(), howToGetResults(call, id)));
@@ -54,8 +64,7 @@ final class GatherOutput {
       if (!e.readerGone()) {
         throw new CommandException(ExitCode.STORE, line);
       }
-      // As with sync, a closed pipe does not change the exit code.
-      call.printError(line);
+      return Optional.of(line);
     }
   }
 

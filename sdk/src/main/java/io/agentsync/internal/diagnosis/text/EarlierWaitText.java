@@ -82,14 +82,20 @@ record EarlierWaitText(CauseText text) implements EarlierWait.Visitor<Wording> {
 
   @Override
   public Wording visit(RunReused reason) {
-    return new Wording(
-        "%s %s is being reused".formatted(text.scope().noun(), text.scope().run().orElse("?")),
+    String name = text.scope().run().orElse("?");
+    String evidence =
         "%s already completed %s%s, so it received that outcome and its payloads without waiting"
-            .formatted(text.first(), reason.syncId(), text.when(reason.completed())),
+            .formatted(text.first(), reason.syncId(), text.when(reason.completed()));
+    if (text.scope().isJob()) {
+      return new Wording(
+          "job %s is replaying a step".formatted(name), evidence, GatherWarnings.REPLAY_IN_JOB);
+    }
+    return new Wording(
+        "run %s is being reused".formatted(name),
+        evidence,
         text.inGather()
             ? GatherWarnings.NEW_ID
-            : "Unless this is a restart, give each job its own %s, such as one that includes the date"
-                .formatted(text.scope().isJob() ? "ID" : "run name"));
+            : "Unless this is a restart, give each job its own run name, such as one that includes the date");
   }
 
   /** Returns what a refused agent and the others disagree on. */

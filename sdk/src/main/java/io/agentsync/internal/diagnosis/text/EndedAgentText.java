@@ -191,7 +191,10 @@ public record EndedAgentText(CauseText text) implements EndedAgent.Visitor<Wordi
 
   private String fixTheError() {
     return (isTooLateToRestart() ? "Fix the error in " : "Fix the error and restart ")
-        + text.agents();
+        + text.agents()
+        + (text.inGather() && !text.over() && text.scope().isJob()
+            ? ", or reopen the job after the gather has ended"
+            : "");
   }
 
   /** After the end of its gather, a restarted worker could only deliver late. */

@@ -6,6 +6,7 @@ import io.agentsync.internal.syncpoint.FirstResult;
 import io.agentsync.internal.syncpoint.GatherSnapshot;
 import io.agentsync.internal.syncpoint.LeadOperation.Answer;
 import io.agentsync.model.Names;
+import io.agentsync.model.SyncState;
 import io.agentsync.model.SyncStatus;
 import io.agentsync.model.text.Phrases;
 import io.agentsync.model.text.Scope;
@@ -25,6 +26,10 @@ public final class GatherWarnings {
   static final String NEW_ID =
       "Unless this is a restart, put the round into the ID, or use a new job ID";
 
+  /** A job that runs again replays every step that has completed. */
+  static final String REPLAY_IN_JOB =
+      "That is expected when a job is restarted or reopened. In a loop, put the round into the ID";
+
   /** Outside a run, a result that is this much older than its lead may be from another job. */
   private static final Duration OLD = Duration.ofHours(1);
 
@@ -39,13 +44,14 @@ public final class GatherWarnings {
   }
 
   /** Tells a worker that starts again how old its result is. */
-  public static String ofSkippedWork(String id, String worker, FirstResult first, Instant now) {
+  public static String ofSkippedWork(
+      String id, Scope scope, String worker, FirstResult first, Instant now) {
     if (first.carriedOver()) {
       return "The result of %s in \"%s\" was carried over from an earlier attempt."
           .formatted(worker, id);
     }
     return "The result of %s in \"%s\" was delivered %s ago. %s."
-        .formatted(worker, id, Phrases.since(first.at(), now), NEW_ID);
+        .formatted(worker, id, Phrases.since(first.at(), now), afterReplay(scope));
   }
 
   /** Tells a worker that the lead will not get what it has just delivered. */
@@ -59,7 +65,12 @@ public final class GatherWarnings {
     GatherWarnings about = new GatherWarnings(answer.gather(), now);
     List<String> warnings = new ArrayList<>();
     if (answer.replayed() || answer.latecomer()) {
-      warnings.add(about.earlierOutcome(scope, answer.replayed()));
+      boolean firstToCollect = !answer.replayed() && answer.gather().collectors() <= 1;
+      if (scope.isJob() && firstToCollect) {
+        about.earlierFailure().ifPresent(warnings::add);
+      } else {
+        warnings.add(about.earlierOutcome(scope, answer.replayed()));
+      }
     }
     about.retries().ifPresent(warnings::add);
     about.returns().ifPresent(warnings::add);
@@ -69,6 +80,21 @@ public final class GatherWarnings {
     return warnings;
   }
 
+  private static String afterReplay(Scope scope) {
+    return scope.isJob() ? REPLAY_IN_JOB : NEW_ID;
+  }
+
+  /** Explains why a lead has failed without waiting. */
+  private Optional<String> earlierFailure() {
+    return gather
+        .result()
+        .filter(it -> !it.success())
+        .map(
+            any ->
+                "The gather \"%s\" ended %s ago, before this call."
+                    .formatted(point.syncId(), Phrases.since(gather.due(), now)));
+  }
+
   private String earlierOutcome(Scope scope, boolean replayed) {
     return "These are the earlier results of \"%s\", which already ended %s ago%s. %s."
         .formatted(
@@ -76,10 +102,12 @@ public final class GatherWarnings {
             Phrases.since(gather.due(), now),
             point
                 .run()
-                .filter(any -> replayed)
-                .map(name -> ": %s %s is being reused".formatted(scope.noun(), name))
+                .filter(any -> replayed && !scope.isJob())
+                .map(": run %s is being reused"::formatted)
                 .orElse(""),
-            NEW_ID);
+            scope.isJob() && point.state() == SyncState.ERROR
+                ? "A failed gather keeps its outcome until it is reopened"
+                : afterReplay(scope));
   }
 
   private Optional<String> retries() {

@@ -182,7 +182,9 @@ public final class WaitCauses {
 
   private void log(Cause cause) {
     LOG.warn(
-        "This process is still waiting at {}: {}", point.id(), String.join(" ", cause.summary()));
+        "This process is still waiting at {}: {}",
+        SyncSpaces.scopeOf(point.space()).inLog(point.id()),
+        String.join(" ", cause.summary()));
   }
 
   private void tell(Answer answer, ToldCauses logged, boolean gather) {
@@ -356,10 +358,9 @@ public final class WaitCauses {
     if (call != null && cause.urgent() && !(replay && replayLogged)) {
       replayLogged |= replay;
       LOG.warn(
-          "Agent {}'s wait at {}#{} ended with {}: {}",
+          "Agent {}'s wait at {} ended with {}: {}",
           call.agent(),
-          point.id(),
-          result.generation(),
+          SyncSpaces.scopeOf(point.space()).inLog(point.id() + "#" + result.generation()),
           result.outcome(),
           String.join(" ", cause.summary()));
     }
