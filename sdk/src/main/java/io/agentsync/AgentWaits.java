@@ -18,10 +18,11 @@ final class AgentWaits implements GatherOwner {
   }
 
   @Override
-  public void prepare(Request request) {
+  public Request prepare(Request request) {
     if (!request.resumes()) {
       attempts.refuseSecondRound(request.id());
     }
+    return request;
   }
 
   @Override

@@ -4,14 +4,25 @@ import io.agentsync.internal.syncpoint.GatherSnapshot;
 import io.agentsync.model.GatherStatus;
 import io.agentsync.model.InvalidRequestException;
 import io.agentsync.model.SyncResult;
+import io.agentsync.model.report.Reopened;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.HashSet;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** The attempts that one lead in a job has collected, and so may not wait for again (JOB-4). */
+/**
+ * The attempts that one lead in a job has collected, and so may not wait for again until something
+ * in the job is reopened (JOB-4).
+ */
 final class CollectedAttempts {
 
+  private record Collected(long attempt, Instant at) {}
+
   private final AgentSynchronizer synchronizer;
-  private final Map<String, Long> newest = new ConcurrentHashMap<>();
+  private final Map<String, Collected> newest = new ConcurrentHashMap<>();
+  private final Set<Reopened> seen = new HashSet<>();
 
   CollectedAttempts(AgentSynchronizer synchronizer) {
     this.synchronizer = synchronizer;
@@ -19,13 +30,20 @@ final class CollectedAttempts {
 
   void add(SyncResult result) {
     if (synchronizer.scope().isJob() && result.outcome().ofGeneration() && !result.canceled()) {
-      newest.merge(result.syncId(), result.generation(), Math::max);
+      Instant now = synchronizer.gathers().shared.time.now().wall().truncatedTo(ChronoUnit.MILLIS);
+      newest.merge(
+          result.syncId(),
+          new Collected(result.generation(), now),
+          (old, next) -> next.attempt() < old.attempt() ? old : next);
     }
   }
 
   /** Reads the store only if this lead has collected the gather before. */
   void refuseSecondRound(String gatherId) {
-    Long collected = newest.get(gatherId);
+    if (newest.containsKey(gatherId)) {
+      synchronizer.admin().job().reopenings().forEach(this::forgetBefore);
+    }
+    Collected collected = newest.get(gatherId);
     if (collected == null) {
       return;
     }
@@ -34,7 +52,7 @@ final class CollectedAttempts {
             .admin()
             .gather(gatherId)
             .map(GatherSnapshot::status)
-            .filter(it -> it.point().generation() == collected)
+            .filter(it -> it.point().generation() == collected.attempt())
             .orElse(null);
     if (same != null) {
       String retry =
@@ -45,6 +63,19 @@ final class CollectedAttempts {
       throw new InvalidRequestException(
           "This lead has already collected \"%1$s\" in job %2$s, and would get the same results again. For another round, put the round into the ID, as in \"%1$s-2\".%3$s"
               .formatted(gatherId, synchronizer.run().orElseThrow(), retry));
+    }
+  }
+
+  /** A retry runs the same code again, so each earlier step may be replayed once. */
+  private synchronized void forgetBefore(Reopened reopened) {
+    if (seen.add(reopened)) {
+      newest
+          .entrySet()
+          .removeIf(
+              it ->
+                  it.getKey().equals(reopened.gatherId())
+                      ? it.getValue().attempt() < reopened.attempt()
+                      : !it.getValue().at().isAfter(reopened.at()));
     }
   }
 }

@@ -1,7 +1,5 @@
 package io.agentsync;
 
-import io.agentsync.internal.session.ArrivalLog.Call;
-import io.agentsync.internal.syncpoint.LeadOperation.Request;
 import io.agentsync.model.AgentConflictException;
 import io.agentsync.model.Arguments;
 import io.agentsync.model.GatherFailedException;
@@ -9,19 +7,23 @@ import io.agentsync.model.Gathered;
 import io.agentsync.model.InvalidRequestException;
 import io.agentsync.model.Names;
 import io.agentsync.model.ResultType;
-import io.agentsync.model.SyncResult;
 import io.agentsync.model.Timeouts;
+import io.agentsync.model.text.StoredPayload;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -56,14 +58,13 @@ import org.jspecify.annotations.Nullable;
  */
 public final class FanOut<I extends @Nullable Object, T> {
 
-  private static final int MOST_STACK_TRACES = 3;
-
   /** The work for one input. */
   @FunctionalInterface
   public interface Worker<I extends @Nullable Object, T> {
     /**
      * Returns the result. An exception is the worker's failure, and so is null, unless the type of
-     * the results is {@code Void} or {@code Object}.
+     * the results is {@code Void} or {@code Object}. So is a result that cannot be read back from
+     * JSON as that type.
      */
     @Nullable T call(Agent me, I input) throws Exception;
   }
@@ -73,15 +74,17 @@ public final class FanOut<I extends @Nullable Object, T> {
   private final List<I> inputs;
   private final ResultType<T> type;
   private final Worker<? super I, ? extends T> worker;
-  private final Gathering<T> gathering;
+  private final List<Consumer<Gathering<T>>> options = new ArrayList<>();
 
-  /** The position of each worker's input, in order. */
-  private final Map<String, Integer> positions = new LinkedHashMap<>();
+  /** The workers whose results the callback has received, in any wait. */
+  private final Set<String> passed = ConcurrentHashMap.newKeySet();
 
   private List<?> keys;
   private Optional<Executor> executor = Optional.empty();
-  private volatile Optional<FanOutTeam> team = Optional.empty();
-  private volatile boolean blocking;
+  private Optional<BiConsumer<Integer, ? super T>> callback = Optional.empty();
+
+  /** The wait that {@link #poll} has left running. */
+  private @Nullable FanOutLead<T> polled;
 
   FanOut(
       JobFanOuts job,
@@ -93,10 +96,8 @@ public final class FanOut<I extends @Nullable Object, T> {
     this.gatherId = Names.require("gather ID", gatherId);
     this.inputs = new ArrayList<>(Arguments.require("inputs", inputs));
     this.keys = this.inputs;
-    this.type = type;
+    this.type = Arguments.require("type", type);
     this.worker = Arguments.require("worker", worker);
-    this.gathering =
-        job.view.gathers().gather(gatherId, WorkerNames.ofLead(gatherId), type, new Launcher());
     if (inputs.size() > WorkerNames.MOST) {
       throw new InvalidRequestException(
           "The fan-out \"%s\" has %d inputs, but the limit is %d. Give each worker a list of inputs, or use several fan-outs."
@@ -118,10 +119,12 @@ public final class FanOut<I extends @Nullable Object, T> {
    * Identifies each input by a key, such as its ID, which also begins the name of its worker.
    * Inputs with equal keys must be interchangeable.
    *
-   * <p>By default, an input is identified by its class and all of its fields, ignoring the order of
-   * sets and maps. Use a key if the inputs contain something that differs after a restart or cannot
-   * be read, such as a timestamp, a lambda, a connection, or a class whose module is not open to
-   * {@code io.agentsync}. Without a key, they count as new inputs after a restart.
+   * <p>By default, an input is identified by its class and all of its fields. The order of a set or
+   * map counts, except in the JDK's unordered ones, such as {@code HashMap} and {@code Set.of}. Use
+   * a key if a worker modifies its input, or if the inputs contain something that differs after a
+   * restart or cannot be read, such as a timestamp, a lambda, a connection, or a class whose module
+   * is not open to {@code io.agentsync}. Without a key, they count as other inputs the next time:
+   * the fan-out gets {@code MISMATCH} or, if it has been reopened, repeats their work.
    */
   public FanOut<I, T> keyedBy(Function<? super I, ?> key) {
     Arguments.require("key", key);
@@ -137,53 +140,33 @@ public final class FanOut<I extends @Nullable Object, T> {
    * Gathering#within}.
    */
   public FanOut<I, T> within(Duration timeout) {
-    gathering.within(timeout);
+    Timeouts.require(timeout);
+    options.add(it -> it.within(timeout));
     return this;
   }
 
   /** Waits for all workers, but succeeds with this many results; see {@link Gathering#atLeast}. */
   public FanOut<I, T> atLeast(int results) {
-    gathering.atLeast(results);
+    options.add(it -> it.atLeast(results));
     return this;
   }
 
   /** Succeeds as soon as this many results are in; see {@link Gathering#quorum}. */
   public FanOut<I, T> quorum(int results) {
-    gathering.quorum(results);
+    options.add(it -> it.quorum(results));
     return this;
   }
 
   /** Fails as soon as success is impossible; see {@link Gathering#failFast}. */
   public FanOut<I, T> failFast() {
-    gathering.failFast();
-    return this;
-  }
-
-  /** Gives your own code time to restart a failed worker; see {@link Gathering#retryGrace}. */
-  public FanOut<I, T> retryGrace(Duration grace) {
-    gathering.retryGrace(grace);
-    return this;
-  }
-
-  /**
-   * Sets how long to wait for a worker that has left without delivering; see {@link
-   * Gathering#lossGrace}.
-   */
-  public FanOut<I, T> lossGrace(Duration grace) {
-    gathering.lossGrace(grace);
-    return this;
-  }
-
-  /** Waits for lost workers until the deadline; see {@link Gathering#waitForLost}. */
-  public FanOut<I, T> waitForLost() {
-    gathering.waitForLost();
+    options.add(Gathering::failFast);
     return this;
   }
 
   /**
    * Passes each result to a callback as soon as it arrives, with its input. That includes the
-   * results from before a restart. This replaces any earlier callback; see {@link
-   * Gathering#onResult}.
+   * results from before a restart. This replaces any earlier callback. It runs on the waiting
+   * thread or, with {@link #awaitAsync}, in the background, one call at a time.
    */
   public FanOut<I, T> onResult(BiConsumer<? super I, ? super T> callback) {
     Arguments.require("callback", callback);
@@ -192,20 +175,8 @@ public final class FanOut<I extends @Nullable Object, T> {
 
   /** Like {@link #onResult}, with the position of the input, which tells duplicates apart. */
   public FanOut<I, T> onResultAt(BiConsumer<Integer, ? super T> callback) {
-    Arguments.require("callback", callback);
-    gathering.onResult(
-        (name, result) -> {
-          try {
-            callback.accept(Objects.requireNonNull(positions.get(name)), result);
-          } catch (RuntimeException | Error e) {
-            if (!blocking) {
-              // The names have to be free before the future fails, because the caller may then
-              // retry.
-              end();
-            }
-            throw e;
-          }
-        });
+    this.callback = Optional.of(Arguments.require("callback", callback));
+    passed.clear();
     return this;
   }
 
@@ -215,19 +186,15 @@ public final class FanOut<I extends @Nullable Object, T> {
    * @throws GatherFailedException if there are not, or the job is canceled. It carries the results
    *     that did come, and the first workers' exceptions as suppressed exceptions.
    * @throws InvalidRequestException if this {@code SyncJob} has already collected the gather, and
-   *     it has not been reopened since
-   * @throws AgentConflictException if the same fan-out of the same job is running elsewhere
+   *     nothing in the job has been reopened since
+   * @throws AgentConflictException if a fan-out with the same ID is running in the job
    * @throws InterruptedException if the thread is interrupted, which leaves the gather open
    */
   public Gathered<T> await() throws InterruptedException {
-    Gathered<T> gathered = awaitOutcome();
+    FanOutLead<T> lead = lead();
+    Gathered<T> gathered = lead.await(Optional.empty()).orElseThrow();
     if (!gathered.success()) {
-      GatherFailedException failure = gathering.failure(gathered);
-      team.stream()
-          .flatMap(FanOutTeam::exceptions)
-          .limit(MOST_STACK_TRACES)
-          .forEach(failure::addSuppressed);
-      throw failure;
+      throw lead.failure(gathered);
     }
     return gathered;
   }
@@ -237,7 +204,7 @@ public final class FanOut<I extends @Nullable Object, T> {
    * Gathered#success}.
    */
   public Gathered<T> awaitOutcome() throws InterruptedException {
-    return lead(true, gathering::awaitOutcome);
+    return lead().await(Optional.empty()).orElseThrow();
   }
 
   /**
@@ -246,101 +213,66 @@ public final class FanOut<I extends @Nullable Object, T> {
    * gather open.
    */
   public CompletableFuture<Gathered<T>> awaitAsync() {
-    return lead(false, gathering::awaitAsync);
+    return lead().awaitAsync();
   }
 
   /**
    * Like {@link #awaitOutcome}, but returns nothing if the gather is still open after {@code
-   * maxWait}. The workers keep running, and the next call on this object resumes the wait.
+   * maxWait}. The workers keep running and the deadline applies between the calls, but results
+   * reach the callback only during a call. Set all options before the first call.
    */
   public Optional<Gathered<T>> poll(Duration maxWait) throws InterruptedException {
     Timeouts.require(maxWait);
-    return lead(true, () -> gathering.poll(maxWait));
+    FanOutLead<T> lead = lead();
+    Optional<Gathered<T>> gathered = lead.await(Optional.of(maxWait));
+    if (gathered.isEmpty()) {
+      polled = lead;
+    }
+    return gathered;
   }
 
-  private <R, E extends Exception> R lead(boolean blocks, Call<R, E> wait) throws E {
+  private FanOutLead<T> lead() {
     job.requireOpen();
-    if (!isRunning()) {
-      positions.clear();
-      job.names.of(gatherId, keys).forEach(name -> positions.put(name, positions.size()));
-      gathering.from(positions.keySet());
-    }
-    blocking = blocks;
-    try {
-      return wait.run();
-    } catch (Throwable failure) {
-      Failures.inSpiteOf(failure, this::end);
-      throw failure;
-    }
+    FanOutLead<T> lead = polled == null ? newLead() : polled;
+    polled = null;
+    return lead;
   }
 
-  private boolean isRunning() {
-    return team.filter(it -> !it.hasEnded()).isPresent();
+  private FanOutLead<T> newLead() {
+    Map<String, Integer> positions = new HashMap<>();
+    Map<String, FanOutWorker.Task> tasks = new LinkedHashMap<>();
+    for (String name : job.names.of(gatherId, keys)) {
+      int index = positions.size();
+      positions.put(name, index);
+      tasks.put(name, me -> checked(name, worker.call(me, inputs.get(index))));
+    }
+    FanOutLead<T> lead = new FanOutLead<>(job, gatherId, type, tasks, executor);
+    options.forEach(option -> option.accept(lead.gathering));
+    if (callback.isPresent()) {
+      lead.onResult(
+          (name, result) -> {
+            if (!passed.contains(name)) {
+              callback.orElseThrow().accept(Objects.requireNonNull(positions.get(name)), result);
+              passed.add(name);
+            }
+          });
+    }
+    return lead;
   }
 
-  private void end() {
-    team.ifPresent(FanOutTeam::end);
-  }
-
-  /** As a success, a missing result would count toward a quorum, and could never be repeated. */
-  private @Nullable T work(Agent me, I input) throws Exception {
-    T result = worker.call(me, input);
-    if (result == null && !type.allowsNoResult()) {
-      throw new InvalidRequestException(
-          "The worker returned null instead of a result of the type %s. For workers without results, use Void.class."
-              .formatted(type));
+  /** As a success, an unusable result would count toward a quorum, and could never be repeated. */
+  private @Nullable Object checked(String name, @Nullable T result) {
+    if (type.allowsNoResult()) {
+      return result;
     }
-    return result;
-  }
-
-  /** Ties the workers to the lead's wait. */
-  private final class Launcher implements GatherOwner {
-
-    @Override
-    public void prepare(Request request) {
-      if (!isRunning()) {
-        Map<String, FanOutWorker.Task> tasks = new LinkedHashMap<>();
-        positions.forEach((name, index) -> tasks.put(name, me -> work(me, inputs.get(index))));
-        team = Optional.of(job.register(request, tasks, executor));
-      }
-    }
-
-    @Override
-    public void begun(CompletableFuture<?> wait) {
-      FanOutTeam own = team.orElseThrow();
-      if (!blocking) {
-        launchBehind(wait, own);
-      } else if (!Thread.currentThread().isInterrupted()) {
-        own.launch(gathering::passOn);
-      }
-    }
-
-    private void launchBehind(CompletableFuture<?> future, FanOutTeam own) {
-      // A derived future would count as a waiter, and keep the wait from being withdrawn.
-      future.minimalCompletionStage().whenComplete((value, failure) -> own.end());
-      try {
-        own.launch((name, result) -> {});
-      } catch (RuntimeException | Error e) {
-        future.completeExceptionally(e);
-      }
-      if (own.wasLeadInterrupted()) {
-        future.cancel(false);
-      }
-    }
-
-    @Override
-    public void ended() {
-      end();
-    }
-
-    @Override
-    public void collected(SyncResult result) {
-      job.attempts.add(result);
-    }
-
-    @Override
-    public List<String> order() {
-      return List.copyOf(positions.keySet());
-    }
+    StoredPayload stored =
+        ResultStream.stored(name, result)
+            .orElseThrow(
+                () ->
+                    new InvalidRequestException(
+                        "The worker returned null instead of a result of the type %s. For workers without results, use Void.class."
+                            .formatted(type)));
+    type.read(stored, "The worker's result");
+    return stored;
   }
 }

@@ -4,6 +4,7 @@ import io.agentsync.internal.registry.Assignment;
 import io.agentsync.internal.registry.Profile;
 import io.agentsync.internal.session.AgentLease;
 import io.agentsync.internal.thread.Threads;
+import io.agentsync.model.AgentConflictException;
 import io.agentsync.model.AgentInfo;
 import io.agentsync.model.AgentStatus;
 import io.agentsync.model.report.StopWatcher;
@@ -19,7 +20,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executor;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
@@ -42,7 +42,7 @@ final class FanOutTeam implements Need {
   private final WorkerStarts starts;
   private final WorkerReleases releases = new WorkerReleases();
   private final StopWatcher watcher;
-  private final AtomicBoolean launched = new AtomicBoolean();
+
   private volatile @Nullable Thread submitter;
   private volatile boolean stopped;
   private volatile boolean ended;
@@ -96,7 +96,12 @@ final class FanOutTeam implements Need {
           workers.get(i),
           SynchronizedAgentRegistry.profile("worker", List.of(), mark).assigned(toGather));
     }
-    List<AgentLease> leases = synchronizer.registry().leaseAll(profiles);
+    List<AgentLease> leases;
+    try {
+      leases = synchronizer.registry().leaseAll(profiles);
+    } catch (AgentConflictException e) {
+      throw e.ofFanOut(gatherId, synchronizer.run().orElseThrow());
+    }
     try {
       AgentLease.updateAll(
           leases.stream().skip(1L + threads).toList(), AgentStatus.INACTIVE, "queued");
@@ -113,12 +118,12 @@ final class FanOutTeam implements Need {
   }
 
   /**
-   * Hands the workers to their threads, unless that has been done.
+   * Hands the workers to their threads.
    *
    * @param inline receives the result of each worker that the executor has run on this thread
    */
   void launch(BiConsumer<String, Object> inline) {
-    if (launched.getAndSet(true) || !isNeeded()) {
+    if (!isNeeded()) {
       return;
     }
     if (executor.isEmpty()) {
@@ -236,10 +241,6 @@ final class FanOutTeam implements Need {
   CompletableFuture<?> done(Predicate<FanOutWorker> which) {
     return CompletableFuture.allOf(
         workers.stream().filter(which).map(it -> it.done).toArray(CompletableFuture<?>[]::new));
-  }
-
-  boolean hasEnded() {
-    return ended;
   }
 
   /** Returns whether there is nothing left to stop or to wait for. */

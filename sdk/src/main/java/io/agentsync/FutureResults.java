@@ -52,7 +52,9 @@ final class FutureResults {
     return future;
   }
 
-  private static @Nullable Object get(Future<?> future) throws InterruptedException {
+  /** Waits for one future, and throws as {@link #await} does. */
+  static <T extends @Nullable Object> T get(Future<? extends T> future)
+      throws InterruptedException {
     try {
       return future.get();
     } catch (ExecutionException e) {

@@ -1,15 +1,23 @@
 package io.agentsync;
 
+import io.agentsync.internal.syncpoint.LeadOperation.Answer;
 import io.agentsync.internal.syncpoint.LeadOperation.Request;
+import io.agentsync.model.GatherStatus;
 import io.agentsync.model.SyncResult;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 
 /** The agent or fan-out on whose behalf a {@link Gathering} waits. */
 interface GatherOwner {
 
-  /** Called before each wait, once its options have been checked. It may refuse the wait. */
-  default void prepare(Request request) {}
+  /**
+   * Called before each wait, once its options have been checked. Returns the request to make, or
+   * refuses it.
+   */
+  default Request prepare(Request request) {
+    return request;
+  }
 
   /** Called on the lead's thread once the wait has begun. Canceling the future withdraws it. */
   void begun(CompletableFuture<?> wait);
@@ -23,5 +31,21 @@ interface GatherOwner {
   /** Returns the order in which to present the workers, or nothing to sort them. */
   default List<String> order() {
     return List.of();
+  }
+
+  /** Returns the executor for the callback and the end of an asynchronous wait. */
+  default Executor steps() {
+    return new CompletableFuture<>().defaultExecutor();
+  }
+
+  /** Returns the answer with any mismatch in the owner's terms. */
+  default Answer reworded(Answer answer) {
+    return answer;
+  }
+
+  /** Returns the warning about deliveries that the lead did not ask for. */
+  default String unexpected(GatherStatus gather, String lead) {
+    return "The gather %s has deliveries from %s, which %s did not ask for. Check the names for a typo."
+        .formatted(gather.point().syncId(), String.join(", ", gather.unexpected()), lead);
   }
 }

@@ -1,6 +1,5 @@
 package io.agentsync;
 
-import io.agentsync.internal.codec.GatherRecordCodec;
 import io.agentsync.internal.diagnosis.GatherOutcomes;
 import io.agentsync.internal.session.LeadCall;
 import io.agentsync.internal.syncpoint.EndRules;
@@ -21,7 +20,7 @@ import io.agentsync.model.Names;
 import io.agentsync.model.ResultType;
 import io.agentsync.model.SyncOptions;
 import io.agentsync.model.Timeouts;
-import io.agentsync.model.text.Payloads;
+import io.agentsync.model.report.Cancellation;
 import io.agentsync.model.text.StoredPayload;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -269,9 +268,7 @@ public final class Gathering<T> {
 
   /** Passes a recorded result to the callback, while the waiting thread is busy running workers. */
   void passOn(String worker, @Nullable Object result) {
-    Object value = Payloads.isNonFinite(result) ? String.valueOf(result) : result;
-    stream.ifPresent(
-        it -> it.pass(new Success(worker, GatherRecordCodec.content(worker, value).result())));
+    stream.ifPresent(it -> it.pass(new Success(worker, ResultStream.stored(worker, result))));
   }
 
   /** Like {@link #await}, but also returns a failed gather, so check {@link Gathered#success}. */
@@ -342,8 +339,10 @@ public final class Gathering<T> {
   }
 
   private Gathered<T> ofNoWorkers() {
+    Optional<Cancellation> canceled =
+        name.space().inJob() ? gathers.synchronizer.admin().job().cancellation() : Optional.empty();
     return GatherOutcomes.ofNoWorkers(
-            name.id(), name.space().run(), gathers.shared.time.now().wall(), Object.class)
+            name.id(), name.space().run(), canceled, gathers.shared.time.now().wall(), Object.class)
         .as(type);
   }
 
@@ -362,9 +361,12 @@ public final class Gathering<T> {
             resumes,
             stream.isPresent(),
             stays);
-    owner.prepare(request);
     return new LeadCall(
-        request, settings.lossGrace(), owner::begun, success -> stream.orElseThrow().pass(success));
+        owner.prepare(request),
+        settings.lossGrace(),
+        owner.steps(),
+        owner::begun,
+        success -> stream.orElseThrow().pass(success));
   }
 
   private Gathered<T> finish(Answer answer, Moment start) {
@@ -373,7 +375,7 @@ public final class Gathering<T> {
             .synchronizer
             .admin()
             .explain(answer.gather())
-            .forLead(lead, answer, start, gathers.shared.time.now(), Object.class)
+            .forLead(lead, owner.reworded(answer), start, gathers.shared.time.now(), Object.class)
             .as(type, owner.order());
     owner.ended();
     log(gathered);
@@ -416,12 +418,10 @@ public final class Gathering<T> {
           gathered.result().outcome(),
           String.join(" ", cause.summary()));
     }
-    if (!gathered.status().unexpected().isEmpty() && !workers.isEmpty()) {
-      LOG.warn(
-          "The gather {} has deliveries from {}, which {} did not ask for. Check the names for a typo.",
-          name.id(),
-          String.join(", ", gathered.status().unexpected()),
-          lead);
+    if (!gathered.status().unexpected().isEmpty()
+        && !workers.isEmpty()
+        && gathered.result().outcome().ofGeneration()) {
+      LOG.warn("{}", owner.unexpected(gathered.status(), lead));
     }
   }
 }

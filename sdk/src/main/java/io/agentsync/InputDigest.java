@@ -21,6 +21,9 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.Currency;
 import java.util.Date;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Hashtable;
 import java.util.HexFormat;
 import java.util.IdentityHashMap;
 import java.util.List;
@@ -30,8 +33,11 @@ import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
+import java.util.Properties;
 import java.util.Set;
 import java.util.UUID;
+import java.util.WeakHashMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -70,6 +76,18 @@ final class InputDigest {
           OptionalInt.class,
           OptionalLong.class,
           OptionalDouble.class);
+
+  /** The order of these sets and maps, and of their views, means nothing and may vary. */
+  private static final Set<Class<?>> UNORDERED =
+      Set.of(
+          HashSet.class,
+          HashMap.class,
+          Hashtable.class,
+          Properties.class,
+          IdentityHashMap.class,
+          WeakHashMap.class,
+          ConcurrentHashMap.class,
+          Set.of().getClass().getNestHost());
 
   private final Function<Object, String> instanceId;
   private final IdentityHashMap<Object, Integer> ancestors = new IdentityHashMap<>();
@@ -154,16 +172,14 @@ final class InputDigest {
   @SuppressWarnings("JavaUtilDate")
   private List<String> contents(Object value) {
     if (value instanceof Set<?> set) {
-      return List.of("set", inAnyOrder(set));
+      return List.of("set", members(set, set.stream()));
     } else if (value instanceof Collection<?> list) {
       return List.of("list", inOrder(list.stream()));
     } else if (value instanceof Map<?, ?> map) {
       return List.of(
           "map",
-          inAnyOrder(
-              map.entrySet().stream()
-                  .map(it -> Arrays.asList(it.getKey(), it.getValue()))
-                  .toList()));
+          members(
+              map, map.entrySet().stream().map(it -> Arrays.asList(it.getKey(), it.getValue()))));
     } else if (value instanceof Map.Entry<?, ?> entry) {
       return List.of("entry", digest(entry.getKey()), digest(entry.getValue()));
     } else if (value instanceof Optional<?> optional) {
@@ -216,8 +232,10 @@ final class InputDigest {
     return hash(elements.map(this::digest).toList());
   }
 
-  private String inAnyOrder(Collection<?> elements) {
-    return hash(elements.stream().map(this::digest).sorted().toList());
+  private String members(Object container, Stream<?> elements) {
+    return UNORDERED.contains(container.getClass().getNestHost())
+        ? hash(elements.map(this::digest).sorted().toList())
+        : "ordered " + inOrder(elements);
   }
 
   private static boolean isOfJdk(Class<?> type) {

@@ -1,7 +1,6 @@
 package io.agentsync;
 
 import io.agentsync.admin.Courier;
-import io.agentsync.internal.syncpoint.GatherPlan;
 import io.agentsync.internal.syncpoint.GatherSnapshot;
 import io.agentsync.internal.syncpoint.LeadOperation.Request;
 import io.agentsync.internal.thread.Threads;
@@ -41,24 +40,23 @@ final class JobFanOuts {
 
   /** Registers a lead with those of its workers that have work to do. */
   FanOutTeam register(
-      Request lead, Map<String, FanOutWorker.Task> tasks, Optional<Executor> executor) {
-    attempts.refuseSecondRound(lead.id());
+      Request lead,
+      Optional<GatherSnapshot> known,
+      Map<String, FanOutWorker.Task> tasks,
+      Optional<Executor> executor) {
+
     Map<String, FanOutWorker.Task> left = new LinkedHashMap<>(tasks);
-    GatherStatus known = view.admin().gather(lead.id()).map(GatherSnapshot::status).orElse(null);
-    if (known != null && (!known.point().open() || hasOtherPlan(known, lead.plan()))) {
+    if (known.isPresent() && !known.get().isOpenTo(lead.plan())) {
       left.clear();
-    } else if (known != null) {
-      known.succeeded().forEach(left::remove);
     }
+    known.ifPresent(it -> it.status().succeeded().forEach(left::remove));
     FanOutTeam team = new FanOutTeam(lasting, lead.id(), left, executor);
     teams.removeIf(FanOutTeam::isOver);
     teams.add(team);
     try {
       // close() may have missed the team.
       requireOpen();
-      if (known != null) {
-        takeBackFailures(known, left.keySet());
-      }
+      known.ifPresent(it -> takeBackFailures(it.status(), left.keySet()));
       return team;
     } catch (RuntimeException e) {
       Failures.inSpiteOf(e, team::end);
@@ -73,13 +71,6 @@ final class JobFanOuts {
             .filter(toRun::contains)
             .map(worker -> lasting.gathers().courier(known.point().syncId(), worker))
             .toList());
-  }
-
-  /** The lead is about to get {@code MISMATCH} if this is true (G-3). */
-  private static boolean hasOtherPlan(GatherStatus known, GatherPlan own) {
-    return known.expected().isPresent()
-        && !(known.point().required().equals(own.workers())
-            && known.atLeast().orElse(own.size()).equals(own.atLeast().orElse(own.size())));
   }
 
   void requireOpen() {

@@ -1,10 +1,10 @@
 package io.agentsync;
 
+import io.agentsync.internal.codec.GatherRecordCodec;
 import io.agentsync.internal.syncpoint.Success;
 import io.agentsync.model.AgentSyncException;
 import io.agentsync.model.Gathered;
 import io.agentsync.model.ResultType;
-import io.agentsync.model.text.PayloadReader;
 import io.agentsync.model.text.Payloads;
 import io.agentsync.model.text.StoredPayload;
 import java.util.Map;
@@ -13,6 +13,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Passes each result of a gather to a lead's callback once, however many calls its wait takes
@@ -34,12 +35,15 @@ final class ResultStream {
             converted(success, type).ifPresent(value -> callback.accept(success.worker(), value)));
   }
 
-  @SuppressWarnings("unchecked") // It is converted to the type that T stands for.
+  /** Returns a result as it would be delivered. */
+  static Optional<StoredPayload> stored(String worker, @Nullable Object result) {
+    Object value = Payloads.isNonFinite(result) ? String.valueOf(result) : result;
+    return GatherRecordCodec.content(worker, value).result();
+  }
+
   private static <T> Optional<T> converted(Success success, ResultType<T> type) {
     try {
-      return success
-          .result()
-          .map(it -> (T) PayloadReader.get().convert(type.type(), it.parse(), success.worker()));
+      return success.result().map(it -> type.read(it, success.worker()));
     } catch (AgentSyncException unreadable) {
       return Optional.empty();
     }

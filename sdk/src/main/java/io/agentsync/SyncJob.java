@@ -136,10 +136,13 @@ public final class SyncJob implements AutoCloseable {
    * Gives each failed gather of the job a new attempt, with a new deadline. The results carry over,
    * so running the same code again repeats only the workers without one. This is safe to repeat.
    *
-   * @throws InvalidRequestException if the job is unknown or canceled
+   * @throws InvalidRequestException if the job is canceled, or is unknown as in {@link
+   *     #cancel(String)}
    */
   public void reopen() {
-    admin().reopen(Optional.empty(), false);
+    if (!begun || admin().exists()) {
+      admin().reopen(Optional.empty(), false);
+    }
   }
 
   /**

@@ -32,9 +32,7 @@ record WorkerBlock(
   /** The agent is still registered when it delivers, so that no lead finds it gone before that. */
   <E extends Exception> Delivery run(Work<E> block) throws E, InterruptedException {
     Delivery start = gathers.start(gatherId, worker);
-    boolean unneeded =
-        start.status() == Delivery.Status.LATE && gathers.synchronizer.scope().isJob();
-    return unneeded || start.status() == Delivery.Status.ALREADY_DELIVERED
+    return isUnneeded(start) || start.status() == Delivery.Status.ALREADY_DELIVERED
         ? logged(start)
         : logged(runStarted(block));
   }
@@ -77,7 +75,19 @@ record WorkerBlock(
     Courier courier = gathers.courier(gatherId, worker);
     Optional<String> failedWait = failure.apply(thrown).flatMap(AgentFailure::passedOn);
     Failures.inSpiteOf(thrown, () -> failedWait.ifPresent(courier::passOn));
-    Failures.inSpiteOf(thrown, () -> logged(courier.fail(WorkerFailure.threw(thrown))));
+    Failures.inSpiteOf(
+        thrown,
+        () -> {
+          Delivery receipt = courier.fail(WorkerFailure.threw(thrown));
+          // A job's gather may end early, and a failure after that loses nothing.
+          if (!isUnneeded(receipt)) {
+            logged(receipt);
+          }
+        });
+  }
+
+  private boolean isUnneeded(Delivery receipt) {
+    return receipt.status() == Delivery.Status.LATE && gathers.synchronizer.scope().isJob();
   }
 
   /** Warns about a delivery that does not count, since few callers check their receipt. */

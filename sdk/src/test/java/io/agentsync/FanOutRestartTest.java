@@ -105,7 +105,6 @@ class FanOutRestartTest {
                     return topic.number();
                   })
               .on(Runnable::run)
-              .lossGrace(Duration.ZERO)
               .await();
       assertThat(found.values().values()).containsExactly(0, 1, 2, 3, 4);
     }

@@ -7,7 +7,6 @@ import io.agentsync.model.GatherFailedException;
 import io.agentsync.model.Gathered;
 import io.agentsync.model.SyncOutcome;
 import io.agentsync.model.WorkerFailure;
-import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -43,7 +42,7 @@ class FanOutStoppingTest extends SyncJobTestBase {
 
   @Test
   void closingEndsNoGatherAndDeliversNoFailure() throws Exception {
-    var unused = fanOut(this::hang).on(oneThread).lossGrace(Duration.ZERO).awaitAsync();
+    var unused = fanOut(this::hang).on(oneThread).awaitAsync();
     started.acquire();
 
     job.close();
@@ -167,8 +166,7 @@ class FanOutStoppingTest extends SyncJobTestBase {
 
   @Test
   void aQueuedWorkerIsReportedAsQueuedAndIsNotLost() throws Exception {
-    Future<Gathered<String>> lead =
-        fanOut(this::hang).on(oneThread).lossGrace(Duration.ZERO).awaitAsync();
+    Future<Gathered<String>> lead = fanOut(this::hang).on(oneThread).awaitAsync();
     started.acquire();
 
     time.advance(AgentSynchronizer.DEFAULT_TIMEOUT);

@@ -4,9 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.agentsync.model.Names;
 import java.util.Collections;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
@@ -65,9 +69,27 @@ class WorkerNamesTest {
   }
 
   @Test
-  void theOrderOfASetDoesNotMatter() throws Exception {
-    assertThat(name(new Box(new LinkedHashSet<>(List.of("a", "b")))))
-        .isEqualTo(name(new Box(new LinkedHashSet<>(List.of("b", "a")))));
+  void theOrderOfAHashSetDoesNotMatter() throws Exception {
+    // These have the same hash code, so they stay in the order of their insertion.
+    assertThat(name(new HashSet<>(List.of("Aa", "BB"))))
+        .isEqualTo(name(new HashSet<>(List.of("BB", "Aa"))))
+        .isEqualTo(name(Set.of("Aa", "BB")));
+  }
+
+  @Test
+  void theOrderOfOtherSetsAndMapsMatters() throws Exception {
+    TreeMap<Integer, String> up = new TreeMap<>(Map.of(1, "a", 2, "b"));
+    assertThat(
+            Stream.of(up, up.descendingMap())
+                .flatMap(
+                    it ->
+                        Stream.of(
+                            new LinkedHashMap<>(it),
+                            new LinkedHashSet<>(it.keySet()),
+                            new Box(it),
+                            new Box(Collections.unmodifiableSet(it.keySet()))))
+                .map(WorkerNamesTest::name))
+        .doesNotHaveDuplicates();
   }
 
   @Test

@@ -21,6 +21,7 @@ import io.agentsync.model.TimeSource;
 import io.agentsync.model.report.CancelReport;
 import io.agentsync.model.report.Cancellation;
 import io.agentsync.model.report.ReopenReport;
+import io.agentsync.model.report.Reopened;
 import io.agentsync.model.report.Stop;
 import io.agentsync.model.report.StopWatcher;
 import io.agentsync.model.text.FreeText;
@@ -131,6 +132,11 @@ public final class JobAdmin {
               .formatted(id, store.location(), canceled.get().actor()));
     }
     return reopening.run(gatherId, dryRun);
+  }
+
+  /** Returns the newest attempt of each gather that has been reopened. */
+  public List<Reopened> reopenings() {
+    return reopening.past();
   }
 
   /**

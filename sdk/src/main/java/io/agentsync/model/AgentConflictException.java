@@ -56,6 +56,19 @@ public final class AgentConflictException extends AgentSyncException {
             .formatted(agentId, store, holder(process, since)));
   }
 
+  /** Returns this conflict as one between two fan-outs. This is only for the library. */
+  public AgentConflictException ofFanOut(String gatherId, String job) {
+    AgentConflictException conflict =
+        new AgentConflictException(
+            agentId,
+            process,
+            since,
+            "The fan-out ID \"%s\" is already in use in job %s, by agent %s (%s). Wait for it to finish, or give each fan-out its own ID. In a nested fan-out, put the outer worker's name into the ID."
+                .formatted(gatherId, job, agentId, holder(process, since)));
+    conflict.addSuppressed(this);
+    return conflict;
+  }
+
   private static String holder(Optional<String> process, Instant since) {
     return process.map(name -> name + ", ").orElse("")
         + "since "

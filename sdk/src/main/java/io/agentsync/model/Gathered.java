@@ -1,7 +1,6 @@
 package io.agentsync.model;
 
 import io.agentsync.model.WorkerFailure.Kind;
-import io.agentsync.model.text.PayloadReader;
 import io.agentsync.model.text.Payloads;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -80,13 +79,7 @@ public final class Gathered<T> {
       String worker = stored.getKey();
       String what = "The payload of agent %s at %s".formatted(worker, result.syncId());
       try {
-        @SuppressWarnings("unchecked") // It is converted to the type that T stands for.
-        T value =
-            (T) PayloadReader.get().convert(type.type(), Payloads.parse(stored.getValue()), what);
-        if (value == null) {
-          throw new AgentSyncException("%s is null when it is read as %s.".formatted(what, type));
-        }
-        converted.put(worker, value);
+        converted.put(worker, type.read(stored.getValue(), what));
       } catch (AgentSyncException e) {
         failed.put(worker, WorkerFailure.of(Kind.UNREADABLE, String.valueOf(e.getMessage())));
       }

@@ -1,5 +1,7 @@
 package io.agentsync.model;
 
+import io.agentsync.model.text.PayloadReader;
+import io.agentsync.model.text.Payloads;
 import java.lang.reflect.GenericArrayType;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
@@ -65,6 +67,21 @@ public abstract class ResultType<T> {
    */
   public final boolean allowsNoResult() {
     return type.equals(Object.class) || type.equals(Void.class);
+  }
+
+  /**
+   * Converts a stored result. This is only for the library.
+   *
+   * @param what how to refer to the result in an error message
+   * @throws AgentSyncException if the result does not match this type
+   */
+  @SuppressWarnings("unchecked") // It is converted to the type that T stands for.
+  public final T read(Object stored, String what) {
+    T value = (T) PayloadReader.get().convert(type, Payloads.parse(stored), what);
+    if (value == null) {
+      throw new AgentSyncException("%s is null when it is read as %s.".formatted(what, this));
+    }
+    return value;
   }
 
   @Override

@@ -13,6 +13,7 @@ import io.agentsync.spring.ResearchController.Researcher;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
+import java.util.List;
 import java.util.Map;
 import java.util.Scanner;
 import java.util.UUID;
@@ -125,6 +126,31 @@ class JobsTest {
       assertThat(job.synchronizer().awaitSyncPoint("findings").outcome())
           .isEqualTo(SyncOutcome.ABORTED);
       assertThat(job.isCanceled()).isTrue();
+    }
+  }
+
+  @Test
+  void aRetryGivesTheSameJobAnotherAttempt() throws Exception {
+    try (SyncJob job = context.getBean(AgentSynchronizer.class).job()) {
+      job.fanOut("findings", List.of("solar"), String.class, (me, topic) -> null).awaitOutcome();
+
+      try (Socket client = request("solar&retry=" + job.id())) {
+        assertThat(new String(client.getInputStream().readAllBytes(), UTF_8))
+            .containsSubsequence(job.id(), "All about solar", "COMPLETED");
+      }
+    }
+  }
+
+  @Test
+  void aCanceledJobIsNotReportedAsAFailure() throws Exception {
+    try (SyncJob job = context.getBean(AgentSynchronizer.class).job()) {
+      job.cancel();
+
+      try (Socket client = request("solar&retry=" + job.id())) {
+        assertThat(new String(client.getInputStream().readAllBytes(), UTF_8))
+            .contains("CANCELED")
+            .doesNotContain("event:failure");
+      }
     }
   }
 

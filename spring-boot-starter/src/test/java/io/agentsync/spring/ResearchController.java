@@ -34,14 +34,18 @@ class ResearchController {
   }
 
   @GetMapping("/research")
-  SseEmitter research(@RequestParam("topic") List<String> topics) {
+  SseEmitter research(
+      @RequestParam("topic") List<String> topics, @RequestParam("retry") Optional<String> retry) {
     SseEmitter events = new SseEmitter(0L); // No timeout here, because the fan-out has one.
-    new Thread(() -> respond(topics, events)).start();
+    new Thread(() -> respond(topics, retry, events)).start();
     return events;
   }
 
-  private void respond(List<String> topics, SseEmitter events) {
-    try (SyncJob job = sync.job()) {
+  private void respond(List<String> topics, Optional<String> retry, SseEmitter events) {
+    try (SyncJob job = retry.map(sync::job).orElseGet(sync::job)) {
+      if (retry.isPresent() && !job.isCanceled()) {
+        job.reopen();
+      }
       try {
         stream(job, topics, events);
         events.complete();
@@ -64,6 +68,10 @@ class ResearchController {
     while (found.isEmpty()) {
       send(events, "working", job.id()); // Only a write reveals that the client has gone.
       found = research.poll(Duration.ofSeconds(1));
+    }
+    if (found.get().canceled()) {
+      send(events, "done", "CANCELED");
+      return;
     }
     for (int i = 0; i < topics.size(); i++) {
       String topic = topics.get(i);

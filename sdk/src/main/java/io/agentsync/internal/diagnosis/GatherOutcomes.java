@@ -28,6 +28,7 @@ import io.agentsync.model.SyncState;
 import io.agentsync.model.SyncStatus;
 import io.agentsync.model.WorkerFailure;
 import io.agentsync.model.report.Audience;
+import io.agentsync.model.report.Cancellation;
 import io.agentsync.model.text.Phrases;
 import io.agentsync.model.text.Scope;
 import java.time.Duration;
@@ -44,15 +45,20 @@ import java.util.TreeMap;
 /** Puts the causes that are stored with a gather into words (G-11). */
 public record GatherOutcomes(GatherSnapshot gather, Scope scope, Audience audience) {
 
-  /** Returns the success of a lead that has no workers, which is recorded nowhere. */
+  /** Returns the outcome of a lead that has no workers, which is recorded nowhere. */
   public static <T> Gathered<T> ofNoWorkers(
-      String id, Optional<String> run, Instant now, Class<T> type) {
+      String id,
+      Optional<String> run,
+      Optional<Cancellation> canceled,
+      Instant now,
+      Class<T> type) {
+    SyncOutcome outcome = canceled.isPresent() ? SyncOutcome.ABORTED : SyncOutcome.COMPLETED;
     Set<String> none = Set.of();
     SyncStatus point =
         new SyncStatus(
             id,
             run,
-            SyncState.COMPLETED,
+            canceled.isPresent() ? SyncState.ERROR : SyncState.COMPLETED,
             Gather.NUMBER,
             none,
             none,
@@ -61,7 +67,7 @@ public record GatherOutcomes(GatherSnapshot gather, Scope scope, Audience audien
             Optional.of(now),
             Optional.of(now),
             Optional.empty(),
-            Optional.of(SyncOutcome.COMPLETED),
+            Optional.of(outcome),
             Duration.ZERO,
             Duration.ZERO,
             Optional.empty(),
@@ -69,8 +75,11 @@ public record GatherOutcomes(GatherSnapshot gather, Scope scope, Audience audien
     GatherStatus status =
         new GatherStatus(
             point, Optional.of(0), Optional.empty(), none, none, Map.of(), none, none, true, now);
-    return new Gathered<>(
-        copy(point, SyncOutcome.COMPLETED, Map.of(), Optional.empty(), false), status, type);
+    SyncResult result = copy(point, outcome, Map.of(), Optional.empty(), false);
+    Optional<Cause> cause =
+        canceled.map(
+            by -> FailedWaits.ofCancellation(id, by.job(), by.actor(), by.reason(), by.at()));
+    return new Gathered<>(cause.map(result::withCause).orElse(result), status, type);
   }
 
   /** Returns the state, with the evidence about each lost or missing worker. */

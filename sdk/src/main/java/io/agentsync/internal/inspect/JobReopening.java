@@ -1,6 +1,7 @@
 package io.agentsync.internal.inspect;
 
 import io.agentsync.internal.follow.JournalReader;
+import io.agentsync.internal.follow.SyncPointJournals;
 import io.agentsync.internal.follow.SyncPointReader;
 import io.agentsync.internal.session.StoreHandle;
 import io.agentsync.internal.syncpoint.DeadlineClock;
@@ -25,8 +26,10 @@ import io.agentsync.model.TimeSource;
 import io.agentsync.model.report.ReopenReport;
 import io.agentsync.model.report.ReopenReport.Effect;
 import io.agentsync.model.report.ReopenReport.Item;
+import io.agentsync.model.report.Reopened;
 import io.agentsync.model.text.Phrases;
 import io.agentsync.model.text.Scope;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -67,6 +70,23 @@ public record JobReopening(
     // A cleanup may have moved the job to the history before its gathers were open.
     handle.session().jobs().enter(job);
     return new ReopenReport(job, false, done);
+  }
+
+  /** Returns the newest attempt of each gather that has been reopened. */
+  public List<Reopened> past() {
+    List<JournalName> names = select(Optional.empty());
+    SyncPointReader reader =
+        new SyncPointReader(
+            SyncPointJournals.WITHOUT_PAYLOADS, StoreView.of(store).prefetch(names));
+    List<Reopened> found = new ArrayList<>();
+    for (JournalName name : names) {
+      reader
+          .read(name)
+          .flatMap(it -> it.state().gather())
+          .filter(it -> it.number() > Gather.NUMBER)
+          .ifPresent(it -> found.add(new Reopened(name.id(), it.number(), it.openedAt().wall())));
+    }
+    return found;
   }
 
   private List<JournalName> select(Optional<String> gatherId) {

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -19,6 +20,7 @@ import java.util.function.Function;
  * How a lead waits for a gather: on its own thread, or with a future.
  *
  * @param lossGrace how long a worker has to be gone before it is lost; empty to wait for it anyway
+ * @param executor runs the steps of a wait with a future
  * @param begun receives a future once the wait has begun. Canceling it makes the lead give up.
  * @param onResult receives results before the end, one at a time, if the request asks for them. If
  *     it throws an exception, the lead gives up.
@@ -26,6 +28,7 @@ import java.util.function.Function;
 public record LeadCall(
     LeadOperation.Request request,
     Optional<Duration> lossGrace,
+    Executor executor,
     Consumer<CompletableFuture<?>> begun,
     Consumer<Success> onResult) {
 
@@ -79,7 +82,7 @@ public record LeadCall(
       StoreHandle owner,
       Function<Optional<Answer>, T> finish) {
     CompletableFuture<T> future = new AwaitedFuture<>(null);
-    Steps steps = new Steps(future);
+    Steps steps = new Steps(future, executor);
     LeadWait wait =
         new LeadWait(
             context,
@@ -103,14 +106,16 @@ public record LeadCall(
    */
   private static final class Steps {
     private final CompletableFuture<?> future;
+    private final Executor executor;
     private CompletableFuture<?> last = CompletableFuture.completedFuture(true);
 
-    Steps(CompletableFuture<?> future) {
+    Steps(CompletableFuture<?> future, Executor executor) {
+      this.executor = executor;
       this.future = future;
     }
 
     synchronized void add(Runnable step) {
-      last = last.thenRunAsync(() -> run(step));
+      last = last.thenRunAsync(() -> run(step), executor);
     }
 
     private void run(Runnable step) {

@@ -30,6 +30,7 @@ import java.util.stream.Collectors;
  *     (JOB-3)
  * @param reopened whether there is a later attempt
  * @param collectors the number of leads that have received the outcome
+ * @param plan what the first lead asked for; empty before it has come
  */
 public record GatherSnapshot(
     GatherStatus status,
@@ -45,7 +46,13 @@ public record GatherSnapshot(
     Set<String> awaitedRetries,
     boolean endedEarly,
     boolean reopened,
-    int collectors) {
+    int collectors,
+    Optional<GatherPlan> plan) {
+
+  /** Returns whether a lead with this plan would have to wait (G-3). */
+  public boolean isOpenTo(GatherPlan other) {
+    return status.point().open() && plan.map(other::agreesWith).orElse(true);
+  }
 
   /** Returns a copy with other evidence about the workers. */
   public GatherSnapshot withEvidence(Map<String, CauseFacts> other) {
@@ -63,7 +70,8 @@ public record GatherSnapshot(
         awaitedRetries,
         endedEarly,
         reopened,
-        collectors);
+        collectors,
+        plan);
   }
 
   /** Copies a gather. */
@@ -98,6 +106,7 @@ public record GatherSnapshot(
         Names.sorted(gather.awaitedRetries().stream().map(GatherRecord.Deliver::agent).toList()),
         gather.endedEarly(),
         gather.reopened(),
-        gather.leads.collectors().size());
+        gather.leads.collectors().size(),
+        gather.plan());
   }
 }

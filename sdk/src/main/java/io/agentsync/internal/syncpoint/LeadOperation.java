@@ -28,6 +28,7 @@ public record LeadOperation(
    * @param resumes whether the call continues an earlier wait of the same lead
    * @param streams whether the lead takes each result as it arrives
    * @param stays whether the call has no maximum wait
+   * @param attempt the attempt whose outcome the lead gets if it has ended; 0 for the newest
    */
   public record Request(
       String id,
@@ -38,7 +39,28 @@ public record LeadOperation(
       GatherPlan plan,
       boolean resumes,
       boolean streams,
-      boolean stays) {}
+      boolean stays,
+      long attempt) {
+
+    /** Creates a call for the newest attempt. */
+    public Request(
+        String id,
+        Optional<String> run,
+        String location,
+        String lead,
+        Optional<String> session,
+        GatherPlan plan,
+        boolean resumes,
+        boolean streams,
+        boolean stays) {
+      this(id, run, location, lead, session, plan, resumes, streams, stays, 0);
+    }
+
+    /** Returns this call for an attempt that the lead has read. */
+    public Request forAttempt(long number) {
+      return new Request(id, run, location, lead, session, plan, resumes, streams, stays, number);
+    }
+  }
 
   /**
    * What a lead finds.
@@ -104,6 +126,9 @@ public record LeadOperation(
     }
     if (written.isPresent()) {
       return newest.newestAttempt(it -> it.leads.hasCall(written.get().op())).orElse(newest);
+    }
+    if (request.attempt() > 0) {
+      return newest.attempt(request.attempt()).orElse(newest);
     }
     // A lead in another process may have been restarted for the new attempt.
     return newest

@@ -1,0 +1,232 @@
+package io.agentsync;
+
+import io.agentsync.internal.session.context.Ticker;
+import io.agentsync.internal.syncpoint.GatherSnapshot;
+import io.agentsync.internal.syncpoint.LeadOperation.Answer;
+import io.agentsync.internal.syncpoint.LeadOperation.Request;
+import io.agentsync.internal.thread.Threads;
+import io.agentsync.model.GatherFailedException;
+import io.agentsync.model.GatherStatus;
+import io.agentsync.model.Gathered;
+import io.agentsync.model.ResultType;
+import io.agentsync.model.SyncResult;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One wait of a fan-out's lead, which lasts as long as its team. The wait is always asynchronous. A
+ * caller that blocks only runs the callbacks, so the gather also has a lead between two polls.
+ */
+final class FanOutLead<T> implements GatherOwner {
+
+  private static final int MOST_STACK_TRACES = 3;
+  private static final long IDLE_MILLIS = 50;
+
+  final Gathering<T> gathering;
+
+  private final JobFanOuts job;
+  private final Map<String, FanOutWorker.Task> tasks;
+  private final Optional<Executor> executor;
+  private final BlockingQueue<Runnable> forCaller = new LinkedBlockingQueue<>();
+
+  /** Has a thread only while there is news. The common pool may be full of workers or leads. */
+  private final Executor steps =
+      new ThreadPoolExecutor(
+          0,
+          1,
+          IDLE_MILLIS,
+          TimeUnit.MILLISECONDS,
+          new LinkedBlockingQueue<>(),
+          step -> Threads.daemon("agent-sync-fan-out", step));
+
+  private volatile Optional<FanOutTeam> team = Optional.empty();
+  private volatile boolean blocking = true;
+  private @Nullable CompletableFuture<Gathered<T>> outcome;
+  private boolean over;
+
+  FanOutLead(
+      JobFanOuts job,
+      String gatherId,
+      ResultType<T> type,
+      Map<String, FanOutWorker.Task> tasks,
+      Optional<Executor> executor) {
+    this.job = job;
+    this.tasks = tasks;
+    this.executor = executor;
+    this.gathering =
+        job.view
+            .gathers()
+            .gather(gatherId, WorkerNames.ofLead(gatherId), type, this)
+            .from(tasks.keySet());
+  }
+
+  void onResult(BiConsumer<String, T> callback) {
+    gathering.onResult((name, result) -> toCaller(() -> callback.accept(name, result)));
+  }
+
+  /** Runs the callbacks until the wait is over, or returns nothing after {@code maxWait}. */
+  Optional<Gathered<T>> await(Optional<Duration> maxWait) throws InterruptedException {
+    try {
+      if (Thread.interrupted()) {
+        throw new InterruptedException("The lead of a fan-out was interrupted.");
+      }
+      CompletableFuture<Gathered<T>> future = begin();
+      long end = Ticker.SYSTEM.nanos() + maxWait.orElse(Duration.ZERO).toNanos();
+      while (!over) {
+        Runnable next =
+            maxWait.isEmpty() || future.isDone()
+                ? forCaller.take()
+                : forCaller.poll(end - Ticker.SYSTEM.nanos(), TimeUnit.NANOSECONDS);
+        if (next == null) {
+          return Optional.empty();
+        }
+        next.run();
+      }
+      return Optional.of(FutureResults.get(future));
+    } catch (Throwable failure) {
+      giveUp(failure);
+      throw failure;
+    }
+  }
+
+  CompletableFuture<Gathered<T>> awaitAsync() {
+    try {
+      synchronized (this) {
+        runCallbacks();
+        blocking = false;
+      }
+      return begin();
+    } catch (RuntimeException | Error failure) {
+      giveUp(failure);
+      throw failure;
+    }
+  }
+
+  GatherFailedException failure(Gathered<T> gathered) {
+    GatherFailedException failure = gathering.failure(gathered);
+    team.stream()
+        .flatMap(FanOutTeam::exceptions)
+        .limit(MOST_STACK_TRACES)
+        .forEach(failure::addSuppressed);
+    return failure;
+  }
+
+  private CompletableFuture<Gathered<T>> begin() {
+    if (outcome == null) {
+      outcome = gathering.awaitAsync();
+      // As a step of its own, this comes after the observers have been told.
+      outcome
+          .minimalCompletionStage()
+          .whenCompleteAsync((value, failure) -> forCaller.add(() -> over = true), steps);
+    }
+    return outcome;
+  }
+
+  private void giveUp(Throwable failure) {
+    if (outcome != null) {
+      outcome.completeExceptionally(failure);
+    }
+    Failures.inSpiteOf(failure, this::ended);
+  }
+
+  private void toCaller(Runnable action) {
+    synchronized (this) {
+      if (blocking) {
+        forCaller.add(action);
+        return;
+      }
+    }
+    try {
+      action.run();
+    } catch (RuntimeException | Error e) {
+      // The names have to be free before the future fails, because the caller may then retry.
+      ended();
+      throw e;
+    }
+  }
+
+  private void runCallbacks() {
+    for (Runnable next = forCaller.poll(); next != null; next = forCaller.poll()) {
+      next.run();
+    }
+  }
+
+  @Override
+  public Request prepare(Request request) {
+    job.attempts.refuseSecondRound(request.id());
+    Optional<GatherSnapshot> known = job.view.admin().gather(request.id());
+    team = Optional.of(job.register(request, known, tasks, executor));
+    // The team was chosen for this attempt, and may lack the workers that a later one needs.
+    return request.forAttempt(known.map(it -> it.status().point().generation()).orElse(0L));
+  }
+
+  @Override
+  public void begun(CompletableFuture<?> wait) {
+    FanOutTeam own = team.orElseThrow();
+    // A derived future would count as a waiter, and keep the wait from being withdrawn.
+    wait.minimalCompletionStage().whenComplete((value, failure) -> own.end());
+    try {
+      own.launch(this::ranInline);
+    } catch (RuntimeException | Error e) {
+      wait.completeExceptionally(e);
+      if (blocking) {
+        throw e;
+      }
+    }
+    if (own.wasLeadInterrupted()) {
+      wait.cancel(false);
+    }
+  }
+
+  private void ranInline(String worker, Object result) {
+    if (blocking) {
+      gathering.passOn(worker, result);
+      runCallbacks();
+    }
+  }
+
+  @Override
+  public Executor steps() {
+    return steps;
+  }
+
+  @Override
+  public void ended() {
+    team.ifPresent(FanOutTeam::end);
+  }
+
+  @Override
+  public void collected(SyncResult result) {
+    toCaller(() -> job.attempts.add(result));
+  }
+
+  @Override
+  public List<String> order() {
+    return List.copyOf(tasks.keySet());
+  }
+
+  @Override
+  public Answer reworded(Answer answer) {
+    return new Answer(
+        answer.gather(),
+        answer.mismatch().map(any -> FanOutText.mismatch(answer.gather(), tasks.keySet())),
+        answer.late(),
+        answer.replayed(),
+        answer.latecomer());
+  }
+
+  @Override
+  public String unexpected(GatherStatus gather, String lead) {
+    return FanOutText.unusedResults(gather);
+  }
+}

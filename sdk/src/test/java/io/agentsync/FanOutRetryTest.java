@@ -1,0 +1,151 @@
+package io.agentsync;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.agentsync.internal.syncpoint.LeadOperation.Request;
+import io.agentsync.model.Gathered;
+import io.agentsync.model.ResultType;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Test;
+
+class FanOutRetryTest extends SyncJobTestBase {
+
+  interface Shape {}
+
+  record Square(int side) implements Shape {}
+
+  @Test
+  void anEarlierStepIsReplayedOnceAfterEachReopening() throws Exception {
+    fanOut(this::echo).await();
+    for (int retry = 0; retry < 2; retry++) {
+      failAndReopenAnotherStep();
+
+      assertThat(fanOut(this::echo).await().values()).hasSize(3);
+      assertThatThrownBy(fanOut(this::echo)::await)
+          .hasMessageContaining("put the round into the ID");
+    }
+    assertThat(ran).hasSize(3);
+  }
+
+  @Test
+  void anAgentReplaysAnEarlierStepToo() throws Exception {
+    job.agent("w").deliver("g", me -> "one");
+    try (Agent lead = job.agent("lead").join()) {
+      lead.gather("g", String.class).from("w").await();
+      failAndReopenAnotherStep();
+
+      assertThat(lead.gather("g", String.class).from("w").await().value(0)).contains("one");
+    }
+  }
+
+  @Test
+  void aReopeningBeforeTheFirstRoundAllowsNoSecondRound() throws Exception {
+    failAndReopenAnotherStep();
+    time.advance(Duration.ofSeconds(1));
+    fanOut(this::echo).await();
+
+    assertThatThrownBy(fanOut(this::echo)::await).hasMessageContaining("put the round into the ID");
+  }
+
+  @Test
+  void aLeadThatIsOvertakenByAReopeningGetsTheAttemptThatItRead() throws Exception {
+    List<String> workers = fanOut((me, input) -> broken()).awaitOutcome().workers();
+    AgentSynchronizer view = job.synchronizer();
+    FanOutLead<String> lead =
+        new FanOutLead<>(
+            new JobFanOuts(view, view),
+            "g",
+            ResultType.of(String.class),
+            Map.of(),
+            Optional.empty());
+    GatherOwner overtaken =
+        new GatherOwner() {
+          @Override
+          public Request prepare(Request request) {
+            Request prepared = lead.prepare(request);
+            job.reopen();
+            return prepared;
+          }
+
+          @Override
+          public void begun(CompletableFuture<?> wait) {
+            lead.begun(wait);
+          }
+        };
+
+    Gathered<String> found =
+        view.gathers()
+            .gather("g", "g-lead", ResultType.of(String.class), overtaken)
+            .from(workers)
+            .awaitOutcome();
+
+    assertThat(found.result().generation()).isEqualTo(1);
+  }
+
+  @Test
+  void aQuorumInPlaceOfAMinimumStartsNoWorker() throws Exception {
+    fanOut(this::echo).on(task -> {}).atLeast(1).awaitAsync().cancel(false);
+
+    assertThatThrownBy(fanOut(this::echo).on(Runnable::run).quorum(1)::await)
+        .hasMessageContaining("another atLeast or quorum");
+    assertThat(ran).isEmpty();
+  }
+
+  @Test
+  void otherInputsAfterASuccessNeedANewId() throws Exception {
+    fanOut(this::echo).await();
+
+    assertThatThrownBy(withOtherInputs()::await)
+        .hasMessageContainingAll("1 unchanged, 1 new, 2 missing", "keyedBy", "a new ID");
+  }
+
+  @Test
+  void otherInputsAfterAFailureNeedAReopening() throws Exception {
+    fanOut((me, input) -> input.equals("a") ? broken() : input).awaitOutcome();
+
+    assertThatThrownBy(withOtherInputs()::await).hasMessageContaining("reopen the job first");
+    job.reopen();
+    assertThat(FanOutText.unusedResults(withOtherInputs().await().status()))
+        .startsWith("2 stored results match no input");
+  }
+
+  @Test
+  void aResultThatCannotBeReadBackCanBeRepeated() throws Exception {
+    job.fanOut("g", ABC, Shape.class, (me, input) -> new Square(1)).awaitOutcome();
+    job.reopen();
+
+    assertThat(job.fanOut("g", ABC, Square.class, (me, input) -> new Square(2)).await().value(0))
+        .contains(new Square(2));
+  }
+
+  @Test
+  void aFanOutWithoutInputsIsCanceledWithItsJob() throws Exception {
+    FanOut<String, String> work = job.fanOut("g", List.of(), String.class, this::echo);
+    job.cancel();
+
+    assertThatThrownBy(work::await).hasMessageContaining("was canceled");
+  }
+
+  @Test
+  void reopeningABegunJobWithoutRecordsDoesNothing() throws Exception {
+    job.fanOut("g", List.<String>of(), String.class, this::echo).await();
+
+    job.reopen();
+
+    assertThat(job.synchronizer().admin().job().exists()).isFalse();
+  }
+
+  private FanOut<String, String> withOtherInputs() {
+    return sync.job("j").fanOut("g", List.of("a", "x"), String.class, this::echo);
+  }
+
+  private void failAndReopenAnotherStep() throws InterruptedException {
+    job.fanOut("h", ABC, String.class, (me, input) -> broken()).awaitOutcome();
+    sync.job("j").reopen();
+  }
+}
