@@ -6,7 +6,6 @@ import io.agentsync.internal.syncpoint.LeadOperation.Answer;
 import io.agentsync.internal.syncpoint.LeadOperation.Request;
 import io.agentsync.internal.thread.Threads;
 import io.agentsync.model.GatherFailedException;
-import io.agentsync.model.GatherStatus;
 import io.agentsync.model.Gathered;
 import io.agentsync.model.ResultType;
 import io.agentsync.model.SyncResult;
@@ -226,7 +225,7 @@ final class FanOutLead<T> implements GatherOwner {
   }
 
   @Override
-  public String unexpected(GatherStatus gather, String lead) {
+  public Optional<String> warning(GatherSnapshot gather) {
     return FanOutText.unusedResults(gather);
   }
 }

@@ -1,8 +1,8 @@
 package io.agentsync;
 
 import io.agentsync.internal.syncpoint.GatherSnapshot;
-import io.agentsync.model.GatherStatus;
 import io.agentsync.model.SyncStatus;
+import java.util.Optional;
 import java.util.Set;
 
 /** Explains a changed fan-out in terms of its inputs, because its caller never names a worker. */
@@ -29,13 +29,18 @@ final class FanOutText {
         .formatted(same, workers.size() - same, point.required().size() - same, USE_KEYS, wayOut);
   }
 
-  static String unusedResults(GatherStatus gather) {
-    int count = gather.unexpected().size();
-    return "%d stored %s no input of the fan-out \"%s\". %s"
-        .formatted(
-            count,
-            count == 1 ? "result matches" : "results match",
-            gather.point().syncId(),
-            USE_KEYS);
+  static Optional<String> unusedResults(GatherSnapshot gather) {
+    SyncStatus point = gather.status().point();
+    long count =
+        gather.firstResults().keySet().stream()
+            .filter(it -> !point.required().contains(it))
+            .count();
+    if (count == 0) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        "%d stored %s no input of the fan-out \"%s\". %s"
+            .formatted(
+                count, count == 1 ? "result matches" : "results match", point.syncId(), USE_KEYS));
   }
 }

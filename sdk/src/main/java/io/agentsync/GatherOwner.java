@@ -1,10 +1,11 @@
 package io.agentsync;
 
+import io.agentsync.internal.syncpoint.GatherSnapshot;
 import io.agentsync.internal.syncpoint.LeadOperation.Answer;
 import io.agentsync.internal.syncpoint.LeadOperation.Request;
-import io.agentsync.model.GatherStatus;
 import io.agentsync.model.SyncResult;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 
@@ -43,9 +44,8 @@ interface GatherOwner {
     return answer;
   }
 
-  /** Returns the warning about deliveries that the lead did not ask for. */
-  default String unexpected(GatherStatus gather, String lead) {
-    return "The gather %s has deliveries from %s, which %s did not ask for. Check the names for a typo."
-        .formatted(gather.point().syncId(), String.join(", ", gather.unexpected()), lead);
+  /** Returns a warning about an outcome that only the owner can give. */
+  default Optional<String> warning(GatherSnapshot gather) {
+    return Optional.empty();
   }
 }

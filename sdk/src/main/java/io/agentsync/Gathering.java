@@ -370,12 +370,18 @@ public final class Gathering<T> {
   }
 
   private Gathered<T> finish(Answer answer, Moment start) {
-    Gathered<T> gathered =
+    Gathered<Object> found =
         gathers
             .synchronizer
             .admin()
             .explain(answer.gather())
-            .forLead(lead, owner.reworded(answer), start, gathers.shared.time.now(), Object.class)
+            .forLead(lead, owner.reworded(answer), start, gathers.shared.time.now(), Object.class);
+    List<String> warnings = new ArrayList<>(found.warnings());
+    if (answer.mismatch().isEmpty()) {
+      owner.warning(answer.gather()).ifPresent(warnings::add);
+    }
+    Gathered<T> gathered =
+        new Gathered<>(found.result(), found.status(), Object.class, warnings)
             .as(type, owner.order());
     owner.ended();
     log(gathered);
@@ -418,10 +424,12 @@ public final class Gathering<T> {
           gathered.result().outcome(),
           String.join(" ", cause.summary()));
     }
-    if (!gathered.status().unexpected().isEmpty()
-        && !workers.isEmpty()
-        && gathered.result().outcome().ofGeneration()) {
-      LOG.warn("{}", owner.unexpected(gathered.status(), lead));
+    if (!gathered.status().unexpected().isEmpty() && !workers.isEmpty()) {
+      LOG.warn(
+          "The gather {} has deliveries from {}, which {} did not ask for. Check the names for a typo.",
+          name.id(),
+          String.join(", ", gathered.status().unexpected()),
+          lead);
     }
   }
 }

@@ -110,7 +110,9 @@ class FanOutRetryTest extends SyncJobTestBase {
 
     assertThatThrownBy(withOtherInputs()::await).hasMessageContaining("reopen the job first");
     job.reopen();
-    assertThat(FanOutText.unusedResults(withOtherInputs().await().status()))
+    assertThat(withOtherInputs().await().warnings())
+        .singleElement()
+        .asString()
         .startsWith("2 stored results match no input");
   }
 
