@@ -99,6 +99,8 @@ class PagesTest {
     known.add("--no-daemon");
     // An option of scripts/situations.
     known.add("--record");
+    // An option of GNU parallel.
+    known.add("--retries");
     CommandSpec root = tree(new GlobalOptions()).getCommandSpec();
     known.addAll(names(root));
     for (CommandLine subcommand : root.subcommands().values()) {

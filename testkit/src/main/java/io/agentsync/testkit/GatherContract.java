@@ -344,7 +344,7 @@ public interface GatherContract extends StoreOfTest {
 
       assertThatThrownBy(() -> lead(sync).from("a").await())
           .isInstanceOf(InvalidRequestException.class)
-          .hasMessageContaining("use a run");
+          .hasMessageContaining("used only once");
     }
   }
 

@@ -269,7 +269,8 @@ public interface MultiProcessContract extends StoreOpener {
       sender.notifySessions(Set.of(other.id()), POINT);
       journal.append(Records.of("news"));
 
-      assertThat(Duration.ofNanos(System.nanoTime() - start)).isLessThan(Duration.ofSeconds(5));
+      // This allows for a busy machine. Waiting even 2 ms for each notification would take longer.
+      assertThat(Duration.ofNanos(System.nanoTime() - start)).isLessThan(Eventually.MAX_WAIT);
       assertThat(Eventually.so(() -> listener.received(POINT))).isTrue();
     }
   }
