@@ -21,6 +21,7 @@ import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.context.ConfigurableApplicationContext;
@@ -28,6 +29,7 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Import;
 
 /** Runs the manual's endpoint in a real web server. */
+@Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class JobsTest {
 
   private static final CountDownLatch HANGING = new CountDownLatch(1);
@@ -116,7 +118,7 @@ class JobsTest {
     String id;
     try (Socket client = request("solar,fusion");
         Scanner events = new Scanner(client.getInputStream(), UTF_8)) {
-      id = events.findWithinHorizon("(?<=data:)\\w{12}", 0);
+      id = events.findWithinHorizon("(?<=data: ?)\\w{12}", 0);
       assertThat(events.findWithinHorizon("All about solar", 0)).isNotNull();
       HANGING.await();
     }
