@@ -192,7 +192,7 @@ class JobProcessesTest {
 
     assertExit(1, lead);
     assertExit(123, workers);
-    assertThat(text("lead")).contains("canceled");
+    assertThat(text("lead")).contains("CANCELED");
     assertThat(pids).noneMatch(pid -> ProcessProbe.ofPlatform().usage(pid).isPresent());
     assertThat(text("pids")).hasLineCount(6);
     assertThat(text("log")).contains("The command of queued was not run");

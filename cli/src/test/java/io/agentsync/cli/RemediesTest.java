@@ -58,7 +58,10 @@ class RemediesTest {
           "cleaned-up",
           "failed-workers",
           "unexpected-workers",
-          "late-deliveries");
+          "late-deliveries",
+          "different-job",
+          "canceled",
+          "reopened");
 
   @TempDir private Path directory;
   private final List<CompletableFuture<SyncResult>> waiting = new ArrayList<>();

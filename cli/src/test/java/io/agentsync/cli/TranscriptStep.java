@@ -46,7 +46,7 @@ record TranscriptStep(String command, String shown) {
         .replaceAll("\\s+", " ")
         .replaceAll("(\\d{4}-\\d\\d-\\d\\d[T ])?\\d\\d:\\d\\d:[\\d.]+Z?", "TIME")
         .replaceAll("\\b([\\d.]+(ms|s|m|h))+\\b", "DURATION")
-        .replaceAll("job-\\d{10}", "job-TIME")
+        .replaceAll("report-\\d{10}", "report-TIME")
         .replaceAll("at jdk\\.\\S+|of \\d+ frames", "JDK")
         .replaceAll("pid \\d+ on [\\w.-]+", "PROCESS")
         .replaceAll("\\b(you|\\Q%s\\E)\\b".formatted(System.getProperty("user.name")), "USER")
