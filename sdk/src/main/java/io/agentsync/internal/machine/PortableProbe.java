@@ -144,8 +144,14 @@ final class PortableProbe implements ProcessProbe {
     String pids = String.join(",", recent.keySet());
     return SystemCommand.output("/bin/ps", environment, "-o", "pid=", "-o", "command=", "-p", pids)
         .lines()
-        .filter(line -> variables.stream().allMatch(it -> (line + " ").contains(" " + it + " ")))
+        .filter(line -> variables.stream().allMatch(it -> hasVariable(line, it)))
         .flatMap(line -> Stream.ofNullable(recent.get(line.strip().split(" ", 2)[0])))
         .toList();
+  }
+
+  /** A variable that is not set counts as empty. */
+  private static boolean hasVariable(String line, String variable) {
+    boolean empty = variable.indexOf('=') == variable.length() - 1;
+    return (line + " ").contains(" " + variable + " ") || (empty && !line.contains(" " + variable));
   }
 }

@@ -112,4 +112,16 @@ class PortableProbeTest {
         .extracting(ProcessUsage::pid)
         .containsExactly(process.pid());
   }
+
+  @Test
+  @DisabledOnOs(
+      value = OS.MAC,
+      disabledReason = "macOS may hide the variables of its own programs.")
+  void onlyAVariableThatIsNotSetCountsAsEmpty() {
+    PortableProbe probe = new PortableProbe();
+    long started = probe.usage(process.pid()).orElseThrow().started();
+
+    assertThat(probe.inheritors(Set.of("MARK=" + mark, "NOT_SET="), started)).hasSize(1);
+    assertThat(probe.inheritors(Set.of("MARK=" + mark, "MARK="), started)).isEmpty();
+  }
 }
