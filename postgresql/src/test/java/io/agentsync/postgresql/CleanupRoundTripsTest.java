@@ -89,7 +89,7 @@ class CleanupRoundTripsTest {
     CleanupOptions options =
         new CleanupOptions(Duration.ZERO, COMPLETED, Optional.empty(), ANY_AGE, false);
 
-    store.within(57, sync -> sync.cleanup(options));
+    store.within(50, sync -> sync.cleanup(options));
 
     assertThat(store.sql("SELECT count(*) FROM journal")).isEqualTo("0");
     assertThat(store.sql("SELECT count(*) FROM tombstone")).isEqualTo("0");

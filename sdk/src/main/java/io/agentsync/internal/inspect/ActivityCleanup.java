@@ -13,6 +13,7 @@ import io.agentsync.journal.JournalStore;
 import io.agentsync.journal.JournalStore.StoreLock;
 import io.agentsync.model.AgentSyncException;
 import io.agentsync.model.StoreException;
+import io.agentsync.model.text.Scope;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
@@ -41,7 +42,7 @@ final class ActivityCleanup {
 
   void run() {
     try {
-      Collection<String> agents = ActivityJournals.agents(store);
+      Collection<String> agents = ActivityJournals.agents(current.whole(), Scope.NONE);
       // Most agents are still registered, and one batch rules them out.
       current.groups(gone(agents), GroupRemoval.SIZE).forEach(this::deleteIfGone);
       ActivityJournals.deleteHistory(store);

@@ -145,9 +145,11 @@ public final class StoreCleanup {
         // Before the journals: these then include everything that the dead sessions have written.
         List<SessionInfo> sessions = store.sessions();
         clean();
-        if (options.historyOlderThan().isPresent()) {
-          pruneHistory();
-        }
+        // What has just been archived may already be old enough.
+        options
+            .historyOlderThan()
+            .filter(age -> age.compareTo(HISTORY_AGE) < 0)
+            .ifPresent(this::pruneEarly);
         removeSessions(sessions);
         removeTombstones();
         for (String file : store.deleteLeftovers(LEFTOVER_AGE)) {
@@ -169,10 +171,16 @@ public final class StoreCleanup {
     if (age.compareTo(HISTORY_AGE) >= 0) {
       pruneHistory(age, space -> true);
     } else {
-      RunsInUse runs = new RunsInUse(current.whole(), age, now);
-      pruneHistory(age, space -> selected(space) && !runs.contains(space));
-      pruneHistory(HISTORY_AGE, space -> !selected(space) || runs.contains(space));
+      pruneHistory(HISTORY_AGE, pruneEarly(age).negate());
     }
+  }
+
+  /** Deletes history before the usual time, and returns the spaces to which that applied. */
+  private Predicate<Space> pruneEarly(Duration age) {
+    RunsInUse runs = new RunsInUse(current.whole(), age, now);
+    Predicate<Space> where = space -> selected(space) && !runs.contains(space);
+    pruneHistory(age, where);
+    return where;
   }
 
   private boolean selected(Space space) {
