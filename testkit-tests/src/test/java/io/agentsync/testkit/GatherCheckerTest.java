@@ -147,6 +147,15 @@ class GatherCheckerTest {
   }
 
   @Test
+  void anUnexpectedResultNeedNotBeReportedInTheNextAttempt() {
+    deliver("g", "c", "c1", RECORDED);
+    outcome("g lead 1 TIMED_OUT  a=MISSING,b=MISSING c");
+    outcome("g lead 2 TIMED_OUT  a=MISSING,b=MISSING ");
+
+    assertThat(violations()).isEmpty();
+  }
+
+  @Test
   void aLateResultMustNotCount() {
     deliver("g", "a", "a1", LATE);
     outcome("g lead 1 FORCED a=a1 b=MISSING ");

@@ -72,15 +72,6 @@ final class GatherChecker {
           found.status().unexpected());
     }
 
-    /** An attempt without a lead may have had results that this one's lead does not ask for. */
-    boolean carriesOver(Outcome earlier) {
-      return earlier.results.entrySet().stream()
-          .allMatch(
-              it ->
-                  it.getValue().equals(results.get(it.getKey()))
-                      || unexpected.contains(it.getKey()));
-    }
-
     boolean agreesWith(Outcome other) {
       return equals(
           new Outcome(
@@ -132,7 +123,7 @@ final class GatherChecker {
       violations.add("leads disagree: %s, but %s".formatted(previous, outcome));
       return;
     }
-    if (previous != null && !outcome.carriesOver(previous)) {
+    if (previous != null && !carriesOver(previous, outcome)) {
       violations.add("lost by reopening: %s, but then %s".formatted(previous, outcome));
     }
   }
@@ -159,7 +150,8 @@ final class GatherChecker {
   private void checkNotLost(Attempt attempt) {
     Outcome outcome = outcomes.get(attempt.gather());
     boolean promised = attempt.got(Status.RECORDED) || attempt.got(Status.ALREADY_DELIVERED);
-    if (promised && (outcome == null || !(has(outcome, attempt) || hadNoPlace(outcome, attempt)))) {
+    if (promised
+        && (outcome == null || !(has(outcome, attempt) || hadNoPlace(outcome, attempt.worker())))) {
       violations.add("lost: %s is not in %s".formatted(attempt, outcome));
     }
   }
@@ -174,11 +166,23 @@ final class GatherChecker {
         : attempt.content().equals(result);
   }
 
-  /** A worker that came before the lead may turn out not to be one of the lead's workers (G-8). */
-  private boolean hadNoPlace(Outcome outcome, Attempt attempt) {
-    return outcome.unexpected().contains(attempt.worker())
-        && !outcome.failures().containsKey(attempt.worker())
+  /**
+   * A worker that came before the lead may turn out not to be one of the lead's workers (G-8).
+   * Later attempts do not report it again.
+   */
+  private boolean hadNoPlace(Outcome outcome, String worker) {
+    return (outcome.unexpected().contains(worker) || outcome.generation() > 1)
+        && !outcome.results().containsKey(worker)
+        && !outcome.failures().containsKey(worker)
         && outcome.results().size() + outcome.failures().size() == size;
+  }
+
+  private boolean carriesOver(Outcome earlier, Outcome later) {
+    return earlier.results().entrySet().stream()
+        .allMatch(
+            it ->
+                it.getValue().equals(later.results().get(it.getKey()))
+                    || hadNoPlace(later, it.getKey()));
   }
 
   private void checkOneSuccessEach(Collection<Attempt> all) {
