@@ -38,7 +38,7 @@ final class JobFanOuts {
     this.attempts = new CollectedAttempts(view);
   }
 
-  /** Registers a lead with those of its workers that have work to do. */
+  /** Registers a lead and the workers that still have work to do. */
   FanOutTeam register(
       Request lead,
       Optional<GatherSnapshot> known,

@@ -54,7 +54,8 @@ public final class Reports {
   }
 
   /**
-   * Returns the registered agents. Without a run or job, that includes those of all current jobs.
+   * Returns the registered agents. Without a run or job, that includes the agents of all current
+   * jobs.
    */
   public Roster agents() {
     return inspector.agents().roster(scope);

@@ -292,7 +292,7 @@ public interface BatchContract extends StoreOpener {
     }
   }
 
-  /** Each journal gets its own records, after those of other writers. */
+  /** Each journal gets its own records, after any that other writers have appended. */
   @Test
   default void appendAll_appendsToEachJournalAndReadsIt() {
     try (JournalStore store = open();

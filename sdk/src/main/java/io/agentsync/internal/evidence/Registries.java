@@ -39,7 +39,8 @@ public final class Registries {
   private static final int MOST_GROUPS = 3;
 
   /**
-   * Checking a registry for changes scans those of all jobs, so with more, new answers cost less.
+   * Checking one registry for changes scans every job. With more registries than this, diagnosing
+   * again is cheaper.
    */
   private static final int MOST_COMPARED = 3;
 

@@ -23,7 +23,7 @@ import java.util.Objects;
 /** Reads the agents of any number of jobs for a report, along with those outside jobs. */
 public record AgentInspector(StoreView store, TimeSource time) {
 
-  /** Returns the agents that a run or job uses or, without either, those of the whole store. */
+  /** Returns the agents that a run or job uses or, without either, all agents in the store. */
   public Roster roster(Scope covered) {
     KnownJobs jobs = new KnownJobs(store, covered);
     List<Scope> registries = new ArrayList<>(List.of(ScopedName.registryOf(covered)));

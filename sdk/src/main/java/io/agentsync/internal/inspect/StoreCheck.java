@@ -221,7 +221,7 @@ public record StoreCheck(JournalStore store, String kind, TimeSource time) {
         "restore the tombstone from a backup; without it, generation numbers restart at 1");
   }
 
-  /** Checks the journals that describe jobs, and those of their agents; empty if there are none. */
+  /** Checks the journals of jobs and their agents; empty if there are none. */
   private static Optional<Check> jobs(StoreView view) {
     List<Problem> problems = new ArrayList<>();
     List<JournalName> names = new ArrayList<>();

@@ -9,7 +9,7 @@ import java.util.List;
 /** The registered agents of a job or a store, along with any read errors. */
 public record Roster(List<AgentEntry> agents, List<Problem> problems) {
 
-  /** Counts the agents, apart from those of canceled jobs. */
+  /** Counts the agents that are not in a canceled job. */
   public RegistryStats stats() {
     List<AgentInfo> counted =
         agents.stream().filter(it -> !it.canceled()).map(AgentEntry::info).toList();
