@@ -1,0 +1,155 @@
+package io.agentsync.model.text;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.net.URLEncoder;
+import java.util.BitSet;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * Masks the secrets in an exception, a reason or a command's error output, before it is stored.
+ *
+ * <p>The text has to remain useful, so "Unexpected token: '&lt;'" is left alone. That is the
+ * difference from {@link Passwords}, which masks store locations and hides more when in doubt.
+ */
+public final class Secrets {
+
+  private static final String MASK = "***";
+
+  /** Shorter values, such as {@code true} or {@code test}, also occur in ordinary text. */
+  private static final int SHORTEST_VALUE = 8;
+
+  private static final Pattern SECRET_VARIABLE =
+      Pattern.compile(
+          "(?i)(?:%s|key|pass|passphrase|credential|auth|authorization|bearer|cookie|jwt|_pat|_pw|dsn)s?(?![a-z])"
+              .formatted(Passwords.SECRET_WORDS));
+
+  /** Variables that only say where a secret is, or whose it is. */
+  private static final Pattern HARMLESS_VARIABLE =
+      Pattern.compile("(?i)(?:^(?:old)?pwd|_(?:file|path|dir|sock|host|name|user|askpass))$");
+
+  /** A quote, which is escaped if JSON has been quoted within JSON. */
+  private static final String QUOTE = "\\\\{0,3}[\"']";
+
+  private static final String SEPARATOR = "(?:" + QUOTE + ")? {0,2}(?:=>?|:) {0,2}";
+  private static final String TOKEN = "[\\w.~+/=*%|-]";
+  private static final String LABEL =
+      "(?:"
+          + Passwords.PASSWORD_WORDS
+          + "|passphrase|secret|(?<! )token|(?:api|access|account|private|secret|subscription)[-_ ]?key)";
+
+  /** The start of a word, which may follow an escaped line break, a color code or a URL escape. */
+  private static final String WORD_START =
+      "(?:(?<![A-Za-z0-9])|(?<=\\\\[nt]|[\\[;]\\d{1,3}m|%\\p{XDigit}{2}))";
+
+  private static final List<String> KEY_FORMATS =
+      List.of(
+          "sk-(?:(?:proj|ant|or|svcacct|admin|live|test)-|(?=[\\w-]{0,40}(?:[A-Z\\d]|[a-z]{16})))[\\w-]{12,}+",
+          "(?:[sr]k_(?:live|test)_|gh[pousr]_|github_pat_|lsv2_|whsec_)\\w{16,}+",
+          "(?:hf_|gsk_|npm_|r8_|xai-|pplx-)[A-Za-z\\d]{20,}+",
+          "(?:glpat-|xox[a-z]-|tvly-|nvapi-|AIza|ya29\\.)[\\w-]{16,}+",
+          "(?:AKIA|ASIA)[A-Z\\d]{16,}+",
+          "eyJ[\\w-]{8}[\\w.-]{10,}+");
+
+  /** In each pattern, the first group is the secret. None of them backtracks without a bound. */
+  private static final List<Pattern> FORMS =
+      List.of(
+          // Bearer abc123, but not "use Bearer authentication"
+          Pattern.compile(
+              "(?i)bearer(?:[ \t]{1,8}|%20)(?:"
+                  + QUOTE
+                  + ")?(?!(?:auth[a-z]{0,12}|tokens?|credentials?|scheme|header)\\b(?!-)|realm=|error=)("
+                  + TOKEN
+                  + "{6,}+)"),
+          // Authorization: Basic abc
+          Pattern.compile(
+              "(?i)authorization%s(?:%s|\\[)?(?:bearer|basic|token|key) (%s++)"
+                  .formatted(SEPARATOR, QUOTE, TOKEN)),
+          // https://user:password@host, and https://token@host
+          Pattern.compile("://[^\\s/:\\[\"']{0,200}+:(?!\\d{1,5}/)([^\\s\"]{1,1000})@"),
+          Pattern.compile("https?://([^\\s/:@\"']{8,1000}+)@"),
+          // https://host/?key=abc
+          Pattern.compile(
+              "(?i)[?&;][\\w-]{0,40}(?:%s|key|auth|sig|signature|credential)=([^\\s&\"'<>)]++)"
+                  .formatted(Passwords.SECRET_WORDS)),
+          // "api_key": "abc"
+          Pattern.compile("(?i)%s%s%s([^\"'\\\\\n]{4,}+)".formatted(LABEL, SEPARATOR, QUOTE)),
+          // password=abc, but not api_key=os.getenv("KEY") in a traceback
+          Pattern.compile(
+              "(?i)(?:%s|token)=(?![\\w.]{1,40}[(\\[]|(?:none|null)\\b)([^\\s\"'\\\\&;,)]++)"
+                  .formatted(LABEL)),
+          // x-api-key: abc12345, but not "API key: missing"
+          Pattern.compile(
+              "(?i)(?:%1$s|token)(?:%2$s| )(?:%3$s)?(?=%4$s{0,40}\\d|[a-z]{20})(%4$s{8,}+)"
+                  .formatted(LABEL, SEPARATOR, QUOTE, TOKEN)),
+          // The 401 of OpenAI, and of the servers that imitate it
+          Pattern.compile("(?i)key provided: (" + TOKEN + "++)"),
+          Pattern.compile("(?s)-----BEGIN [A-Z ]{0,20}PRIVATE KEY-----(.+?)(?:-----END|\\z)"),
+          Pattern.compile(WORD_START + "(" + String.join("|", KEY_FORMATS) + ")"));
+
+  private static final Secrets OF_THIS_PROCESS = new Secrets(System.getenv());
+
+  private final Set<String> values = new HashSet<>();
+
+  Secrets(Map<String, String> environment) {
+    environment.forEach(
+        (name, value) -> {
+          if (SECRET_VARIABLE.matcher(name).find() && !HARMLESS_VARIABLE.matcher(name).find()) {
+            add(value);
+            // A variable may hold several keys, and an error may quote a single line.
+            Pattern.compile("[,\n]").splitAsStream(value).forEach(this::add);
+          }
+        });
+  }
+
+  private void add(String value) {
+    String secret = value.strip();
+    if (secret.length() >= SHORTEST_VALUE) {
+      values.add(secret);
+      values.add(URLEncoder.encode(secret, UTF_8));
+      values.add(secret.replace("\\", "\\\\").replace("\"", "\\\""));
+    }
+  }
+
+  /**
+   * Returns the text with {@code ***} in place of each secret. Mask a text before you shorten it,
+   * because half a key is not recognized.
+   */
+  public static String mask(String text) {
+    return OF_THIS_PROCESS.maskIn(text);
+  }
+
+  String maskIn(String text) {
+    BitSet secret = find(text);
+    StringBuilder masked = new StringBuilder();
+    int end = 0;
+    for (int start = secret.nextSetBit(0); start >= 0; start = secret.nextSetBit(end)) {
+      masked.append(text, end, start).append(MASK);
+      end = secret.nextClearBit(start);
+    }
+    return masked.append(text, end, text.length()).toString();
+  }
+
+  /** Finds all secrets before any is replaced, because they can overlap. */
+  private BitSet find(String text) {
+    BitSet secret = new BitSet();
+    for (String value : values) {
+      for (int at = text.indexOf(value); at >= 0; at = text.indexOf(value, at + 1)) {
+        secret.set(at, at + value.length());
+      }
+    }
+    for (Pattern form : FORMS) {
+      Matcher match = form.matcher(text);
+      while (match.find()) {
+        boolean endsSentence = text.charAt(match.end(1) - 1) == '.';
+        secret.set(match.start(1), match.end(1) - (endsSentence ? 1 : 0));
+      }
+    }
+    return secret;
+  }
+}
