@@ -113,6 +113,8 @@ final class HelpExamples {
       sync-diag exec a -- make test
       Run a worker of the job j1, and deliver its file to the gather findings
       sync-diag exec w1 --job j1 --deliver-to findings --payload @w1.json -- ./work
+      Deliver what a worker prints
+      sync-diag exec w2 --job j1 --deliver-to findings --stdout -- ./work
       Start the server, as an MCP client does
       sync-diag mcp
       Preview the changes

@@ -32,12 +32,23 @@ import java.util.TreeMap;
  *     results
  */
 public record GatherReport(
-    SyncReport outcome, GatherStatus status, List<String> warnings, Instant now) implements Report {
+    SyncReport outcome, GatherStatus status, List<String> warnings, Instant now, ResultView view)
+    implements Report {
 
   // These keep the table readable with hundreds of workers. The other formats are complete.
   private static final int MOST_NAMES = 10;
   private static final int MOST_REASONS = 10;
   private static final int LONGEST_REASON = 1_000;
+
+  /** Creates a report that shows the results whole. */
+  public GatherReport(SyncReport outcome, GatherStatus status, List<String> warnings, Instant now) {
+    this(outcome, status, warnings, now, new ResultView.Whole());
+  }
+
+  /** Returns the same report with another view of the results. */
+  public GatherReport showing(ResultView other) {
+    return new GatherReport(outcome, status, warnings, now, other);
+  }
 
   /** Reports the outcome that a lead has received or, without one, that a user waited for. */
   public static GatherReport of(
@@ -70,17 +81,12 @@ public record GatherReport(
     }
     List<String> page = new ArrayList<>(List.of(style.plain("Store: " + outcome.store())));
     lines.forEach(line -> page.addAll(style.wrap(line, 2)));
-    // Results are not wrapped, so that they stay valid JSON when they are copied.
-    outcome
-        .payloads()
-        .forEach(
-            (from, data) ->
-                page.add(style.plain("Result from " + from + ": " + JsonText.write(data))));
+    page.addAll(view.lines(outcome.payloads(), style));
     return page;
   }
 
   /** Returns whether the caller asked for other workers, so that the state is not about its own. */
-  private boolean refused() {
+  public boolean refused() {
     return outcome.outcome().equals(Optional.of(SyncOutcome.MISMATCH));
   }
 

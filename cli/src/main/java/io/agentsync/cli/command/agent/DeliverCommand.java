@@ -13,10 +13,14 @@ import io.agentsync.model.Delivery;
 import io.agentsync.model.StoreBusyException;
 import io.agentsync.model.StoreException;
 import io.agentsync.model.WorkerFailure;
+import java.io.FileInputStream;
+import java.io.IOException;
+import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -59,6 +63,12 @@ public final class DeliverCommand extends Subcommand<ExitCode> {
   Optional<String> payload = Optional.empty();
 
   @Option(
+      names = "--text-file",
+      paramLabel = "FILE",
+      description = "Deliver the UTF-8 text in FILE instead of JSON. Use - to read it from stdin.")
+  Optional<String> textFile = Optional.empty();
+
+  @Option(
       names = "--fail",
       paramLabel = "REASON",
       description = "Deliver a failure, so that the lead stops waiting for this worker.")
@@ -71,15 +81,75 @@ public final class DeliverCommand extends Subcommand<ExitCode> {
   @Override
   public ExitCode call() {
     String worker = call.agent(agent);
-    if (payload.isPresent() && failure.isPresent()) {
+    if (failure.isPresent() && (payload.isPresent() || textFile.isPresent())) {
       throw CommandException.usage(
-          "--payload conflicts with --fail, because a failure has no result; use only one of them");
+          "%s conflicts with --fail, because a failure has no result; use only one of them"
+              .formatted(payload.isPresent() ? "--payload" : "--text-file"));
+    }
+    if (payload.isPresent() && textFile.isPresent()) {
+      throw CommandException.usage(
+          "--text-file conflicts with --payload, because a worker has one result; use only one of them");
+    }
+    Redelivery again = new Redelivery(call, id, worker);
+    if (textFile.isPresent()) {
+      return codeOf(deliverText(worker, textFile.get(), again));
     }
     Optional<Object> result = payload.map(this::read);
+    return codeOf(handIn(worker, result, () -> redelivery(again, result)));
+  }
+
+  private Delivery deliverText(String worker, String name, Redelivery again) {
+    Path file = call.directory().resolve(name);
+    boolean stdin = name.equals("-");
+    if (!stdin && (canBeReadAgain(file) || !Files.exists(file))) {
+      return handIn(
+          worker, readText(() -> TextSource.read(file, name)), () -> again.ofTextFile(file));
+    }
+    if (stdin && call.inputIsTerminal()) {
+      throw CommandException.usage(
+          "stdin is a terminal; pipe the text in, or use --text-file FILE");
+    }
+    try (InputStream in = stdin ? call.input() : new FileInputStream(file.toFile())) {
+      return deliverStream(worker, in, again);
+    } catch (IOException e) {
+      throw CommandException.usage("--text-file %s: %s".formatted(name, e.getMessage()));
+    }
+  }
+
+  private Delivery deliverStream(String worker, InputStream in, Redelivery again)
+      throws IOException {
+    SpooledText text = new SpooledText(call, "the input");
+    boolean delivered = false;
+    try {
+      text.appendAll(in);
+      Delivery delivery = handIn(worker, readText(text::read), () -> text.redelivery(again));
+      delivered = delivery.status() == Delivery.Status.RECORDED;
+      return delivery;
+    } finally {
+      text.settle(worker, delivered);
+    }
+  }
+
+  /** Reads the text. If it is invalid, a lead that waits for this worker learns why. */
+  private Optional<Object> readText(Supplier<String> source) {
+    try {
+      return Optional.of(source.get());
+    } catch (CommandException e) {
+      RejectedArrivals.record(call, id, agent, String.valueOf(e.getMessage()));
+      throw e;
+    }
+  }
+
+  /** A name such as /dev/stdin means something else in the next process. */
+  private static boolean canBeReadAgain(Path file) {
+    return Files.isRegularFile(file) && !file.startsWith("/dev");
+  }
+
+  private Delivery handIn(String worker, Optional<Object> result, Supplier<String> redelivery) {
     try (AgentSynchronizer synchronizer = call.openOrCreate()) {
       synchronizer.admin().recordArrivalsOf(worker);
       Delivery delivery =
-          deliver(synchronizer.admin().courier(id, worker, call::printError), worker, result);
+          deliver(synchronizer.admin().courier(id, worker, call::printError), result, redelivery);
       Optional<JobReceipt> job = new JobReader(synchronizer).receipt(delivery);
       String message = call.inCommands(DeliveryReport.describe(delivery, failure.isPresent(), job));
       if (delivery.counts() || !call.forPeople()) {
@@ -90,15 +160,13 @@ public final class DeliverCommand extends Subcommand<ExitCode> {
       if (!delivery.counts()) {
         call.printTrouble(List.of(message));
       }
-      return codeOf(delivery);
+      return delivery;
     }
   }
 
-  private Delivery deliver(Courier courier, String worker, Optional<Object> result) {
+  private Delivery deliver(Courier courier, Optional<Object> result, Supplier<String> redelivery) {
     Runnable interrupted =
-        () ->
-            call.printError(
-                "interrupted before the delivery was confirmed. " + redelivery(worker, result));
+        () -> call.printError("interrupted before the delivery was confirmed. " + redelivery.get());
     try (ExitNotice unused = new ExitNotice(interrupted)) {
       return failure.isPresent()
           ? courier.fail(WorkerFailure.reported(failure.get()))
@@ -106,20 +174,18 @@ public final class DeliverCommand extends Subcommand<ExitCode> {
     } catch (StoreException e) {
       throw new CommandException(
           e instanceof StoreBusyException ? ExitCode.BUSY : ExitCode.STORE,
-          "%s. %s".formatted(e.getMessage(), redelivery(worker, result)));
+          "%s. %s".formatted(e.getMessage(), redelivery.get()));
     }
   }
 
-  private String redelivery(String worker, Optional<Object> result) {
-    Redelivery again = new Redelivery(call, id, worker);
+  private String redelivery(Redelivery again, Optional<Object> result) {
     if (result.isEmpty()) {
       return failure.map(again::ofFailure).orElseGet(again::withoutResult);
     }
     String given = payload.orElseThrow();
     if (given.startsWith("@") && !given.equals("@-")) {
       Path file = call.directory().resolve(given.substring(1));
-      // A name such as /dev/stdin means something else in the next process.
-      if (Files.isRegularFile(file) && !file.startsWith("/dev")) {
+      if (canBeReadAgain(file)) {
         return again.ofFile(file);
       }
     }

@@ -26,6 +26,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -54,10 +55,11 @@ import picocli.CommandLine.Spec;
         Exits with the command's exit code, or with 126 or 127 if the command cannot be started.
 
         With --deliver-to, the command is a worker of a gather. When it has ended, exec delivers the
-        file of --payload. It delivers a failure instead if the exit code is not 0, or if the file
-        is missing, invalid, too large or left over from before the command. If the command
-        succeeds but its result does not count, exec exits as deliver does. The command is not run
-        if the gather already has a result from this agent.
+        result that --stdout, --text-file or --payload names, or else a success without a result. It
+        delivers a failure instead if the exit code is not 0, or if the result is missing, empty,
+        invalid, too large or left over from before the command. Output that is not delivered is
+        kept in a file. If the command succeeds but its result does not count, exec exits as deliver
+        does. The command is not run if the gather already has a result from this agent.
 
         If its job is canceled, the command is stopped or not started, and exec exits with 1. The
         command and its descendants get SIGTERM and then SIGKILL, except for well-known daemons such
@@ -105,10 +107,32 @@ public final class ExecCommand extends Subcommand<Integer> {
   @Option(
       names = "--payload",
       paramLabel = "@FILE",
-      description =
-          "JSON file to which the command writes its result. Without it, exit code 0 is a success"
-              + " without a result. Requires --deliver-to.")
+      description = "JSON file to which the command writes its result. Requires --deliver-to.")
   Optional<String> payload = Optional.empty();
+
+  @Option(
+      names = "--stdout",
+      description =
+          "Deliver what the command prints, as UTF-8 text, instead of showing it. Requires --deliver-to.")
+  boolean stdout;
+
+  @Option(
+      names = "--text-file",
+      paramLabel = "FILE",
+      description =
+          "UTF-8 text file to which the command writes its result. Requires --deliver-to.")
+  Optional<String> textFile = Optional.empty();
+
+  @Option(
+      names = "--keep-stderr",
+      description =
+          "If the command fails, store the end of its standard error. This is the default in a job, unless standard error is a terminal and there is no --deliver-to.")
+  boolean keepStderr;
+
+  @Option(
+      names = "--no-keep-stderr",
+      description = "Leave the command's standard error alone, and store none of it.")
+  boolean noKeepStderr;
 
   @Option(
       names = "--stop-when-ended",
@@ -132,15 +156,16 @@ public final class ExecCommand extends Subcommand<Integer> {
 
   @Override
   public Integer call() throws InterruptedException {
-    Optional<ResultFile> file = payload.map(this::resultFile);
+    checkResultOptions();
     gatherId.ifPresent(id -> Names.require("gather ID", id));
     checkJobOptions();
     CompletableFuture<Process> started = new CompletableFuture<>();
-    try (AgentSynchronizer synchronizer = call.openOrCreate();
+    try (CommandResult result = result();
+        AgentSynchronizer synchronizer = call.openOrCreate();
         SignalHandlers unused = SignalHandlers.forwardingTo(started)) {
       SynchronizedAgentRegistry registry = synchronizer.registry();
       Optional<ExecWorker> worker =
-          gatherId.map(id -> new ExecWorker(call, synchronizer, id, agent, file));
+          gatherId.map(id -> new ExecWorker(call, synchronizer, id, agent, result));
       Optional<ExecJob> job =
           call.scope()
               .job()
@@ -154,6 +179,7 @@ public final class ExecCommand extends Subcommand<Integer> {
       started.complete(process);
       Optional<AgentInfo> first = registration(registry);
       Optional<Stop> stop = await(process, job, () -> sendHeartbeat(registry, first));
+      result.commandEnded();
       if (stop.isPresent()) {
         ExitCode stored =
             worker.map(it -> it.deliverIfFinished(process.exitValue())).orElse(ExitCode.DONE);
@@ -195,17 +221,48 @@ public final class ExecCommand extends Subcommand<Integer> {
     return Optional.empty();
   }
 
-  private ResultFile resultFile(String given) {
-    if (gatherId.isEmpty()) {
+  private void checkResultOptions() {
+    List<String> given =
+        Stream.of("--stdout", "--text-file", "--payload")
+            .filter(spec.commandLine().getParseResult()::hasMatchedOption)
+            .toList();
+    if (given.size() > 1) {
       throw CommandException.usage(
-          "--payload needs --deliver-to ID, which names the gather that receives the result");
+          "%s conflicts with %s, because a worker has one result; use only one of them"
+              .formatted(given.get(0), given.get(1)));
     }
-    if (!given.startsWith("@") || given.equals("@") || given.equals("@-")) {
+    if (!given.isEmpty() && gatherId.isEmpty()) {
       throw CommandException.usage(
-          "--payload must name the file that the command writes, as in @result.json, but is \"%s\""
+          given.get(0) + " needs --deliver-to ID, which names the gather that receives the result");
+    }
+  }
+
+  private CommandResult result() {
+    if (stdout) {
+      return new PrintedResult(call, agent);
+    }
+    return textFile
+        .map(this::textResult)
+        .or(() -> payload.map(this::jsonResult))
+        .orElse(CommandResult.NONE);
+  }
+
+  private CommandResult textResult(String given) {
+    if (given.isEmpty() || given.equals("-") || given.startsWith("@")) {
+      throw CommandException.usage(
+          "--text-file must name the file that the command writes, as in answer.md, but is \"%s\"; to deliver what the command prints, use --stdout"
               .formatted(SuggestedCommand.shown(given)));
     }
-    return new ResultFile(call, given.substring(1));
+    return new ResultFile(call, given, ResultFile.Syntax.TEXT);
+  }
+
+  private CommandResult jsonResult(String given) {
+    if (!given.startsWith("@") || given.equals("@") || given.equals("@-")) {
+      throw CommandException.usage(
+          "--payload must name the file that the command writes, as in @result.json, but is \"%s\"; to deliver what the command prints, use --stdout"
+              .formatted(SuggestedCommand.shown(given)));
+    }
+    return new ResultFile(call, given.substring(1), ResultFile.Syntax.JSON);
   }
 
   /** Suggests another command if the program looks like a whole command line. */

@@ -35,7 +35,7 @@ final class ExecWorker {
   private final Gathers gathers;
   private final String id;
   private final String agent;
-  private final Optional<ResultFile> file;
+  private final CommandResult result;
   private final Courier courier;
   private Optional<SignalHandlers> signals = Optional.empty();
   private boolean startedLate;
@@ -45,13 +45,13 @@ final class ExecWorker {
       AgentSynchronizer synchronizer,
       String id,
       String agent,
-      Optional<ResultFile> file) {
+      CommandResult result) {
     this.call = call;
     this.synchronizer = synchronizer;
     this.gathers = synchronizer.gathers();
     this.id = id;
     this.agent = agent;
-    this.file = file;
+    this.result = result;
     this.courier = synchronizer.admin().courier(id, agent, call::printError);
   }
 
@@ -62,11 +62,10 @@ final class ExecWorker {
    *     its job does not need it
    */
   Process start(String role, ProcessBuilder command) throws IOException, InterruptedException {
-    if (file.isPresent()) {
-      file.get().beforeCommand();
-    }
     try {
+      result.beforeCommand(command);
       Process process = gathers.supervise(id, agent, role, command, this::started);
+      result.commandStarted();
       signals =
           Optional.of(
               SignalHandlers.forwardingTo(
@@ -138,19 +137,11 @@ final class ExecWorker {
    * because many programs answer SIGTERM with it.
    */
   ExitCode deliverIfFinished(int exitCode) {
-    if (exitCode == 0 && hasResult()) {
+    if (exitCode == 0 && result.isFinished()) {
       return deliverOnce(0);
     }
     signals.ifPresent(SignalHandlers::close);
     return ExitCode.DONE;
-  }
-
-  private boolean hasResult() {
-    try {
-      return file.map(ResultFile::read).isPresent();
-    } catch (CommandException e) {
-      return false;
-    }
   }
 
   private ExitCode deliverOnce(int exitCode) {
@@ -182,8 +173,8 @@ final class ExecWorker {
       return again.ofFailure(describe(exitCode));
     }
     try {
-      file.ifPresent(ResultFile::read);
-      return file.map(ResultFile::path).map(again::ofFile).orElseGet(again::withoutResult);
+      result.read();
+      return result.redelivery(again);
     } catch (CommandException e) {
       return again.ofFailure(NO_RESULT + e.getMessage());
     }
@@ -204,8 +195,11 @@ final class ExecWorker {
           courier.fail(WorkerFailure.exited(exitCode, describe(exitCode))), JobReceipt::reason);
     }
     try {
-      return judge(
-          courier.deliver(file.map(ResultFile::read).orElse(null)), late -> late.message(false));
+      Delivery delivery = courier.deliver(result.read().orElse(null));
+      if (delivery.status() == Delivery.Status.RECORDED) {
+        result.delivered();
+      }
+      return judge(delivery, late -> late.message(false));
     } catch (CommandException | InvalidRequestException e) {
       String reason = NO_RESULT + e.getMessage();
       call.printError(agent + " " + reason);

@@ -11,6 +11,7 @@ import io.agentsync.cli.invocation.Subcommand;
 import io.agentsync.cli.render.GatherReport;
 import io.agentsync.model.AgentSyncException;
 import io.agentsync.model.Gathered;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -115,6 +116,9 @@ public final class GatherCommand extends Subcommand<ExitCode> {
               + " such as `parallel --retries` restarts the workers. Requires a job.")
   Optional<Duration> retryGrace = Optional.empty();
 
+  @Option(names = "--results-dir", paramLabel = "DIR", description = ResultsDirectory.HELP)
+  Optional<Path> resultsDir = Optional.empty();
+
   private boolean readerGone;
 
   public GatherCommand(Invocation call) {
@@ -132,6 +136,7 @@ public final class GatherCommand extends Subcommand<ExitCode> {
               : "--from conflicts with --expect; either name the workers or give their number");
     }
     checkJobOptions();
+    Optional<ResultsDirectory> directory = resultsDir.map(it -> new ResultsDirectory(call, it));
     try (AgentSynchronizer synchronizer = call.openOrCreate();
         ExitDelay unused = new ExitDelay()) {
       synchronizer.admin().recordArrivalsOf(lead);
@@ -153,7 +158,8 @@ public final class GatherCommand extends Subcommand<ExitCode> {
               call.scope(),
               Optional.of(lead),
               gathered,
-              call.time().now().wall()));
+              call.time().now().wall()),
+          directory);
     }
   }
 

@@ -7,6 +7,7 @@ import io.agentsync.cli.invocation.Invocation;
 import io.agentsync.cli.invocation.OutputException;
 import io.agentsync.cli.render.GatherFields;
 import io.agentsync.cli.render.GatherReport;
+import io.agentsync.cli.render.ResultView;
 import io.agentsync.cli.text.ScopeOption;
 import io.agentsync.model.text.ShellWord;
 import java.util.List;
@@ -28,8 +29,34 @@ final class GatherOutput {
     return write(call, id, () -> call.print(GatherFields.line(id, worker, result))).isEmpty();
   }
 
-  /** Prints the outcome, and returns the exit code. */
-  static ExitCode print(Invocation call, GatherReport report) {
+  /** Saves the results if there is a directory, prints the outcome, and returns the exit code. */
+  static ExitCode print(
+      Invocation call, GatherReport report, Optional<ResultsDirectory> directory) {
+    String id = report.outcome().syncId();
+    ResultView view = view(call, report);
+    if (directory.isPresent() && !report.refused()) {
+      try {
+        view = new ResultView.InFiles(directory.get().save(report));
+      } catch (CommandException e) {
+        print(call, report.showing(view));
+        throw new CommandException(
+            e.code(), "%s. %s".formatted(e.getMessage(), howToGetResults(call, id)));
+      }
+    }
+    return print(call, report.showing(view));
+  }
+
+  private static ResultView view(Invocation call, GatherReport report) {
+    if (!call.console().outIsTerminal() || call.hasOutfile()) {
+      return new ResultView.Whole();
+    }
+    return new ResultView.Shortened(
+        call.inCommands(
+            "To get the whole results, run `sync-diag wait %s%s --results-dir results`."
+                .formatted(ShellWord.of(report.outcome().syncId()), ScopeOption.of(call.scope()))));
+  }
+
+  private static ExitCode print(Invocation call, GatherReport report) {
     call.requireReader();
     // As with sync, a closed pipe does not change the exit code.
     write(

@@ -23,17 +23,19 @@ record Redelivery(Invocation call, String id, String worker) {
     return command(" --payload " + ShellWord.of("@" + file.toAbsolutePath()));
   }
 
+  String ofTextFile(Path file) {
+    return command(" --text-file " + ShellWord.of(file.toAbsolutePath().toString()));
+  }
+
+  String ofPipedText() {
+    return command(" --text-file -");
+  }
+
   /** Saves a result that is in no file, because a pipe cannot be read a second time. */
   String ofUnsaved(Object result) {
     String json = JsonText.write(result);
     try {
-      Path folder =
-          Path.of(
-              call.variable("TMPDIR")
-                  .filter(it -> !it.isEmpty())
-                  .orElse(System.getProperty("java.io.tmpdir")));
-      return ofFile(
-          Files.writeString(Files.createTempFile(folder, "agent-sync-result-", ".json"), json));
+      return ofFile(Files.writeString(TemporaryFiles.forResult(call, ".json"), json));
     } catch (IOException e) {
       return command(" --payload=" + ShellWord.of(json));
     }

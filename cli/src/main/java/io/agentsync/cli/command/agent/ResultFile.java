@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
@@ -17,7 +18,12 @@ import java.util.stream.Stream;
  * The file to which the command of {@code exec} writes its result. A file from before the command
  * is recognized by its attributes, so it is neither changed nor compared with any clock.
  */
-final class ResultFile {
+final class ResultFile implements CommandResult {
+
+  enum Syntax {
+    JSON,
+    TEXT
+  }
 
   /** Longer than a tick of the kernel's clock, with which it stamps files. */
   private static final long FINE_TICK_MILLIS = 25;
@@ -28,20 +34,34 @@ final class ResultFile {
   private final Invocation call;
   private final String name;
   private final Path path;
+  private final Syntax syntax;
   private Map<String, Object> before = Map.of();
 
-  ResultFile(Invocation call, String name) {
+  ResultFile(Invocation call, String name, Syntax syntax) {
     this.call = call;
+    this.syntax = syntax;
     this.name = name;
     this.path = call.directory().resolve(name);
   }
 
-  Path path() {
-    return path;
+  @Override
+  public String redelivery(Redelivery again) {
+    return syntax == Syntax.TEXT ? again.ofTextFile(path) : again.ofFile(path);
+  }
+
+  /** Half of a JSON document is invalid, but half of a text is not. */
+  @Override
+  public boolean isFinished() {
+    try {
+      return syntax == Syntax.JSON && read().isPresent();
+    } catch (CommandException e) {
+      return false;
+    }
   }
 
   /** Notes the state of the file, and waits until any write would give it another timestamp. */
-  void beforeCommand() throws InterruptedException {
+  @Override
+  public void beforeCommand(ProcessBuilder command) throws InterruptedException {
     try {
       before = attributes();
     } catch (IOException e) {
@@ -54,12 +74,8 @@ final class ResultFile {
     Thread.sleep(coarse ? COARSE_TICK_MILLIS : FINE_TICK_MILLIS);
   }
 
-  /**
-   * Returns the result that the command has written.
-   *
-   * @throws CommandException if there is none; the message says why
-   */
-  Object read() {
+  @Override
+  public Optional<Object> read() {
     Map<String, Object> after;
     try {
       after = attributes();
@@ -76,7 +92,10 @@ final class ResultFile {
       throw CommandException.usage(
           "%s is left over from before the command, which did not write it".formatted(name));
     }
-    return new PayloadSource(call, "@" + name).read();
+    return Optional.of(
+        syntax == Syntax.TEXT
+            ? TextSource.read(path, name)
+            : new PayloadSource(call, "@" + name).read());
   }
 
   /** Only ctime reveals a copy that preserves times, but chmod, chown and ln change it too. */

@@ -20,6 +20,7 @@ import io.agentsync.model.SyncStatus;
 import io.agentsync.model.UnknownSyncPointException;
 import io.agentsync.model.report.Cancellation;
 import io.agentsync.model.text.ShellWord;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
@@ -67,6 +68,11 @@ public final class WaitCommand extends Subcommand<ExitCode> {
               + " for a sync point that does not exist yet.")
   Optional<Duration> timeout = Optional.empty();
 
+  @Option(names = "--results-dir", paramLabel = "DIR", description = ResultsDirectory.HELP)
+  Optional<Path> resultsDir = Optional.empty();
+
+  private Optional<ResultsDirectory> directory = Optional.empty();
+
   /** The gather's state when it was first read; empty if the ID names a sync point. */
   private Optional<GatherStatus> gather = Optional.empty();
 
@@ -85,6 +91,12 @@ public final class WaitCommand extends Subcommand<ExitCode> {
       SyncStatus first =
           call.ask(synchronizer, id.syncId(), () -> awaitFirstArrival(synchronizer, reads, rest));
       gather = reads.of(() -> synchronizer.gathers().status(id.syncId())).flatMap(found -> found);
+      if (resultsDir.isPresent() && gather.isEmpty()) {
+        throw CommandException.usage(
+            "--results-dir needs a gather, but %s is a sync point; to get its payloads, use --json"
+                .formatted(id.syncId()));
+      }
+      directory = resultsDir.map(it -> new ResultsDirectory(call, it));
       Optional<SyncResult> result;
       try {
         result =
@@ -144,7 +156,8 @@ public final class WaitCommand extends Subcommand<ExitCode> {
         call,
         ended.isPresent()
             ? GatherReport.of(report.store(), report.scope(), Optional.empty(), ended.get(), now)
-            : new GatherReport(report, status, List.of(), now));
+            : new GatherReport(report, status, List.of(), now),
+        directory);
   }
 
   /** Returns the latest generation. With {@code --timeout}, waits for the sync point to exist. */

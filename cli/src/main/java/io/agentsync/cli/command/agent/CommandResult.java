@@ -1,0 +1,52 @@
+package io.agentsync.cli.command.agent;
+
+import io.agentsync.cli.invocation.CommandException;
+import java.io.IOException;
+import java.util.Optional;
+
+/**
+ * Where the command of {@code exec} leaves its result. The methods are in the order of their use.
+ */
+interface CommandResult extends AutoCloseable {
+
+  /** For a command whose exit code is all that counts. */
+  CommandResult NONE =
+      new CommandResult() {
+        @Override
+        public Optional<Object> read() {
+          return Optional.empty();
+        }
+
+        @Override
+        public String redelivery(Redelivery again) {
+          return again.withoutResult();
+        }
+      };
+
+  default void beforeCommand(ProcessBuilder command) throws IOException, InterruptedException {}
+
+  default void commandStarted() {}
+
+  default void commandEnded() throws InterruptedException {}
+
+  /**
+   * Returns the result.
+   *
+   * @throws CommandException if there should be one but is not; the message says why
+   */
+  Optional<Object> read();
+
+  /** Returns whether a command that was stopped has left a result that can be taken as complete. */
+  default boolean isFinished() {
+    return false;
+  }
+
+  /** Says how to deliver the result later. */
+  String redelivery(Redelivery again);
+
+  /** Notes that the gather has accepted this result. */
+  default void delivered() {}
+
+  @Override
+  default void close() {}
+}

@@ -1,0 +1,110 @@
+package io.agentsync.cli.command.agent;
+
+import io.agentsync.cli.invocation.Invocation;
+import io.agentsync.cli.invocation.OutputFile;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.Arrays;
+import java.util.Optional;
+
+/**
+ * Text from a stream that cannot be read twice. All of it goes to a private file, which stays
+ * unless the text is delivered. As much as can be delivered is also held in memory, in case the
+ * disk is full.
+ */
+final class SpooledText {
+
+  private final Invocation call;
+  private final String name;
+  private final Path file;
+  private final ByteArrayOutputStream head = new ByteArrayOutputStream();
+  private Optional<String> writeError = Optional.empty();
+
+  /**
+   * Creates the file.
+   *
+   * @param name names the stream in errors
+   */
+  SpooledText(Invocation call, String name) throws IOException {
+    this.call = call;
+    this.name = name;
+    this.file = TemporaryFiles.forResult(call, ".txt");
+  }
+
+  Path file() {
+    return file;
+  }
+
+  void append(byte[] bytes) {
+    head.write(bytes, 0, Math.min(bytes.length, TextSource.LONGEST + 1 - head.size()));
+    if (writeError.isEmpty()) {
+      try {
+        Files.write(file, bytes, StandardOpenOption.APPEND);
+      } catch (IOException e) {
+        writeError =
+            Optional.of(e instanceof NoSuchFileException ? "it was deleted" : OutputFile.reason(e));
+      }
+    }
+  }
+
+  void appendAll(InputStream in) throws IOException {
+    byte[] buffer = new byte[TextSource.LONGEST];
+    for (int count = in.read(buffer); count >= 0; count = in.read(buffer)) {
+      append(Arrays.copyOf(buffer, count));
+    }
+  }
+
+  /** See {@link TextSource#decode}. */
+  String read() {
+    return TextSource.decode(head.toByteArray(), name);
+  }
+
+  /** Says how to deliver the text later. */
+  String redelivery(Redelivery again) {
+    return writeError.isEmpty() ? again.ofTextFile(file) : again.ofPipedText();
+  }
+
+  /**
+   * Deletes the file if the text was delivered or is blank, and otherwise says where the text is.
+   */
+  void settle(String worker, boolean delivered) {
+    boolean whole = head.size() <= TextSource.LONGEST;
+    if (delivered || (whole && head.toString(StandardCharsets.UTF_8).isBlank())) {
+      delete();
+    } else if (writeError.isEmpty()) {
+      call.printError("the output of %s is kept in %s".formatted(worker, file));
+    } else if (whole) {
+      call.printError(
+          "cannot keep the output of %s in %s: %s. Printing it instead."
+              .formatted(worker, file, writeError.get()));
+      print();
+    } else {
+      call.printError(
+          "only the beginning of the output of %s could be written to %s: %s"
+              .formatted(worker, file, writeError.get()));
+    }
+  }
+
+  private void print() {
+    try {
+      head.writeTo(call.console().out());
+      delete();
+    } catch (IOException e) {
+      call.printError("cannot print the output either: " + e.getMessage());
+    }
+  }
+
+  private void delete() {
+    try {
+      Files.deleteIfExists(file);
+    } catch (IOException e) {
+      call.printError("cannot delete %s: %s".formatted(file, OutputFile.reason(e)));
+    }
+  }
+}

@@ -1,0 +1,40 @@
+package io.agentsync.cli.command.agent;
+
+import io.agentsync.cli.invocation.Invocation;
+import io.agentsync.cli.invocation.OutputFile;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+
+/** Creates temporary files and directories that only this user can read. */
+final class TemporaryFiles {
+
+  private interface Creation {
+    Path in(Path folder) throws IOException;
+  }
+
+  private TemporaryFiles() {}
+
+  static Path forResult(Invocation call, String suffix) throws IOException {
+    return create(call, folder -> Files.createTempFile(folder, "agent-sync-result-", suffix));
+  }
+
+  static Path directory(Invocation call) throws IOException {
+    return create(call, folder -> Files.createTempDirectory(folder, "agent-sync-exec-"));
+  }
+
+  private static Path create(Invocation call, Creation creation) throws IOException {
+    String folder =
+        call.variable("TMPDIR")
+            .filter(it -> !it.isEmpty())
+            .orElse(System.getProperty("java.io.tmpdir"));
+    try {
+      return creation.in(call.directory().resolve(folder).toAbsolutePath());
+    } catch (IOException e) {
+      throw new IOException(
+          "cannot create a file in %s: %s; set TMPDIR to a writable directory"
+              .formatted(folder, OutputFile.reason(e)),
+          e);
+    }
+  }
+}

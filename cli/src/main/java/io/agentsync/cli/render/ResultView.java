@@ -1,0 +1,70 @@
+package io.agentsync.cli.render;
+
+import io.agentsync.cli.text.AdviceLines;
+import io.agentsync.cli.text.JsonText;
+import io.agentsync.cli.text.TextStyle;
+import io.agentsync.cli.text.TextWidth;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+
+/** How the table of a gather shows the results. */
+public sealed interface ResultView {
+
+  /** Returns the lines for the results, which are keyed by worker. */
+  List<String> lines(Map<String, Object> results, TextStyle style);
+
+  private static String line(String worker, String shown, TextStyle style) {
+    return style.plain("Result from " + worker + ": " + shown);
+  }
+
+  /** Results are not wrapped, so that they stay valid JSON when they are copied. */
+  record Whole() implements ResultView {
+    @Override
+    public List<String> lines(Map<String, Object> results, TextStyle style) {
+      return results.entrySet().stream()
+          .map(it -> line(it.getKey(), JsonText.write(it.getValue()), style))
+          .toList();
+    }
+  }
+
+  /**
+   * Keeps long results from pushing the failures off the screen.
+   *
+   * @param hint says how to get them whole
+   */
+  record Shortened(String hint) implements ResultView {
+    private static final int LONGEST = 300;
+    private static final int SHOWN = 200;
+
+    @Override
+    public List<String> lines(Map<String, Object> results, TextStyle style) {
+      List<String> lines = new ArrayList<>();
+      boolean shortened = false;
+      for (Map.Entry<String, Object> result : results.entrySet()) {
+        String shown = JsonText.write(result.getValue());
+        String whole = result.getValue() instanceof String text ? text : shown;
+        int length = whole.codePointCount(0, whole.length());
+        if (length > LONGEST) {
+          shown = TextWidth.head(shown, SHOWN) + "... (" + length + " characters)";
+          shortened = true;
+        }
+        lines.add(line(result.getKey(), shown, style));
+      }
+      if (shortened) {
+        lines.addAll(AdviceLines.of("", hint, style));
+      }
+      return lines;
+    }
+  }
+
+  /** Names each worker's file instead of repeating its content. */
+  record InFiles(Map<String, String> files) implements ResultView {
+    @Override
+    public List<String> lines(Map<String, Object> results, TextStyle style) {
+      return files.entrySet().stream()
+          .map(it -> line(it.getKey(), "saved in " + it.getValue(), style))
+          .toList();
+    }
+  }
+}
