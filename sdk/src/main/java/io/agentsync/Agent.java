@@ -60,9 +60,11 @@ import org.jspecify.annotations.Nullable;
  * get its exception as the cause. To fail one generation and keep running, use {@link
  * Arrival#fail}.
  *
- * <p><b>Progress.</b> If an agent makes no progress for a few seconds, its process records where
- * the thread that last called it is blocked, and the agents that are waiting for it report that.
- * See {@link io.agentsync.model.AgentActivity} and {@link SynchronizerBuilder#sampling(boolean)}.
+ * <p><b>Progress.</b> If an agent is quiet for a few seconds, its process records where its thread
+ * is waiting, and the agents that are waiting for it report that. Its thread is the one that runs
+ * its block or, without a block, the one that last called it. While you read a stream, call {@link
+ * #progress}. See {@link io.agentsync.model.AgentActivity} and {@link
+ * SynchronizerBuilder#sampling(boolean)}.
  *
  * <p><b>Registration.</b> From {@link Builder#join} until {@link #close}, the agent is listed in
  * the {@linkplain SynchronizedAgentRegistry registry}, which shows whether it is running and where
@@ -182,6 +184,24 @@ public final class Agent implements AutoCloseable {
    */
   public void doing(@Nullable String action, Duration expected) {
     joined.report(action, Optional.of(Timeouts.require("An expected duration", expected)));
+  }
+
+  /**
+   * Reports a small piece of progress, such as one token of a stream, so that the agents that are
+   * waiting for this one can tell a slow stream from a stalled one.
+   *
+   * <pre>{@code
+   * response.body().forEach(line -> me.progress());
+   * }</pre>
+   *
+   * <p>Any thread may call this, as often as it likes. The call only notes the time, and never
+   * blocks or throws. A background thread writes to the store when the calls begin and when they
+   * stop, at most once a second, even if sampling is off. The call does not change the current
+   * action, its expected duration or the thread that is sampled. It has no effect once the agent is
+   * closed.
+   */
+  public void progress() {
+    joined.progress();
   }
 
   /**

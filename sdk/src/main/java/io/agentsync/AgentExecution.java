@@ -101,6 +101,13 @@ final class AgentExecution {
     }
   }
 
+  void progress() {
+    AgentLease held = lease;
+    if (held != null && !failed) {
+      held.progress();
+    }
+  }
+
   boolean isNeeded() {
     List<Need> needs = List.copyOf(ofGathers);
     return needs.isEmpty() ? ofJob.isNeeded() : needs.stream().anyMatch(Need::isNeeded);
@@ -199,6 +206,7 @@ final class AgentExecution {
             .registry()
             .lease(agent.getName(), agent.role(), agent.syncCapabilities(), agent.metadata());
     lease = held;
+    held.pinThread();
     held.activate();
     synchronizer.beginAnew(agent.getName());
     return held;
@@ -222,6 +230,7 @@ final class AgentExecution {
     }
     AgentLease held = lease == null ? register() : lease;
     if (wasStopped(failure)) {
+      held.recordStop();
       held.deregister();
     } else if (synchronizer.scope().isJob()) {
       // A service would otherwise hold the agent forever. The failure stays on record (JOB-7).

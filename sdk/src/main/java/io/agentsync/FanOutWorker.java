@@ -126,6 +126,7 @@ final class FanOutWorker {
     }
     thread = Thread.currentThread();
     lease.beginSampling();
+    lease.pinThread();
     return true;
   }
 

@@ -50,10 +50,18 @@ final class JoinedAgent {
   /** Runs a block and closes the agent. If the block fails, records its exception. */
   <T extends @Nullable Object, E extends Exception> T runAndClose(
       Agent agent, Agent.Task<T, E> block) throws E, InterruptedException {
+    lease.pinThread();
     T result;
     try {
       result = block.call(agent);
     } catch (Throwable thrown) {
+      Failures.inSpiteOf(
+          thrown,
+          () -> {
+            if (lease.stopped() || Failures.isInterrupt(thrown)) {
+              lease.recordStop();
+            }
+          });
       Failures.inSpiteOf(thrown, () -> close(failure(thrown)));
       throw thrown;
     }
@@ -77,6 +85,12 @@ final class JoinedAgent {
 
   boolean isNeeded() {
     return !closed.get() && need.isNeeded();
+  }
+
+  void progress() {
+    if (!closed.get()) {
+      lease.progress();
+    }
   }
 
   void report(@Nullable String action, Optional<Duration> expected) {

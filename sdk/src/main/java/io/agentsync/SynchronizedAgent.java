@@ -163,6 +163,17 @@ public abstract class SynchronizedAgent {
     report(action, Optional.of(Timeouts.require("An expected duration", expected)));
   }
 
+  /**
+   * Reports a small piece of progress, such as a token of a stream, as {@link Agent#progress} does.
+   * This has no effect unless the agent is executing.
+   */
+  public void reportAgentProgress() {
+    AgentExecution current = execution;
+    if (current != null) {
+      current.progress();
+    }
+  }
+
   private void report(@Nullable String action, Optional<Duration> expected) {
     AgentExecution current = execution;
     if (current != null) {

@@ -90,6 +90,7 @@ public final class ActivityRecordCodec {
     out.put("lastProgress", Timestamps.write(it.lastProgress()));
     out.putIfTrue("progressing", it.progressing()).put("steps", it.earlierSteps());
     out.put("longestStepMillis", Math.max(0, it.longestEarlierStep().toMillis()));
+    out.putIfTrue("selfReported", it.selfReported()).putIfTrue("stopped", it.stopped());
     it.thread().ifPresent(thread -> thread(out.begin("thread"), thread).end());
     it.processes().ifPresent(processes -> processes(out.begin("processes"), processes).end());
     return out;
@@ -102,7 +103,9 @@ public final class ActivityRecordCodec {
         in.optionalCount("steps").orElse(0),
         in.optionalMillis("longestStepMillis").orElse(Duration.ZERO),
         thread(in.findObject("thread")),
-        processes(in.findObject("processes")));
+        processes(in.findObject("processes")),
+        in.flag("selfReported"),
+        in.flag("stopped"));
   }
 
   private static FieldWriter thread(FieldWriter out, ThreadEvidence it) {

@@ -8,6 +8,7 @@ import io.agentsync.internal.follow.AgentJournals;
 import io.agentsync.internal.follow.AgentReader;
 import io.agentsync.internal.follow.SignsOfLifeReader;
 import io.agentsync.internal.machine.ProcessTable;
+import io.agentsync.internal.registry.ActivityRecord.Sampled;
 import io.agentsync.internal.registry.Assignment;
 import io.agentsync.internal.registry.Registration;
 import io.agentsync.internal.syncpoint.Generation;
@@ -119,6 +120,20 @@ public final class AgentFacts implements Facts.Registry {
   @Override
   public Optional<AgentActivity> activity(String id) {
     return agent(id).flatMap(it -> activities(id).of(it, all.registration(journal(id))));
+  }
+
+  @Override
+  public Optional<Sampled> sample(String id) {
+    return activities(id).sample(id);
+  }
+
+  @Override
+  public Optional<Sampled> sampleAtEnd(String id) {
+    return sampleBeforeEnd(id, Instant.MAX);
+  }
+
+  private Optional<Sampled> sampleBeforeEnd(String id, Instant then) {
+    return history(id).beforeEnd(then).flatMap(held -> activities(id).sample(id, held, then));
   }
 
   private ActivityReader activities(String id) {
@@ -243,6 +258,18 @@ public final class AgentFacts implements Facts.Registry {
       public Optional<AgentActivity> activity(String id) {
         Optional<Registration> held = history(id).registration(then);
         return agent(id).flatMap(agent -> held.map(it -> activities(id).asOf(then, agent, it)));
+      }
+
+      @Override
+      public Optional<Sampled> sample(String id) {
+        return history(id)
+            .registration(then)
+            .flatMap(held -> activities(id).sample(id, held, then));
+      }
+
+      @Override
+      public Optional<Sampled> sampleAtEnd(String id) {
+        return sampleBeforeEnd(id, then);
       }
 
       @Override

@@ -109,6 +109,18 @@ final class AgentHistory {
         .flatMap(held -> held.profile().assignment());
   }
 
+  /** Returns the last registration up to a time, as it was before it failed or ended. */
+  Optional<Registration> beforeEnd(Instant then) {
+    List<Registration> states =
+        changes.headMap(then, true).descendingMap().values().stream()
+            .flatMap(change -> change.registration().stream())
+            .toList();
+    return states.stream()
+        .takeWhile(it -> it.since().wall().equals(states.get(0).since().wall()))
+        .filter(it -> it.status() != AgentStatus.ERROR)
+        .findFirst();
+  }
+
   Optional<Registration> registration(Instant then) {
     return Optional.ofNullable(changes.floorEntry(then))
         .flatMap(entry -> entry.getValue().registration());

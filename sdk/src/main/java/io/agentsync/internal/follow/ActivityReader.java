@@ -2,12 +2,14 @@ package io.agentsync.internal.follow;
 
 import io.agentsync.internal.machine.ProcessTable;
 import io.agentsync.internal.registry.ActivityRecord;
+import io.agentsync.internal.registry.ActivityRecord.Sampled;
 import io.agentsync.internal.registry.RecordedActivity;
 import io.agentsync.internal.registry.Registration;
 import io.agentsync.internal.view.StoreView;
 import io.agentsync.journal.JournalStore;
 import io.agentsync.model.AgentActivity;
 import io.agentsync.model.AgentInfo;
+import io.agentsync.model.ProcessEvidence;
 import io.agentsync.model.StoreException;
 import io.agentsync.model.TimeSource;
 import io.agentsync.model.text.Scope;
@@ -132,6 +134,26 @@ public final class ActivityReader {
     List<ActivityRecord> known =
         records(agent.agentId()).stream().filter(record -> !record.at().isAfter(then)).toList();
     return RecordedActivity.of(held, known).activity(agent, false, then);
+  }
+
+  /** Returns the sample that currently describes a registered agent. */
+  public Optional<Sampled> sample(String agent) {
+    return registration(agent).flatMap(held -> sample(agent, held, Instant.MAX));
+  }
+
+  /**
+   * Returns the sample that described an agent at a time, apart from any process that it left
+   * running.
+   */
+  public Optional<Sampled> sample(String agent, Registration held, Instant then) {
+    List<ActivityRecord> known =
+        records(agent).stream().filter(it -> !it.at().isAfter(then) && !isOfSurvivor(it)).toList();
+    return RecordedActivity.of(held, known).standing();
+  }
+
+  private static boolean isOfSurvivor(ActivityRecord record) {
+    return record instanceof Sampled it
+        && it.sample().processes().filter(ProcessEvidence::detached).isPresent();
   }
 
   /** Returns whether the agents that were asked about have since recorded only heartbeats. */

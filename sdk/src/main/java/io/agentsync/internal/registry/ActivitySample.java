@@ -15,6 +15,8 @@ import java.util.Optional;
  *     another sample when that stops, so readers take the latest sign of life as progress.
  * @param earlierSteps how many steps the agent has completed
  * @param longestEarlierStep the longest of those steps
+ * @param selfReported whether the last progress was a call to {@code Agent.progress}
+ * @param stopped whether a Java agent was interrupted or shut down in this state
  */
 public record ActivitySample(
     Instant lastProgress,
@@ -22,4 +24,38 @@ public record ActivitySample(
     int earlierSteps,
     Duration longestEarlierStep,
     Optional<ThreadEvidence> thread,
-    Optional<ProcessEvidence> processes) {}
+    Optional<ProcessEvidence> processes,
+    boolean selfReported,
+    boolean stopped) {
+
+  /** Creates a sample that holds only observations. */
+  public ActivitySample(
+      Instant lastProgress,
+      boolean progressing,
+      int earlierSteps,
+      Duration longestEarlierStep,
+      Optional<ThreadEvidence> thread,
+      Optional<ProcessEvidence> processes) {
+    this(
+        lastProgress,
+        progressing,
+        earlierSteps,
+        longestEarlierStep,
+        thread,
+        processes,
+        false,
+        false);
+  }
+
+  public ActivitySample asStopped() {
+    return new ActivitySample(
+        lastProgress,
+        progressing,
+        earlierSteps,
+        longestEarlierStep,
+        thread,
+        processes,
+        selfReported,
+        true);
+  }
+}

@@ -56,6 +56,15 @@ public record RecordedActivity(
     return new RecordedActivity(registration.reported(), sampled, arrived, rejected);
   }
 
+  /** Returns the latest sample, unless a report or an arrival has superseded it. */
+  public Optional<Sampled> standing() {
+    return sampled.filter(it -> it.sample().progressing() || !it.at().isBefore(lastReport()));
+  }
+
+  private Instant lastReport() {
+    return latest(reported.at(), arrived.orElse(Instant.MIN));
+  }
+
   /** Returns whether the latest sample says that the agent keeps making progress. */
   public boolean progressing() {
     return sampled.filter(it -> it.sample().progressing()).isPresent();
@@ -68,7 +77,7 @@ public record RecordedActivity(
    */
   public AgentActivity activity(AgentInfo agent, boolean suspended, Instant now) {
     boolean running = !suspended && agent.liveness() != Liveness.DEAD;
-    Instant lastReport = latest(reported.at(), arrived.orElse(Instant.MIN));
+    Instant lastReport = lastReport();
     Instant lastProgress =
         sampled
             .map(it -> latest(lastReport, sampledProgress(it, agent, running, now)))

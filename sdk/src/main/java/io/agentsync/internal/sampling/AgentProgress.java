@@ -19,7 +19,7 @@ final class AgentProgress {
    * The state at one moment.
    *
    * @param changes how often the state has changed
-   * @param thread the thread that last called the agent
+   * @param thread the thread of the agent's block, or else the one that last called the agent
    * @param at when the current step or wait began
    * @param reportedAt when the agent last made progress that readers see in the registry
    * @param waiting whether the agent's last call was an arrival, and it is still waiting
@@ -37,6 +37,7 @@ final class AgentProgress {
   private final Set<Object> waits = new HashSet<>();
   private long changes;
   private Thread thread = Thread.currentThread();
+  private boolean pinned;
   private Moment at;
   private Moment reportedAt;
   private boolean waiting;
@@ -48,6 +49,12 @@ final class AgentProgress {
     this.time = time;
     this.at = time.now();
     this.reportedAt = at;
+  }
+
+  /** Keeps the calling thread as the agent's thread, whichever threads call the agent later. */
+  synchronized void pin() {
+    thread = Thread.currentThread();
+    pinned = true;
   }
 
   /** Notes that the agent has written an action or a status to the registry. */
@@ -64,7 +71,7 @@ final class AgentProgress {
       longestStepNanos = Math.max(longestStepNanos, now.nanos() - at.nanos());
     }
     waiting = false;
-    thread = Thread.currentThread();
+    thread = pinned ? thread : Thread.currentThread();
     at = now;
     changes++;
   }

@@ -25,10 +25,22 @@ final class AgentWatch {
   /** Progress that follows a report this closely is not worth a write of its own. */
   private static final long LAG_NANOS = Duration.ofSeconds(2).toNanos();
 
+  /** A sample of a stalled thread, and how often the agent's state had changed by then. */
+  private record Stall(ActivitySample sample, long changes) {}
+
   final AgentProgress progress;
+  final ProgressCalls progressCalls;
+
+  /**
+   * If false, the thread is never examined, and nothing is written until {@code progress()} is
+   * called.
+   */
+  private final boolean sampling;
+
   private final TimeSource time;
   private final Consumer<ActivitySample> log;
   private volatile boolean stopped;
+  private volatile @Nullable Stall stall;
 
   // The rest belongs to the sampler's thread.
   private final CpuMeter cpu = new CpuMeter();
@@ -37,6 +49,7 @@ final class AgentWatch {
   private Snapshot calls;
   private Moment now;
   private Moment lastProgress;
+  private @Nullable Moment lastProgressCall;
 
   /** When the thread's CPU time last counted as progress. */
   private @Nullable Moment lastBusy;
@@ -55,7 +68,13 @@ final class AgentWatch {
   /** The evidence that readers see. A report supersedes it, even in a sample of progress. */
   private Optional<ThreadEvidence> shown = Optional.empty();
 
-  AgentWatch(TimeSource time, Consumer<ActivitySample> log) {
+  AgentWatch(
+      TimeSource time,
+      Consumer<ActivitySample> log,
+      ProgressCalls progressCalls,
+      boolean sampling) {
+    this.progressCalls = progressCalls;
+    this.sampling = sampling;
     this.progress = new AgentProgress(time);
     this.time = time;
     this.log = log;
@@ -66,6 +85,13 @@ final class AgentWatch {
 
   void stop() {
     stopped = true;
+  }
+
+  /** Returns where the thread is stalled, unless the agent has made progress since that sample. */
+  Optional<ActivitySample> currentStall() {
+    return Optional.ofNullable(stall)
+        .filter(it -> it.changes() == progress.snapshot().changes() && !progressCalls.hasNew())
+        .map(Stall::sample);
   }
 
   /** Finds out whether the agent has made progress, without pausing its thread. */
@@ -84,13 +110,30 @@ final class AgentWatch {
       waitExamined = false;
       progressedAt(latest.at());
     }
+    progressCalls.take(now).ifPresent(this::calledProgressAt);
     if (isQuiet() && cpu.isBusy(calls.thread(), probe, now.nanos())) {
       lastBusy = now;
       progressedAt(now);
     }
   }
 
+  private void calledProgressAt(Moment at) {
+    lastProgressCall = at;
+    // The work that has led up to the call must not count as progress after it.
+    lastBusy = null;
+    cpu.reset();
+    indirect.reset();
+    if (at.nanos() - lastProgress.nanos() >= 0) {
+      progressedAt(at);
+    }
+  }
+
+  private boolean hasCalledProgressWithin(long nanos) {
+    return lastProgressCall != null && since(lastProgressCall) < nanos;
+  }
+
   private void progressedAt(Moment at) {
+    stall = null;
     lastProgress = at;
     seenWorking = false;
     repeats = new RepeatFilter();
@@ -98,12 +141,15 @@ final class AgentWatch {
 
   /** Returns whether the agent should be working, but has made no call for a whole round. */
   boolean isQuiet() {
-    return !calls.waiting() && since(calls.at()) >= ThreadSampler.ROUND_NANOS;
+    return sampling
+        && !calls.waiting()
+        && since(calls.at()) >= ThreadSampler.ROUND_NANOS
+        && !hasCalledProgressWithin(ThreadSampler.ROUND_NANOS);
   }
 
   /** Returns whether the agent should be working, but its own thread is doing little or nothing. */
   boolean isPausing() {
-    return !calls.waiting() && since(lastProgress) >= ThreadSampler.ROUND_NANOS;
+    return sampling && !calls.waiting() && since(lastProgress) >= ThreadSampler.ROUND_NANOS;
   }
 
   Thread thread() {
@@ -118,7 +164,8 @@ final class AgentWatch {
   Optional<Thread> threadToDump() {
     Thread thread = calls.thread();
     boolean needed =
-        !isProgressing()
+        sampling
+            && !isProgressing()
             && thread.isAlive()
             && (!calls.waiting()
                 || (!waitExamined && thread != outsideOfPools && !JvmProbe.isVirtual(thread)));
@@ -131,9 +178,12 @@ final class AgentWatch {
    * @param dump the thread that {@link #threadToDump} returned, if it was dumped in this round
    */
   void update(Optional<ThreadDump> dump, JvmLoad jvm) {
+    if (!sampling && lastProgressCall == null) {
+      return;
+    }
     if (isProgressing()) {
       whileProgressing(jvm.gcPercent());
-    } else if (progress.snapshot().changes() != calls.changes()) {
+    } else if (progress.snapshot().changes() != calls.changes() || progressCalls.hasNew()) {
       // The agent has moved on since the check, so the dump may belong to its next step.
       return;
     } else if (calls.waiting()) {
@@ -152,7 +202,11 @@ final class AgentWatch {
         lastBusy != null && since(lastBusy) < STALL_NANOS
             ? Optional.of(StackReader.withoutStack(calls.thread(), State.COMPUTING, gcPercent))
             : Optional.empty();
-    if (stored == null ? isReportOld() : !stored.progressing() || !shown.equals(evidence)) {
+    if (stored == null
+        ? isReportOld()
+        : !stored.progressing()
+            || !shown.equals(evidence)
+            || stored.selfReported() != isSelfReported(true)) {
       store(true, evidence);
     }
   }
@@ -172,7 +226,7 @@ final class AgentWatch {
 
   private void whileStalled(Optional<ThreadDump> dump, JvmLoad jvm) {
     Optional<ThreadEvidence> evidence =
-        calls.thread().isAlive()
+        !sampling || calls.thread().isAlive()
             ? dump.map(it -> indirect.read(it, cpu, jvm))
             : Optional.of(StackReader.withoutStack(calls.thread(), State.ENDED, 0));
     if (evidence.isEmpty()) {
@@ -183,7 +237,10 @@ final class AgentWatch {
     } else if (evidence.get().state().isProgress()) {
       boolean known =
           seenWorking
-              && shown.map(ThreadEvidence::state).equals(evidence.map(ThreadEvidence::state));
+              && shown.map(ThreadEvidence::state).equals(evidence.map(ThreadEvidence::state))
+              && shown
+                  .map(ThreadEvidence::gcPercent)
+                  .equals(evidence.map(ThreadEvidence::gcPercent));
       progressedAt(now);
       seenWorking = true;
       if (!known) {
@@ -200,7 +257,7 @@ final class AgentWatch {
   /** Returns whether readers are wrong about the last progress, now that progress has stopped. */
   private boolean isOutdated() {
     return stored == null
-        ? isReportOld()
+        ? isReportOld() || isSelfReported(false)
         : stored.progressing() || !stored.lastProgress().equals(lastProgress.wall());
   }
 
@@ -217,7 +274,19 @@ final class AgentWatch {
             calls.steps(),
             calls.longestStep(),
             thread,
-            Optional.empty());
+            Optional.empty(),
+            isSelfReported(progressing),
+            false);
+    stall =
+        progressing || thread.isEmpty() || calls.waiting()
+            ? null
+            : new Stall(stored, calls.changes());
+  }
+
+  private boolean isSelfReported(boolean progressing) {
+    return progressing
+        ? hasCalledProgressWithin(STALL_NANOS)
+        : !calls.waiting() && lastProgress.equals(lastProgressCall);
   }
 
   private long since(Moment earlier) {

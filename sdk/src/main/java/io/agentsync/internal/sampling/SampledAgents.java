@@ -14,6 +14,7 @@ import java.util.function.BiPredicate;
 public final class SampledAgents {
 
   private final TimeSource time;
+  private final BiPredicate<JournalName, ActivitySample> log;
   private final SampleWriter writer;
   private final ThreadSampler sampler;
   private final Map<JournalName, AgentWatch> agents = new ConcurrentHashMap<>();
@@ -33,12 +34,19 @@ public final class SampledAgents {
       TimeSource time, BiPredicate<JournalName, ActivitySample> log, ThreadSampler sampler) {
     this.time = time;
     this.writer = new SampleWriter(time, log);
+    this.log = log;
     this.sampler = sampler;
   }
 
   /** Begins to watch an agent that the calling thread has just registered. */
   public void add(JournalName agent) {
-    AgentWatch watch = new AgentWatch(time, writer.of(agent));
+    add(agent, true);
+  }
+
+  /** Like the other form. Without {@code sampling}, only the times of progress are recorded. */
+  public void add(JournalName agent, boolean sampling) {
+    AgentWatch watch =
+        new AgentWatch(time, writer.of(agent), new ProgressCalls(sampler.time), sampling);
     AgentWatch known = agents.putIfAbsent(agent, watch);
     if (known != null) {
       known.progress.reported();
@@ -48,6 +56,36 @@ public final class SampledAgents {
     if (closed || agents.get(agent) != watch) {
       // Another thread has ended the registration meanwhile, and may have missed the watch.
       sampler.remove(watch);
+    }
+  }
+
+  /** Keeps sampling the calling thread, whichever threads call the agent later. */
+  public void pin(JournalName agent) {
+    AgentWatch watch = agents.get(agent);
+    if (watch != null) {
+      watch.progress.pin();
+    }
+  }
+
+  /** Notes a call to {@code progress()}, without taking a lock. */
+  public void progressed(JournalName agent) {
+    AgentWatch watch = agents.get(agent);
+    if (watch != null) {
+      watch.progressCalls.note();
+    }
+  }
+
+  /**
+   * Stops watching an agent that was interrupted or shut down, and records where it was stalled.
+   */
+  public void stopped(JournalName agent) {
+    AgentWatch watch = agents.remove(agent);
+    if (watch != null) {
+      sampler.remove(watch);
+      ActivitySample stall = watch.currentStall().orElse(null);
+      if (stall != null) {
+        boolean unused = log.test(agent, stall.asStopped());
+      }
     }
   }
 

@@ -38,7 +38,7 @@ class ThreadSampler implements Runnable {
 
   static final ThreadSampler OF_THIS_JVM = new ThreadSampler(SystemTime.INSTANCE, new JvmProbe());
 
-  private final TimeSource time;
+  final TimeSource time;
   private final ThreadProbe probe;
   private final Set<AgentWatch> watches = ConcurrentHashMap.newKeySet();
   private @Nullable Thread thread;

@@ -122,10 +122,29 @@ public final class AgentLease implements Withdrawable, AutoCloseable {
     }
   }
 
-  /** Samples the calling thread as this agent, unless sampling is turned off. */
+  /** Follows the agent's progress, and samples the calling thread unless sampling is turned off. */
   public void beginSampling() {
-    if (sampling && registered) {
-      agents.sample(agent);
+    if (registered) {
+      agents.watch(agent, sampling);
+    }
+  }
+
+  /** Notes that the calling thread runs the agent's block, and so remains the one to sample. */
+  public void pinThread() {
+    agents.sampled().pin(agent);
+  }
+
+  /** Notes progress in memory. Once the agent has ended, its name may belong to another agent. */
+  public void progress() {
+    if (registered) {
+      agents.sampled().progressed(agent);
+    }
+  }
+
+  /** Keeps the evidence of where the agent was stalled when it was interrupted or shut down. */
+  public void recordStop() {
+    if (registered) {
+      agents.sampled().stopped(agent);
     }
   }
 
@@ -187,6 +206,7 @@ public final class AgentLease implements Withdrawable, AutoCloseable {
       return true;
     }
     try {
+      recordStop();
       deregister();
       return false;
     } catch (AgentSyncException e) {

@@ -1,6 +1,7 @@
 package io.agentsync.internal.diagnosis.facts;
 
 import io.agentsync.internal.deadlock.WaitingAgents;
+import io.agentsync.internal.registry.ActivityRecord.Sampled;
 import io.agentsync.internal.registry.AgentFailure;
 import io.agentsync.internal.registry.Assignment;
 import io.agentsync.internal.syncpoint.Gather;
@@ -99,6 +100,16 @@ public record Facts(
 
     /** Returns the progress of a registered agent, and the evidence of what it is doing. */
     default Optional<AgentActivity> activity(String id) {
+      return Optional.empty();
+    }
+
+    /** Returns the sample behind the {@link #activity} of an agent. */
+    default Optional<Sampled> sample(String id) {
+      return Optional.empty();
+    }
+
+    /** Returns the sample that described an agent when it died, failed or left. */
+    default Optional<Sampled> sampleAtEnd(String id) {
       return Optional.empty();
     }
 

@@ -12,15 +12,26 @@ import java.util.Optional;
  * @param at when it was last seen, or when it ended
  * @param point the sync point or gather at which it was seen
  * @param action what it last reported doing
+ * @param stall where it was waiting when it was stopped
  */
 public record LastSign(
     Optional<String> process,
     Optional<Instant> began,
     Optional<Instant> at,
     Optional<String> point,
-    Optional<String> action) {
+    Optional<String> action,
+    Optional<String> stall) {
 
   public static final LastSign NONE = seen(Optional.empty(), Optional.empty());
+
+  public LastSign(
+      Optional<String> process,
+      Optional<Instant> began,
+      Optional<Instant> at,
+      Optional<String> point,
+      Optional<String> action) {
+    this(process, began, at, point, action, Optional.empty());
+  }
 
   public static LastSign of(AgentInfo agent) {
     return new LastSign(
@@ -36,18 +47,22 @@ public record LastSign(
   }
 
   public LastSign withStart(Instant time) {
-    return new LastSign(process, Optional.of(time), at, point, action);
+    return new LastSign(process, Optional.of(time), at, point, action, stall);
   }
 
   public LastSign withTime(Instant time) {
-    return new LastSign(process, began, Optional.of(time), point, action);
+    return new LastSign(process, began, Optional.of(time), point, action, stall);
   }
 
   public LastSign withPoint(Optional<String> syncId) {
-    return new LastSign(process, began, at, syncId, action);
+    return new LastSign(process, began, at, syncId, action, stall);
   }
 
   public LastSign withAction(Optional<String> last) {
-    return new LastSign(process, began, at, point, last);
+    return new LastSign(process, began, at, point, last, stall);
+  }
+
+  public LastSign withStall(Optional<String> place) {
+    return new LastSign(process, began, at, point, action, place);
   }
 }

@@ -39,6 +39,9 @@ public record CauseText(
     Occasion occasion,
     Optional<Duration> ownPause) {
 
+  /** Introduces where an agent was waiting when it was stopped. */
+  public static final String LAST_SAMPLE = "; last sample: ";
+
   /** Takes the place of "then retry" (G-7). */
   private static final String SPENT =
       "A gather ID is used only once, so repeat the work with a new ID. In a job (AGENT_SYNC_JOB), a failed gather can be reopened and keeps its results.";
@@ -210,7 +213,13 @@ public record CauseText(
   }
 
   String lastAction() {
-    return say("; last action: %s", cause.reason().sign().action());
+    return say("; last action: %s", cause.reason().sign().action())
+        + cause
+            .reason()
+            .sign()
+            .stall()
+            .map(it -> LAST_SAMPLE + CauseFacts.description(it, CauseFacts.FACT_BYTES))
+            .orElse("");
   }
 
   boolean one() {

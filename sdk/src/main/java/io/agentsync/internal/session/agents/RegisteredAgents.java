@@ -315,9 +315,18 @@ public final class RegisteredAgents {
 
   /** Samples an agent that the calling thread has just registered as held by this session. */
   public void sample(JournalName agent) {
+    watch(agent, true);
+  }
+
+  public SampledAgents sampled() {
+    return sampled;
+  }
+
+  /** Follows the progress of such an agent, with or without sampling its thread. */
+  public void watch(JournalName agent, boolean sampling) {
     // Threads run in real time, so samples would make a test with its own clock unpredictable.
     if (time == SystemTime.INSTANCE || time instanceof StoreClock) {
-      sampled.add(agent);
+      sampled.add(agent, sampling);
     }
   }
 
