@@ -139,7 +139,9 @@ class HungAgentsTest {
   @Test
   void reportsTimeLostToGarbageCollection() throws Exception {
     try (Jvm jvm = new Jvm(directory, "gc", "-XX:+UseSerialGC")) {
-      jvm.awaitDescription("gc", ".*; its JVM is spending \\d+% of its time on garbage collection");
+      jvm.awaitDescription(
+          "gc",
+          ".*; when last sampled, its JVM was spending \\d+% of its time on garbage collection");
     }
   }
 

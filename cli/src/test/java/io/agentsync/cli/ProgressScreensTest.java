@@ -26,7 +26,7 @@ class ProgressScreensTest {
   @Test
   void theRegistryTellsAStalledAgentFromAWorkingOne() {
     assertThat(tool.run("registry").out())
-        .containsPattern("db-fixture .* none for 4m10s ")
+        .containsPattern("db-fixture .* quiet for 4m10s ")
         .containsPattern("indexer .* now ");
   }
 
@@ -86,7 +86,7 @@ class ProgressScreensTest {
   @Test
   void participantsHaveTheirProgress() {
     assertThat(tool.run("diagnose", "test-db").out())
-        .containsPattern("db-fixture +missing +ALIVE, no progress for 4m10s\n")
+        .containsPattern("db-fixture +missing +ALIVE, quiet for 4m10s\n")
         .containsPattern("tester +arrived .* ALIVE, waiting\n");
   }
 
@@ -116,7 +116,7 @@ class ProgressScreensTest {
   @Test
   void theReportShowsProgressAndEscapesFrames() {
     assertThat(tool.run("explain", "-o", "html").out())
-        .contains("no progress for 4m10s", "waiting at test-db", "Fixture.&lt;init&gt;");
+        .contains("quiet for 4m10s", "waiting at test-db", "Fixture.&lt;init&gt;");
   }
 
   @Test

@@ -10,7 +10,7 @@ import java.util.List;
  * no arguments, environment or data.
  *
  * @param working whether the processes have recently computed or done I/O, which counts as progress
- * @param period the time that the three figures cover
+ * @param period the time that the three figures cover, which ended when the sample was taken
  * @param cpuPercent the CPU time that the processes used, as a percentage of one core, or {@link
  *     #UNKNOWN}
  * @param bytesRead the number of bytes that they read, or {@link #UNKNOWN}
@@ -91,7 +91,8 @@ public record ProcessEvidence(
 
   /**
    * Describes the sample as a lowercase clause, such as {@code python (pid 4121) is reading from
-   * its standard input, which is a pipe}, or {@code 93% CPU, and 48 MB written in the last 1m}.
+   * its standard input, which is a pipe}, or {@code 93% CPU, and 48 MB written over 10s when last
+   * sampled}.
    */
   public String describe() {
     if (detached) {
@@ -117,7 +118,10 @@ public record ProcessEvidence(
       figures.add("data received from the network");
     }
     Duration seconds = Duration.ofSeconds(Math.max(1, period.plusMillis(500).toSeconds()));
-    return String.join(", and ", figures) + " in the last " + Durations.format(seconds);
+    return String.join(", and ", figures)
+        + " over "
+        + Durations.format(seconds)
+        + " when last sampled";
   }
 
   private String describeWaits() {

@@ -5,8 +5,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A sample of the thread that last called a Java agent. It contains names and line numbers, but no
- * arguments or data.
+ * A sample of a Java agent's thread. It contains names and line numbers, but no arguments or data.
  *
  * @param name the thread's name
  * @param state what the thread is doing
@@ -95,7 +94,9 @@ public record ThreadEvidence(
     String gc =
         gcPercent == 0
             ? ""
-            : "; its JVM is spending " + gcPercent + "% of its time on garbage collection";
+            : "; when last sampled, its JVM was spending "
+                + gcPercent
+                + "% of its time on garbage collection";
     return "its thread " + shown(name) + " " + activity() + others() + gc;
   }
 

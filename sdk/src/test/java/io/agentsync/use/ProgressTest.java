@@ -11,6 +11,7 @@ import io.agentsync.model.AgentStatus;
 import io.agentsync.model.InvalidRequestException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -49,6 +50,30 @@ class ProgressTest {
     sync.agent("a").join().doing("asking", MINUTE);
 
     assertThat(activity("a").step().orElseThrow().expected()).contains(MINUTE);
+  }
+
+  @Test
+  void progressReachesTheStoreEvenWithSamplingOff() throws Exception {
+    try (AgentSynchronizer off = AgentSynchronizer.builder().store(store).sampling(false).build()) {
+      Agent agent = off.agent("a").join();
+      Instant joined = activity("a").lastProgress();
+
+      await(
+          () -> {
+            agent.progress();
+            return activity("a").lastProgress().isAfter(joined);
+          });
+    }
+  }
+
+  @Test
+  void progressIsHarmlessAfterTheAgentHasClosed() {
+    Agent agent = sync.agent("a").join();
+    agent.close();
+
+    agent.progress();
+
+    assertThat(sync.registry().activity("a")).isEmpty();
   }
 
   @Test

@@ -21,7 +21,7 @@ record TimelineAgents(List<AgentEntry> agents, ProgressMark progress, Instant no
         agents.stream().sorted(Comparator.comparing(agent -> !progress.stalled(agent))).toList();
     return Html.section(
         "Progress",
-        "An agent that is making no progress may be hung, or may be waiting for a slow call.",
+        "A quiet agent may be hung, or may be waiting for a slow call or reading a stream.",
         Html.folded(sorted, SHOWN, "agent", this::row));
   }
 

@@ -96,7 +96,7 @@ public record ProgressMark(
         && waitingAt(agent).isEmpty();
   }
 
-  /** Returns whether an agent should be making progress, but has made none for a while. */
+  /** Returns whether an agent should be making progress, but has shown none for a while. */
   public boolean stalled(AgentInfo agent) {
     return expectsProgress(agent)
         && of(agent.agentId())
@@ -113,9 +113,9 @@ public record ProgressMark(
     return stalled(agent) ? Tone.WAITING : Tone.PLAIN;
   }
 
-  /** Returns {@code no progress for 4m10s} or {@code progress 2s ago}; empty if it is unknown. */
+  /** Returns {@code quiet for 4m10s} or {@code progress 2s ago}; empty if it is unknown. */
   public Optional<String> phrase(AgentInfo agent) {
-    return worded(agent, "no progress for %s", "progress %s ago", "working");
+    return worded(agent, "quiet for %s", "progress %s ago", "working");
   }
 
   /** Returns the cell for a column whose header is PROGRESS. */
@@ -123,7 +123,7 @@ public record ProgressMark(
     if (waitingAt(agent).isPresent()) {
       return Table.cell("waiting");
     }
-    return Table.cell(tone(agent), worded(agent, "none for %s", "%s ago", "now").orElse("-"));
+    return Table.cell(tone(agent), worded(agent, "quiet for %s", "%s ago", "now").orElse("-"));
   }
 
   /** Returns what the samples show an agent doing, as a lowercase clause. */

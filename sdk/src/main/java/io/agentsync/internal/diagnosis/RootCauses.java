@@ -170,16 +170,30 @@ public final class RootCauses {
 
   /**
    * Returns the causes that are no reason for an alarm, but show where an agent has been pausing.
+   * An agent that may only be slow is left out during the first half of the wait.
    */
   public List<Explanation> pauses(String syncId) {
     Instant began = point(syncId).now().minus(Progress.NOTEWORTHY_PAUSE);
+    Outlook least =
+        point(syncId).now().isBefore(halfTime(status(syncId)))
+            ? Outlook.BLOCKED
+            : Outlook.SLOW_OR_HUNG;
     return rootsAt(syncId, false)
         .filter(root -> root.severity() == Severity.INFO)
-        .filter(root -> outlook(root).compareTo(Outlook.NO_EVIDENCE) > 0)
+        .filter(root -> outlook(root).compareTo(least) >= 0)
         .filter(root -> root.cause().reason().work().progress().filter(began::isAfter).isPresent())
         .limit(MOST_NEWS)
         .map(this::cause)
         .toList();
+  }
+
+  /** Returns the time halfway between the start of a wait and its deadline. */
+  public static Instant halfTime(SyncStatus wait) {
+    return wait.startedAt()
+        .flatMap(
+            start ->
+                wait.deadline().map(end -> start.plus(Duration.between(start, end).dividedBy(2))))
+        .orElse(Instant.MAX);
   }
 
   /** Returns the times at which the progress of a missing agent may be judged differently. */

@@ -12,7 +12,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Logs what a missing agent is doing while it makes no progress. That is not an alarm, so it is
+ * Logs what a missing agent is doing while it shows no progress. That is not an alarm, so it is
  * logged at the level INFO, once for each wait and step, and listeners are not notified. This class
  * is not thread-safe.
  */

@@ -522,7 +522,9 @@ public final class WaitExplainer {
         Stream.of(
                 graceEnds,
                 causes.turningPoints(),
-                Stream.of(PauseLog.startFor(point.status(), now.wall())))
+                Stream.of(
+                    PauseLog.startFor(point.status(), now.wall()),
+                    RootCauses.halfTime(point.status())))
             .flatMap(times -> times)
             .filter(time -> !time.isBefore(now.wall()))
             .min(Comparator.naturalOrder())

@@ -27,8 +27,19 @@ final class CommandState {
   /** The figures of a sample cover about this long, which evens out bursts. */
   private static final Duration WINDOW = Duration.ofSeconds(10);
 
-  /** The figures of a working command are rewritten this often, and no more. */
+  /**
+   * The figures of a working command are rewritten this often, or after each window in which they
+   * have changed greatly.
+   */
   private static final Duration REFRESH = Duration.ofMinutes(1);
+
+  /** A figure has changed greatly if it has grown or shrunk by this factor. */
+  private static final int GREAT_CHANGE = 4;
+
+  /** Smaller figures count as these, so that a trickle causes no writes. */
+  private static final long LEAST_CPU_PERCENT = 3;
+
+  private static final long LEAST_BYTES_PER_MILLI = 10;
 
   /** A single wakeup may come from a timer or a signal. */
   private static final int STREAM_RECEPTIONS = 2;
@@ -90,12 +101,32 @@ final class CommandState {
     countWaits(blocked);
     boolean wasWorking = sample != null && sample.progressing();
     if (hasWorked && idleFor(now).compareTo(QUIET) < 0) {
-      if (!wasWorking || sampledAt.elapsedUntil(now).compareTo(REFRESH) >= 0) {
+      if (!wasWorking || areFiguresOutdated(tree)) {
         take(true, tree, List.of());
       }
     } else if (sample == null ? idleFor(now).compareTo(QUIET) >= 0 : isOutdated(sample)) {
       take(false, tree, blocked);
     }
+  }
+
+  private boolean areFiguresOutdated(ProcessTree tree) {
+    Duration age = sampledAt.elapsedUntil(readAt);
+    if (age.compareTo(WINDOW) < 0) {
+      return false;
+    }
+    ProcessEvidence then = sample().flatMap(ActivitySample::processes).orElseThrow();
+    ProcessEvidence now = evidence(true, tree, List.of());
+    return age.compareTo(REFRESH) >= 0
+        || differGreatly(then.cpuPercent(), now.cpuPercent(), LEAST_CPU_PERCENT)
+        || differGreatly(bytesPerMilli(then), bytesPerMilli(now), LEAST_BYTES_PER_MILLI);
+  }
+
+  private static long bytesPerMilli(ProcessEvidence figures) {
+    return (figures.bytesRead() + figures.bytesWritten()) / figures.period().toMillis();
+  }
+
+  private static boolean differGreatly(long one, long other, long least) {
+    return Math.max(one, other) >= GREAT_CHANGE * Math.max(least, Math.min(one, other));
   }
 
   private void remember(Reading reading) {

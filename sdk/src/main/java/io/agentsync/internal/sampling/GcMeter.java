@@ -33,7 +33,7 @@ final class GcMeter {
       }
       long elapsedMillis = Duration.ofNanos(now - readAt).toMillis();
       int measured = (int) Math.min(100, 100 * (reading - gcMillis) / elapsedMillis);
-      if (Math.abs(measured - percent) >= CHANGE) {
+      if (Math.abs(measured - percent) >= CHANGE || measured < NOTABLE / 2) {
         percent = measured < NOTABLE ? 0 : measured;
       }
     }

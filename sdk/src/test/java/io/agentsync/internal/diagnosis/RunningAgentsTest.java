@@ -10,6 +10,8 @@ import io.agentsync.internal.diagnosis.reason.StoredReasons;
 import io.agentsync.internal.diagnosis.rules.Sightings;
 import io.agentsync.internal.diagnosis.rules.Sightings.Sighting;
 import io.agentsync.internal.diagnosis.text.CauseText;
+import io.agentsync.internal.registry.ActivityRecord.Sampled;
+import io.agentsync.internal.registry.ActivitySample;
 import io.agentsync.internal.syncpoint.CauseFacts;
 import io.agentsync.internal.syncpoint.CauseFacts.Fact;
 import io.agentsync.model.AgentActivity;
@@ -57,6 +59,7 @@ class RunningAgentsTest {
   private final Worker b = worker("b");
   private final List<Map<String, Sighting>> sightings = new ArrayList<>();
   private Duration left = Duration.ofMinutes(5);
+  private Optional<Sampled> sample = Optional.empty();
   private TrackRecord past = TrackRecord.NONE;
 
   @Test
@@ -64,15 +67,57 @@ class RunningAgentsTest {
     b.thread(State.NETWORK);
 
     assertThat(live().severity()).isEqualTo(Severity.INFO);
-    assertThat(live().evidence()).contains("b has made no progress for 4m", CALLER);
+    assertThat(live().evidence()).contains("b has been waiting for 4m", CALLER);
     assertThat(live().summary().get(1)).contains("may be slow or hung");
+  }
+
+  @Test
+  void aStreamThatReportsItsTokensIsWorking() {
+    b.pausing(0);
+    calledProgress(true);
+
+    assertThat(stored().evidence()).contains("b was still working; it keeps calling progress()");
+  }
+
+  @Test
+  void aStalledStreamIsReportedWithTheTimeSinceItsLastToken() {
+    b.pausing(12).thread(State.WAITING);
+    calledProgress(false);
+
+    assertThat(stored().evidence())
+        .contains("no progress for 12s, since its last call to progress()", CALLER);
+  }
+
+  private void calledProgress(boolean still) {
+    sample =
+        Optional.of(
+            new Sampled(
+                NOW,
+                NOW,
+                new ActivitySample(
+                    b.progress, still, 0, Duration.ZERO, b.thread, b.processes, true, false)));
+  }
+
+  @Test
+  void anUnsampledAgentIsNotSaidToHaveMadeNoProgress() {
+    assertThat(live().evidence()).contains("b last showed progress 4m");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"NETWORK, 301, 0", "NETWORK, 300, 1", "STANDARD_INPUT, 301, 1"})
+  void aCallThatMayOnlyBeSlowIsNotLoggedInTheFirstHalfOfAWait(
+      Wait wait, int secondsLeft, int lines) {
+    b.blocked(wait);
+    left = Duration.ofSeconds(secondsLeft);
+
+    assertThat(causes().pauses("p")).hasSize(lines);
   }
 
   @Test
   void theStoredCauseNamesTheCall() {
     b.thread(State.NETWORK);
 
-    assertThat(stored().evidence()).contains("b had made no progress for 4m", CALLER);
+    assertThat(stored().evidence()).contains("b had been waiting for 4m", CALLER);
   }
 
   @Test
@@ -435,6 +480,11 @@ class RunningAgentsTest {
                       it.thread,
                       it.processes,
                       it.rejected));
+    }
+
+    @Override
+    public Optional<Sampled> sample(String id) {
+      return sample;
     }
 
     @Override

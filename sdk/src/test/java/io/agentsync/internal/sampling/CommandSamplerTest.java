@@ -111,7 +111,17 @@ class CommandSamplerTest {
     read(100, i -> command.uses(875, 0, 8_000_000));
 
     assertThat(written).hasSize(3).allMatch(ActivitySample::progressing);
-    assertThat(latest().describe()).isEqualTo("50% CPU, and 48 MB written in the last 11s");
+    assertThat(latest().describe())
+        .isEqualTo("50% CPU, and 48 MB written over 11s when last sampled");
+  }
+
+  @Test
+  void theFiguresOfABusyStartAreSoonReplaced() {
+    command.uses(0, 50_000_000, 0);
+
+    read(8, i -> command.uses(0, 0, 10));
+
+    assertThat(latest().bytesRead()).isZero();
   }
 
   @Test

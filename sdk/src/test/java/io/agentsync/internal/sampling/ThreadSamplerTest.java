@@ -25,6 +25,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Runs the sampler's rounds by hand, with a clock and threads that the test controls. */
 class ThreadSamplerTest {
 
+  private static final JournalName A = AgentJournals.of("a");
   private static final String SLEEP = "java.lang.Thread.sleep";
   private static final String SOCKET = "java.net.Socket.connect";
   private static final String MEET = "io.agentsync.internal.session.SyncFuture.block";
@@ -444,6 +445,103 @@ class ThreadSamplerTest {
     run(10);
 
     assertThat(probe.dumps).isZero();
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void aHundredThousandCallsToProgressWriteOneSample(boolean sampling) {
+    agents.add(A, sampling);
+
+    run(
+        10,
+        second -> {
+          for (int i = 0; i < 10_000; i++) {
+            agents.progressed(A);
+          }
+        });
+
+    assertThat(written.get("a"))
+        .singleElement()
+        .matches(it -> it.progressing() && it.selfReported());
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void aStalledStreamIsRecordedWithTheTimeOfItsLastToken(boolean sampling) {
+    agents.add(A, sampling);
+    run(5, second -> agents.progressed(A));
+    time.advance(Duration.ofMillis(300));
+    agents.progressed(A);
+    Instant token = time.now().wall();
+
+    run(10);
+
+    assertThat(last("a")).matches(it -> !it.progressing() && it.selfReported());
+    assertThat(last("a").lastProgress()).isEqualTo(token);
+  }
+
+  @Test
+  void aPauseInTheNextStepIsNotAStalledStream() {
+    agents.add(A);
+    run(5, second -> agents.progressed(A));
+    agents.reported(A);
+
+    run(10);
+
+    assertThat(last("a").selfReported()).isFalse();
+  }
+
+  @Test
+  void withSamplingOffProgressRevealsNothingAboutTheThread() {
+    agents.add(A, false);
+    agents.progressed(A);
+
+    run(20, second -> probe.cpuPercent = second < 10 ? 90 : 0);
+
+    assertThat(written.get("a")).allMatch(it -> it.thread().isEmpty());
+  }
+
+  @Test
+  void withSamplingOffNothingIsWrittenWithoutACallToProgress() {
+    agents.add(A, false);
+
+    run(10, second -> agents.arrived(A));
+
+    assertThat(written).isEmpty();
+  }
+
+  @Test
+  void aReportFromACallbackDoesNotChangeTheThreadOfABlock() throws InterruptedException {
+    agents.add(A);
+    agents.pin(A);
+    Thread callback = new Thread(() -> agents.reported(A));
+    callback.start();
+    callback.join();
+
+    run(5);
+
+    assertThat(thread("a").state()).isEqualTo(State.NETWORK);
+  }
+
+  @Test
+  void aStoppedAgentRecordsWhereItWasWaiting() {
+    agents.add(A);
+    run(5);
+
+    agents.stopped(A);
+
+    assertThat(last("a")).matches(it -> it.stopped() && it.thread().isPresent());
+  }
+
+  @Test
+  void aStoppedAgentDoesNotRecordAWaitFromBeforeItsLastProgress() {
+    agents.add(A);
+    run(5);
+    agents.progressed(A);
+
+    agents.stopped(A);
+
+    assertThat(last("a").stopped()).isFalse();
   }
 
   private void run(int seconds) {

@@ -12,6 +12,8 @@ public enum Activity {
   UNKNOWN(Outlook.NO_EVIDENCE),
   /** Its command has exited and left a process running, which nothing samples. */
   DETACHED(Outlook.NO_EVIDENCE),
+  /** It has been calling {@code progress()}, and the calls have stopped. */
+  STALLED(Outlook.SLOW_OR_HUNG),
   NETWORK(Outlook.SLOW_OR_HUNG),
   SLEEP(Outlook.SLOW_OR_HUNG),
   WAITING(Outlook.SLOW_OR_HUNG),
@@ -52,6 +54,17 @@ public enum Activity {
   /** Returns whether there is a sign of progress, which alone justifies recommending more time. */
   public boolean isProgress() {
     return outlook == Outlook.PROGRESS;
+  }
+
+  /**
+   * Returns whether a lack of progress was measured. In any other wait, data may be arriving
+   * unseen.
+   */
+  public boolean isStandstill() {
+    return switch (this) {
+      case STALLED, DEADLOCKED, STANDARD_INPUT, PIPE, FILE_LOCK -> true;
+      default -> false;
+    };
   }
 
   public static Activity of(ThreadEvidence thread) {

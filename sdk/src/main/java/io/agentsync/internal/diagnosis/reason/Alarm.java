@@ -11,7 +11,7 @@ public enum Alarm {
   DEADLOCK,
   /** A step is taking longer than the agent said it would. */
   OVERDUE_STEP,
-  /** The agent has made no progress for much longer than ever before. */
+  /** The agent has shown no progress for much longer than ever before. */
   UNUSUAL_PAUSE;
 
   /** Only a deadlock is certain never to end. */

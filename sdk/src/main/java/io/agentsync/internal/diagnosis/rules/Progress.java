@@ -6,12 +6,15 @@ import io.agentsync.internal.diagnosis.reason.Alarm;
 import io.agentsync.internal.diagnosis.reason.LastSign;
 import io.agentsync.internal.diagnosis.reason.Work;
 import io.agentsync.internal.diagnosis.rules.Sightings.Sighting;
+import io.agentsync.internal.registry.ActivityRecord.Sampled;
+import io.agentsync.internal.registry.ActivitySample;
 import io.agentsync.internal.syncpoint.End;
 import io.agentsync.model.AgentActivity;
 import io.agentsync.model.AgentActivity.Step;
 import io.agentsync.model.AgentInfo;
 import io.agentsync.model.ProcessEvidence;
 import io.agentsync.model.ThreadEvidence;
+import io.agentsync.model.text.Phrases;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -89,7 +92,9 @@ public record Progress(AgentInfo agent, AgentActivity known, Facts at) {
         known.step().flatMap(Step::expected),
         known.longestEarlierStep(),
         known.rejectedArrival().map(it -> it.syncId() + ": " + it.reason()),
-        sampled() == Activity.UNKNOWN ? Optional.empty() : Optional.of(sample()));
+        sampled() == Activity.UNKNOWN
+            ? Optional.empty()
+            : Optional.of(sample()).filter(it -> !it.description().isEmpty()));
   }
 
   /**
@@ -99,6 +104,9 @@ public record Progress(AgentInfo agent, AgentActivity known, Facts at) {
   private Work.Sample sample() {
     List<String> clauses = new ArrayList<>();
     List<Object> place = new ArrayList<>();
+    if (selfReported().filter(ActivitySample::progressing).isPresent()) {
+      clauses.add("it keeps calling progress()");
+    }
     if (known.thread().isPresent()) {
       ThreadEvidence thread = known.thread().get();
       clauses.add(thread.describe());
@@ -108,10 +116,26 @@ public record Progress(AgentInfo agent, AgentActivity known, Facts at) {
     }
     if (known.processes().isPresent()) {
       ProcessEvidence processes = known.processes().get();
-      clauses.add(processes.describe());
+      clauses.add(processes.describe() + (processes.working() ? ageOfSample() : ""));
       processes.blocked().forEach(it -> place.add(List.of(it.program(), it.on(), it.detail())));
     }
     return new Work.Sample(String.join("; ", clauses), place, at.past().usual());
+  }
+
+  private String ageOfSample() {
+    return at.registry()
+        .sample(agent.agentId())
+        .map(it -> ", " + Phrases.since(it.at(), at.now()) + " earlier")
+        .orElse("");
+  }
+
+  /** Returns the current sample, if the agent's last progress was a call to {@code progress()}. */
+  private Optional<ActivitySample> selfReported() {
+    return at.registry()
+        .sample(agent.agentId())
+        .map(Sampled::sample)
+        .filter(ActivitySample::selfReported)
+        .filter(it -> it.progressing() || !it.lastProgress().isBefore(known.lastProgress()));
   }
 
   private Activity activity() {
@@ -130,7 +154,8 @@ public record Progress(AgentInfo agent, AgentActivity known, Facts at) {
                   && hasProgressed()
                   && (isRecent(known.lastProgress(), at) || keepsItsPace());
           // Every call that hangs began recently at first, so that alone means nothing.
-          case SLOW_OR_HUNG -> keepsItsPace();
+          case SLOW_OR_HUNG ->
+              sampled == Activity.STALLED ? pause().compareTo(Work.RECENT) <= 0 : keepsItsPace();
         };
     return advancing ? Activity.ADVANCING : sampled;
   }
@@ -144,6 +169,12 @@ public record Progress(AgentInfo agent, AgentActivity known, Facts at) {
             .map(Activity::of)
             .filter(it -> it.outlook() == Activity.Outlook.BLOCKED || !processes.isProgress())
             .orElse(processes);
+    if (found.outlook() != Activity.Outlook.BLOCKED && found != Activity.SYNC_POINT) {
+      found =
+          selfReported()
+              .map(it -> it.progressing() ? Activity.WORKING : Activity.STALLED)
+              .orElse(found);
+    }
     return found.isProgress() && pause().compareTo(WORK_EXPIRES) > 0 ? Activity.UNKNOWN : found;
   }
 

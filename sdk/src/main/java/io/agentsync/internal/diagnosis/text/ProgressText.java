@@ -35,13 +35,19 @@ record ProgressText(CauseText text, Work work) {
     String pause = Phrases.since(work.progress().get(), text.now());
     if (activity == Activity.WORKING) {
       return "%s %s still working".formatted(agent, text.isOrWas());
-    } else if (activity == Activity.ADVANCING || activity == Activity.REJECTED) {
-      return "%s last made progress %s %s"
-          .formatted(agent, pause, text.over() ? "before this wait ended" : "ago");
     }
-    // Without a sample, the agent may well be working in silence.
-    String verb = activity == Activity.UNKNOWN ? "reported" : "made";
-    return "%s %s %s no progress for %s".formatted(agent, text.over() ? "had" : "has", verb, pause);
+    String has = text.over() ? "had" : "has";
+    if (activity == Activity.STALLED) {
+      return "%s %s reported no progress for %s, since its last call to progress()"
+          .formatted(agent, has, pause);
+    } else if (activity.isStandstill()) {
+      return "%s %s made no progress for %s".formatted(agent, has, pause);
+    } else if (activity.outlook() == Activity.Outlook.SLOW_OR_HUNG || activity == Activity.LOCK) {
+      return "%s %s been waiting for %s".formatted(agent, has, pause);
+    }
+    // The agent may well have been working in silence since.
+    return "%s last showed progress %s %s"
+        .formatted(agent, pause, text.over() ? "before this wait ended" : "ago");
   }
 
   private String lastSign() {
@@ -130,6 +136,9 @@ record ProgressText(CauseText text, Work work) {
       case DETACHED ->
           "Restarting %s while that process runs would do the work twice. Check on the process"
               .formatted(agents);
+      case STALLED ->
+          "If %s still reading a stream, the stream has stalled. Check the service at its other end"
+              .formatted(agents + " " + text.be());
       case NETWORK ->
           "The other end of the connection may be slow or hung. Check the service that %s called"
               .formatted(agents);

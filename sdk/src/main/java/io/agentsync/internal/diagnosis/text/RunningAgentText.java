@@ -39,7 +39,10 @@ record RunningAgentText(CauseText text) implements RunningAgent.Visitor<Wording>
         switch (reason.alarm()) {
           case DEADLOCK -> text.be() + " stuck in a deadlock of threads";
           case OVERDUE_STEP -> text.be() + " taking longer than expected";
-          case UNUSUAL_PAUSE -> "stopped making progress";
+          case UNUSUAL_PAUSE ->
+              reason.work().activity().isStandstill()
+                  ? "stopped making progress"
+                  : (text.over() ? "had" : text.have()) + " been quiet for unusually long";
         };
     Advice wait = Advice.manual("Wait for %s, or extend the deadline".formatted(text.agents()));
     return new Wording(
