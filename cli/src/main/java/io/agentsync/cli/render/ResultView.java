@@ -4,6 +4,7 @@ import io.agentsync.cli.text.AdviceLines;
 import io.agentsync.cli.text.JsonText;
 import io.agentsync.cli.text.TextStyle;
 import io.agentsync.cli.text.TextWidth;
+import io.agentsync.model.text.Payloads;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -43,7 +44,7 @@ public sealed interface ResultView {
       boolean shortened = false;
       for (Map.Entry<String, Object> result : results.entrySet()) {
         String shown = JsonText.write(result.getValue());
-        String whole = result.getValue() instanceof String text ? text : shown;
+        String whole = Payloads.parse(result.getValue()) instanceof String text ? text : shown;
         int length = whole.codePointCount(0, whole.length());
         if (length > LONGEST) {
           shown = TextWidth.head(shown, SHOWN) + "... (" + length + " characters)";

@@ -6,6 +6,7 @@ import io.agentsync.cli.invocation.Invocation;
 import io.agentsync.cli.invocation.OutputFile;
 import io.agentsync.cli.render.GatherReport;
 import io.agentsync.cli.text.JsonText;
+import io.agentsync.model.text.Payloads;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -91,7 +92,7 @@ final class ResultsDirectory {
       ownNames.addAll(List.of(stem + ".txt", stem + ".json"));
       Object result = report.outcome().payloads().get(worker);
       if (result != null) {
-        Saved saved = write(stem, result, job, gather);
+        Saved saved = write(stem, Payloads.parse(result), job, gather);
         index.put(saved.file(), saved);
         files.put(worker, given.resolve(saved.file()).toString());
       }
