@@ -25,13 +25,15 @@ public final class InheritedDescriptors {
   /**
    * Returns the words that start a command with the descriptors that this process inherited.
    *
+   * @param sharesStdout whether the command writes to the standard output of this process
    * @param warnings receives a message for each descriptor that cannot be passed on
    */
-  public static List<String> passedTo(List<String> command, Consumer<String> warnings) {
+  public static List<String> passedTo(
+      List<String> command, boolean sharesStdout, Consumer<String> warnings) {
     StringBuilder script = new StringBuilder();
     for (String number : ProcFiles.words(System.getProperty(NUMBERS, ""))) {
       Optional<Descriptor> descriptor = Descriptor.read(number);
-      Optional<String> opening = descriptor.flatMap(Descriptor::opening);
+      Optional<String> opening = descriptor.flatMap(it -> it.opening(sharesStdout));
       if (opening.isPresent()) {
         script.append(
             "%s || echo 'sync-diag: %s' >&2\n"
@@ -106,8 +108,8 @@ public final class InheritedDescriptors {
     }
 
     /** Returns the shell commands that open this descriptor in a child; empty if none can. */
-    Optional<String> opening() {
-      for (String standard : List.of("1", "2", "0")) {
+    Optional<String> opening(boolean sharesStdout) {
+      for (String standard : sharesStdout ? List.of("1", "2", "0") : List.of("2", "0")) {
         if (read(standard).filter(this::canBeCopiedFrom).isPresent()) {
           return Optional.of(redirect(">&" + standard));
         }

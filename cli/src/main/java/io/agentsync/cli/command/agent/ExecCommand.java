@@ -279,7 +279,7 @@ public final class ExecCommand extends Subcommand<Integer> {
 
   private ProcessBuilder builder() {
     List<String> words =
-        InheritedDescriptors.passedTo(TypedArguments.starting(command), call::printError);
+        InheritedDescriptors.passedTo(TypedArguments.starting(command), !stdout, call::printError);
     ProcessBuilder builder = new ProcessBuilder(words).inheritIO();
     call.prepareEnvironment(builder.environment(), agent);
     return builder;

@@ -1,0 +1,75 @@
+package io.agentsync.cli.command.agent;
+
+import io.agentsync.model.text.Secrets;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.regex.Pattern;
+
+/** Holds the end of a command's standard error, in a fixed amount of memory. */
+final class StderrTail {
+
+  /** Far more than is stored, because a long dump of properties may follow the error. */
+  static final int SIZE = 256 * 1024;
+
+  private static final int END_OF_ENDLESS_LINE = 200;
+
+  /** Colors and cursor movements, titles and links, and character sets, as in ECMA-48. */
+  private static final Pattern ESCAPES =
+      Pattern.compile("\\e(?:\\[[0-?]*+[ -/]*+[@-~]|\\][^\\a\\e\\n]*+\\a?|[ -/]*+[0-~])");
+
+  private static final Pattern CONTROLS = Pattern.compile("[\\p{Cc}&&[^\\t]]++");
+
+  private final byte[] ring = new byte[SIZE];
+  private long total;
+
+  void append(byte[] bytes) {
+    int done = 0;
+    while (done < bytes.length) {
+      int at = (int) (total % SIZE);
+      int count = Math.min(bytes.length - done, SIZE - at);
+      System.arraycopy(bytes, done, ring, at, count);
+      done += count;
+      total += count;
+    }
+  }
+
+  /** Returns the text without colors, and with only the last state of each progress bar. */
+  String text() {
+    StringBuilder text = new StringBuilder();
+    String raw = ESCAPES.matcher(decode()).replaceAll("");
+    int start = 0;
+    while (start < raw.length()) {
+      int newline = raw.indexOf('\n', start);
+      int end = newline < 0 ? raw.length() : newline;
+      String line = raw.substring(start, end).stripTrailing();
+      text.append(CONTROLS.matcher(line.substring(line.lastIndexOf('\r') + 1)).replaceAll(""))
+          .append('\n');
+      start = end + 1;
+    }
+    // A secret can be recognized only while it is whole, so this comes before any further cut.
+    return Secrets.mask(text.toString().stripTrailing());
+  }
+
+  private String decode() {
+    if (total <= SIZE) {
+      return new String(ring, 0, (int) total, StandardCharsets.UTF_8);
+    }
+    int at = (int) (total % SIZE);
+    byte[] bytes = ByteBuffer.allocate(SIZE).put(ring, at, SIZE - at).put(ring, 0, at).array();
+    return withoutPartialLine(new String(bytes, StandardCharsets.UTF_8).stripTrailing());
+  }
+
+  /** The first line may begin in the middle of a secret. */
+  private static String withoutPartialLine(String text) {
+    for (int i = 0; i < text.length(); i++) {
+      if ("\n\r\0".indexOf(text.charAt(i)) >= 0) {
+        return text.substring(i + 1);
+      }
+    }
+    String masked = Secrets.mask(ESCAPES.matcher(text).replaceAll(""));
+    return masked.length() < SIZE / 8
+        ? ""
+        : "..."
+            + masked.substring(masked.offsetByCodePoints(masked.length(), -END_OF_ENDLESS_LINE));
+  }
+}

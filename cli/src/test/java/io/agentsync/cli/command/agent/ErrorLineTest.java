@@ -1,0 +1,65 @@
+package io.agentsync.cli.command.agent;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
+
+class ErrorLineTest {
+
+  private static String tail(String stderr) {
+    StderrTail tail = new StderrTail();
+    tail.append(stderr.getBytes(UTF_8));
+    return tail.text();
+  }
+
+  /** Each example begins with "=== name | exit code | error line". */
+  static Stream<Arguments> examples() throws IOException {
+    String all = Files.readString(Path.of("src/test/resources/error-lines.txt"));
+    return Stream.of(all.split("(?m)^=== ")).skip(1).map(ErrorLineTest::example);
+  }
+
+  private static Arguments example(String text) {
+    String[] parts = text.replace("<CR>", "\r").replace("<ESC>", "\033").split("\n", 2);
+    String[] head = parts[0].split(" \\| ?", 3);
+    return Arguments.of(head[0], Integer.parseInt(head[1]), head[2], parts[1]);
+  }
+
+  @ParameterizedTest(name = "{0}")
+  @MethodSource("examples")
+  void theErrorLineIsChosen(String name, int code, String expected, String stderr) {
+    assertThat(ErrorLine.of(tail(stderr), code).orElse("")).as(name).isEqualTo(expected);
+  }
+
+  @Test
+  void anErrorIsFoundFarAboveTheEnd() {
+    String stderr =
+        "noise\n".repeat(100_000)
+            + "Error: 429\n    at f (w.js:1:1) {\n"
+            + "  error: 'x',\n".repeat(5_000)
+            + "}";
+    assertThat(ErrorLine.of(tail(stderr), 1)).contains("Error: 429");
+  }
+
+  @Test
+  void anErrorLongBeforeTheEndIsNotBlamed() {
+    assertThat(ErrorLine.of("ERROR cold cache\n" + "INFO working\n".repeat(50), 1)).isEmpty();
+  }
+
+  @Test
+  void aLineWhoseBeginningIsLostIsDropped() {
+    assertThat(tail("x".repeat(StderrTail.SIZE) + "\nlast")).isEqualTo("last");
+  }
+
+  @Test
+  void theEndOfAnEndlessLineIsKept() {
+    assertThat(tail("x".repeat(3 * StderrTail.SIZE) + " gave up")).endsWith("x gave up");
+  }
+}
