@@ -1,5 +1,7 @@
 package io.agentsync.model;
 
+import io.agentsync.model.text.FreeText;
+import io.agentsync.model.text.Secrets;
 import java.util.Optional;
 
 /**
@@ -37,5 +39,9 @@ public record Proposal(
       throw new InvalidRequestException(
           "Generation %d is not valid. Generations are numbered from 1.".formatted(generation));
     }
+    String masked = Secrets.mask(reason);
+    // A mask can be longer than its secret.
+    reason =
+        masked.length() > reason.length() ? FreeText.truncate(masked, LONGEST_REASON - 1) : masked;
   }
 }

@@ -3,6 +3,7 @@ package io.agentsync.internal.codec;
 import io.agentsync.model.InvalidRequestException;
 import io.agentsync.model.UnknownSyncPointException;
 import io.agentsync.model.WhichGenerationException;
+import io.agentsync.model.text.Secrets;
 
 /**
  * Says why an arrival was rejected, in words that may be stored. The messages of {@link
@@ -24,7 +25,7 @@ public final class RejectionText {
         && invalid.payloadProblem().isPresent()) {
       return invalid.payloadProblem().get();
     }
-    return clause(String.valueOf(failure.getMessage()));
+    return clause(Secrets.mask(String.valueOf(failure.getMessage())));
   }
 
   /** Returns the first sentence of a message that has nothing to do with the payload. */
