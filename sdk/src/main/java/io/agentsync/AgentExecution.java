@@ -11,6 +11,7 @@ import io.agentsync.model.Delivery;
 import io.agentsync.model.Names;
 import io.agentsync.model.SyncResult;
 import io.agentsync.model.text.FreeText;
+import io.agentsync.model.text.Throwables;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -236,8 +237,8 @@ final class AgentExecution {
       // A service would otherwise hold the agent forever. The failure stays on record (JOB-7).
       held.deregister(Optional.of(Failures.ofBlock(failure, synchronizer.run())));
     } else {
-      String action = "%s failed: %s".formatted(stage.label, failure);
-      held.update(AgentStatus.ERROR, FreeText.truncate(action, Failures.LONGEST_TEXT));
+      String action = "%s failed: %s".formatted(stage.label, Throwables.withRoot(failure));
+      held.fail(FreeText.toStore(action, Failures.LONGEST_TEXT), Failures.detail(failure));
     }
   }
 

@@ -1,22 +1,20 @@
 package io.agentsync;
 
 import io.agentsync.internal.registry.AgentFailure;
+import io.agentsync.internal.sampling.UserFrames;
+import io.agentsync.model.ErrorDetail;
 import io.agentsync.model.SyncFailedException;
 import io.agentsync.model.SyncResult;
 import io.agentsync.model.text.FreeText;
 import io.agentsync.model.text.Scope;
-import java.util.Objects;
+import io.agentsync.model.text.Throwables;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /** Classifies and describes the exceptions that an agent's own code throws. */
 final class Failures {
 
   /** Keeps a long exception message from flooding the registry and its reports. */
   static final int LONGEST_TEXT = 1000;
-
-  /** Protects against a chain of exception causes that loops. */
-  private static final int MOST_CAUSES = 100;
 
   private Failures() {}
 
@@ -48,9 +46,16 @@ final class Failures {
     // The message of a failed wait includes advice, which would pile up along a chain of agents.
     String error =
         wait.map(result -> thrown.getClass().getName() + ": " + summary(result))
-            .orElseGet(thrown::toString);
+            .orElseGet(() -> Throwables.withRoot(thrown));
     return new AgentFailure(
-        FreeText.truncate(error, LONGEST_TEXT), run, wait.map(SyncResult::syncId));
+        FreeText.toStore(error, LONGEST_TEXT), run, wait.map(SyncResult::syncId), detail(thrown));
+  }
+
+  /** Returns the root exception and its place. A failed wait has its own cause instead. */
+  static ErrorDetail detail(Throwable thrown) {
+    return find(SyncFailedException.class, thrown).isPresent()
+        ? ErrorDetail.NONE
+        : ErrorDetail.ofException(thrown, UserFrames.of(thrown));
   }
 
   private static String summary(SyncResult failed) {
@@ -73,10 +78,6 @@ final class Failures {
   }
 
   private static <T> Optional<T> find(Class<T> type, Throwable thrown) {
-    return Stream.iterate(thrown, Objects::nonNull, Throwable::getCause)
-        .limit(MOST_CAUSES)
-        .filter(type::isInstance)
-        .map(type::cast)
-        .findFirst();
+    return Throwables.chain(thrown).stream().filter(type::isInstance).map(type::cast).findFirst();
   }
 }

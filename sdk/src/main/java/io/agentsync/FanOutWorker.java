@@ -1,5 +1,6 @@
 package io.agentsync;
 
+import io.agentsync.admin.FailureLog;
 import io.agentsync.internal.registry.AgentFailure;
 import io.agentsync.internal.session.AgentLease;
 import io.agentsync.model.Delivery;
@@ -94,8 +95,11 @@ final class FanOutWorker {
       return block.runStarted(work).status() == Delivery.Status.RECORDED;
     } catch (Throwable e) {
       // The lead reports it. Rethrown, it would only end a thread of the executor.
-      judge(e);
-      LOG.debug("Worker {} has ended without a result.", name, e);
+      if (judge(e).isEmpty()) {
+        LOG.debug("Worker {} was stopped.", name, e);
+      } else if (!FailureLog.has(e)) {
+        FailureLog.log(block.gatherId(), name, e);
+      }
       return false;
     }
   }

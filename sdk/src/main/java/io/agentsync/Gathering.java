@@ -382,6 +382,7 @@ public final class Gathering<T> {
     }
     Gathered<T> gathered =
         new Gathered<>(found.result(), found.status(), Object.class, warnings)
+            .withErrorDetails(found.errorDetails())
             .as(type, owner.order());
     owner.ended();
     log(gathered);

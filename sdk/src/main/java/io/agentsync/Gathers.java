@@ -1,6 +1,7 @@
 package io.agentsync;
 
 import io.agentsync.admin.Courier;
+import io.agentsync.admin.FailureLog;
 import io.agentsync.internal.diagnosis.GatherOutcomes;
 import io.agentsync.internal.registry.Assignment;
 import io.agentsync.internal.session.StoreHandle;
@@ -8,6 +9,7 @@ import io.agentsync.internal.view.SyncSpaces;
 import io.agentsync.journal.JournalName;
 import io.agentsync.model.Arguments;
 import io.agentsync.model.Delivery;
+import io.agentsync.model.ErrorDetail;
 import io.agentsync.model.GatherStatus;
 import io.agentsync.model.Gathered;
 import io.agentsync.model.InvalidRequestException;
@@ -138,6 +140,13 @@ public final class Gathers {
     return courier(gatherId, worker).fail(failure);
   }
 
+  /** Logs a worker's exception and hands it in as a failure, along with its {@link ErrorDetail}. */
+  public Delivery failWith(String gatherId, String worker, Throwable thrown) {
+    Courier courier = courier(gatherId, worker);
+    FailureLog.log(gatherId, worker, Arguments.require("thrown", thrown));
+    return courier.fail(WorkerFailure.threw(thrown), Failures.detail(thrown));
+  }
+
   /** Prepares the wait of a lead, as {@link Agent#gather} does. */
   public <T> Gathering<T> gather(String gatherId, String lead, Class<T> type) {
     return gather(gatherId, lead, ResultType.of(type));
@@ -173,7 +182,13 @@ public final class Gathers {
         .admin()
         .gatherWithResults(gatherId)
         .map(synchronizer.admin()::explain)
-        .flatMap(it -> it.result().map(result -> new Gathered<>(result, it.status(), type)));
+        .flatMap(
+            it ->
+                it.result()
+                    .map(
+                        result ->
+                            new Gathered<>(result, it.status(), type)
+                                .withErrorDetails(it.gather().errorDetails())));
   }
 
   JournalName name(String gatherId) {

@@ -2,6 +2,7 @@ package io.agentsync;
 
 import io.agentsync.admin.StoreAdmin;
 import io.agentsync.internal.clock.StoreClock;
+import io.agentsync.internal.diagnosis.reason.StoredReasons;
 import io.agentsync.internal.follow.ActivityReader;
 import io.agentsync.internal.follow.AgentJournals;
 import io.agentsync.internal.follow.AgentReader;
@@ -26,6 +27,7 @@ import io.agentsync.model.AgentSyncException;
 import io.agentsync.model.Arguments;
 import io.agentsync.model.CleanupOptions;
 import io.agentsync.model.Durability;
+import io.agentsync.model.ErrorDetail;
 import io.agentsync.model.InvalidRequestException;
 import io.agentsync.model.Names;
 import io.agentsync.model.Proposal;
@@ -508,6 +510,18 @@ public final class SynchronizedAgentRegistry implements AutoCloseable {
     if (ownsSession) {
       sessionHandle.close();
     }
+  }
+
+  /**
+   * Records that an agent's command has failed, as {@code sync-diag exec} does. The agent's status
+   * becomes {@code ERROR}.
+   *
+   * @return false if the agent is not registered
+   */
+  public boolean recordExit(String agentId, int exitCode, ErrorDetail detail) {
+    Arguments.require("detail", detail);
+    return isRegistered(agentId)
+        && agentsOfSession().fail(journalOf(agentId), StoredReasons.exitAction(exitCode), detail);
   }
 
   private boolean update(

@@ -1,6 +1,7 @@
 package io.agentsync;
 
 import io.agentsync.admin.Courier;
+import io.agentsync.admin.FailureLog;
 import io.agentsync.internal.registry.AgentFailure;
 import io.agentsync.model.Delivery;
 import io.agentsync.model.InvalidRequestException;
@@ -72,13 +73,14 @@ record WorkerBlock(
   }
 
   private void deliverFailure(Throwable thrown) {
+    FailureLog.log(gatherId, worker, thrown);
     Courier courier = gathers.courier(gatherId, worker);
     Optional<String> failedWait = failure.apply(thrown).flatMap(AgentFailure::passedOn);
     Failures.inSpiteOf(thrown, () -> failedWait.ifPresent(courier::passOn));
     Failures.inSpiteOf(
         thrown,
         () -> {
-          Delivery receipt = courier.fail(WorkerFailure.threw(thrown));
+          Delivery receipt = courier.fail(WorkerFailure.threw(thrown), Failures.detail(thrown));
           // A job's gather may end early, and a failure after that loses nothing.
           if (!isUnneeded(receipt)) {
             logged(receipt);

@@ -4,8 +4,12 @@ import io.agentsync.internal.codec.GatherRecordCodec;
 import io.agentsync.internal.diagnosis.FailedWaits.Failure;
 import io.agentsync.internal.diagnosis.reason.StoredReasons;
 import io.agentsync.internal.diagnosis.rules.FailedBlockRules;
+import io.agentsync.internal.diagnosis.rules.LastStall;
+import io.agentsync.internal.diagnosis.text.CauseText;
+import io.agentsync.internal.diagnosis.text.EndedAgentText;
 import io.agentsync.internal.diagnosis.text.GatherWarnings;
 import io.agentsync.internal.evidence.PassedOnFailures;
+import io.agentsync.internal.follow.ActivityReader;
 import io.agentsync.internal.follow.AgentReader;
 import io.agentsync.internal.inspect.GatherReader;
 import io.agentsync.internal.registry.Assignment;
@@ -21,11 +25,13 @@ import io.agentsync.journal.JournalName;
 import io.agentsync.journal.JournalStore;
 import io.agentsync.model.Delivery;
 import io.agentsync.model.Durations;
+import io.agentsync.model.ErrorDetail;
 import io.agentsync.model.Names;
 import io.agentsync.model.StoreException;
 import io.agentsync.model.SyncStatus;
 import io.agentsync.model.TimeSource;
 import io.agentsync.model.WorkerFailure;
+import io.agentsync.model.text.FreeText;
 import io.agentsync.model.text.Payloads;
 import io.agentsync.model.text.Scope;
 import io.agentsync.model.text.StoredPayload;
@@ -172,12 +178,35 @@ public final class Courier {
 
   /** Delivers a failure. If a command's own wait has just failed, the message says why. */
   public Delivery fail(WorkerFailure failure) {
-    WorkerFailure explained =
-        failure
-            .exitCode()
-            .flatMap(code -> afterFailedWait(code, failure.message()))
-            .orElse(failure);
-    return route.arrivals().attempt(id, worker, () -> send(Content.of(explained)));
+    return fail(failure, ErrorDetail.NONE);
+  }
+
+  /**
+   * Like the other form, with a detail. A command's error line also becomes part of the message.
+   */
+  public Delivery fail(WorkerFailure failure, ErrorDetail detail) {
+    String message =
+        failure.message() + failure.exitCode().map(code -> afterExit(code, detail)).orElse("");
+    WorkerFailure stored =
+        new WorkerFailure(
+            failure.kind(),
+            FreeText.reason(message),
+            failure.exception(),
+            failure.exitCode(),
+            failure.cause());
+    Content content = new Content(Optional.empty(), 0, Optional.of(stored), detail);
+    return route.arrivals().attempt(id, worker, () -> send(content));
+  }
+
+  private String afterExit(int code, ErrorDetail detail) {
+    String context = afterFailedWait(code).or(() -> afterStall(code)).orElse("");
+    // What a command printed need not be why it was stopped, or why it has no result.
+    boolean isReason = context.isEmpty() && code != 0 && !LastStall.isStop(code);
+    return context
+        + detail
+            .errorLine()
+            .map(line -> (isReason ? ": " : EndedAgentText.PRINTED) + line)
+            .orElse("");
   }
 
   /** Records the cause of the worker's failed wait as the root of the failure that follows. */
@@ -189,16 +218,27 @@ public final class Courier {
     }
   }
 
-  private Optional<WorkerFailure> afterFailedWait(int code, String message) {
+  private Optional<String> afterFailedWait(int code) {
     try {
       Optional<Failure> wait = ownWaits().beforeExit(code);
       // With another code, the command may have handled the failure, and had an error of its own.
       wait.filter(any -> code == FailedBlockRules.FAILED_WAIT).ifPresent(this::recordRoot);
-      return wait.map(it -> WorkerFailure.exited(code, message + it.afterExit()));
+      return wait.map(Failure::afterExit);
     } catch (StoreException e) {
       // Delivering the failure matters more than explaining it.
       return Optional.empty();
     }
+  }
+
+  /** Says where a command was waiting, if it was stopped. */
+  private Optional<String> afterStall(int code) {
+    if (!LastStall.isStop(code)) {
+      return Optional.empty();
+    }
+    return new ActivityReader(route.store().withShortTimeout(), route.time(), scope)
+        .sample(worker)
+        .flatMap(LastStall::describe)
+        .map(CauseText.LAST_SAMPLE::concat);
   }
 
   private PassedOnFailures ownWaits() {

@@ -1,6 +1,7 @@
 package io.agentsync.model;
 
 import io.agentsync.model.text.FreeText;
+import java.util.List;
 import java.util.Map;
 
 /**
@@ -58,7 +59,8 @@ public class GatherFailedException extends SyncFailedException {
         .forEach(
             each ->
                 text.append("\n  %s: ".formatted(each.getKey()))
-                    .append(FreeText.truncate(each.getValue().message(), LONGEST_REASON)));
+                    .append(FreeText.truncate(each.getValue().message(), LONGEST_REASON))
+                    .append(place(gathered, each.getKey())));
     if (failures.size() > MOST_WORKERS) {
       text.append("\n  and %d more".formatted(failures.size() - MOST_WORKERS));
     }
@@ -68,5 +70,10 @@ public class GatherFailedException extends SyncFailedException {
     }
     gathered.warnings().forEach(warning -> text.append('\n').append(warning));
     return text.toString();
+  }
+
+  private static String place(Gathered<?> gathered, String worker) {
+    List<String> frames = gathered.errorDetails().getOrDefault(worker, ErrorDetail.NONE).frames();
+    return frames.isEmpty() ? "" : "\n    at " + frames.get(0);
   }
 }

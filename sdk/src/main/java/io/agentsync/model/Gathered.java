@@ -22,6 +22,7 @@ public final class Gathered<T> {
   private final Map<String, T> values;
   private final Map<String, WorkerFailure> failures;
   private final List<String> warnings;
+  private final Map<String, ErrorDetail> errorDetails;
 
   /** The workers of a fan-out, in the order of its inputs; otherwise empty. */
   private final List<String> order;
@@ -49,6 +50,7 @@ public final class Gathered<T> {
       List<String> order) {
     this.warnings = List.copyOf(warnings);
     this.result = result;
+    this.errorDetails = Map.of();
     this.status = status;
     this.order = List.copyOf(order);
     this.workers = order.isEmpty() ? List.copyOf(status.point().required()) : this.order;
@@ -65,6 +67,17 @@ public final class Gathered<T> {
     }
     this.values = type.type().equals(Object.class) ? unconverted() : converted(type, failed);
     this.failures = ordered(failed);
+  }
+
+  private Gathered(Gathered<T> other, Map<String, ErrorDetail> errorDetails) {
+    this.result = other.result;
+    this.status = other.status;
+    this.values = other.values;
+    this.failures = other.failures;
+    this.warnings = other.warnings;
+    this.order = other.order;
+    this.workers = other.workers;
+    this.errorDetails = ordered(errorDetails);
   }
 
   /** Returns the payloads themselves, which are parsed only if the caller reads them. */
@@ -111,7 +124,13 @@ public final class Gathered<T> {
    * library.
    */
   public <U> Gathered<U> as(ResultType<U> type, List<String> inputOrder) {
-    return new Gathered<>(result, status, Arguments.require("type", type), warnings, inputOrder);
+    return new Gathered<>(result, status, Arguments.require("type", type), warnings, inputOrder)
+        .withErrorDetails(errorDetails);
+  }
+
+  /** Returns a copy with {@link #errorDetails}. This is only for the library. */
+  public Gathered<T> withErrorDetails(Map<String, ErrorDetail> details) {
+    return new Gathered<>(this, details);
   }
 
   /**
@@ -158,6 +177,14 @@ public final class Gathered<T> {
   /** Returns why each of the other workers has no result, in the order of {@link #workers}. */
   public Map<String, WorkerFailure> failures() {
     return Collections.unmodifiableMap(failures);
+  }
+
+  /**
+   * Returns the root exception and stack frames, or the end of standard error, of each failed
+   * worker that has recorded them.
+   */
+  public Map<String, ErrorDetail> errorDetails() {
+    return Collections.unmodifiableMap(errorDetails);
   }
 
   /**

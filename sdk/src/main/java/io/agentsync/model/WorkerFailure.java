@@ -1,6 +1,7 @@
 package io.agentsync.model;
 
 import io.agentsync.model.text.FreeText;
+import io.agentsync.model.text.Throwables;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -23,8 +24,7 @@ public record WorkerFailure(
     Optional<Integer> exitCode,
     Optional<Cause> cause) {
 
-  /** Protects against a chain of exception causes that loops. */
-  private static final int MOST_CAUSES = 100;
+  private static final int LONGEST_MESSAGE = 16_000;
 
   /** What happened to a worker. */
   public enum Kind {
@@ -41,7 +41,7 @@ public record WorkerFailure(
   }
 
   public WorkerFailure {
-    message = FreeText.reason(message);
+    message = FreeText.truncate(message, LONGEST_MESSAGE);
   }
 
   /** Returns a failure with nothing but a description. */
@@ -51,33 +51,27 @@ public record WorkerFailure(
 
   /** Returns the failure of a worker that reports a problem. The reason may be null. */
   public static WorkerFailure reported(@Nullable String reason) {
-    return of(Kind.FAILED, reason == null || reason.isBlank() ? "no reason given" : reason);
+    return of(
+        Kind.FAILED,
+        reason == null || reason.isBlank() ? "no reason given" : FreeText.reason(reason));
   }
 
   /** Returns the failure of a worker that has thrown an exception. */
   public static WorkerFailure threw(Throwable thrown) {
     String type = thrown.getClass().getName();
-    Throwable root = thrown;
-    for (int depth = 0; depth < MOST_CAUSES && root.getCause() != null; depth++) {
-      root = root.getCause();
-    }
-    String message = "threw " + describe(thrown);
-    if (!message.contains(describe(root))) {
-      message += ", caused by " + describe(root);
-    }
+    String message = FreeText.reason("threw " + Throwables.withRoot(thrown));
     return new WorkerFailure(
         Kind.FAILED, message, Optional.of(type), Optional.empty(), Optional.empty());
-  }
-
-  private static String describe(Throwable thrown) {
-    return thrown.getClass().getName()
-        + (thrown.getMessage() == null ? "" : ": " + thrown.getMessage());
   }
 
   /** Returns the failure of a command that has ended with the given exit code. */
   public static WorkerFailure exited(int exitCode, String message) {
     return new WorkerFailure(
-        Kind.FAILED, message, Optional.empty(), Optional.of(exitCode), Optional.empty());
+        Kind.FAILED,
+        FreeText.reason(message),
+        Optional.empty(),
+        Optional.of(exitCode),
+        Optional.empty());
   }
 
   /** Returns a copy with the evidence about the worker, which also becomes its message. */

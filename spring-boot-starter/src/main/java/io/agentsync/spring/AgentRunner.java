@@ -2,8 +2,10 @@ package io.agentsync.spring;
 
 import io.agentsync.SynchronizedAgent;
 import io.agentsync.SynchronizedAgentRegistry;
+import io.agentsync.admin.FailureLog;
 import io.agentsync.model.AgentConflictException;
 import io.agentsync.model.Durations;
+import io.agentsync.model.text.Throwables;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -88,7 +90,11 @@ final class AgentRunner implements ApplicationListener<ApplicationReadyEvent>, A
         LOG.debug("Agent {} was stopped because the application is shutting down.", name, failure);
       } else {
         failures.put(name, failure.toString());
-        LOG.error("Agent {} failed.", name, failure);
+        if (FailureLog.has(failure)) {
+          LOG.error("Agent {} failed: {}", name, Throwables.withRoot(failure));
+        } else {
+          LOG.error("Agent {} failed.", name, failure);
+        }
       }
     }
   }

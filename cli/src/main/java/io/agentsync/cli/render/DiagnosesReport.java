@@ -5,6 +5,7 @@ import io.agentsync.cli.text.JsonFields;
 import io.agentsync.cli.text.ScopeOption;
 import io.agentsync.cli.text.TextStyle;
 import io.agentsync.cli.text.Tone;
+import io.agentsync.model.ErrorDetail;
 import io.agentsync.model.Problem;
 import io.agentsync.model.report.Explanation;
 import io.agentsync.model.report.WaitDiagnosis;
@@ -12,6 +13,8 @@ import io.agentsync.model.report.WaitStatus;
 import io.agentsync.model.text.ShellWord;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
@@ -47,6 +50,7 @@ public record DiagnosesReport(
     int full = Math.min(most, sorted.size());
     for (Explanation cause : sorted.subList(0, full)) {
       lines.addAll(CauseLines.full(cause, new StackLines(progress, verbose), now, style));
+      lines.addAll(ErrorDetails.lines(detailsOf(cause), verbose, style));
       lines.add("");
     }
     if (full < sorted.size()) {
@@ -101,6 +105,18 @@ public record DiagnosesReport(
   /** Returns whether every sync point is healthy. */
   public boolean healthy() {
     return verdict().healthy();
+  }
+
+  private Map<String, ErrorDetail> detailsOf(Explanation found) {
+    Map<String, ErrorDetail> details = new TreeMap<>();
+    diagnoses.stream()
+        .filter(it -> found.concerns(it.point()))
+        .forEach(it -> details.putAll(it.errorDetails()));
+    // Only an open wait has a cause for each of its failed agents.
+    if (!found.cause().over()) {
+      details.keySet().retainAll(found.cause().agents());
+    }
+    return details;
   }
 
   private Verdict verdict() {

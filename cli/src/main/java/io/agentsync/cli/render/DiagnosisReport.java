@@ -70,7 +70,8 @@ public record DiagnosisReport(
         .put("recommendations", summary.recommendations())
         .put("participants", diagnosis.participants().stream().map(this::participant).toList())
         .put("problems", ModelFields.json(diagnosis.problems()))
-        .put("causes", CauseLines.json(diagnosis.explanations(), progress));
+        .put("causes", CauseLines.json(diagnosis.explanations(), progress))
+        .all(ErrorDetails.json(diagnosis.errorDetails()));
   }
 
   private JsonFields participant(Participant each) {

@@ -107,6 +107,7 @@ public final class DiagnosisText {
     }
     lines.add("");
     lines.addAll(gather.isPresent() ? workers() : participants());
+    lines.addAll(ErrorDetails.lines(diagnosis.errorDetails(), verbose, style));
     List<String> notes =
         diagnosis.unexplained().stream()
             .filter(

@@ -17,6 +17,7 @@ import io.agentsync.internal.registry.ReportedProgress;
 import io.agentsync.internal.registry.SignsOfLife.CellHeartbeat;
 import io.agentsync.model.AgentStatus;
 import io.agentsync.model.Domain;
+import io.agentsync.model.ErrorDetail;
 import io.agentsync.model.InvalidRequestException;
 import io.agentsync.model.Moment;
 import io.agentsync.model.Proposal;
@@ -48,6 +49,10 @@ public final class AgentRecordCodec {
     write(out, record);
     byte[] bytes = out.toBytes();
     if (tooLong(bytes, record)) {
+      if (record instanceof StatusChange it && !it.detail().isEmpty()) {
+        // The record repeats the agent's proposal, which may leave no room for the detail.
+        return encode(it.with(ErrorDetail.NONE));
+      }
       throw new InvalidRequestException(
           "The agent's registry record would be %d bytes long, but the limit is 64 KiB. Use fewer capabilities or less metadata."
               .formatted(bytes.length));
@@ -156,7 +161,8 @@ public final class AgentRecordCodec {
               proposal(in),
               in.moment(),
               expected(in),
-              in.optionalFlag("processEnded"));
+              in.optionalFlag("processEnded"),
+              ErrorDetailCodec.read(in));
       case "beat" -> new Heartbeat(in.id("op"), in.id("registration"), in.moment());
       case "deregister" ->
           new Deregister(in.id("op"), in.id("registration"), in.moment(), failure(in));
@@ -180,6 +186,7 @@ public final class AgentRecordCodec {
       proposal(out, it.proposal());
       out.at(it.at()).put("expectedMillis", it.expected().map(Duration::toMillis));
       out.putIfTrue("processEnded", it.processEnded());
+      ErrorDetailCodec.write(out, it.detail());
     } else if (record instanceof Heartbeat it) {
       out.put("kind", "beat").put("op", it.op()).put("registration", it.registration()).at(it.at());
     } else if (record instanceof Deregister it) {
@@ -227,7 +234,8 @@ public final class AgentRecordCodec {
         need(in),
         proposal(in),
         in.moment(),
-        progress(in));
+        progress(in),
+        ErrorDetailCodec.read(in));
   }
 
   private static void registration(FieldWriter out, Registration it) {
@@ -243,6 +251,7 @@ public final class AgentRecordCodec {
     proposal(out, it.proposal());
     out.at(it.lastSeen());
     it.progress().ifPresent(progress -> progress(out, progress));
+    ErrorDetailCodec.write(out, it.detail());
   }
 
   /**
@@ -292,7 +301,8 @@ public final class AgentRecordCodec {
               new AgentFailure(
                   failure.text("error"),
                   failure.optionalText("run"),
-                  failure.optionalText("passedOn")));
+                  failure.optionalText("passedOn"),
+                  ErrorDetailCodec.read(failure)));
     } catch (DamagedRecordException e) {
       return Optional.empty();
     }
@@ -300,7 +310,9 @@ public final class AgentRecordCodec {
 
   private static void failure(FieldWriter out, AgentFailure it) {
     out.begin("failure").put("error", it.error()).put("run", it.run());
-    out.put("passedOn", it.passedOn()).end();
+    out.put("passedOn", it.passedOn());
+    ErrorDetailCodec.write(out, it.detail());
+    out.end();
   }
 
   private static Optional<AgentProcess> process(FieldReader in) throws DamagedRecordException {

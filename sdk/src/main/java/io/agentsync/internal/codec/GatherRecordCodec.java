@@ -57,7 +57,8 @@ public final class GatherRecordCodec {
               in.payload(),
               in.countOrZero("bytes"),
               failure(in.findObject("failure")),
-              in.moment());
+              in.moment(),
+              ErrorDetailCodec.read(in));
       case "gather" ->
           new Lead(
               in.id("op"),
@@ -165,6 +166,9 @@ public final class GatherRecordCodec {
       begin(out, "reopen", it, it.attempt()).put("after", it.after()).put("actor", it.actor());
     }
     out.at(record.at());
+    if (record instanceof Deliver it) {
+      ErrorDetailCodec.write(out, it.detail());
+    }
   }
 
   private static void write(FieldWriter out, WorkerFailure failure) {

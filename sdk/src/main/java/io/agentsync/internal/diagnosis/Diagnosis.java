@@ -99,7 +99,8 @@ public final class Diagnosis {
         findings,
         findings.stream().filter(it -> !explained.contains(it.code())).toList(),
         problems,
-        MissedGenerations.before(facts));
+        MissedGenerations.before(facts),
+        FailedAgents.details(facts, causes));
   }
 
   /** Returns one finding for each code, the worst first. */

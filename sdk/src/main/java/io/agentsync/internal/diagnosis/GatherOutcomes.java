@@ -174,7 +174,8 @@ public record GatherOutcomes(GatherSnapshot gather, Scope scope, Audience audien
         answer.mismatch().isPresent()
             ? List.of()
             : GatherWarnings.forLead(answer, scope, now.wall());
-    return new Gathered<>(result.withWaited(began.elapsedUntil(now)), status(), type, warnings);
+    return new Gathered<>(result.withWaited(began.elapsedUntil(now)), status(), type, warnings)
+        .withErrorDetails(gather.errorDetails());
   }
 
   private SyncResult ofEnd(String lead, Answer answer, Instant now) {

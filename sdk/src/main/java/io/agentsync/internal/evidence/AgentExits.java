@@ -60,7 +60,7 @@ final class AgentExits {
       boolean recorded =
           running != null && running.since().equals(next.since()) && code(running).isPresent();
       if (!recorded && code(next).filter(code -> !ASKED_TO_STOP.contains(code)).isPresent()) {
-        exits.add(new AgentExit(next.since().wall(), at, true, code(next)));
+        exits.add(new AgentExit(next.since().wall(), at, true, code(next), next.detail()));
       }
       running = next;
       departed = null;

@@ -17,6 +17,7 @@ import io.agentsync.internal.view.StoreView;
 import io.agentsync.journal.JournalName;
 import io.agentsync.model.AgentActivity;
 import io.agentsync.model.AgentInfo;
+import io.agentsync.model.ErrorDetail;
 import io.agentsync.model.Problem;
 import io.agentsync.model.RegistrySurvey;
 import io.agentsync.model.TimeSource;
@@ -115,6 +116,11 @@ public final class AgentFacts implements Facts.Registry {
     // The history is read later than the agent, and may end with a registration that came since.
     AgentHistory history = history(id);
     return history.end(registered ? Instant.MAX : history.lastDeparture(), registered);
+  }
+
+  @Override
+  public ErrorDetail errorDetail(String id, Instant at) {
+    return history(id).errorDetail(at);
   }
 
   @Override
@@ -252,6 +258,11 @@ public final class AgentFacts implements Facts.Registry {
       @Override
       public AgentEnd end(String id) {
         return history(id).end(then, agent(id).isPresent());
+      }
+
+      @Override
+      public ErrorDetail errorDetail(String id, Instant at) {
+        return history(id).errorDetail(at.isBefore(then) ? at : then);
       }
 
       @Override

@@ -14,6 +14,7 @@ import io.agentsync.internal.view.StoreView;
 import io.agentsync.journal.JournalName;
 import io.agentsync.model.AgentInfo;
 import io.agentsync.model.AgentStatus;
+import io.agentsync.model.ErrorDetail;
 import io.agentsync.model.Liveness;
 import io.agentsync.model.StoreException;
 import java.time.Instant;
@@ -119,6 +120,14 @@ final class AgentHistory {
         .takeWhile(it -> it.since().wall().equals(states.get(0).since().wall()))
         .filter(it -> it.status() != AgentStatus.ERROR)
         .findFirst();
+  }
+
+  ErrorDetail errorDetail(Instant then) {
+    return Optional.ofNullable(changes.floorEntry(then))
+        .flatMap(entry -> entry.getValue().failure())
+        .map(AgentFailure::detail)
+        .or(() -> registration(then).map(Registration::detail))
+        .orElse(ErrorDetail.NONE);
   }
 
   Optional<Registration> registration(Instant then) {

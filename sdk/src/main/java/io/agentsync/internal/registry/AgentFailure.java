@@ -1,5 +1,6 @@
 package io.agentsync.internal.registry;
 
+import io.agentsync.model.ErrorDetail;
 import java.util.Optional;
 
 /**
@@ -9,4 +10,9 @@ import java.util.Optional;
  * @param run the run in which the block ran, if any
  * @param passedOn the sync point at which the agent's own wait failed, if the exception says so
  */
-public record AgentFailure(String error, Optional<String> run, Optional<String> passedOn) {}
+public record AgentFailure(
+    String error, Optional<String> run, Optional<String> passedOn, ErrorDetail detail) {
+  public AgentFailure(String error, Optional<String> run, Optional<String> passedOn) {
+    this(error, run, passedOn, ErrorDetail.NONE);
+  }
+}

@@ -2,6 +2,7 @@ package io.agentsync.internal.registry;
 
 import io.agentsync.internal.state.JournalState.JournalHead;
 import io.agentsync.model.AgentStatus;
+import io.agentsync.model.ErrorDetail;
 import io.agentsync.model.Moment;
 import io.agentsync.model.Proposal;
 import java.time.Duration;
@@ -89,7 +90,8 @@ public sealed interface AgentRecord {
           updated.flatMap(Registration::need),
           updated.flatMap(Registration::proposal),
           at,
-          updated.flatMap(Registration::progress));
+          updated.flatMap(Registration::progress),
+          updated.map(Registration::detail).orElse(ErrorDetail.NONE));
     }
   }
 
@@ -111,8 +113,31 @@ public sealed interface AgentRecord {
       Optional<Proposal> proposal,
       Moment at,
       Optional<Duration> expected,
-      boolean processEnded)
+      boolean processEnded,
+      ErrorDetail detail)
       implements Dated {
+    public StatusChange(
+        String op,
+        String registration,
+        AgentStatus status,
+        Optional<String> action,
+        Optional<String> needs,
+        Optional<Proposal> proposal,
+        Moment at,
+        Optional<Duration> expected,
+        boolean processEnded) {
+      this(
+          op,
+          registration,
+          status,
+          action,
+          needs,
+          proposal,
+          at,
+          expected,
+          processEnded,
+          ErrorDetail.NONE);
+    }
 
     /** Creates a record that says nothing about the agent's process. */
     public StatusChange(
@@ -142,6 +167,11 @@ public sealed interface AgentRecord {
     @Override
     public void applyTo(AgentState agent) {
       agent.change(op, registration, current -> current.after(this));
+    }
+
+    public StatusChange with(ErrorDetail other) {
+      return new StatusChange(
+          op, registration, status, action, needs, proposal, at, expected, processEnded, other);
     }
   }
 

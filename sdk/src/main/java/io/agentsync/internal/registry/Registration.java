@@ -6,6 +6,7 @@ import io.agentsync.internal.registry.SignsOfLife.CellHeartbeat;
 import io.agentsync.internal.registry.SignsOfLife.ProcessLife;
 import io.agentsync.model.AgentInfo;
 import io.agentsync.model.AgentStatus;
+import io.agentsync.model.ErrorDetail;
 import io.agentsync.model.Liveness;
 import io.agentsync.model.Moment;
 import io.agentsync.model.Proposal;
@@ -37,7 +38,38 @@ public record Registration(
     Optional<Need> need,
     Optional<Proposal> proposal,
     Moment lastSeen,
-    Optional<ReportedProgress> progress) {
+    Optional<ReportedProgress> progress,
+    ErrorDetail detail) {
+  public Registration(
+      String op,
+      long number,
+      Optional<String> session,
+      Optional<Integer> slot,
+      Optional<AgentProcess> process,
+      Profile profile,
+      Moment since,
+      AgentStatus status,
+      Optional<String> action,
+      Optional<Need> need,
+      Optional<Proposal> proposal,
+      Moment lastSeen,
+      Optional<ReportedProgress> progress) {
+    this(
+        op,
+        number,
+        session,
+        slot,
+        process,
+        profile,
+        since,
+        status,
+        action,
+        need,
+        proposal,
+        lastSeen,
+        progress,
+        ErrorDetail.NONE);
+  }
 
   /** Returns the progress that the agent has reported. The registration itself counts too. */
   public ReportedProgress reported() {
@@ -101,7 +133,8 @@ public record Registration(
         change.needs().map(what -> new Need(what, change.at())),
         change.proposal(),
         lastSeen,
-        isProgress(change) ? Optional.of(reported().after(change)) : progress);
+        isProgress(change) ? Optional.of(reported().after(change)) : progress,
+        change.status() == status && change.action().isEmpty() ? detail : change.detail());
   }
 
   /** A record that only states a need or a proposal is not progress. */
@@ -129,7 +162,8 @@ public record Registration(
             need,
             proposal,
             lastSeen,
-            Optional.of(ReportedProgress.since(at.wall())));
+            Optional.of(ReportedProgress.since(at.wall())),
+            detail);
   }
 
   /** Returns this registration after a person has given the agent what it needs. */
@@ -141,7 +175,7 @@ public record Registration(
   Registration seenAt(Moment at) {
     return new Registration(
         op, number, session, slot, process, profile, since, status, action, need, proposal, at,
-        progress);
+        progress, detail);
   }
 
   /** Something that an agent needs from a person, such as a permission, and since when. */

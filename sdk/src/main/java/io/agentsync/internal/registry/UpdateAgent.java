@@ -5,6 +5,7 @@ import io.agentsync.internal.registry.AgentRecord.Deregister;
 import io.agentsync.internal.registry.AgentRecord.Heartbeat;
 import io.agentsync.internal.registry.AgentRecord.StatusChange;
 import io.agentsync.model.AgentStatus;
+import io.agentsync.model.ErrorDetail;
 import io.agentsync.model.Moment;
 import io.agentsync.model.Proposal;
 import java.time.Duration;
@@ -67,6 +68,14 @@ public record UpdateAgent(
                 expected));
   }
 
+  /** Sets the status ERROR, with the error as the action. */
+  public static UpdateAgent failed(String error, ErrorDetail detail) {
+    return of(
+        (op, current, at) ->
+            change(op, current, AgentStatus.ERROR, Optional.of(error), current.proposal(), at)
+                .with(detail));
+  }
+
   /** Records that a process has ended, if the agent still is that process. */
   public static UpdateAgent processEnded(AgentProcess process) {
     return of(
@@ -93,7 +102,8 @@ public record UpdateAgent(
   public static UpdateAgent repeat(Registration earlier) {
     return of(
         (op, current, at) ->
-            change(op, current, earlier.status(), earlier.action(), earlier.proposal(), at));
+            change(op, current, earlier.status(), earlier.action(), earlier.proposal(), at)
+                .with(earlier.detail()));
   }
 
   private static StatusChange change(

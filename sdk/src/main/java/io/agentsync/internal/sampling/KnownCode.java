@@ -19,7 +19,7 @@ enum KnownCode {
       com.fasterxml. tools.jackson. org.postgresql. com.mysql. org.mariadb. oracle. org.sqlite.
       org.h2. com.microsoft.sqlserver. com.zaxxer.hikari. org.hibernate. org.jooq. com.mongodb.
       redis.clients. io.lettuce. org.redisson. com.rabbitmq. org.slf4j. ch.qos.logback. org.junit.
-      org.awaitility. io.agentsync.internal. io.agentsync.spring. io.agentsync.admin.
+      org.awaitility. org.assertj. io.agentsync.internal. io.agentsync.spring. io.agentsync.admin.
       io.agentsync.postgresql. io.agentsync.zookeeper. io.agentsync.Agent. io.agentsync.Agent$
       io.agentsync.AgentExecution. io.agentsync.AgentSynchronizer. io.agentsync.SynchronizedAgent.
       io.agentsync.SynchronizedAgentRegistry. io.agentsync.Gathering. io.agentsync.Gathers.

@@ -138,7 +138,7 @@ final class StackReader {
   }
 
   /** Recognizes the classes that the JVM and frameworks generate for lambdas and proxies. */
-  private static boolean isGenerated(StackTraceElement frame) {
+  static boolean isGenerated(StackTraceElement frame) {
     String type = frame.getClassName();
     return type.contains("$$Lambda")
         || type.contains("CGLIB$$")
@@ -158,7 +158,7 @@ final class StackReader {
     return PUBLIC_NAMES.getOrDefault(type, simple) + "." + frame.getMethodName();
   }
 
-  private static String qualified(StackTraceElement frame) {
+  static String qualified(StackTraceElement frame) {
     return frame.getClassName() + "." + frame.getMethodName() + position(frame);
   }
 

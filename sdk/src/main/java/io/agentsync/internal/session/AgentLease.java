@@ -9,6 +9,7 @@ import io.agentsync.internal.session.agents.RegisteredAgents;
 import io.agentsync.journal.JournalName;
 import io.agentsync.model.AgentStatus;
 import io.agentsync.model.AgentSyncException;
+import io.agentsync.model.ErrorDetail;
 import io.agentsync.model.StoreUnreachableException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -158,6 +159,11 @@ public final class AgentLease implements Withdrawable, AutoCloseable {
     if (before != AgentStatus.ACTIVE) {
       update(AgentStatus.ACTIVE, "running again");
     }
+  }
+
+  /** Sets the status ERROR, unless another process has taken the agent over. */
+  public void fail(String error, ErrorDetail detail) {
+    agents.failIfHeld(agent, error, detail);
   }
 
   /** Updates the status of the agent, unless another process has taken it over. */

@@ -34,7 +34,8 @@ public record CauseFacts(
   private static final int DESCRIPTION_START = 30;
 
   /** The facts to leave out if they would leave no room for an agent, the least useful first. */
-  private static final List<Fact> DISPENSABLE = List.of(Fact.OTHERS, Fact.ACTION, Fact.REJECTED);
+  private static final List<Fact> DISPENSABLE =
+      List.of(Fact.OTHERS, Fact.ACTION, Fact.STALL, Fact.FRAME, Fact.REJECTED);
 
   /** Leaves room for the names of the fields in 2 KB. */
   private static final int MOST_BYTES = 1_700;
@@ -81,6 +82,9 @@ public record CauseFacts(
     CANCELED,
     JOB,
     QUEUED,
+    STALL,
+    FRAME,
+    STDERR,
     RETRY
   }
 
@@ -123,6 +127,16 @@ public record CauseFacts(
   /** Adds a longer fact, as a {@link #description}. */
   public CauseFacts withDescription(Fact fact, String text) {
     return put(fact, description(text, FACT_BYTES));
+  }
+
+  /** Adds the text of an {@link #error}, if it is known. */
+  public CauseFacts withError(Optional<String> text) {
+    return text.map(it -> put(Fact.TEXT, error(it))).orElse(this);
+  }
+
+  /** Like {@link #line}, with room for a root cause that follows its wrapper. */
+  public static String error(String text) {
+    return beginning(text, 2 * LONGEST_FACT, FACT_BYTES);
   }
 
   private CauseFacts put(Fact fact, String value) {

@@ -3,6 +3,7 @@ package io.agentsync.internal.syncpoint;
 import io.agentsync.internal.syncpoint.GatherRecord.Deliver;
 import io.agentsync.internal.syncpoint.GatherRecord.Start;
 import io.agentsync.model.Delivery.Status;
+import io.agentsync.model.ErrorDetail;
 import io.agentsync.model.InvalidRequestException;
 import io.agentsync.model.Moment;
 import io.agentsync.model.WorkerFailure;
@@ -32,7 +33,13 @@ public record DeliverOperation(
 
   /** A result with its size as JSON, or a failure. */
   public record Content(
-      Optional<StoredPayload> result, long bytes, Optional<WorkerFailure> failure) {
+      Optional<StoredPayload> result,
+      long bytes,
+      Optional<WorkerFailure> failure,
+      ErrorDetail detail) {
+    public Content(Optional<StoredPayload> result, long bytes, Optional<WorkerFailure> failure) {
+      this(result, bytes, failure, ErrorDetail.NONE);
+    }
 
     /** Returns the content of a failure. */
     public static Content of(WorkerFailure failure) {
@@ -137,7 +144,9 @@ public record DeliverOperation(
     }
     boolean full = gather.filter(it -> !it.hasRoomFor(content.get().bytes())).isPresent();
     Content kept = full ? Content.of(Gather.NO_ROOM) : content.get();
-    return new Deliver(op, worker, kept.result(), kept.bytes(), kept.failure(), now);
+    ErrorDetail detail =
+        gather.map(Gather::hasRoomForDetail).orElse(true) ? kept.detail() : kept.detail().brief();
+    return new Deliver(op, worker, kept.result(), kept.bytes(), kept.failure(), now, detail);
   }
 
   /** Returns true unless a start was recorded: with any other receipt, the worker may exit. */

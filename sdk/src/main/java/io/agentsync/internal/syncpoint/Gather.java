@@ -21,6 +21,7 @@ import io.agentsync.internal.syncpoint.SyncRecord.Timeout;
 import io.agentsync.internal.syncpoint.SyncRecord.Withdraw;
 import io.agentsync.internal.syncpoint.Workers.Fate;
 import io.agentsync.model.Delivery.Status;
+import io.agentsync.model.ErrorDetail;
 import io.agentsync.model.Moment;
 import io.agentsync.model.Names;
 import io.agentsync.model.Straggler;
@@ -67,6 +68,11 @@ public final class Gather extends Generation {
   public static final WorkerFailure NO_ROOM =
       WorkerFailure.reported("its result did not fit: all results together are limited to 16 MiB");
 
+  /**
+   * After this many details in one attempt, writers shorten theirs, because a lead reads them all.
+   */
+  private static final int MOST_FULL_DETAILS = 250;
+
   private final Workers workers = new Workers();
 
   /** What became of each record of a worker or lead, by {@code op}, in all attempts. */
@@ -93,6 +99,7 @@ public final class Gather extends Generation {
   private final Set<String> late = new HashSet<>();
   private @Nullable LastDelivery last;
   private long bytes;
+  private int details;
   private boolean hasResults = true;
   private String lastOp;
   private Moment changedAt;
@@ -403,6 +410,19 @@ public final class Gather extends Generation {
     return leads.collectors().contains(lead);
   }
 
+  /** Returns the details of the failures that count, sorted by worker. */
+  public Map<String, ErrorDetail> errorDetails() {
+    Map<String, ErrorDetail> found = new TreeMap<>();
+    workers
+        .placed(it -> it.is(FAILED) && !it.detail().isEmpty())
+        .forEach((worker, fate) -> found.put(worker, fate.detail()));
+    return found;
+  }
+
+  boolean hasRoomForDetail() {
+    return details < MOST_FULL_DETAILS;
+  }
+
   boolean hasRoomFor(long more) {
     return more <= MOST_BYTES - bytes;
   }
@@ -450,7 +470,11 @@ public final class Gather extends Generation {
     receipts.put(record.op(), tooLarge ? Status.TOO_LARGE : receipt);
     lastReceipts.put(worker, tooLarge ? Status.TOO_LARGE : receipt);
     Fate fate =
-        new Fate(hasResults && failure.isEmpty() ? record.payload() : Optional.empty(), failure);
+        new Fate(
+            hasResults && failure.isEmpty() ? record.payload() : Optional.empty(),
+            failure,
+            record.detail());
+    details += record.detail().isEmpty() ? 0 : 1;
     if (!open()) {
       late.add(worker);
       if (failure.isEmpty() && !workers.hasSucceeded(worker)) {

@@ -2,6 +2,7 @@ package io.agentsync.internal.syncpoint;
 
 import io.agentsync.internal.syncpoint.SyncRecord.Arrive;
 import io.agentsync.model.ArrivalStatus;
+import io.agentsync.model.ErrorDetail;
 import io.agentsync.model.Moment;
 import io.agentsync.model.WorkerFailure;
 import io.agentsync.model.text.StoredPayload;
@@ -51,8 +52,19 @@ public sealed interface GatherRecord extends SyncRecord {
       Optional<StoredPayload> payload,
       long bytes,
       Optional<WorkerFailure> failure,
-      Moment at)
+      Moment at,
+      ErrorDetail detail)
       implements GatherRecord {
+    public Deliver(
+        String op,
+        String agent,
+        Optional<StoredPayload> payload,
+        long bytes,
+        Optional<WorkerFailure> failure,
+        Moment at) {
+      this(op, agent, payload, bytes, failure, at, ErrorDetail.NONE);
+    }
+
     @Override
     public void applyTo(SyncPoint point) {
       point.gatherOpenedBy(this).ifPresent(gather -> gather.deliver(this));

@@ -1,6 +1,7 @@
 package io.agentsync.internal.syncpoint;
 
 import io.agentsync.model.Delivery;
+import io.agentsync.model.ErrorDetail;
 import io.agentsync.model.GatherStatus;
 import io.agentsync.model.Moment;
 import io.agentsync.model.Names;
@@ -47,7 +48,8 @@ public record GatherSnapshot(
     boolean endedEarly,
     boolean reopened,
     int collectors,
-    Optional<GatherPlan> plan) {
+    Optional<GatherPlan> plan,
+    Map<String, ErrorDetail> errorDetails) {
 
   /** Returns whether a lead with this plan would have to wait (G-3). */
   public boolean isOpenTo(GatherPlan other) {
@@ -71,7 +73,8 @@ public record GatherSnapshot(
         endedEarly,
         reopened,
         collectors,
-        plan);
+        plan,
+        errorDetails);
   }
 
   /** Copies a gather. */
@@ -107,6 +110,7 @@ public record GatherSnapshot(
         gather.endedEarly(),
         gather.reopened(),
         gather.leads.collectors().size(),
-        gather.plan());
+        gather.plan(),
+        gather.errorDetails());
   }
 }

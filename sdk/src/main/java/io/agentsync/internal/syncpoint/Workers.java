@@ -6,6 +6,7 @@ import static io.agentsync.model.WorkerFailure.Kind.LOST;
 import io.agentsync.internal.syncpoint.GatherRecord.Deliver;
 import io.agentsync.internal.syncpoint.GatherRecord.GiveUp;
 import io.agentsync.internal.syncpoint.GatherRecord.Start;
+import io.agentsync.model.ErrorDetail;
 import io.agentsync.model.WorkerFailure;
 import io.agentsync.model.text.StoredPayload;
 import java.util.ArrayList;
@@ -31,13 +32,17 @@ import org.jspecify.annotations.Nullable;
 final class Workers {
 
   /** What became of a worker: a success, perhaps with a result, or a failure of any kind. */
-  record Fate(Optional<StoredPayload> result, Optional<WorkerFailure> failure) {
+  record Fate(Optional<StoredPayload> result, Optional<WorkerFailure> failure, ErrorDetail detail) {
+    Fate(Optional<StoredPayload> result, Optional<WorkerFailure> failure) {
+      this(result, failure, ErrorDetail.NONE);
+    }
+
     boolean is(WorkerFailure.Kind kind) {
       return failure.isPresent() && failure.get().kind() == kind;
     }
 
     Fate withoutResult() {
-      return new Fate(Optional.empty(), failure);
+      return new Fate(Optional.empty(), failure, detail);
     }
   }
 

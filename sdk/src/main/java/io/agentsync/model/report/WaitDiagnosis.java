@@ -1,6 +1,7 @@
 package io.agentsync.model.report;
 
 import io.agentsync.model.Cause;
+import io.agentsync.model.ErrorDetail;
 import io.agentsync.model.Finding;
 import io.agentsync.model.GatherStatus;
 import io.agentsync.model.Participant;
@@ -8,6 +9,7 @@ import io.agentsync.model.Problem;
 import io.agentsync.model.SyncDiagnosis;
 import io.agentsync.model.SyncStatus;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -24,7 +26,18 @@ public record WaitDiagnosis(
     List<Finding> findings,
     List<Finding> unexplained,
     List<Problem> problems,
-    Optional<MissedGeneration> missed) {
+    Optional<MissedGeneration> missed,
+    Map<String, ErrorDetail> errorDetails) {
+  public WaitDiagnosis(
+      WaitStatus point,
+      List<Participant> participants,
+      List<Explanation> explanations,
+      List<Finding> findings,
+      List<Finding> unexplained,
+      List<Problem> problems,
+      Optional<MissedGeneration> missed) {
+    this(point, participants, explanations, findings, unexplained, problems, missed, Map.of());
+  }
 
   public SyncStatus status() {
     return point.status();
@@ -51,10 +64,12 @@ public record WaitDiagnosis(
         findings,
         unexplained,
         problems,
-        missed);
+        missed,
+        errorDetails);
   }
 
   WaitDiagnosis withExplanations(List<Explanation> others) {
-    return new WaitDiagnosis(point, participants, others, findings, unexplained, problems, missed);
+    return new WaitDiagnosis(
+        point, participants, others, findings, unexplained, problems, missed, errorDetails);
   }
 }

@@ -1,5 +1,6 @@
 package io.agentsync.internal.diagnosis.facts;
 
+import io.agentsync.model.ErrorDetail;
 import java.time.Instant;
 import java.util.Optional;
 
@@ -11,4 +12,9 @@ import java.util.Optional;
  * @param crashed whether it failed or was killed, as opposed to being deregistered
  * @param code the exit code of its command, if that was recorded
  */
-public record AgentExit(Instant began, Instant ended, boolean crashed, Optional<Long> code) {}
+public record AgentExit(
+    Instant began, Instant ended, boolean crashed, Optional<Long> code, ErrorDetail detail) {
+  public AgentExit(Instant began, Instant ended, boolean crashed, Optional<Long> code) {
+    this(began, ended, crashed, code, ErrorDetail.NONE);
+  }
+}

@@ -13,6 +13,7 @@ import io.agentsync.internal.syncpoint.SyncStatuses;
 import io.agentsync.model.AgentActivity;
 import io.agentsync.model.AgentInfo;
 import io.agentsync.model.AgentStatus;
+import io.agentsync.model.ErrorDetail;
 import io.agentsync.model.Liveness;
 import io.agentsync.model.Participant;
 import io.agentsync.model.Problem;
@@ -82,6 +83,11 @@ public record Facts(
 
     /** Returns how an agent has ended that is dead, has failed, or is no longer registered. */
     AgentEnd end(String id);
+
+    /** Returns the detail of the failure that was an agent's latest state at a time. */
+    default ErrorDetail errorDetail(String id, Instant at) {
+      return ErrorDetail.NONE;
+    }
 
     /** Returns the work for which an agent was last registered, if that is known. */
     default Optional<Assignment> assignment(String id) {

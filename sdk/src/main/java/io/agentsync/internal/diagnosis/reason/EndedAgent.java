@@ -4,6 +4,7 @@ import io.agentsync.internal.diagnosis.reason.Traits.Repairs;
 import io.agentsync.internal.diagnosis.reason.Traits.Trait;
 import io.agentsync.internal.syncpoint.Gather;
 import io.agentsync.model.CauseKind;
+import io.agentsync.model.ErrorDetail;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -35,7 +36,21 @@ public sealed interface EndedAgent extends Reason {
   }
 
   /** Its command has ended with an exit code other than 0. */
-  record Exited(long code, LastSign sign, Optional<String> leftRunning) implements Death {
+  record Exited(
+      long code,
+      LastSign sign,
+      Optional<String> leftRunning,
+      Optional<String> error,
+      ErrorClue clue)
+      implements Death {
+    public Exited(long code, LastSign sign, Optional<String> leftRunning) {
+      this(code, sign, leftRunning, ErrorDetail.NONE);
+    }
+
+    public Exited(long code, LastSign sign, Optional<String> leftRunning, ErrorDetail detail) {
+      this(code, sign, leftRunning, detail.errorLine(), ErrorClue.of(detail));
+    }
+
     @Override
     public Traits traits() {
       return Traits.of(
@@ -48,7 +63,7 @@ public sealed interface EndedAgent extends Reason {
 
     @Override
     public List<?> key() {
-      return List.of(code, leftRunning);
+      return List.of(code, leftRunning, error);
     }
 
     @Override
@@ -58,8 +73,12 @@ public sealed interface EndedAgent extends Reason {
   }
 
   /** Its process is gone without an exit code, perhaps after reporting an error. */
-  record Died(Optional<String> error, LastSign sign, Optional<String> leftRunning)
+  record Died(Optional<String> error, LastSign sign, Optional<String> leftRunning, ErrorClue clue)
       implements Death {
+    public Died(Optional<String> error, LastSign sign, Optional<String> leftRunning) {
+      this(error, sign, leftRunning, ErrorClue.NONE);
+    }
+
     public static Died silently(LastSign sign) {
       return new Died(Optional.empty(), sign, Optional.empty());
     }
@@ -115,7 +134,11 @@ public sealed interface EndedAgent extends Reason {
   }
 
   /** It has reported an error, thrown an exception, or delivered a failure. */
-  record Failed(Optional<String> error, LastSign sign) implements ReportedError {
+  record Failed(Optional<String> error, LastSign sign, ErrorClue clue) implements ReportedError {
+    public Failed(Optional<String> error, LastSign sign) {
+      this(error, sign, ErrorClue.NONE);
+    }
+
     @Override
     public Traits traits() {
       return Traits.of(
@@ -128,7 +151,7 @@ public sealed interface EndedAgent extends Reason {
 
     @Override
     public List<?> key() {
-      return List.of(error);
+      return List.of(error, clue.frame());
     }
 
     @Override
@@ -313,6 +336,10 @@ public sealed interface EndedAgent extends Reason {
     T visit(DiedWaiting reason);
 
     T visit(AwaitingRetry reason);
+  }
+
+  default ErrorClue clue() {
+    return ErrorClue.NONE;
   }
 
   <T> T accept(Visitor<T> visitor);

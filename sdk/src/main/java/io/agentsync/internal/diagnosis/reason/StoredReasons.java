@@ -126,6 +126,11 @@ public final class StoredReasons {
     return read(facts).reason() instanceof Canceled;
   }
 
+  /** Returns the last action of an agent whose command has failed. */
+  public static String exitAction(int code) {
+    return EXIT_CODE + code;
+  }
+
   /** Reads the exit code that {@code exec} records as the last action of a failed agent. */
   public static Optional<Long> exitCode(String action) {
     return action.startsWith(EXIT_CODE)
@@ -135,9 +140,14 @@ public final class StoredReasons {
 
   /** Reads the reason from the failure that a worker has delivered. */
   public static Reason ofDelivery(String failure) {
+    return ofDelivery(failure, ErrorClue.NONE);
+  }
+
+  /** Like the other form, with what else is known about the error. */
+  public static Reason ofDelivery(String failure, ErrorClue clue) {
     return failure.equals(Gather.NO_ROOM.message())
         ? new ResultTooLarge()
-        : new Failed(Optional.of(failure), LastSign.NONE);
+        : new Failed(Optional.of(failure), LastSign.NONE, clue);
   }
 
   /** Reads the reason from the proof of a worker's loss, for which no evidence was stored. */
@@ -185,12 +195,15 @@ public final class StoredReasons {
 
     @Override
     public CauseFacts visit(Exited it) {
-      return sign(it).with(Fact.EXIT, it.code()).with(Fact.OBSERVED, it.leftRunning());
+      return clue(it)
+          .withError(it.error())
+          .with(Fact.EXIT, it.code())
+          .with(Fact.OBSERVED, it.leftRunning());
     }
 
     @Override
     public CauseFacts visit(Died it) {
-      return sign(it).with(Fact.TEXT, it.error()).with(Fact.OBSERVED, it.leftRunning());
+      return clue(it).withError(it.error()).with(Fact.OBSERVED, it.leftRunning());
     }
 
     @Override
@@ -203,12 +216,12 @@ public final class StoredReasons {
 
     @Override
     public CauseFacts visit(Failed it) {
-      return sign(it).with(Fact.TEXT, it.error());
+      return clue(it).withError(it.error());
     }
 
     @Override
     public CauseFacts visit(PassedOn it) {
-      return sign(it).with(Fact.TEXT, it.error());
+      return clue(it).withError(it.error());
     }
 
     @Override
@@ -431,9 +444,20 @@ public final class StoredReasons {
       return bare;
     }
 
+    private CauseFacts clue(EndedAgent reason) {
+      ErrorClue clue = reason.clue();
+      CauseFacts facts = sign(reason).with(Fact.FRAME, clue.frame());
+      return clue.stderr() == ErrorClue.Stderr.NONE
+          ? facts
+          : facts.with(Fact.STDERR, word(clue.stderr()));
+    }
+
     private CauseFacts sign(Reason reason) {
       LastSign sign = reason.sign();
-      return bare.with(Fact.PROCESS, sign.process())
+      return sign.stall()
+          .map(it -> bare.withDescription(Fact.STALL, it))
+          .orElse(bare)
+          .with(Fact.PROCESS, sign.process())
           .with(Fact.BEGAN, sign.began())
           .with(Fact.SINCE, sign.at())
           .with(Fact.POINT, sign.point())
@@ -543,8 +567,8 @@ public final class StoredReasons {
     private Death death() {
       Optional<String> leftRunning = facts.get(Fact.OBSERVED);
       return number(Fact.EXIT).isPresent()
-          ? new Exited(count(Fact.EXIT), sign(), leftRunning)
-          : new Died(facts.get(Fact.TEXT), sign(), leftRunning);
+          ? new Exited(count(Fact.EXIT), sign(), leftRunning, facts.get(Fact.TEXT), clue())
+          : new Died(facts.get(Fact.TEXT), sign(), leftRunning, clue());
     }
 
     private Reason failure() {
@@ -559,8 +583,14 @@ public final class StoredReasons {
         return new PassedOn(error, sign());
       }
       return error.isPresent() && sign().equals(LastSign.NONE)
-          ? ofDelivery(error.get())
-          : new Failed(error, sign());
+          ? ofDelivery(error.get(), clue())
+          : new Failed(error, sign(), clue());
+    }
+
+    private ErrorClue clue() {
+      return new ErrorClue(
+          facts.get(Fact.FRAME),
+          constant(Fact.STDERR, ErrorClue.Stderr.values()).orElse(ErrorClue.Stderr.NONE));
     }
 
     private Reason late(Timing timing) {
@@ -616,7 +646,8 @@ public final class StoredReasons {
           time(Fact.BEGAN),
           time(Fact.SINCE),
           facts.get(Fact.POINT),
-          facts.get(Fact.ACTION));
+          facts.get(Fact.ACTION),
+          facts.get(Fact.STALL));
     }
 
     private Work work() {

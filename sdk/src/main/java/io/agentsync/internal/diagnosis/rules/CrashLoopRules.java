@@ -46,7 +46,7 @@ final class CrashLoopRules {
     AgentExit last = crashes.get(crashes.size() - 1);
     Death death =
         last.code().isPresent()
-            ? new Exited(last.code().get(), sign(last), Optional.empty())
+            ? new Exited(last.code().get(), sign(last), Optional.empty(), last.detail())
             : Died.silently(sign(last));
     return restart(agent, own, crashes)
         .map(start -> agent.warning(new CrashLoop(crashes.size(), death, Optional.of(start))));

@@ -5,6 +5,7 @@ import io.agentsync.internal.diagnosis.reason.EndedAgent.Died;
 import io.agentsync.internal.diagnosis.reason.EndedAgent.Exited;
 import io.agentsync.internal.diagnosis.reason.EndedAgent.Failed;
 import io.agentsync.internal.diagnosis.reason.EndedAgent.Left;
+import io.agentsync.internal.diagnosis.reason.ErrorClue;
 import io.agentsync.internal.diagnosis.reason.LastSign;
 import io.agentsync.internal.diagnosis.reason.Reason;
 import io.agentsync.internal.diagnosis.reason.StoredReasons;
@@ -12,8 +13,10 @@ import io.agentsync.internal.diagnosis.rules.Sightings.Sighting;
 import io.agentsync.model.AgentActivity;
 import io.agentsync.model.AgentInfo;
 import io.agentsync.model.AgentStatus;
+import io.agentsync.model.ErrorDetail;
 import io.agentsync.model.Liveness;
 import io.agentsync.model.ProcessEvidence;
+import java.time.Instant;
 import java.util.Optional;
 
 /** Rules for an agent that has died, failed or left. */
@@ -37,13 +40,18 @@ final class EndedAgentRules {
             .withStart(info.registeredAt())
             .withTime(end.failed().orElse(info.lastSeen()))
             .withAction(end.action().filter(text -> !error.orElse("").equals(text)));
+    ErrorDetail detail = agent.at().registry().errorDetail(agent.id(), Instant.MAX);
     Optional<Long> code = error.flatMap(StoredReasons::exitCode);
     if (code.isPresent()) {
-      return new Exited(code.get(), sign, leftRunning(agent));
+      return new Exited(
+          code.get(),
+          sign.withStall(LastStall.ofExit(agent, code.get())),
+          leftRunning(agent),
+          detail);
     }
     return info.liveness() == Liveness.DEAD
-        ? new Died(error, sign, leftRunning(agent))
-        : new Failed(error, sign);
+        ? new Died(error, sign, leftRunning(agent), ErrorClue.of(detail))
+        : new Failed(error, sign, ErrorClue.of(detail));
   }
 
   /** Describes the processes that the agent's command left running when it failed. */
@@ -62,7 +70,9 @@ final class EndedAgentRules {
     return agent
         .registered()
         .filter(info -> info.liveness() == Liveness.DEAD)
-        .map(info -> agent.error(Died.silently(LastSign.of(info))));
+        .map(
+            info ->
+                agent.error(Died.silently(LastSign.of(info).withStall(LastStall.ofDeath(agent)))));
   }
 
   /** Applies if an unregistered agent was killed while it was waiting at another sync point. */
@@ -92,6 +102,12 @@ final class EndedAgentRules {
     return end.departed()
         .filter(time -> agent.lastSighting().filter(it -> it.at().isAfter(time)).isEmpty())
         .map(
-            time -> agent.warning(new Left(LastSign.NONE.withTime(time).withAction(end.action()))));
+            time ->
+                agent.warning(
+                    new Left(
+                        LastSign.NONE
+                            .withTime(time)
+                            .withAction(end.action())
+                            .withStall(LastStall.ofDeparture(agent)))));
   }
 }

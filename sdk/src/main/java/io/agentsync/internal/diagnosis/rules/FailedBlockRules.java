@@ -4,6 +4,7 @@ import io.agentsync.internal.diagnosis.facts.Facts.AgentEnd;
 import io.agentsync.internal.diagnosis.reason.EndedAgent.Exited;
 import io.agentsync.internal.diagnosis.reason.EndedAgent.Failed;
 import io.agentsync.internal.diagnosis.reason.EndedAgent.PassedOn;
+import io.agentsync.internal.diagnosis.reason.ErrorClue;
 import io.agentsync.internal.diagnosis.reason.LastSign;
 import io.agentsync.internal.diagnosis.reason.RootCause;
 import io.agentsync.internal.diagnosis.rules.Sightings.Sighting;
@@ -35,7 +36,9 @@ public final class FailedBlockRules {
     LastSign sign = LastSign.seen(Optional.of(at), failure.passedOn()).withAction(action);
     Optional<String> error = Optional.of(failure.error());
     return RootCause.of(
-        failure.passedOn().isPresent() ? new PassedOn(error, sign) : new Failed(error, sign),
+        failure.passedOn().isPresent()
+            ? new PassedOn(error, sign)
+            : new Failed(error, sign, ErrorClue.of(failure.detail())),
         Set.of(agent));
   }
 

@@ -1,6 +1,7 @@
 package io.agentsync.internal.diagnosis.rules;
 
 import io.agentsync.internal.diagnosis.reason.EndedAgent.ArrivedFailed;
+import io.agentsync.internal.diagnosis.reason.ErrorClue;
 import io.agentsync.internal.diagnosis.reason.LastSign;
 import io.agentsync.internal.diagnosis.reason.Reason;
 import io.agentsync.internal.diagnosis.reason.RootCause;
@@ -17,6 +18,7 @@ import io.agentsync.internal.syncpoint.GatherSnapshot;
 import io.agentsync.internal.syncpoint.Generation;
 import io.agentsync.internal.syncpoint.SyncRecord.Arrive;
 import io.agentsync.model.ArrivalStatus;
+import io.agentsync.model.ErrorDetail;
 import io.agentsync.model.GatherStatus;
 import io.agentsync.model.SyncOutcome;
 import io.agentsync.model.SyncStatus;
@@ -141,7 +143,8 @@ public final class JournalCauses {
     RootCause root = evidence(gather, worker).orElse(null);
     boolean reported = failure.exitCode().isEmpty() && failure.exception().isEmpty();
     if (root == null || reported || root.agents().isEmpty() || root.agents().contains(worker)) {
-      return RootCause.of(StoredReasons.ofDelivery(failure.message()), Set.of(worker));
+      ErrorClue clue = ErrorClue.of(gather.errorDetails().getOrDefault(worker, ErrorDetail.NONE));
+      return RootCause.of(StoredReasons.ofDelivery(failure.message(), clue), Set.of(worker));
     }
     GatherStatus status = gather.status();
     return status.leads().isEmpty()

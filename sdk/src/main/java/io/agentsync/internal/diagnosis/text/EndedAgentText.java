@@ -14,13 +14,18 @@ import io.agentsync.internal.diagnosis.reason.EndedAgent.Left;
 import io.agentsync.internal.diagnosis.reason.EndedAgent.PassedOn;
 import io.agentsync.internal.diagnosis.reason.EndedAgent.ReportedError;
 import io.agentsync.internal.diagnosis.reason.EndedAgent.ResultTooLarge;
+import io.agentsync.internal.diagnosis.reason.ErrorClue;
 import io.agentsync.internal.diagnosis.reason.LastSign;
+import io.agentsync.internal.syncpoint.CauseFacts;
 import io.agentsync.model.text.Phrases;
 import java.time.Instant;
 import java.util.Optional;
 
 /** Words the reasons of an {@link EndedAgent}. */
 public record EndedAgentText(CauseText text) implements EndedAgent.Visitor<Wording> {
+
+  /** Introduces an error line that need not be the reason for the end of the command. */
+  public static final String PRINTED = "; standard error: ";
 
   public static final String DELIVER_A_PATH =
       "have the workers deliver a path or URL instead of the data";
@@ -38,7 +43,7 @@ public record EndedAgentText(CauseText text) implements EndedAgent.Visitor<Wordi
   @Override
   public Wording visit(CrashLoop reason) {
     return new Wording(
-        text.headline(keeps() + " crashing"),
+        text.headline(keeps() + " crashing" + printed(reason.last())),
         "%s %s %d times during this wait; its last process%s%s"
             .formatted(
                 text.first(),
@@ -53,22 +58,22 @@ public record EndedAgentText(CauseText text) implements EndedAgent.Visitor<Wordi
 
   @Override
   public Wording visit(Failed reason) {
-    return failed(reason, "an error", fixTheError());
+    return failed(reason, "failed", fixTheError());
   }
 
   @Override
   public Wording visit(PassedOn reason) {
-    return failed(reason, "an error", fixTheError());
+    return failed(reason, "failed", fixTheError());
   }
 
   @Override
   public Wording visit(ArrivedFailed reason) {
-    return failed(reason, "status FAILED", fixTheError());
+    return failed(reason, "reported status FAILED", fixTheError());
   }
 
   @Override
   public Wording visit(ResultTooLarge reason) {
-    return failed(reason, "an error", "To stay within the limit, " + DELIVER_A_PATH);
+    return failed(reason, "failed", "To stay within the limit, " + DELIVER_A_PATH);
   }
 
   @Override
@@ -129,7 +134,9 @@ public record EndedAgentText(CauseText text) implements EndedAgent.Visitor<Wordi
 
   private Wording died(Death death) {
     String advice = "Restart " + text.agents();
-    if (isTooLateToRestart()) {
+    if (!printed(death).isEmpty() && death.leftRunning().isEmpty()) {
+      advice = fixTheError();
+    } else if (isTooLateToRestart()) {
       advice =
           "Check the log of %s to find out why %s died"
               .formatted(text.agents(), text.agree("it", "they"));
@@ -140,13 +147,43 @@ public record EndedAgentText(CauseText text) implements EndedAgent.Visitor<Wordi
     } else if (mayLackMemory(death)) {
       advice += " and check whether %s ran out of memory".formatted(text.agree("it", "they"));
     }
-    return new Wording(text.headline("died"), text.process() + death(death, false), advice);
+    return new Wording(
+        text.headline("died" + printed(death)),
+        text.process() + death(death, false),
+        advice + keepStderr(death));
+  }
+
+  /** Returns a command's error line for the headline, unless a signal has ended the command. */
+  private static String printed(Death death) {
+    return death instanceof Exited exited && ExitCodes.signal(exited.code()).isEmpty()
+        ? error(" (%s)", exited.error())
+        : "";
+  }
+
+  private static String error(String words, Optional<String> error) {
+    return error
+        .filter(it -> !it.isEmpty())
+        .map(it -> words.replace("%s", CauseFacts.error(it)))
+        .orElse("");
+  }
+
+  private String clue(EndedAgent reason) {
+    return text.say("; thrown at %s", reason.clue().frame())
+        + (reason.clue().stderr() == ErrorClue.Stderr.KEPT
+            ? "; diagnose shows the end of its standard error"
+            : "");
+  }
+
+  private static String keepStderr(EndedAgent reason) {
+    return reason.clue().stderr() == ErrorClue.Stderr.NOT_KEPT
+        ? " (use `exec --keep-stderr` to see the command's error here)"
+        : "";
   }
 
   /** Returns what follows "the process". */
   private String death(Death death, boolean restarted) {
     String end = death instanceof Exited exited ? exit(exited) : vanished((Died) death, restarted);
-    return end + text.lastAction() + text.say("; %s", death.leftRunning());
+    return end + text.lastAction() + text.say("; %s", death.leftRunning()) + clue(death);
   }
 
   private String exit(Exited exited) {
@@ -158,7 +195,8 @@ public record EndedAgentText(CauseText text) implements EndedAgent.Visitor<Wordi
         + exited.code()
         + text.say(" (%s)", ExitCodes.signal(exited.code()))
         + (when.isEmpty() ? "" : "," + when)
-        + text.say(", after running for %s", uptime);
+        + text.say(", after running for %s", uptime)
+        + (printed(exited).isEmpty() ? text.say(PRINTED + "%s", exited.error()) : "");
   }
 
   private String vanished(Died died, boolean restarted) {
@@ -167,7 +205,7 @@ public record EndedAgentText(CauseText text) implements EndedAgent.Visitor<Wordi
             ? "; last seen" + text.say(" at %s", died.sign().point()) + text.lastSeen()
             : "";
     return (restarted ? " ended without recording an exit code" : " is no longer running" + seen)
-        + text.say("; error: %s", died.error());
+        + error("; error: %s", died.error());
   }
 
   private static boolean mayLackMemory(Death death) {
@@ -175,18 +213,29 @@ public record EndedAgentText(CauseText text) implements EndedAgent.Visitor<Wordi
   }
 
   private Wording failed(ReportedError reason, String what, String advice) {
-    // Without details of the first agent, there is no need to name it again.
-    String who = reason.sign().equals(LastSign.NONE) ? text.agree("it", "each") : text.first();
+    String circumstances =
+        text.say(" at %s", reason.sign().point())
+            + text.when(reason.sign().at())
+            + text.lastAction();
+    String evidence;
+    if (!circumstances.isEmpty() || reason instanceof ArrivedFailed) {
+      evidence = text.first() + " " + what + circumstances + clue(reason);
+    } else if (reason.clue().frame().isPresent()) {
+      evidence = text.say("thrown at %s", reason.clue().frame());
+    } else if (reason.clue().stderr() == ErrorClue.Stderr.KEPT) {
+      evidence =
+          "diagnose shows the end of %s standard error".formatted(text.agree("its", "their"));
+    } else {
+      evidence =
+          text.agree("it", "they") + (text.inGather() ? " delivered no result" : " did not arrive");
+    }
+    // The payload of an arrival is stored as an ordinary fact.
+    String error =
+        reason instanceof ArrivedFailed
+            ? text.say(" (%s)", reason.error())
+            : error(" (%s)", reason.error());
     return new Wording(
-        text.headline(text.have() + " failed" + text.say(" (%s)", reason.error())),
-        "%s reported %s%s%s%s"
-            .formatted(
-                who,
-                what,
-                text.say(" at %s", reason.sign().point()),
-                text.when(reason.sign().at()),
-                text.lastAction()),
-        advice);
+        text.headline(text.have() + " failed" + error), evidence, advice + keepStderr(reason));
   }
 
   private String fixTheError() {

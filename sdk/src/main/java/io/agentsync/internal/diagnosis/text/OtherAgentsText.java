@@ -85,7 +85,10 @@ public final class OtherAgentsText {
       return inBrief(it.last()).map(last -> last + "; " + it.crashes() + " crashes");
     } else if (reason instanceof Exited it) {
       return Optional.of(
-          "exit code " + it.code() + ExitCodes.signal(it.code()).map(", "::concat).orElse(""));
+          "exit code "
+              + it.code()
+              + ExitCodes.signal(it.code()).map(", "::concat).orElse("")
+              + error(it.error()));
     } else if (reason instanceof Died it) {
       return Optional.of("died" + error(it.error()));
     } else if (reason instanceof ReportedError it) {

@@ -33,9 +33,12 @@ import io.agentsync.journal.JournalStore.Session;
 import io.agentsync.model.AgentConflictException;
 import io.agentsync.model.AgentStatus;
 import io.agentsync.model.AgentSyncException;
+import io.agentsync.model.ErrorDetail;
 import io.agentsync.model.Moment;
 import io.agentsync.model.Proposal;
 import io.agentsync.model.TimeSource;
+import io.agentsync.model.text.FreeText;
+import io.agentsync.model.text.Throwables;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -204,7 +207,11 @@ public final class RegisteredAgents {
     try {
       started = command.start();
     } catch (IOException e) {
-      deregister(agent);
+      Optional<String> run = profile.assignment().flatMap(Assignment::run).or(agent.space()::run);
+      deregister(
+          agent,
+          Optional.of(
+              new AgentFailure(FreeText.action(Throwables.describe(e)), run, Optional.empty())));
       throw e;
     }
     try {
@@ -389,6 +396,19 @@ public final class RegisteredAgents {
   }
 
   /** Returns the registration before the update, or empty if there is none. */
+  /** Sets the status ERROR, and returns whether the agent is registered. */
+  public boolean fail(JournalName agent, String error, ErrorDetail detail) {
+    return update(agent, UpdateAgent.failed(error, detail)).isPresent();
+  }
+
+  /** Does the same, unless another process has taken the agent over. */
+  public void failIfHeld(JournalName agent, String error, ErrorDetail detail) {
+    moveToPresentSession();
+    run(agent, UpdateAgent.failed(error, detail).ifHeldBy(session.id()));
+    sampled.reported(agent);
+    arrivals.beginStep(agent, false);
+  }
+
   private Optional<Registration> update(JournalName agent, UpdateAgent update) {
     moveToPresentSession();
     Optional<Registration> updated = run(agent, update);
@@ -432,9 +452,13 @@ public final class RegisteredAgents {
 
   /** Ends the registration of an agent, also of another session; returns whether there was one. */
   public boolean deregister(JournalName agent) {
+    return deregister(agent, Optional.empty());
+  }
+
+  private boolean deregister(JournalName agent, Optional<AgentFailure> failure) {
     moveToPresentSession();
     arrivals.forget(agent);
-    Optional<Registration> ended = run(agent, UpdateAgent.deregister());
+    Optional<Registration> ended = run(agent, UpdateAgent.deregister(failure));
     if (ended.filter(this::isMine).isPresent()) {
       release(agent);
     } else {

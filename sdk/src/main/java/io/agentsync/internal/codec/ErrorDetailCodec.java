@@ -1,0 +1,35 @@
+package io.agentsync.internal.codec;
+
+import io.agentsync.model.ErrorDetail;
+import java.util.Map;
+
+/** Converts the field {@code detail}, which accompanies a failure. */
+final class ErrorDetailCodec {
+  private ErrorDetailCodec() {}
+
+  /** Earlier versions ignore this field, so an invalid value must not invalidate the record. */
+  static ErrorDetail read(FieldReader parent) throws DamagedRecordException {
+    if (!(parent.find("detail") instanceof Map<?, ?> fields)) {
+      return ErrorDetail.NONE;
+    }
+    FieldReader in = FieldReader.of(fields);
+    try {
+      return ErrorDetail.stored(
+          in.optionalText("errorLine").orElse(""),
+          in.optionalText("stderr").orElse(""),
+          in.optionalFlag("stderrNotKept"),
+          in.optionalText("rootException").orElse(""),
+          in.textsInOrder("frames"));
+    } catch (DamagedRecordException e) {
+      return ErrorDetail.NONE;
+    }
+  }
+
+  static void write(FieldWriter out, ErrorDetail it) {
+    if (!it.isEmpty()) {
+      out.begin("detail").put("errorLine", it.errorLine()).put("stderr", it.stderr());
+      out.putIfTrue("stderrNotKept", it.stderrNotKept()).put("rootException", it.rootException());
+      out.putIfAny("frames", it.frames()).end();
+    }
+  }
+}
