@@ -7,16 +7,16 @@ _sync_diag_options() {
     arrive) echo "--after --agent --at-least --color --help --job --json --no-input --outfile --output --payload --quiet --round --run --status --store --timeout --verbose --version --with" ;;
     cancel) echo "--color --dry-run --help --job --json --no-input --outfile --output --quiet --reason --run --store --verbose --version" ;;
     cleanup) echo "--color --dry-run --help --history-older-than --job --json --no-input --older-than --outfile --output --quiet --run --stale-agents --state --store --uncollected-older-than --verbose --version" ;;
-    deliver) echo "--agent --color --fail --help --job --json --no-input --outfile --output --payload --quiet --run --store --verbose --version" ;;
+    deliver) echo "--agent --color --fail --help --job --json --no-input --outfile --output --payload --quiet --run --store --text-file --verbose --version" ;;
     deregister) echo "--color --help --job --json --no-input --outfile --output --quiet --run --store --verbose --version" ;;
     diagnose) echo "--all --color --fix --help --job --json --no-input --outfile --output --quiet --run --store --verbose --version --yes" ;;
     doctor) echo "--color --help --job --json --no-input --outfile --output --quiet --run --sql --store --strict --verbose --version" ;;
     excuse) echo "--color --dry-run --help --job --json --no-input --outfile --output --quiet --reason --run --store --verbose --version" ;;
-    exec) echo "--color --deliver-to --help --job --json --kill-after --no-input --outfile --output --payload --quiet --role --run --stop-when-ended --store --verbose --version" ;;
+    exec) echo "--color --deliver-to --help --job --json --keep-stderr --kill-after --no-input --no-keep-stderr --outfile --output --payload --quiet --role --run --stdout --stop-when-ended --store --text-file --verbose --version" ;;
     explain) echo "--color --help --job --json --no-input --outfile --output --quiet --run --store --verbose --version" ;;
     extend) echo "--color --dry-run --help --job --json --no-input --outfile --output --quiet --reason --run --store --verbose --version" ;;
     force) echo "--color --dry-run --help --job --json --no-input --outfile --output --quiet --reason --run --store --verbose --version" ;;
-    gather) echo "--agent --at-least --color --expect --fail-fast --from --help --job --json --loss-grace --no-input --outfile --output --quiet --quorum --retry-grace --run --store --timeout --verbose --version" ;;
+    gather) echo "--agent --at-least --color --expect --fail-fast --from --help --job --json --loss-grace --no-input --outfile --output --quiet --quorum --results-dir --retry-grace --run --store --timeout --verbose --version" ;;
     heartbeat) echo "--color --help --job --json --no-input --outfile --output --quiet --run --store --verbose --version" ;;
     help) echo "--all --color --help --job --json --no-input --outfile --output --quiet --run --store --verbose --version" ;;
     list) echo "--agent --color --help --job --json --limit --no-input --outfile --output --quiet --run --sort --state --store --verbose --version" ;;
@@ -29,7 +29,7 @@ _sync_diag_options() {
     stats) echo "--changes --check --color --fail-after --help --job --json --no-input --outfile --output --quiet --run --store --verbose --version --warn-after" ;;
     status) echo "--action --color --expect --help --job --json --no-input --outfile --output --quiet --run --store --verbose --version" ;;
     sync) echo "--agent --at-least --color --fail-fast --help --job --json --loss-grace --no-input --outfile --output --payload --quiet --quorum --round --run --status --store --timeout --verbose --version --with" ;;
-    wait) echo "--color --help --job --json --no-input --outfile --output --quiet --run --store --timeout --verbose --version" ;;
+    wait) echo "--color --help --job --json --no-input --outfile --output --quiet --results-dir --run --store --timeout --verbose --version" ;;
     withdraw) echo "--agent --color --help --job --json --no-input --outfile --output --quiet --run --store --verbose --version" ;;
     *) echo "--color --help --job --json --no-input --outfile --output --quiet --run --store --verbose --version" ;;
   esac
@@ -64,6 +64,7 @@ _sync_diag_values() {
     --payload) echo "?" ;;
     --quorum) echo "?" ;;
     --reason) echo "?" ;;
+    --results-dir) echo "?" ;;
     --retry-grace) echo "?" ;;
     --role) echo "?" ;;
     --round) echo "?" ;;
@@ -74,6 +75,7 @@ _sync_diag_values() {
     --state) echo "COMPLETED ERROR READY SYNCING" ;;
     --status) echo "ABSTAIN ACTIVE ERROR FAILED INACTIVE OK SYNCING UNKNOWN" ;;
     --store) echo "?" ;;
+    --text-file) echo "?" ;;
     --timeout) echo "?" ;;
     --uncollected-older-than) echo "?" ;;
     --warn-after) echo "?" ;;
@@ -136,10 +138,13 @@ _sync_diag() {
   esac
   local values
   values=$(_sync_diag_values "$prev")
-  if [[ $prev == --store ]]; then
+  if [[ $prev == --store || $prev == --results-dir ]]; then
     # Bash quotes the names of directories only if it completes them itself.
     COMPREPLY=()
     compopt -o dirnames 2>/dev/null
+  elif [[ $prev == --text-file ]]; then
+    COMPREPLY=()
+    compopt -o default 2>/dev/null
   elif [[ $values == "?" ]]; then
     COMPREPLY=()
   elif [[ -n $values ]]; then

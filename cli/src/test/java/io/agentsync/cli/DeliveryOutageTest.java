@@ -91,6 +91,19 @@ class DeliveryOutageTest {
   }
 
   @Test
+  void printedTextCanBeDeliveredAfterAnOutage() throws Exception {
+    // The text fits within the limit, but not as JSON, where each quote is escaped.
+    String text = "\"".repeat(50_000);
+    Files.writeString(directory.resolve("text"), text);
+    startAndAwaitRetries("exec w --deliver-to g --stdout -- cat text", 64);
+    worker.toHandle().destroy();
+    String advice = awaitLineWith("run: sync-diag ").split("run: sync-diag ", 2)[1];
+    worker.waitFor();
+    Tool.in(Map.of()).run(advice.replace("'", "").split(" ", -1));
+    assertThat(gathered()).isEqualTo(text);
+  }
+
+  @Test
   void attemptsThatCannotOpenASessionLeaveNoFiles() throws Exception {
     Tool.on(directory.resolve("store")).run("deliver", "other", "--agent", "w");
     startAndAwaitRetries(DELIVER, 0);

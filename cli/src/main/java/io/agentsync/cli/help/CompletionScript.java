@@ -86,10 +86,13 @@ public final class CompletionScript {
         esac
         local values
         values=$(_sync_diag_values "$prev")
-        if [[ $prev == --store ]]; then
+        if [[ $prev == --store || $prev == --results-dir ]]; then
           # Bash quotes the names of directories only if it completes them itself.
           COMPREPLY=()
           compopt -o dirnames 2>/dev/null
+        elif [[ $prev == --text-file ]]; then
+          COMPREPLY=()
+          compopt -o default 2>/dev/null
         elif [[ $values == "?" ]]; then
           COMPREPLY=()
         elif [[ -n $values ]]; then

@@ -8,6 +8,7 @@ import io.agentsync.cli.text.TimeText;
 import io.agentsync.cli.text.Tone;
 import io.agentsync.model.Cause;
 import io.agentsync.model.CauseKind;
+import io.agentsync.model.ErrorDetail;
 import io.agentsync.model.GatherStatus;
 import io.agentsync.model.Gathered;
 import io.agentsync.model.SyncOutcome;
@@ -32,7 +33,12 @@ import java.util.TreeMap;
  *     results
  */
 public record GatherReport(
-    SyncReport outcome, GatherStatus status, List<String> warnings, Instant now, ResultView view)
+    SyncReport outcome,
+    GatherStatus status,
+    List<String> warnings,
+    Instant now,
+    Map<String, ErrorDetail> details,
+    ResultView view)
     implements Report {
 
   // These keep the table readable with hundreds of workers. The other formats are complete.
@@ -40,14 +46,14 @@ public record GatherReport(
   private static final int MOST_REASONS = 10;
   private static final int LONGEST_REASON = 1_000;
 
-  /** Creates a report that shows the results whole. */
+  /** Creates a report without error details, which shows the results whole. */
   public GatherReport(SyncReport outcome, GatherStatus status, List<String> warnings, Instant now) {
-    this(outcome, status, warnings, now, new ResultView.Whole());
+    this(outcome, status, warnings, now, Map.of(), new ResultView.Whole());
   }
 
   /** Returns the same report with another view of the results. */
   public GatherReport showing(ResultView other) {
-    return new GatherReport(outcome, status, warnings, now, other);
+    return new GatherReport(outcome, status, warnings, now, details, other);
   }
 
   /** Reports the outcome that a lead has received or, without one, that a user waited for. */
@@ -57,7 +63,9 @@ public record GatherReport(
         SyncReport.of(store, scope, lead, gathered.result()),
         gathered.status(),
         gathered.warnings(),
-        now);
+        now,
+        gathered.errorDetails(),
+        new ResultView.Whole());
   }
 
   @Override
@@ -196,6 +204,7 @@ public record GatherReport(
     return outcome
         .outcomeFields()
         .all(GatherFields.outcome(outcome.payloads(), status.failures(), status))
+        .all(ErrorDetails.json(details))
         .put("warnings", warnings)
         .all(jobFields());
   }
@@ -221,6 +230,7 @@ public record GatherReport(
         .put("reason", outcome.reason())
         .put("cause", outcome.cause().map(CauseLines::json))
         .all(GatherFields.workers(status.failures(), status))
+        .all(ErrorDetails.json(details))
         .put("warnings", warnings)
         .all(jobFields());
   }

@@ -26,11 +26,6 @@ final class ErrorLine {
   /** The exit codes of {@code timeout}, SIGHUP, SIGINT and SIGTERM. */
   private static final Set<Integer> STOPPED = Set.of(124, 129, 130, 143);
 
-  /** Git exits with 128, and ssh with 255, but the codes in this range come from signals. */
-  private static final int FIRST_SIGNAL = 129;
-
-  private static final int LAST_SIGNAL = 159;
-
   private static final Pattern ERROR =
       Pattern.compile(
           "\\b(?:ERROR|FATAL|CRITICAL|SEVERE)\\b|(?i:\\b(?:error|fatal)(?:\\[\\w++\\])?\"?:|level\\W{1,4}(?:error|fatal))|^curl: \\(\\d++\\)|\\(\\w+Error\\)$"
@@ -51,7 +46,8 @@ final class ErrorLine {
   /** Lines that say nothing, and the output of {@code set -x}. */
   private static final Pattern NOISE =
       Pattern.compile(
-          "^\\P{L}*+$|^Node\\.js v\\d|^\\(Use `node |^\\++ |^Try '.*--help|^note: |^stack backtrace:|^(?:Terminated|Killed)$");
+          "^\\P{L}*+$|^Node\\.js v\\d|^\\(Use `node |^\\++ |^Try '.*--help|^note: |^During task with name|^For troubleshooting|"
+              + "^stack backtrace:|^(?:Terminated|Killed)$");
 
   /** What a launcher says about the failure of its child, which has printed the real error. */
   private static final Pattern ECHO =
@@ -96,10 +92,18 @@ final class ErrorLine {
     if (STOPPED.contains(exitCode)) {
       return error.filter(any -> errorIsCertain && linesAfterError == 0);
     }
-    if (exitCode >= FIRST_SIGNAL && exitCode <= LAST_SIGNAL) {
+    if (ExecWorker.isSignal(exitCode)) {
       return error.filter(any -> errorIsCertain);
     }
-    return exitCode == 0 ? error : error.or(() -> lastLine);
+    return exitCode == 0 ? error : error.map(this::withLastLine).or(() -> lastLine);
+  }
+
+  /** The command may have handled the error, and then failed with a plain message. */
+  private String withLastLine(String message) {
+    return lastLine
+        .filter(any -> linesAfterError > 0)
+        .map(last -> "%s (last line: %s)".formatted(message, last))
+        .orElse(message);
   }
 
   private void scan() {
@@ -122,7 +126,11 @@ final class ErrorLine {
   /** Reads a line outside a stack trace, and returns the index of the next one. */
   private int readLine(int index) {
     String line = lines.get(index);
-    if (NOISE.matcher(line).find() || isBinary(line) || IGNORED.matcher(line).lookingAt()) {
+    if (isBinary(line)) {
+      lastLine = Optional.empty();
+      return index + 1;
+    }
+    if (NOISE.matcher(line).find() || IGNORED.matcher(line).lookingAt()) {
       return index + 1;
     }
     if (PrintedError.isIndented(line) && !ERROR.matcher(line.strip()).lookingAt()) {

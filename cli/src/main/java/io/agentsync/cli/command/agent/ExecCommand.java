@@ -49,6 +49,9 @@ import picocli.CommandLine.Spec;
         that the agents that wait for it can report that. To turn this off, set
         AGENT_SYNC_SAMPLING=off.
 
+        Standard error is passed on unchanged. With --keep-stderr, the other agents also get the
+        error line of a command that fails, and `diagnose` shows its last lines.
+
         The command receives $$AGENT_SYNC_AGENT, $$AGENT_SYNC_STORE and any $$AGENT_SYNC_JOB or
         $$AGENT_SYNC_RUN, so it can call `sync` without naming the agent or the store.
 
@@ -159,26 +162,33 @@ public final class ExecCommand extends Subcommand<Integer> {
     checkResultOptions();
     gatherId.ifPresent(id -> Names.require("gather ID", id));
     checkJobOptions();
+    boolean keepsStderr = keepsStderr();
     CompletableFuture<Process> started = new CompletableFuture<>();
     try (CommandResult result = result();
+        ExecStderr stderr = new ExecStderr(call);
         AgentSynchronizer synchronizer = call.openOrCreate();
         SignalHandlers unused = SignalHandlers.forwardingTo(started)) {
       SynchronizedAgentRegistry registry = synchronizer.registry();
       Optional<ExecWorker> worker =
-          gatherId.map(id -> new ExecWorker(call, synchronizer, id, agent, result));
+          gatherId.map(id -> new ExecWorker(call, synchronizer, id, agent, result, stderr));
       Optional<ExecJob> job =
           call.scope()
               .job()
               .map(any -> new ExecJob(call, synchronizer, agent, killAfter.orElse(KILL_AFTER)));
       ProcessBuilder builder = builder();
       job.ifPresent(it -> it.prepare(builder));
+      if (keepsStderr) {
+        stderr.attachTo(builder);
+      }
       Process process =
           worker.isPresent()
               ? worker.get().start(role, builder)
               : registry.startAgent(agent, role, builder);
       started.complete(process);
+      stderr.commandStarted();
       Optional<AgentInfo> first = registration(registry);
       Optional<Stop> stop = await(process, job, () -> sendHeartbeat(registry, first));
+      stderr.commandEnded(stop.isPresent() || ExecWorker.isSignal(process.exitValue()));
       result.commandEnded();
       if (stop.isPresent()) {
         ExitCode stored =
@@ -188,7 +198,7 @@ public final class ExecCommand extends Subcommand<Integer> {
       }
       // The delivery comes first, so that a lead never finds the worker gone without it.
       int code = worker.map(it -> it.deliver(process.exitValue())).orElse(process.exitValue());
-      recordEnd(registry, first, info -> recordExit(registry, info, process));
+      recordEnd(registry, first, info -> recordExit(registry, info, process, stderr));
       if (process.exitValue() == NOT_FOUND) {
         explainShellSyntax();
       }
@@ -197,6 +207,17 @@ public final class ExecCommand extends Subcommand<Integer> {
       call.printError("cannot start the command: " + e.getMessage());
       return CANNOT_RUN;
     }
+  }
+
+  /** Someone may be working with a command in a terminal, and a pipe would change its behavior. */
+  private boolean keepsStderr() {
+    if (keepStderr && noKeepStderr) {
+      throw CommandException.usage(
+          "--keep-stderr conflicts with --no-keep-stderr; use only one of them");
+    }
+    boolean byDefault =
+        call.scope().isJob() && (gatherId.isPresent() || !call.console().errIsTerminal());
+    return keepStderr || (byDefault && !noKeepStderr);
   }
 
   private void checkJobOptions() {
@@ -305,10 +326,11 @@ public final class ExecCommand extends Subcommand<Integer> {
     }
   }
 
-  private void recordExit(SynchronizedAgentRegistry registry, AgentInfo info, Process process) {
+  private void recordExit(
+      SynchronizedAgentRegistry registry, AgentInfo info, Process process, ExecStderr stderr) {
     int code = process.exitValue();
     if (code != 0 && info.status() != AgentStatus.ERROR) {
-      registry.updateAgentStatus(agent, AgentStatus.ERROR, "exit code " + code);
+      registry.recordExit(agent, code, stderr.detail(code));
     }
     if (!registry.handOver(process) && code == 0) {
       registry.deregisterAgent(agent);

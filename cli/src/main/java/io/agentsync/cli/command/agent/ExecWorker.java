@@ -36,6 +36,7 @@ final class ExecWorker {
   private final String id;
   private final String agent;
   private final CommandResult result;
+  private final ExecStderr stderr;
   private final Courier courier;
   private Optional<SignalHandlers> signals = Optional.empty();
   private boolean startedLate;
@@ -45,13 +46,15 @@ final class ExecWorker {
       AgentSynchronizer synchronizer,
       String id,
       String agent,
-      CommandResult result) {
+      CommandResult result,
+      ExecStderr stderr) {
     this.call = call;
     this.synchronizer = synchronizer;
     this.gathers = synchronizer.gathers();
     this.id = id;
     this.agent = agent;
     this.result = result;
+    this.stderr = stderr;
     this.courier = synchronizer.admin().courier(id, agent, call::printError);
   }
 
@@ -170,7 +173,8 @@ final class ExecWorker {
   private String redelivery(int exitCode) {
     Redelivery again = new Redelivery(call, id, agent);
     if (exitCode != 0) {
-      return again.ofFailure(describe(exitCode));
+      return again.ofFailure(
+          describe(exitCode) + stderr.detail(exitCode).errorLine().map(": "::concat).orElse(""));
     }
     try {
       result.read();
@@ -192,7 +196,8 @@ final class ExecWorker {
   private ExitCode handIn(int exitCode) {
     if (exitCode != 0) {
       return judge(
-          courier.fail(WorkerFailure.exited(exitCode, describe(exitCode))), JobReceipt::reason);
+          courier.fail(WorkerFailure.exited(exitCode, describe(exitCode)), stderr.detail(exitCode)),
+          JobReceipt::reason);
     }
     try {
       Delivery delivery = courier.deliver(result.read().orElse(null));
@@ -203,7 +208,7 @@ final class ExecWorker {
     } catch (CommandException | InvalidRequestException e) {
       String reason = NO_RESULT + e.getMessage();
       call.printError(agent + " " + reason);
-      judge(courier.fail(WorkerFailure.exited(0, reason)), JobReceipt::reason);
+      judge(courier.fail(WorkerFailure.exited(0, reason), stderr.detail(0)), JobReceipt::reason);
       return ExitCode.FINDINGS;
     }
   }
@@ -221,6 +226,10 @@ final class ExecWorker {
     return DeliverCommand.codeOf(delivery);
   }
 
+  static boolean isSignal(int exitCode) {
+    return exitCode > SIGNAL_BASE && exitCode <= SIGNAL_BASE + LAST_SIGNAL;
+  }
+
   private static String describe(int exitCode) {
     int signal = exitCode - SIGNAL_BASE;
     return "exited with code "
@@ -231,8 +240,7 @@ final class ExecWorker {
           case 130 -> " (killed by SIGINT)";
           case 137 -> " (killed by SIGKILL, possibly for lack of memory)";
           case 143 -> " (killed by SIGTERM)";
-          default ->
-              signal > 0 && signal <= LAST_SIGNAL ? " (killed by signal " + signal + ")" : "";
+          default -> isSignal(exitCode) ? " (killed by signal " + signal + ")" : "";
         };
   }
 

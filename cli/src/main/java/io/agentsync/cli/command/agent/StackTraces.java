@@ -20,7 +20,7 @@ final class StackTraces {
   private static final Pattern PYTHON_EXCEPTION = Pattern.compile("[A-Za-z_][\\w.<>]*+(?::|$)");
   private static final Pattern THROWN =
       Pattern.compile(
-          "(?:Exception in thread \"[^\"]*+\" |Uncaught )?(\\[?[\\w.$]*(?:Error|Exception)\\w*+(?: \\[\\w++\\])?(?::.*)?)");
+          "(?:Exception in thread \"[^\"]*+\" |Uncaught )?\\[?[\\w.$]*+(?<=Error|Exception)(?: \\[\\w++\\])?(?::.*)?");
   private static final Pattern THREAD = Pattern.compile("^Exception in thread \"[^\"]*+\" ");
   private static final Pattern FRAME = Pattern.compile("\\s++at \\S");
   private static final Pattern CAUSE =

@@ -1,0 +1,77 @@
+package io.agentsync.cli.command.agent;
+
+import io.agentsync.cli.invocation.Invocation;
+import io.agentsync.model.ErrorDetail;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Optional;
+
+/** Learns the error of the command of {@code exec} from its standard error. */
+final class ExecStderr implements AutoCloseable {
+
+  private static final Duration OTHER_WRITERS = Duration.ofMillis(500);
+  private static final Duration AFTER_A_STOP = Duration.ofSeconds(2);
+  private static final Duration FOREVER = Duration.ofDays(3650);
+
+  private final Invocation call;
+  private final StderrTail tail = new StderrTail();
+  private Optional<OutputRelay> relay = Optional.empty();
+  private Optional<ErrorDetail> detail = Optional.empty();
+  private Duration waitForReader = AFTER_A_STOP;
+
+  ExecStderr(Invocation call) {
+    this.call = call;
+  }
+
+  /** Takes over the standard error of a command that is about to start, if that is possible. */
+  void attachTo(ProcessBuilder command) {
+    try {
+      relay = Optional.of(OutputRelay.ofStderr(call, command, tail::append));
+    } catch (IOException e) {
+      call.printError(
+          "warning: the command's standard error will not be kept: %s, or use --no-keep-stderr"
+              .formatted(e.getMessage()));
+    }
+  }
+
+  void commandStarted() {
+    relay.ifPresent(OutputRelay::start);
+  }
+
+  /**
+   * Reads the rest of what the command has written.
+   *
+   * @param stopped whether it was told to end, so that a blocked reader must not keep exec running
+   */
+  void commandEnded(boolean stopped) throws InterruptedException {
+    waitForReader = stopped ? AFTER_A_STOP : FOREVER;
+    if (relay.isPresent()) {
+      relay.get().finish(OTHER_WRITERS);
+    }
+  }
+
+  /** Returns what the command has printed. Call this only for a failure, because it takes time. */
+  ErrorDetail detail(int exitCode) {
+    if (relay.isEmpty()) {
+      return ErrorDetail.STDERR_NOT_KEPT;
+    }
+    if (detail.isEmpty()) {
+      String text = tail.text();
+      detail = Optional.of(ErrorDetail.ofStderr(text, ErrorLine.of(text, exitCode)));
+    }
+    return detail.get();
+  }
+
+  /** Waits for a slow reader, as the command itself would have had to. */
+  @Override
+  public void close() {
+    if (relay.isEmpty()) {
+      return;
+    }
+    try (OutputRelay open = relay.get()) {
+      open.awaitPassedOn(waitForReader);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+  }
+}
