@@ -24,7 +24,7 @@ record Page(Path file, List<String> prose, List<Block> blocks) {
 
   private static final Pattern SPAN = Pattern.compile("`([^`]+)`");
   private static final Pattern JAVA_CLASS = Pattern.compile("(?m)^(?:public )?class (\\w+)");
-  private static final Pattern SCRIPT_FILE = Pattern.compile("^# (\\w+\\.(?:py|sh))");
+  private static final Pattern SCRIPT_FILE = Pattern.compile("^(?:#|//) (\\w+\\.(?:py|sh|mjs))");
   private static final Pattern LINK = Pattern.compile("\\]\\(([^)\\s]+)\\)");
 
   /** A fenced block with its language, or an indented block. */
@@ -37,7 +37,7 @@ record Page(Path file, List<String> prose, List<Block> blocks) {
     Optional<String> fileName() {
       return switch (language) {
         case "java" -> found(JAVA_CLASS, text()).findFirst().map(name -> name + ".java");
-        case "python", "sh" -> found(SCRIPT_FILE, text()).findFirst();
+        case "python", "sh", "js" -> found(SCRIPT_FILE, text()).findFirst();
         default -> Optional.empty();
       };
     }

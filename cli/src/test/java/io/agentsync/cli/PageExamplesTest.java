@@ -1,6 +1,7 @@
 package io.agentsync.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.agentsync.Agent;
 import io.agentsync.AgentSynchronizer;
@@ -48,6 +49,8 @@ class PageExamplesTest {
         }
       }
       """;
+
+  private static final List<String> OPTIONAL_PROGRAMS = List.of("node", "parallel");
 
   @TempDir Path directory;
 
@@ -102,6 +105,7 @@ class PageExamplesTest {
           shell.save(block.fileName().get(), block.text());
         } else if (block.language().equals("console")) {
           for (TranscriptStep step : TranscriptStep.in(block)) {
+            assumeInstalled(step.command().split(" ", 2)[0], shell);
             step.checkIn(shell);
           }
         }
@@ -127,6 +131,14 @@ class PageExamplesTest {
     List<String> opening = Page.of("README.md").blocks("text").get(0).lines();
     assertThat(Page.of("docs/getting-started.md").blocks("console"))
         .anySatisfy(block -> assertThat(block.lines()).containsSubsequence(opening));
+  }
+
+  private static void assumeInstalled(String program, ReadersShell shell) throws IOException {
+    if (OPTIONAL_PROGRAMS.contains(program)) {
+      assumeTrue(
+          shell.run(program + " --version >/dev/null 2>&1 || echo missing").isEmpty(),
+          "needs " + program);
+    }
   }
 
   private static Stream<Named<Page.Block>> javaBlocks() {
