@@ -59,7 +59,12 @@ public record WorkerFailure(
   /** Returns the failure of a worker that has thrown an exception. */
   public static WorkerFailure threw(Throwable thrown) {
     String type = thrown.getClass().getName();
-    String message = FreeText.reason("threw " + Throwables.withRoot(thrown));
+    // The message of a failed wait explains itself, and may list several workers.
+    String error =
+        thrown instanceof SyncFailedException
+            ? Throwables.describe(thrown)
+            : Throwables.withRoot(thrown);
+    String message = FreeText.reason("threw " + error);
     return new WorkerFailure(
         Kind.FAILED, message, Optional.of(type), Optional.empty(), Optional.empty());
   }

@@ -7,6 +7,7 @@ import io.agentsync.cli.mcp.answer.OpenGather;
 import io.agentsync.cli.mcp.answer.ResultPage;
 import io.agentsync.cli.render.JobText;
 import io.agentsync.cli.text.JsonFields;
+import io.agentsync.model.ErrorDetail;
 import io.agentsync.model.GatherStatus;
 import io.agentsync.model.Gathered;
 import io.agentsync.model.InvalidRequestException;
@@ -259,6 +260,11 @@ final class GatherTool {
     failures.replaceAll(
         (worker, failure) ->
             failure.cause().map(CheckIns::optional).map(failure::withCause).orElse(failure));
+    gathered
+        .errorDetails()
+        .forEach(
+            (worker, detail) ->
+                failures.computeIfPresent(worker, (any, failure) -> withPlace(failure, detail)));
     return new Pages(
         gathered, ResultPage.of(Payloads.exact(gathered.result().payloads()), failures));
   }
@@ -303,5 +309,12 @@ final class GatherTool {
 
   private Instant now() {
     return time.now().wall();
+  }
+
+  private static WorkerFailure withPlace(WorkerFailure failure, ErrorDetail detail) {
+    return detail.frames().isEmpty()
+        ? failure
+        : WorkerFailure.of(
+            failure.kind(), failure.message() + "; thrown at " + detail.frames().get(0));
   }
 }

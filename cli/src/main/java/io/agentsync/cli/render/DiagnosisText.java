@@ -6,6 +6,7 @@ import io.agentsync.cli.text.TextStyle;
 import io.agentsync.cli.text.TimeText;
 import io.agentsync.cli.text.Tone;
 import io.agentsync.model.AgentInfo;
+import io.agentsync.model.ErrorDetail;
 import io.agentsync.model.Finding;
 import io.agentsync.model.GatherStatus;
 import io.agentsync.model.Liveness;
@@ -108,6 +109,14 @@ public final class DiagnosisText {
     lines.add("");
     lines.addAll(gather.isPresent() ? workers() : participants());
     lines.addAll(ErrorDetails.lines(diagnosis.errorDetails(), verbose, style));
+    // A cause has this in its advice.
+    if (causes.isEmpty()
+        && diagnosis.errorDetails().values().stream().anyMatch(ErrorDetail::stderrNotKept)) {
+      lines.add("");
+      lines.addAll(
+          style.wrap(
+              style.paint(Tone.MUTED, "To see a command's error here, use `exec --keep-stderr`.")));
+    }
     List<String> notes =
         diagnosis.unexplained().stream()
             .filter(

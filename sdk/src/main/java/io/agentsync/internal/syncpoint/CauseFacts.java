@@ -136,7 +136,7 @@ public record CauseFacts(
 
   /** Like {@link #line}, with room for a root cause that follows its wrapper. */
   public static String error(String text) {
-    return beginning(text, 2 * LONGEST_FACT, FACT_BYTES);
+    return beginning(text.replaceAll("\\s{2,}", " "), 2 * LONGEST_FACT, FACT_BYTES);
   }
 
   private CauseFacts put(Fact fact, String value) {

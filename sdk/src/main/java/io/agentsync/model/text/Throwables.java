@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -47,11 +48,14 @@ public final class Throwables {
    */
   public static String withRoot(Throwable thrown) {
     String outer = describe(thrown);
-    String root = describe(root(thrown));
-    int quoted = outer.indexOf(root);
-    return quoted >= 0 && quoted < LONGEST_WRAPPER
-        ? outer
-        : FreeText.toStore(outer, LONGEST_WRAPPER) + ", caused by " + root;
+    Throwable root = root(thrown);
+    int quoted = outer.indexOf(describe(root));
+    if (quoted >= 0 && quoted < LONGEST_WRAPPER) {
+      return outer;
+    }
+    return Objects.equals(ask(thrown::getMessage), ask(root::getMessage))
+        ? outer + ", caused by " + root.getClass().getName()
+        : FreeText.toStore(outer, LONGEST_WRAPPER) + ", caused by " + describe(root);
   }
 
   /** Returns the stack trace, which may be empty. */

@@ -90,13 +90,20 @@ class StoredReasonsTest {
           Optional.of(new Work.Sample("in send", List.of("in send"), Optional.of(MINUTE))));
 
   static Stream<Reason> examples() {
-    Exited exited = new Exited(3, SIGN, Optional.of("make is running"));
+    Exited exited =
+        new Exited(
+            3,
+            SIGN,
+            Optional.of("make is running"),
+            TEXT,
+            new ErrorClue(Optional.empty(), ErrorClue.Stderr.NOT_KEPT));
     GoneOn gone = new GoneOn("p", 2, SyncOutcome.TIMED_OUT, THEN, Optional.of(TEAM));
     return Stream.of(
         exited,
         new Died(TEXT, SIGN, Optional.empty()),
         new CrashLoop(2, exited, LATER),
-        new Failed(TEXT, SIGN),
+        new Failed(
+            TEXT, SIGN, new ErrorClue(Optional.of("A.parse(A.java:7)"), ErrorClue.Stderr.NONE)),
         new PassedOn(TEXT, AT_P),
         new ArrivedFailed(2, TEXT, AT_P),
         new ResultTooLarge(),
