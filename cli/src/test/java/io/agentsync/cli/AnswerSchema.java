@@ -25,7 +25,7 @@ record AnswerSchema(String name) {
 
   /** The fields that only gathers and jobs have. */
   private static final Set<String> OPTIONAL =
-      Set.of("gather", "job", "jobs", "attempt", "canceled", "abandoned");
+      Set.of("errorDetails", "gather", "job", "jobs", "attempt", "canceled", "abandoned");
 
   private static final SchemaRegistry REGISTRY =
       SchemaRegistry.withDefaultDialect(
