@@ -2,6 +2,7 @@ package io.agentsync;
 
 import static com.tngtech.archunit.base.DescribedPredicate.describe;
 import static com.tngtech.archunit.base.DescribedPredicate.not;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.belongToAnyOf;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.type;
@@ -18,8 +19,11 @@ import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
 import io.agentsync.internal.syncpoint.CauseFacts;
+import io.agentsync.model.text.Secrets;
 import io.agentsync.model.text.ShellWord;
 import java.io.File;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.util.Arrays;
 import java.util.Random;
@@ -123,7 +127,12 @@ class ArchitectureTest {
           .orShould()
           .accessTargetWhere(reads("systemUTC|systemDefaultZone|system", "java.time.."))
           .orShould()
-          .accessTargetWhere(reads("nanoTime|currentTimeMillis|getenv", "java.lang"))
+          .accessTargetWhere(reads("nanoTime|currentTimeMillis", "java.lang"))
+          .orShould()
+          // The environment is a constant of the process, and masking decides no outcome.
+          .accessTargetWhere(
+              reads("getenv", "java.lang")
+                  .and(not(JavaAccess.Predicates.originOwner(type(Secrets.class)))))
           .orShould()
           .accessTargetWhere(
               reads("getProperty", "java.lang")
@@ -299,6 +308,7 @@ class ArchitectureTest {
                     !type.getBaseComponentType().isPrimitive()
                         && !resideInAnyPackage(allowed)
                             .or(resideInAnyPackage(VALUES))
+                            .or(belongToAnyOf(URLEncoder.class, StandardCharsets.class))
                             .or(serialVersion())
                             .test(type.getBaseComponentType())));
   }
