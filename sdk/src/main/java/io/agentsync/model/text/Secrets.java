@@ -127,12 +127,12 @@ public final class Secrets {
   String maskIn(String text) {
     BitSet secret = find(text);
     StringBuilder masked = new StringBuilder();
-    int end = 0;
-    for (int start = secret.nextSetBit(0); start >= 0; start = secret.nextSetBit(end)) {
-      masked.append(text, end, start).append(MASK);
-      end = secret.nextClearBit(start);
+    int done = 0;
+    for (int next = secret.nextSetBit(0); next >= 0; next = secret.nextSetBit(done)) {
+      masked.append(text, done, next).append(MASK);
+      done = secret.nextClearBit(next);
     }
-    return masked.append(text, end, text.length()).toString();
+    return masked.append(text, done, text.length()).toString();
   }
 
   /** Finds all secrets before any is replaced, because they can overlap. */

@@ -163,7 +163,8 @@ final class OutputRelay implements AutoCloseable {
   private byte[] read(ByteBuffer buffer) throws IOException {
     synchronized (reading) {
       ended = reader.read(buffer.clear()) < 0;
-      byte[] bytes = Arrays.copyOf(buffer.array(), buffer.position());
+      byte[] bytes = new byte[buffer.position()];
+      buffer.flip().get(bytes);
       observer.accept(bytes);
       return bytes;
     }
