@@ -7,6 +7,7 @@ import io.agentsync.internal.follow.JournalReader;
 import io.agentsync.internal.machine.ProcessProbe;
 import io.agentsync.internal.machine.ProcessTable;
 import io.agentsync.internal.machine.ProcessUsage;
+import io.agentsync.internal.registry.ActivityRecord.Printed;
 import io.agentsync.internal.registry.ActivitySample;
 import io.agentsync.internal.registry.AgentProcess;
 import io.agentsync.internal.registry.Profile;
@@ -18,6 +19,7 @@ import io.agentsync.internal.view.SyncSpaces;
 import io.agentsync.journal.JournalName;
 import io.agentsync.journal.JournalStore;
 import io.agentsync.model.AgentActivity;
+import io.agentsync.model.ErrorDetail;
 import io.agentsync.model.TimeSource;
 import io.agentsync.model.text.Scope;
 import java.io.IOException;
@@ -128,6 +130,19 @@ final class StartedCommands {
       marks.add(StoreLocation.VARIABLE + "=" + variables.get(StoreLocation.VARIABLE));
     }
     return marks;
+  }
+
+  boolean recordStderr(Process process, ErrorDetail detail) {
+    Command command = commands.get(process);
+    if (command == null || command.target().lastHeartbeat().isEmpty()) {
+      return false;
+    }
+    return handle
+        .session()
+        .activityLog()
+        .append(
+            command.agent(),
+            new Printed(command.target().since.orElseThrow(), time.now().wall(), detail));
   }
 
   /** See {@link SynchronizedAgentRegistry#handOver}. */

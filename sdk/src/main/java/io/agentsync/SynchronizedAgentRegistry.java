@@ -265,6 +265,15 @@ public final class SynchronizedAgentRegistry implements AutoCloseable {
     return commands.handOver(Arguments.require("command", command));
   }
 
+  /**
+   * Stores the standard error of a running command of {@link #startAgent}, and returns whether that
+   * succeeded.
+   */
+  public boolean recordStderr(Process command, ErrorDetail detail) {
+    return commands.recordStderr(
+        Arguments.require("command", command), Arguments.require("detail", detail));
+  }
+
   /** Says what this platform reveals about the commands of {@link #startAgent}, for people. */
   public static String processEvidenceAvailable() {
     return ProcessProbe.ofPlatform().provides();

@@ -2,6 +2,7 @@ package io.agentsync.internal.codec;
 
 import io.agentsync.internal.registry.ActivityRecord;
 import io.agentsync.internal.registry.ActivityRecord.Arrived;
+import io.agentsync.internal.registry.ActivityRecord.Printed;
 import io.agentsync.internal.registry.ActivityRecord.Rejected;
 import io.agentsync.internal.registry.ActivityRecord.Sampled;
 import io.agentsync.internal.registry.ActivitySample;
@@ -37,7 +38,13 @@ public final class ActivityRecordCodec {
   /** Returns the tombstone of a rotated journal, which hands on the given records. */
   public static byte[] encodeSummary(List<ActivityRecord> records) {
     FieldWriter out = new FieldWriter().put("kind", "summary");
-    return out.putObjects("records", records, ActivityRecordCodec::write).toBytes();
+    // Earlier versions discard a summary that has an unknown kind among its records.
+    records.stream()
+        .filter(Printed.class::isInstance)
+        .findFirst()
+        .ifPresent(it -> write(out.begin("stderr"), it).end());
+    List<ActivityRecord> others = records.stream().filter(it -> !(it instanceof Printed)).toList();
+    return out.putObjects("records", others, ActivityRecordCodec::write).toBytes();
   }
 
   /**
@@ -54,12 +61,20 @@ public final class ActivityRecordCodec {
     for (FieldReader record : in.objects("records")) {
       records.add(read(record));
     }
+    FieldReader stderr = in.findObject("stderr");
+    if (stderr != null) {
+      records.add(read(stderr));
+    }
     return records;
   }
 
   private static FieldWriter write(FieldWriter out, ActivityRecord record) {
     if (record instanceof Sampled it) {
       return sample(begin(out, "sample", it), it.sample());
+    }
+    if (record instanceof Printed it) {
+      ErrorDetailCodec.write(begin(out, "stderr", it), it.detail());
+      return out;
     }
     if (record instanceof Rejected it) {
       return begin(out, "rejected", it)
@@ -78,6 +93,8 @@ public final class ActivityRecordCodec {
   private static ActivityRecord read(FieldReader in) throws DamagedRecordException {
     return switch (in.text("kind")) {
       case "sample" -> new Sampled(in.time("registeredAt"), in.time("at"), sample(in));
+      case "stderr" ->
+          new Printed(in.time("registeredAt"), in.time("at"), ErrorDetailCodec.read(in));
       case "arrived" -> new Arrived(in.time("registeredAt"), in.time("at"));
       case "rejected" ->
           new Rejected(

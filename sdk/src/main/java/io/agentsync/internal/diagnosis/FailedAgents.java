@@ -44,6 +44,15 @@ final class FailedAgents {
         .limit(MOST_FROM_REGISTRY)
         .forEach(agent -> details.put(agent, facts.registry().errorDetail(agent, end)));
     details.values().removeIf(ErrorDetail::isEmpty);
+    Set<String> missing = new LinkedHashSet<>();
+    Explanation.causes(causes).forEach(cause -> missing.addAll(cause.agents()));
+    missing.addAll(facts.status().missing());
+    missing.removeAll(facts.shown().arrived());
+    missing.removeAll(details.keySet());
+    missing.stream()
+        .limit(MOST_FROM_REGISTRY)
+        .forEach(agent -> details.put(agent, facts.registry().printed(agent, end)));
+    details.values().removeIf(ErrorDetail::isEmpty);
     return details;
   }
 

@@ -124,6 +124,15 @@ public final class AgentFacts implements Facts.Registry {
   }
 
   @Override
+  public ErrorDetail printed(String id, Instant at) {
+    return agent(id)
+        .filter(it -> !it.registeredAt().isAfter(at))
+        .or(() -> at.equals(Instant.MAX) ? Optional.empty() : asOf(at).agent(id))
+        .map(it -> activities(id).printed(it, at))
+        .orElse(ErrorDetail.NONE);
+  }
+
+  @Override
   public Optional<AgentActivity> activity(String id) {
     return agent(id).flatMap(it -> activities(id).of(it, all.registration(journal(id))));
   }
@@ -263,6 +272,11 @@ public final class AgentFacts implements Facts.Registry {
       @Override
       public ErrorDetail errorDetail(String id, Instant at) {
         return history(id).errorDetail(at.isBefore(then) ? at : then);
+      }
+
+      @Override
+      public ErrorDetail printed(String id, Instant at) {
+        return AgentFacts.this.printed(id, at.isBefore(then) ? at : then);
       }
 
       @Override

@@ -2,6 +2,7 @@ package io.agentsync.internal.follow;
 
 import io.agentsync.internal.machine.ProcessTable;
 import io.agentsync.internal.registry.ActivityRecord;
+import io.agentsync.internal.registry.ActivityRecord.Printed;
 import io.agentsync.internal.registry.ActivityRecord.Sampled;
 import io.agentsync.internal.registry.RecordedActivity;
 import io.agentsync.internal.registry.Registration;
@@ -9,6 +10,7 @@ import io.agentsync.internal.view.StoreView;
 import io.agentsync.journal.JournalStore;
 import io.agentsync.model.AgentActivity;
 import io.agentsync.model.AgentInfo;
+import io.agentsync.model.ErrorDetail;
 import io.agentsync.model.ProcessEvidence;
 import io.agentsync.model.StoreException;
 import io.agentsync.model.TimeSource;
@@ -236,5 +238,22 @@ public final class ActivityReader {
       LOG.debug("The activity journal of agent {} cannot be read.", agent, e);
       return List.of();
     }
+  }
+
+  /** Returns what a command had printed by a time, unless it has arrived somewhere since. */
+  public ErrorDetail printed(AgentInfo agent, Instant then) {
+    ErrorDetail last = ErrorDetail.NONE;
+    for (ActivityRecord record : records(agent.agentId())) {
+      if (record.at().isAfter(then)
+          || record.registeredAt().toEpochMilli() != agent.registeredAt().toEpochMilli()) {
+        continue;
+      }
+      if (record instanceof Printed it) {
+        last = it.detail();
+      } else if (record instanceof ActivityRecord.Arrived) {
+        last = ErrorDetail.NONE;
+      }
+    }
+    return last;
   }
 }

@@ -1,5 +1,6 @@
 package io.agentsync.internal.registry;
 
+import io.agentsync.model.ErrorDetail;
 import java.time.Instant;
 
 /**
@@ -24,4 +25,7 @@ public sealed interface ActivityRecord {
   /** The agent tried to arrive, and was rejected before anything was recorded. */
   record Rejected(Instant registeredAt, Instant at, String syncId, String reason)
       implements ActivityRecord {}
+
+  /** The end of a running command's standard error. */
+  record Printed(Instant registeredAt, Instant at, ErrorDetail detail) implements ActivityRecord {}
 }

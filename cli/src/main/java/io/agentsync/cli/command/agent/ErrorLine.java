@@ -22,6 +22,7 @@ final class ErrorLine {
   private static final int MOST_LINES_AFTER = 20;
 
   private static final int SIGKILL = 137;
+  private static final int TIMEOUT = 124;
 
   /** The exit codes of {@code timeout}, SIGHUP, SIGINT and SIGTERM. */
   private static final Set<Integer> STOPPED = Set.of(124, 129, 130, 143);
@@ -58,6 +59,14 @@ final class ErrorLine {
   private static final Pattern IGNORED =
       Pattern.compile("Exception ignored |future: <|asyncgen: <");
 
+  /** A client that retries often logs these without calling them errors. */
+  private static final Pattern TROUBLE =
+      Pattern.compile(
+          "(?i)too many requests|rate.?limit(?:ed|.?error|.exceeded|.reached)|overloaded|service unavailable|bad gateway|internal server error|timed out|connection (?:refused|reset|error)|(?:error|failed|\\b429\\b).*retry");
+
+  /** A running command that has printed this many lines after an error has moved on. */
+  private static final int RECENT_LINES = 3;
+
   private final List<String> lines;
   private Optional<String> error = Optional.empty();
   private Optional<String> lastLine = Optional.empty();
@@ -85,7 +94,26 @@ final class ErrorLine {
                 .map(line -> FreeText.truncate(line, LONGEST_LINE))
                 .toList());
     found.scan();
-    return found.choose(exitCode).filter(it -> !it.isBlank());
+    return found
+        .choose(exitCode)
+        .or(() -> exitCode == TIMEOUT ? ofRunning(stderr) : Optional.empty())
+        .filter(it -> !it.isBlank());
+  }
+
+  /** Returns the error at the end of what a command has printed so far. */
+  static Optional<String> ofRunning(String stderr) {
+    List<String> lines = stderr.lines().map(it -> FreeText.truncate(it, LONGEST_LINE)).toList();
+    ErrorLine found = new ErrorLine(lines);
+    found.scan();
+    return found
+        .error
+        .filter(any -> found.errorIsCertain && found.linesAfterError < RECENT_LINES)
+        .or(
+            () ->
+                lines.stream()
+                    .skip(Math.max(0, lines.size() - RECENT_LINES))
+                    .filter(TROUBLE.asPredicate())
+                    .reduce((earlier, later) -> later));
   }
 
   private Optional<String> choose(int exitCode) {

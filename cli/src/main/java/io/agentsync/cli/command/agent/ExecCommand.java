@@ -129,7 +129,7 @@ public final class ExecCommand extends Subcommand<Integer> {
   @Option(
       names = "--keep-stderr",
       description =
-          "If the command fails, store the end of its standard error. This is the default in a job, unless standard error is a terminal and there is no --deliver-to.")
+          "Store the end of the command's standard error. This is the default in a job, unless standard error is a terminal and there is no --deliver-to.")
   boolean keepStderr;
 
   @Option(
@@ -185,7 +185,7 @@ public final class ExecCommand extends Subcommand<Integer> {
               ? worker.get().start(role, builder)
               : registry.startAgent(agent, role, builder);
       started.complete(process);
-      stderr.commandStarted();
+      stderr.commandStarted(process, detail -> registry.recordStderr(process, detail));
       Optional<AgentInfo> first = registration(registry);
       Optional<Stop> stop = await(process, job, () -> sendHeartbeat(registry, first));
       stderr.commandEnded(stop.isPresent() || ExecWorker.isSignal(process.exitValue()));

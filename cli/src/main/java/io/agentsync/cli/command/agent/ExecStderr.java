@@ -1,10 +1,13 @@
 package io.agentsync.cli.command.agent;
 
 import io.agentsync.cli.invocation.Invocation;
+import io.agentsync.model.AgentSyncException;
 import io.agentsync.model.ErrorDetail;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 
 /** Learns the error of the command of {@code exec} from its standard error. */
 final class ExecStderr implements AutoCloseable {
@@ -34,8 +37,29 @@ final class ExecStderr implements AutoCloseable {
     }
   }
 
-  void commandStarted() {
-    relay.ifPresent(OutputRelay::start);
+  void commandStarted(Process process, Predicate<ErrorDetail> store) {
+    if (relay.isPresent()) {
+      relay.get().start();
+      Thread thread =
+          new Thread(
+              () -> report(process, new StderrReporter(tail, store)), "agent-sync-stderr-reports");
+      thread.setDaemon(true);
+      thread.start();
+    }
+  }
+
+  private static void report(Process process, StderrReporter reporter) {
+    try {
+      while (!process.waitFor(StderrReporter.TICK_SECONDS, TimeUnit.SECONDS)) {
+        try {
+          reporter.tick();
+        } catch (AgentSyncException | IllegalStateException e) {
+          // The store has failed or was just closed. The command does not depend on it.
+        }
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
   }
 
   /**

@@ -22,7 +22,7 @@ final class StderrTail {
   private final byte[] ring = new byte[SIZE];
   private long total;
 
-  void append(byte[] bytes) {
+  synchronized void append(byte[] bytes) {
     int done = 0;
     while (done < bytes.length) {
       int at = (int) (total % SIZE);
@@ -50,7 +50,7 @@ final class StderrTail {
     return Secrets.mask(text.toString().stripTrailing());
   }
 
-  private String decode() {
+  private synchronized String decode() {
     if (total <= SIZE) {
       return new String(ring, 0, (int) total, StandardCharsets.UTF_8);
     }
@@ -71,5 +71,9 @@ final class StderrTail {
         ? ""
         : "..."
             + masked.substring(masked.offsetByCodePoints(masked.length(), -END_OF_ENDLESS_LINE));
+  }
+
+  synchronized long bytesSeen() {
+    return total;
   }
 }

@@ -104,6 +104,11 @@ public record Facts(
 
     boolean isStopped(AgentInfo agent);
 
+    /** Returns what an agent's running command had printed to standard error by a time. */
+    default ErrorDetail printed(String id, Instant at) {
+      return ErrorDetail.NONE;
+    }
+
     /** Returns the progress of a registered agent, and the evidence of what it is doing. */
     default Optional<AgentActivity> activity(String id) {
       return Optional.empty();

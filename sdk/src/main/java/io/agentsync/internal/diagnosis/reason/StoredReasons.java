@@ -477,6 +477,7 @@ public final class StoredReasons {
               .with(Fact.STEP, work.stepBegan())
               .with(Fact.EXPECTED, work.expected().map(Duration::toMillis))
               .with(Fact.LONGEST, work.longest().map(Duration::toMillis))
+              .withError(work.error())
               .with(Fact.REJECTED, work.rejected())
               .with(Fact.USUAL, work.sample().flatMap(Work.Sample::usual).map(Duration::toMillis));
       return work.sample()
@@ -661,7 +662,8 @@ public final class StoredReasons {
           facts.get(Fact.REJECTED),
           facts
               .get(Fact.OBSERVED)
-              .map(seen -> new Work.Sample(seen, List.of(seen), length(Fact.USUAL))));
+              .map(seen -> new Work.Sample(seen, List.of(seen), length(Fact.USUAL))),
+          facts.get(Fact.TEXT));
     }
 
     private boolean has(Fact fact) {

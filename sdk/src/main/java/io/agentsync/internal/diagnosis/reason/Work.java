@@ -22,7 +22,26 @@ public record Work(
     Optional<Duration> expected,
     Optional<Duration> longest,
     Optional<String> rejected,
-    Optional<Sample> sample) {
+    Optional<Sample> sample,
+    Optional<String> error) {
+
+  public Work(
+      LastSign sign,
+      Activity activity,
+      Optional<Instant> progress,
+      Optional<Instant> stepBegan,
+      Optional<Duration> expected,
+      Optional<Duration> longest,
+      Optional<String> rejected,
+      Optional<Sample> sample) {
+    this(
+        sign, activity, progress, stepBegan, expected, longest, rejected, sample, Optional.empty());
+  }
+
+  /** Adds the last error that the agent's command has printed. */
+  public Work withError(Optional<String> line) {
+    return new Work(sign, activity, progress, stepBegan, expected, longest, rejected, sample, line);
+  }
 
   /** Progress this recent counts in any wait. Samplers need about as long to notice a pause. */
   public static final Duration RECENT = Duration.ofSeconds(5);
@@ -49,7 +68,8 @@ public record Work(
   }
 
   Work withSign(LastSign other) {
-    return new Work(other, activity, progress, stepBegan, expected, longest, rejected, sample);
+    return new Work(
+        other, activity, progress, stepBegan, expected, longest, rejected, sample, error);
   }
 
   /** Agents that are making progress are alike, wherever a sample happened to catch them. */
@@ -58,6 +78,7 @@ public record Work(
         sign.action(),
         activity,
         rejected,
+        error.map(it -> it.replaceAll("\\d+", "0")),
         sample.filter(any -> !activity.isProgress()).map(Sample::place));
   }
 }

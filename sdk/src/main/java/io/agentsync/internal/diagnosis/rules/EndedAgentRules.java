@@ -72,7 +72,11 @@ final class EndedAgentRules {
         .filter(info -> info.liveness() == Liveness.DEAD)
         .map(
             info ->
-                agent.error(Died.silently(LastSign.of(info).withStall(LastStall.ofDeath(agent)))));
+                agent.error(
+                    new Died(
+                        agent.at().registry().printed(agent.id(), Instant.MAX).errorLine(),
+                        LastSign.of(info).withStall(LastStall.ofDeath(agent)),
+                        Optional.empty())));
   }
 
   /** Applies if an unregistered agent was killed while it was waiting at another sync point. */

@@ -13,6 +13,7 @@ import io.agentsync.internal.diagnosis.reason.Work;
 import io.agentsync.model.AgentInfo;
 import io.agentsync.model.Liveness;
 import io.agentsync.model.Severity;
+import java.time.Instant;
 import java.util.Optional;
 
 /** Rules for an agent that is running, or may be, but has not arrived. */
@@ -87,6 +88,9 @@ final class RunningAgentRules {
   private static Work work(MissingAgent agent) {
     AgentInfo info = agent.registered().orElseThrow();
     LastSign sign = LastSign.of(info).withStart(info.registeredAt());
-    return Progress.of(agent).map(it -> it.work(sign)).orElse(Work.of(sign, Activity.UNKNOWN));
+    return Progress.of(agent)
+        .map(it -> it.work(sign))
+        .orElse(Work.of(sign, Activity.UNKNOWN))
+        .withError(agent.at().registry().printed(agent.id(), Instant.MAX).errorLine());
   }
 }

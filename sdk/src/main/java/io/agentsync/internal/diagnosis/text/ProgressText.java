@@ -80,7 +80,10 @@ record ProgressText(CauseText text, Work work) {
             .map(it -> "; " + CauseFacts.description(it.description(), CauseFacts.FACT_BYTES))
             .orElse("")
         + step()
-        + comparison();
+        + comparison()
+        + work.error()
+            .map(it -> "; last error on standard error: " + CauseFacts.error(it))
+            .orElse("");
   }
 
   private String step() {
@@ -120,6 +123,11 @@ record ProgressText(CauseText text, Work work) {
    * @param moreTime the advice to give if there is a sign of progress, and only then
    */
   Advice advice(Advice moreTime) {
+    if (work.error().isPresent() && work.activity().outlook() != Activity.Outlook.BLOCKED) {
+      return Advice.manual(
+          "Check whether that error is holding up %s (diagnose shows the end of standard error)"
+              .formatted(text.agents()));
+    }
     String step = nextStep(moreTime.text());
     return work.activity().isProgress() ? new Advice(step, moreTime.action()) : Advice.manual(step);
   }
