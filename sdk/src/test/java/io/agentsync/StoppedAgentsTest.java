@@ -4,11 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.agentsync.internal.follow.ActivityLog;
 import io.agentsync.internal.follow.AgentJournals;
+import io.agentsync.internal.registry.ActivityRecord.Printed;
 import io.agentsync.internal.registry.ActivitySample;
 import io.agentsync.journal.Engines;
 import io.agentsync.journal.JournalStore;
 import io.agentsync.model.AgentStatus;
 import io.agentsync.model.Durability;
+import io.agentsync.model.ErrorDetail;
 import io.agentsync.model.ManualTime;
 import io.agentsync.model.ProcessEvidence;
 import io.agentsync.model.ProcessEvidence.Blocked;
@@ -113,6 +115,20 @@ class StoppedAgentsTest {
     sync.registry().deregisterAgent("w");
 
     assertThat(evidence()).contains(PLACE);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"0, true", "60, false"})
+  void aPrintedErrorCountsOnlyForItsOwnRegistration(int secondsEarlier, boolean shown) {
+    ErrorDetail detail = ErrorDetail.ofStderr("boom", Optional.of("boom"));
+    try (JournalStore store = Engines.open(sync.location(), Durability.PROCESS)) {
+      new ActivityLog(store, time)
+          .append(
+              AgentJournals.of("w"),
+              new Printed(registered.minusSeconds(secondsEarlier), time.now().wall(), detail));
+    }
+
+    assertThat(evidence().contains("standard error: boom")).isEqualTo(shown);
   }
 
   private ActivitySample sample(boolean working) {
