@@ -191,7 +191,7 @@ public final class Agent implements AutoCloseable {
    * waiting for this one can tell a slow stream from a stalled one.
    *
    * <pre>{@code
-   * response.body().forEach(line -> me.progress());
+   * stream.lines().forEach(line -> writer.progress());
    * }</pre>
    *
    * <p>Any thread may call this, as often as it likes. The call only notes the time, and never

@@ -34,6 +34,7 @@ class JavadocSamplesTest {
       class Samples {
         AgentSynchronizer sync;
         Agent writer;
+        java.io.BufferedReader stream;
       """;
 
   @Test

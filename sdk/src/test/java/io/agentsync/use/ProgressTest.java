@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.agentsync.Agent;
 import io.agentsync.AgentSynchronizer;
+import io.agentsync.SyncJob;
 import io.agentsync.SynchronizedAgent;
+import io.agentsync.SynchronizedAgentRegistry;
 import io.agentsync.model.AgentActivity;
 import io.agentsync.model.AgentStatus;
 import io.agentsync.model.InvalidRequestException;
@@ -63,6 +65,36 @@ class ProgressTest {
             agent.progress();
             return activity("a").lastProgress().isAfter(joined);
           });
+    }
+  }
+
+  @Test
+  void aWorkerOfAFanOutReportsProgress() throws Exception {
+    try (AgentSynchronizer off = AgentSynchronizer.builder().store(store).sampling(false).build();
+        SyncJob job = off.job()) {
+      SynchronizedAgentRegistry registry = job.synchronizer().registry();
+
+      var found =
+          job.fanOut(
+                  "f",
+                  List.of("a"),
+                  String.class,
+                  (me, input) -> {
+                    Instant joined = registry.activity(me.name()).orElseThrow().lastProgress();
+                    await(
+                        () -> {
+                          me.progress();
+                          return registry
+                              .activity(me.name())
+                              .orElseThrow()
+                              .lastProgress()
+                              .isAfter(joined);
+                        });
+                    return "seen";
+                  })
+              .await();
+
+      assertThat(found.values()).containsValue("seen");
     }
   }
 

@@ -41,8 +41,7 @@ final class ExecStderr implements AutoCloseable {
     if (relay.isPresent()) {
       relay.get().start();
       Thread thread =
-          new Thread(
-              () -> report(process, new StderrReporter(tail, store)), "agent-sync-stderr-reports");
+          new Thread(() -> report(process, new StderrReporter(tail, store)), "sync-diag-stderr");
       thread.setDaemon(true);
       thread.start();
     }

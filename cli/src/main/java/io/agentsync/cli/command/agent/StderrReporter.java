@@ -6,6 +6,8 @@ import java.util.function.Predicate;
 /** Stores the standard error of a running command, less often the more it has stored. */
 final class StderrReporter {
   static final int TICK_SECONDS = 2;
+
+  // All pauses are counted in ticks.
   private static final int LONGEST_PAUSE = 150;
   private static final int FIRST_CHATTER = 3;
 
