@@ -37,6 +37,34 @@ public record Scope(Optional<String> run, boolean isJob) {
     return isJob ? wait + " in job " + run.orElseThrow() : wait;
   }
 
+  /**
+   * Returns the name of an agent or a wait as tables show it: {@code writer} for {@code writer-<the
+   * run>}. A run of one or two characters stays, because {@code worker-1} in run 1 is probably one
+   * of several workers.
+   */
+  public String shortName(String name) {
+    return run.isPresent() && run.get().length() > 2 ? withoutRun(name) : name;
+  }
+
+  /** Removes the run from a name in which it is a word of its own, but not the only word. */
+  public String withoutRun(String name) {
+    if (run.isEmpty()) {
+      return name;
+    }
+    String word = run.get();
+    for (int at = name.lastIndexOf(word); at >= 0; at = name.lastIndexOf(word, at - 1)) {
+      int end = at + word.length();
+      if (isBoundary(name, at - 1) && isBoundary(name, end) && name.length() > word.length() + 1) {
+        return at == 0 ? name.substring(end + 1) : name.substring(0, at - 1) + name.substring(end);
+      }
+    }
+    return name;
+  }
+
+  private static boolean isBoundary(String name, int index) {
+    return index < 0 || index >= name.length() || !Character.isLetterOrDigit(name.charAt(index));
+  }
+
   /** Returns the arguments that select this scope in {@code sync-diag}. */
   public List<String> arguments() {
     return run.isPresent() ? List.of("--" + noun(), run.get()) : List.of();
