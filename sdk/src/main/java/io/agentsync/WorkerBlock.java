@@ -46,7 +46,7 @@ record WorkerBlock(
     } catch (Throwable thrown) {
       // A worker that was only stopped may be restarted within the grace period.
       if (failure.apply(thrown).isPresent()) {
-        deliverFailure(FutureResults.unwrap(thrown));
+        deliverFailure(thrown);
       } else {
         giveUp();
       }
@@ -72,7 +72,9 @@ record WorkerBlock(
         .ifPresent(session -> session.gatherDeadlines().finished(gathers.name(gatherId), worker));
   }
 
-  private void deliverFailure(Throwable thrown) {
+  /** The frames come from the whole exception: often, only a future's wrapper has the user's. */
+  private void deliverFailure(Throwable whole) {
+    Throwable thrown = FutureResults.unwrap(whole);
     FailureLog.log(gatherId, worker, thrown);
     Courier courier = gathers.courier(gatherId, worker);
     Optional<String> failedWait = failure.apply(thrown).flatMap(AgentFailure::passedOn);
@@ -80,7 +82,7 @@ record WorkerBlock(
     Failures.inSpiteOf(
         thrown,
         () -> {
-          Delivery receipt = courier.fail(WorkerFailure.threw(thrown), Failures.detail(thrown));
+          Delivery receipt = courier.fail(WorkerFailure.threw(thrown), Failures.detail(whole));
           // A job's gather may end early, and a failure after that loses nothing.
           if (!isUnneeded(receipt)) {
             logged(receipt);

@@ -4,12 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.agentsync.model.ErrorDetail;
+import io.agentsync.model.GatherFailedException;
 import io.agentsync.model.Gathered;
 import io.agentsync.model.WorkerFailure;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.concurrent.ExecutionException;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -71,6 +73,43 @@ class ErrorDetailsTest {
   @Test
   void framesComeFromTheWrapperIfTheRootHasNoneOfTheUser() {
     assertThat(Failures.detail(wrapped("failed")).frames()).containsExactly(FRAME);
+  }
+
+  @Test
+  void aFailedFutureKeepsThePlaceWhereItWasAwaited() throws Exception {
+    Exception failed =
+        thrownIn(
+            new ExecutionException(thrownIn(new IOException("401"), "okhttp3.Call")),
+            "com.acme.Research");
+    assertThatThrownBy(
+            () ->
+                sync.agent("w")
+                    .deliver(
+                        "g",
+                        me -> {
+                          throw failed;
+                        }))
+        .isSameAs(failed);
+
+    assertThat(gather("w").errorDetails().values())
+        .flatExtracting(ErrorDetail::frames)
+        .containsExactly(FRAME);
+  }
+
+  @Test
+  void theNoteOnOtherWorkersKeepsTheNamesOfTheirErrors() throws Exception {
+    Stream.of("a", "b", "c", "d", "e")
+        .forEach(it -> exit(it, printed(it + ".RateLimitError: " + "retry ".repeat(70))));
+
+    assertThat(gather("a", "b", "c", "d", "e").result().cause().orElseThrow().evidence())
+        .contains("b.RateLimitError", "e.RateLimitError");
+  }
+
+  @Test
+  void anErrorOfSeveralLinesTakesOneLineInTheListOfWorkers() throws Exception {
+    sync.gathers().failWith("g", "w", new IOException("{\n  401\n}"));
+
+    assertThat(new GatherFailedException(gather("w"), "")).hasMessageContaining("{ 401 }");
   }
 
   @Test

@@ -19,7 +19,10 @@ class WorkerFailureLogTest {
       try (AgentSynchronizer sync = AgentSynchronizer.open("memory://log");
           SyncJob job = sync.job()) {
         job.fanOut(
-                "numbers", List.of("1", "two"), Integer.class, (me, text) -> Integer.valueOf(text))
+                "numbers",
+                List.of("1", "Bearer madeup42"),
+                Integer.class,
+                (me, text) -> Integer.valueOf(text))
             .atLeast(1)
             .await();
         job.fanOut(
@@ -55,7 +58,8 @@ class WorkerFailureLogTest {
 
     assertThat(new String(program.getInputStream().readAllBytes(), UTF_8))
         .containsOnlyOnce("\"numbers\" failed.")
-        .doesNotContain("\"race\" failed.");
+        .contains("Bearer ***")
+        .doesNotContain("Bearer madeup42", "\"race\" failed.");
     assertThat(program.waitFor()).isZero();
   }
 }

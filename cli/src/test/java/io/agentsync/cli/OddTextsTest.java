@@ -86,6 +86,8 @@ class OddTextsTest {
           "--from",
           "--deliver-to",
           "exec --payload",
+          "exec --text-file",
+          "deliver --text-file",
           // Their texts are in the lead's answer, which GatherCommandTest checks.
           "deliver --payload",
           "deliver --fail",

@@ -1,6 +1,9 @@
 package io.agentsync.admin;
 
+import io.agentsync.model.text.Secrets;
 import io.agentsync.model.text.Throwables;
+import java.io.PrintWriter;
+import java.io.StringWriter;
 import java.util.Collections;
 import java.util.Set;
 import java.util.WeakHashMap;
@@ -20,16 +23,23 @@ public final class FailureLog {
 
   private FailureLog() {}
 
-  /** Logs a worker's failure with its stack trace. */
+  /** Logs a worker's failure with its stack trace, as masked text if that holds a secret. */
   public static void log(String gatherId, String worker, Throwable thrown) {
     LOGGED.add(thrown);
     try {
-      LOG.warn("Worker {} of the gather \"{}\" failed.", worker, gatherId, thrown);
+      StringWriter trace = new StringWriter();
+      thrown.printStackTrace(new PrintWriter(trace));
+      String masked = Secrets.mask(trace.toString());
+      if (masked.contentEquals(trace.getBuffer())) {
+        LOG.warn("Worker {} of the gather \"{}\" failed.", worker, gatherId, thrown);
+      } else {
+        LOG.warn("Worker {} of the gather \"{}\" failed.\n{}", worker, gatherId, masked.strip());
+      }
     } catch (RuntimeException | LinkageError | StackOverflowError unprintable) {
       LOG.warn(
           "The stack trace of worker {} cannot be printed. It threw {}",
           worker,
-          Throwables.withRoot(thrown));
+          Secrets.mask(Throwables.withRoot(thrown)));
     }
   }
 

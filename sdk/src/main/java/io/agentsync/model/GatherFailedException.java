@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Thrown when a gather ends without enough results. The results that did come are not lost: {@link
- * #gathered} has them, along with the reason for each other worker.
+ * Thrown when a gather ends without enough results. The delivered results are not lost: {@link
+ * #gathered} has them, and says why the other workers have none.
  */
 public class GatherFailedException extends SyncFailedException {
 
@@ -59,7 +59,7 @@ public class GatherFailedException extends SyncFailedException {
         .forEach(
             each ->
                 text.append("\n  %s: ".formatted(each.getKey()))
-                    .append(FreeText.truncate(each.getValue().message(), LONGEST_REASON))
+                    .append(oneLine(each.getValue().message()))
                     .append(place(gathered, each.getKey())));
     if (failures.size() > MOST_WORKERS) {
       text.append("\n  and %d more".formatted(failures.size() - MOST_WORKERS));
@@ -70,6 +70,10 @@ public class GatherFailedException extends SyncFailedException {
     }
     gathered.warnings().forEach(warning -> text.append('\n').append(warning));
     return text.toString();
+  }
+
+  private static String oneLine(String message) {
+    return FreeText.truncate(message.replaceAll("\\R\\s*", " "), LONGEST_REASON);
   }
 
   private static String place(Gathered<?> gathered, String worker) {

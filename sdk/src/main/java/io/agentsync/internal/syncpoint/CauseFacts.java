@@ -167,6 +167,12 @@ public record CauseFacts(
     return beginning(text, LONGEST_FACT, FACT_BYTES);
   }
 
+  /** Returns as much of the beginning of a text as fits in some bytes, on one line. */
+  public static String beginning(
+      String text, int room) { // The last character may be escaped, and an ellipsis follows it.
+    return beginning(text, room, bytes(text) < room ? room : room - 10);
+  }
+
   private static String beginning(String text, int longest, int mostBytes) {
     StringBuilder line = new StringBuilder();
     int read = 0;

@@ -194,7 +194,7 @@ public record CauseText(
 
   /** Returns a phrase such as {@code b (pid 42 on host)}. */
   String firstLocated() {
-    return followsName() && !pid().isEmpty() ? process() : first() + pid();
+    return (followsName() && !pid().isEmpty() ? "the worker" : first()) + pid();
   }
 
   /** Returns the agents, with the process if there is only one agent. */

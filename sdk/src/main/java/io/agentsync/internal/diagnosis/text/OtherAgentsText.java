@@ -73,9 +73,12 @@ public final class OtherAgentsText {
       agents = Phrases.some(cause.heldUp());
     }
     int left = Math.max(LEAST_BYTES, room - CauseFacts.bytes(agents + " ()"));
-    return agents.isEmpty()
-        ? what
-        : "%s (%s)".formatted(agents, CauseFacts.description(what, left));
+    // An error begins with its name, whereas a sample ends with the place in the user's code.
+    String shown =
+        cause.reason() instanceof EndedAgent && !(cause.reason() instanceof CrashLoop)
+            ? CauseFacts.beginning(what, left)
+            : CauseFacts.description(what, left);
+    return agents.isEmpty() ? what : "%s (%s)".formatted(agents, shown);
   }
 
   private static Optional<String> inBrief(Reason reason) {
@@ -113,6 +116,6 @@ public final class OtherAgentsText {
   }
 
   private static String error(Optional<String> error) {
-    return error.map(text -> ": " + CauseFacts.line(text)).orElse("");
+    return error.map(text -> ": " + CauseFacts.error(text)).orElse("");
   }
 }
