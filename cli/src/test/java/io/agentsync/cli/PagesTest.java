@@ -134,7 +134,7 @@ class PagesTest {
 
   @Test
   void everyThreadIsInTheTable() throws IOException {
-    Set<String> listed = new TreeSet<>(Page.of("docs/reference.md").spans());
+    Set<String> listed = new TreeSet<>(Page.of("docs/internals/runtime.md").spans());
     listed.removeIf(span -> !span.matches("agent-sync-(?!sdk)[a-z]+"));
     assertThat(listed).isNotEmpty().isEqualTo(inSources(THREAD));
   }
