@@ -522,4 +522,9 @@ public final class StoreAdmin {
   private JournalName point(String syncId) {
     return space.journal(Names.require("sync point ID", syncId));
   }
+
+  /** Finds jobs and runs, and reads their stories, for the tool. */
+  public JobStories stories() {
+    return new JobStories(combined, time, inspector);
+  }
 }

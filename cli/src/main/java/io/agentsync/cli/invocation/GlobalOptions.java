@@ -114,6 +114,12 @@ public final class GlobalOptions {
         job.isPresent() ? Scope.ofJob(job.get()) : Scope.ofRun(run), console.environment());
   }
 
+  /** Replaces the job or run that the user named. */
+  void select(Scope scope) {
+    job = scope.job();
+    run = scope.isJob() ? Optional.empty() : scope.run();
+  }
+
   public boolean hasJobAndRun() {
     return job.isPresent() && run.isPresent();
   }

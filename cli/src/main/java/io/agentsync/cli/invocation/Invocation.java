@@ -14,7 +14,6 @@ import io.agentsync.cli.text.TextWidth;
 import io.agentsync.journal.DatabaseUrl;
 import io.agentsync.journal.Location;
 import io.agentsync.model.Cause;
-import io.agentsync.model.InvalidRequestException;
 import io.agentsync.model.Moment;
 import io.agentsync.model.Names;
 import io.agentsync.model.Problem;
@@ -188,14 +187,72 @@ public final class Invocation {
 
   /** Fails if the user named a job that no agent has used. */
   public void requireJob(AgentSynchronizer synchronizer) {
-    if (!scope().isJob()) {
-      return;
+    if (scope().isJob()) {
+      requireKnown(synchronizer);
     }
+  }
+
+  /** Fails unless the job or run that the user named is in the store or its history. */
+  public void requireKnown(AgentSynchronizer synchronizer) {
+    if (!synchronizer.admin().stories().exists(scope())) {
+      throw new CommandException(
+          ExitCode.UNKNOWN, new TypedRun(this, synchronizer, scope()).unknown());
+    }
+  }
+
+  /**
+   * Opens an existing store for a command that writes, waits or checks, which needs exact names.
+   */
+  public AgentSynchronizer openExactly() {
+    AgentSynchronizer synchronizer = open();
     try {
-      synchronizer.admin().job().requireKnown();
-    } catch (InvalidRequestException e) {
-      throw new CommandException(ExitCode.UNKNOWN, String.valueOf(e.getMessage()));
+      requireJob(synchronizer);
+      return synchronizer;
+    } catch (RuntimeException e) {
+      synchronizer.close();
+      throw e;
     }
+  }
+
+  /**
+   * Opens an existing store for a report. If the report is for people, {@code --job} and {@code
+   * --run} may be a unique prefix, and an unknown name is an error. From then on, {@link #scope}
+   * has the full name. Formats for programs and names from the environment are treated as in {@link
+   * #openExactly}.
+   */
+  public AgentSynchronizer openForReport() {
+    return openResolved(this::requireKnown);
+  }
+
+  /** Like {@link #openForReport}, but also accepts a run that has not begun. */
+  public AgentSynchronizer openToWatch() {
+    return openResolved(this::requireJob);
+  }
+
+  private AgentSynchronizer openResolved(Consumer<AgentSynchronizer> ifUnknown) {
+    if ((options.job.isEmpty() && options.run.isEmpty())
+        || scope().run().isEmpty()
+        || !(forPeople() || format() == Format.HTML)) {
+      return openExactly();
+    }
+    AgentSynchronizer synchronizer = open();
+    try {
+      TypedRun name = new TypedRun(this, synchronizer, scope());
+      Optional<Scope> found = name.resolve();
+      if (found.isEmpty()) {
+        ifUnknown.accept(synchronizer);
+      }
+      if (found.isEmpty() || found.get().equals(scope())) {
+        return synchronizer;
+      }
+      printWrapped(name.replacedBy(found.get()));
+      options.select(found.get());
+    } catch (RuntimeException e) {
+      synchronizer.close();
+      throw e;
+    }
+    synchronizer.close();
+    return open();
   }
 
   /**
@@ -231,6 +288,16 @@ public final class Invocation {
 
   /** Says that a store or run has no sync points, and where there may be some. */
   public String noSyncPoints(AgentSynchronizer synchronizer) {
+    if (synchronizer.run().isPresent()) {
+      if (!synchronizer.admin().stories().exists(scope())) {
+        return new TypedRun(this, synchronizer, scope()).unknown();
+      }
+      if (synchronizer.admin().stories().hasArchivedWaits(scope())) {
+        return inCommands(
+            "This %s has been cleaned up. To see its history, run `sync-diag explain%s`"
+                .formatted(scope().noun(), ScopeOption.of(scope())));
+      }
+    }
     String run = synchronizer.run().map(name -> scope().noun() + " " + name + " of ").orElse("");
     boolean here =
         !storeLocation().given()

@@ -1,0 +1,62 @@
+package io.agentsync.admin;
+
+import io.agentsync.internal.inspect.RunNames;
+import io.agentsync.internal.inspect.StoreInspector;
+import io.agentsync.internal.view.StoreView;
+import io.agentsync.model.NearNames;
+import io.agentsync.model.TimeSource;
+import io.agentsync.model.text.Scope;
+import java.util.List;
+
+/** Finds a job or a run by its name, and reads what happened in it. This class is thread-safe. */
+public final class JobStories {
+  private final RunNames names;
+
+  JobStories(StoreView store, TimeSource time, StoreInspector inspector) {
+    this.names = new RunNames(store);
+  }
+
+  /** Returns whether the store or its history has a job or run of exactly this name. */
+  public boolean exists(Scope scope) {
+    return names.exists(scope);
+  }
+
+  public boolean hasArchivedWaits(Scope scope) {
+    return names.hasArchivedWaits(scope);
+  }
+
+  /**
+   * Returns what a person may mean by a name or its beginning. An exact name wins over a prefix.
+   * After that, a job wins over a run if the person asked for a job, and the reverse.
+   */
+  public List<Scope> matching(Scope typed) {
+    List<Scope> kinds = List.of(typed, new Scope(typed.run(), !typed.isJob()));
+    for (Scope kind : kinds) {
+      if (exists(kind)) {
+        return List.of(kind);
+      }
+    }
+    for (Scope kind : kinds) {
+      List<Scope> found =
+          names.all(kind.isJob()).stream().filter(it -> name(it).startsWith(name(typed))).toList();
+      if (!found.isEmpty()) {
+        return found.size() > 1 || exists(found.get(0)) ? found : List.of();
+      }
+    }
+    return List.of();
+  }
+
+  /** Returns likely corrections for a mistyped name. */
+  public List<String> similarTo(Scope typed) {
+    return NearNames.of(
+        name(typed),
+        names.all(typed.isJob()).stream()
+            .filter(it -> !it.equals(typed))
+            .map(JobStories::name)
+            .toList());
+  }
+
+  private static String name(Scope scope) {
+    return scope.run().orElseThrow();
+  }
+}
