@@ -124,6 +124,7 @@ public record ListReport(
             SyncPointMark.ERROR,
             SyncPointMark.CANCELED,
             SyncPointMark.ABANDONED,
+            SyncPointMark.PARTIAL,
             SyncPointMark.COMPLETED)) {
       List<WaitStatus> rest =
           sorted.stream()

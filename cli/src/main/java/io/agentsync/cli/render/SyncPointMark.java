@@ -17,6 +17,8 @@ public enum SyncPointMark {
   BLOCKED("✗", "x", Tone.BAD),
   OVERDUE("!", "!", Tone.BAD),
   COMPLETED("✓", "+", Tone.GOOD),
+  /** A gather that has met only its minimum. */
+  PARTIAL("✓", "+", Tone.GOOD),
   CANCELED("○", "-", Tone.MUTED),
   ABANDONED("○", "-", Tone.MUTED),
   ERROR("✗", "x", Tone.BAD);
@@ -40,7 +42,7 @@ public enum SyncPointMark {
     return switch (point.state()) {
       case READY -> READY;
       case SYNCING -> overdue(point, now) ? OVERDUE : SYNCING;
-      case COMPLETED -> COMPLETED;
+      case COMPLETED -> wait.partial() ? PARTIAL : COMPLETED;
       case ERROR -> ERROR;
     };
   }
@@ -91,6 +93,7 @@ public enum SyncPointMark {
     return this == OVERDUE
             || this == DEADLOCK
             || this == BLOCKED
+            || this == PARTIAL
             || this == CANCELED
             || this == ABANDONED
         ? name()

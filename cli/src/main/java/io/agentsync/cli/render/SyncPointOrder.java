@@ -61,7 +61,9 @@ public enum SyncPointOrder {
     SyncStatus point = wait.status();
     int rank =
         switch (this) {
-          case PROBLEMS -> URGENCY.indexOf(SyncPointMark.of(wait, now));
+          case PROBLEMS ->
+              URGENCY.indexOf(
+                  wait.partial() ? SyncPointMark.COMPLETED : SyncPointMark.of(wait, now));
           case STATE -> STATES.indexOf(point.state());
           case ID, AGE, DEADLINE -> 0;
         };

@@ -3,6 +3,7 @@ package io.agentsync.model.report;
 import io.agentsync.model.GatherStatus;
 import io.agentsync.model.SyncState;
 import io.agentsync.model.SyncStatus;
+import io.agentsync.model.text.Outcomes;
 import io.agentsync.model.text.Scope;
 import io.agentsync.model.text.WaitKind;
 import java.util.List;
@@ -65,6 +66,18 @@ public record WaitStatus(
   /** Returns the missing agents, unless they are no longer needed. */
   public Set<String> missing() {
     return standing == Standing.ORDINARY ? status.missing() : Set.of();
+  }
+
+  /** Returns whether this is a gather that has met only its minimum. */
+  public boolean partial() {
+    return gather.isPresent() && Outcomes.isPartial(gather.get());
+  }
+
+  /** Returns the outcome for people, or the state of a wait that is open. */
+  public String word() {
+    return partial()
+        ? Outcomes.PARTIAL
+        : status.outcome().map(Enum::name).orElse(status.state().name());
   }
 
   public WaitKind kind() {
