@@ -69,6 +69,7 @@ public final class AbandonedGathers {
     if (found.scope().isJob() && it.kind() == CauseKind.LEFT) {
       return Explanation.of(calm, found.scope(), List.of(NO_REPAIR), found.key());
     }
-    return new Explanation(calm, found.scope(), found.advice(), found.key(), found.secondary());
+    return new Explanation(
+        calm, found.scope(), found.advice(), found.key(), found.secondary(), found.gist());
   }
 }

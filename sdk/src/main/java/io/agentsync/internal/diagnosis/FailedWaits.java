@@ -200,7 +200,7 @@ public final class FailedWaits {
             first.evidence(),
             first.waits(),
             List.of());
-    return Explanation.of(cause, own.scope(), remedies, own.key() + syncIds);
+    return Explanation.of(cause, own.scope(), remedies, own.key() + syncIds).withGist(own.gist());
   }
 
   /** Explains a timeout from its journal alone, when there was no time to read anything else. */
@@ -279,6 +279,7 @@ public final class FailedWaits {
             text.waits(),
             List.of());
     return Explanation.of(
-        cause, text.scope(), List.of(text.advice()), text.cause().identity(text.severity()));
+            cause, text.scope(), List.of(text.advice()), text.cause().identity(text.severity()))
+        .withGist(text.cause().reason().gist());
   }
 }

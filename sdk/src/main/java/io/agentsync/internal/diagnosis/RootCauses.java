@@ -455,10 +455,11 @@ public final class RootCauses {
             List.of());
     Explanation found =
         Explanation.of(
-            cause,
-            text.scope(),
-            new Remedies(this::point).of(text, where),
-            root.cause().identity(root.severity()));
+                cause,
+                text.scope(),
+                new Remedies(this::point).of(text, where),
+                root.cause().identity(root.severity()))
+            .withGist(root.cause().reason().gist());
     return root.cause().is(Trait.SECONDARY) && !cause.urgent() ? found.asSecondary() : found;
   }
 

@@ -16,9 +16,14 @@ import java.util.stream.Collectors;
  * @param advice what the remedies of the cause were made from, in the same order
  * @param key an opaque value that is equal if the same cause is found again
  * @param secondary whether it is likely to follow from another cause
+ * @param gist the error or exit code, which {@link SameReason} compares
  */
 public record Explanation(
-    Cause cause, Scope scope, List<Advice> advice, String key, boolean secondary) {
+    Cause cause, Scope scope, List<Advice> advice, String key, boolean secondary, String gist) {
+
+  public Explanation(Cause cause, Scope scope, List<Advice> advice, String key, boolean secondary) {
+    this(cause, scope, advice, key, secondary, "");
+  }
 
   public Explanation {
     advice = List.copyOf(advice);
@@ -52,15 +57,30 @@ public record Explanation(
   /** Returns this explanation with its remedies worded for a reader. */
   public Explanation to(Audience audience) {
     return new Explanation(
-        cause.with(advice.stream().map(audience::remedy).toList()), scope, advice, key, secondary);
+        cause.with(advice.stream().map(audience::remedy).toList()),
+        scope,
+        advice,
+        key,
+        secondary,
+        gist);
   }
 
   public Explanation withoutCommands() {
-    return of(cause, scope, advice.stream().filter(it -> !it.hasCommand()).toList(), key);
+    return of(cause, scope, advice.stream().filter(it -> !it.hasCommand()).toList(), key)
+        .withGist(gist);
+  }
+
+  public Explanation withGist(String other) {
+    return new Explanation(cause, scope, advice, key, secondary, other);
+  }
+
+  /** Returns whether this is a failure that is over. A gather can fail in any state (G-15). */
+  public boolean isFailure() {
+    return cause.over() && cause.urgent();
   }
 
   public Explanation asSecondary() {
-    return new Explanation(cause, scope, advice, key, true);
+    return new Explanation(cause, scope, advice, key, true, gist);
   }
 
   /** Returns whether the cause affects a wait. */

@@ -28,6 +28,11 @@ public sealed interface EndedAgent extends Reason {
   /** A failure that comes with a description. */
   sealed interface ReportedError extends EndedAgent {
     Optional<String> error();
+
+    @Override
+    default String gist() {
+      return error().orElse("");
+    }
   }
 
   /** An agent that is running again must not be dropped by {@code diagnose --fix}. */
@@ -67,6 +72,11 @@ public sealed interface EndedAgent extends Reason {
     }
 
     @Override
+    public String gist() {
+      return "code " + code + " " + error.orElse("");
+    }
+
+    @Override
     public <T> T accept(Visitor<T> visitor) {
       return visitor.visit(this);
     }
@@ -99,6 +109,11 @@ public sealed interface EndedAgent extends Reason {
     }
 
     @Override
+    public String gist() {
+      return error.orElse("");
+    }
+
+    @Override
     public <T> T accept(Visitor<T> visitor) {
       return visitor.visit(this);
     }
@@ -115,6 +130,11 @@ public sealed interface EndedAgent extends Reason {
     @Override
     public List<?> key() {
       return List.of(crashes, last.key(), restarted.isPresent());
+    }
+
+    @Override
+    public String gist() {
+      return last.gist();
     }
 
     @Override

@@ -37,6 +37,11 @@ public sealed interface Reason
     return List.of(getClass().getSimpleName(), key());
   }
 
+  /** Returns what tells reasons of one kind apart, even if they come from different runs. */
+  default String gist() {
+    return work().error().orElse("");
+  }
+
   default LastSign sign() {
     return work().sign();
   }

@@ -46,6 +46,11 @@ public sealed interface WaitProblem extends Reason {
     }
 
     @Override
+    public String gist() {
+      return note.orElse("");
+    }
+
+    @Override
     public <T> T accept(Visitor<T> visitor) {
       return visitor.visit(this);
     }
