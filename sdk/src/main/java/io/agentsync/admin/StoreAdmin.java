@@ -88,11 +88,11 @@ public final class StoreAdmin {
   private final JournalStore store;
 
   /** What readers see: the gathers among the sync points. */
-  private final StoreView combined;
+  final StoreView combined;
 
   private final Space space;
   private final TimeSource clock;
-  private final TimeSource time;
+  final TimeSource time;
   private final Audience audience;
   private final StoreHandle handle;
   private final ArrivalLog arrivals;
