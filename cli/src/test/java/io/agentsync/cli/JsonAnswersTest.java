@@ -60,6 +60,7 @@ class JsonAnswersTest {
     "diagnose ruined, diagnose",
     "diagnose gone, diagnose",
     "diagnose --all, diagnose-all",
+    "jobs, jobs",
     "registry, registry",
     "registry --stale-after 1h, registry",
     "cleanup --dry-run --state completed --state error --stale-agents=0s, cleanup",

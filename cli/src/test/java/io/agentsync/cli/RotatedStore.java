@@ -183,6 +183,7 @@ final class RotatedStore implements AutoCloseable {
             "list",
             "list --json",
             "list --json --run nightly",
+            "jobs --json",
             "registry --json",
             "diagnose --all --json",
             "stats --check -o nagios",

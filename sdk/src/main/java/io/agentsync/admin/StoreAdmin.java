@@ -523,6 +523,11 @@ public final class StoreAdmin {
     return space.journal(Names.require("sync point ID", syncId));
   }
 
+  /** Lists jobs and runs, for the tool. */
+  public JobLists jobs() {
+    return new JobLists(combined, time, audience, scope());
+  }
+
   /** Finds jobs and runs, and reads their stories, for the tool. */
   public JobStories stories() {
     return new JobStories(combined, time, inspector);

@@ -13,10 +13,10 @@ import java.util.TreeMap;
  * @param point the gather's ID, run, state, deadline and outcome. Its required agents are the
  *     workers, and the ones that have delivered a result or a failure count as arrived.
  * @param expected the number of workers, or empty as long as there has been no lead
- * @param atLeast the number of results that is enough, or empty if all are needed
+ * @param atLeast the minimum number of results, or empty if all are needed
  * @param leads the leads that are waiting, or that were waiting at the end
  * @param succeeded the workers whose results count
- * @param failures why each other worker has no result. While the gather is open, this omits the
+ * @param failures why the other workers have no result. While the gather is open, this omits the
  *     workers that are still awaited, which are {@code point().missing()}.
  * @param unexpected the workers that have delivered although the lead did not ask for them
  * @param late the workers that have delivered after the end
@@ -43,7 +43,7 @@ public record GatherStatus(
     late = Names.sorted(late);
   }
 
-  /** Returns how many of the expected workers have not even made their names known. */
+  /** Returns how many of the expected workers are not known by name yet. */
   public int unnamed() {
     return Math.max(0, expected.orElse(0) - point.required().size());
   }

@@ -33,6 +33,7 @@ public final class CommandTree {
   /** All subcommands, in the order of the help. */
   static final List<String> SUBCOMMANDS =
       List.of(
+          "jobs",
           "list",
           "monitor",
           "stats",
@@ -118,6 +119,7 @@ public final class CommandTree {
 
   private static Object command(String subcommand, Invocation call) {
     return switch (subcommand) {
+      case "jobs" -> new JobsCommand(call);
       case "list" -> new ListCommand(call);
       case "monitor" -> new MonitorCommand(call);
       case "stats" -> new StatsCommand(call);

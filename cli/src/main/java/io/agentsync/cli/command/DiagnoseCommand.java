@@ -77,8 +77,8 @@ final class DiagnoseCommand extends Subcommand<ExitCode> {
       throw CommandException.usage(
           "--fix cannot ask for confirmation without an interactive terminal; add --yes to run the repair without asking");
     }
-    try (AgentSynchronizer synchronizer = call.open()) {
-      call.requireJob(synchronizer);
+    try (AgentSynchronizer synchronizer =
+        fix ? call.openExactly() : id.isPresent() ? call.openToWatch() : call.openForReport()) {
       return id.isPresent() ? one(synchronizer, id.get()) : all(synchronizer);
     }
   }

@@ -69,8 +69,7 @@ final class ListCommand extends Subcommand<ExitCode> {
     if (limit.filter(most -> most < 1).isPresent()) {
       throw CommandException.usage("--limit must be at least 1, but is " + most());
     }
-    try (AgentSynchronizer synchronizer = call.open()) {
-      call.requireJob(synchronizer);
+    try (AgentSynchronizer synchronizer = call.openForReport()) {
       Survey survey = synchronizer.admin().reports().survey();
       Instant now = call.now();
       List<WaitStatus> sorted = order.sort(survey.points(), survey.explanations(), now);
@@ -88,7 +87,8 @@ final class ListCommand extends Subcommand<ExitCode> {
               survey.explanations(),
               shown,
               survey.problems(),
-              summarize);
+              summarize,
+              survey.points());
       call.print(list);
       if (shown.size() < matching.size()) {
         call.printNote(

@@ -43,8 +43,7 @@ final class OverviewCommand extends Subcommand<ExitCode> {
 
   @Override
   public ExitCode call() {
-    try (AgentSynchronizer synchronizer = call.open()) {
-      call.requireJob(synchronizer);
+    try (AgentSynchronizer synchronizer = call.openForReport()) {
       Survey survey = synchronizer.admin().reports().survey();
       Instant now = call.now();
       List<WaitStatus> points =

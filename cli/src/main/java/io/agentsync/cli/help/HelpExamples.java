@@ -10,25 +10,29 @@ final class HelpExamples {
   /** A command and its description on each line. */
   private static final String OF_TOOL =
       """
-      sync-diag                                  Show an overview of the store
-      sync-diag --list --store ../other          List sync points in another store
-      sync-diag --stats --check -q               Exit with 1 if there is a problem
-      sync-diag --monitor                        Watch sync points and agents live
-      sync-diag --diagnose build                 Find out why build is stuck
-      sync-diag --registry                       Show which agents are alive
-      sync-diag --cleanup --older-than 7d        Remove old completed sync points
-      sync-diag sync build --agent a --with b,c  As agent a, wait for b and c
-      sync-diag exec a -- make test              Run a command as agent a
-      sync-diag gather out --agent a --from b,c  Collect the results of b and c
-      sync-diag explain build                    Show the history of build
-      sync-diag excuse build b                   Stop waiting for agent b at build
-      sync-diag cancel --job nightly             End a job and stop its commands
-      sync-diag setup claude                     Set up Claude Code for agent-sync
+      sync-diag                                Show an overview of the store
+      sync-diag jobs                           What is broken now? What has failed?
+      sync-diag explain --job X                What happened in X? Why was it slow?
+      sync-diag explain --job X --agent W      What did worker W deliver?
+      sync-diag --stats                        Which agent fails or costs most?
+      sync-diag --diagnose build               Why is sync point build stuck?
+      sync-diag --list --store ../other        List sync points in another store
+      sync-diag --monitor                      Watch sync points and agents live
+      sync-diag --registry                     Show which agents are alive
+      sync-diag --cleanup --older-than 7d      Remove old completed sync points
+      sync-diag sync build --agent a --with b  As agent a, wait for b
+      sync-diag exec a -- make test            Run a command as agent a
+      sync-diag gather out --agent a --from b  Collect the result of b
+      sync-diag setup claude                   Set up Claude Code for agent-sync
       """;
 
   /** Pairs of lines: a description, then the command. */
   private static final String OF_SUBCOMMANDS =
       """
+      Show what is broken now, and how the last 24 hours went
+      sync-diag jobs
+      List the jobs that have failed in the last week
+      sync-diag jobs --outcome failed --since 7d
       List all sync points
       sync-diag list
       List the failed sync points as JSON

@@ -4,13 +4,14 @@ import io.agentsync.model.SyncState;
 import io.agentsync.model.report.Explanation;
 import io.agentsync.model.report.WaitStatus;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 
 /**
  * What people see first in a store where many sync points have ended: everything that is open, and
- * then the most recent failures. In other stores, the order stays as it is.
+ * then the most recent failures. In other stores, the waits that have ended keep their order.
  */
 public final class BusyStore {
 
@@ -20,11 +21,21 @@ public final class BusyStore {
   /** How many finished things a summary still shows individually. */
   public static final int EXAMPLES = 5;
 
+  private static final int FEW_RUNS = 10;
+
   private final boolean busy;
+  private final List<WaitStatus> all;
 
   /** Judges a store by its sync points. */
   public BusyStore(List<WaitStatus> points) {
+    all = points;
     busy = points.stream().filter(point -> !point.status().open()).count() > MOST_LISTED;
+  }
+
+  /** Returns whether there are too many jobs and runs to explain each one. */
+  boolean hasManyRuns() {
+    return all.size() > FEW_RUNS
+        && all.stream().map(WaitStatus::scope).distinct().count() > FEW_RUNS;
   }
 
   boolean busy() {
@@ -34,7 +45,13 @@ public final class BusyStore {
   /** Puts the open sync points first, followed by the failed and the others, newest first. */
   public List<WaitStatus> openFirst(List<WaitStatus> points) {
     if (!busy) {
-      return points;
+      List<WaitStatus> open = new ArrayList<>();
+      List<WaitStatus> ended = new ArrayList<>();
+      for (WaitStatus point : points) {
+        (point.status().open() ? open : ended).add(point);
+      }
+      open.addAll(ended);
+      return open;
     }
     Comparator<WaitStatus> order =
         Comparator.<WaitStatus, Boolean>comparing(point -> !point.countsAs(SyncState.ERROR))
@@ -48,7 +65,7 @@ public final class BusyStore {
 
   /** Sorts the causes: open waits first, and then failures from newest to oldest. */
   public List<Explanation> currentFirst(List<Explanation> causes) {
-    if (!busy) {
+    if (!busy && !hasManyRuns()) {
       return causes;
     }
     Comparator<Explanation> byEnd =

@@ -13,6 +13,7 @@ import io.agentsync.model.Severity;
 import io.agentsync.model.SyncDiagnosis;
 import io.agentsync.model.report.Explanation;
 import io.agentsync.model.text.Phrases;
+import io.agentsync.model.text.Scope;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -26,54 +27,68 @@ public final class CauseLines {
 
   private CauseLines() {}
 
-  /**
-   * Returns the worst causes, with the evidence for those that are current, and counts the rest.
-   */
-  static List<String> withEvidence(
-      List<Explanation> causes, int most, Instant now, TextStyle style) {
-    List<String> lines = new ArrayList<>();
-    for (Explanation found : causes.subList(0, Math.min(most, causes.size()))) {
-      lines.addAll(style.wrap(headline(found, now, style)));
-      // The evidence of a cancellation is its reason.
-      if (!found.cause().over() || isCancellation(found.cause())) {
-        lines.addAll(evidence(found.cause(), style));
-      }
-    }
-    lines.addAll(others(causes.size() - most, style));
-    return lines;
-  }
-
   /** Returns one line for each of the worst causes, and the number of the others. */
-  static List<String> headlines(List<Explanation> causes, int most, Instant now, TextStyle style) {
+  static List<String> headlines(
+      List<Explanation> causes, int most, ShortScopes scopes, Instant now, TextStyle style) {
     List<String> lines = new ArrayList<>();
     for (Explanation found : causes.subList(0, Math.min(most, causes.size()))) {
-      lines.addAll(style.wrap(headline(found, now, style), INDENT.length()));
+      lines.addAll(style.wrap(headline(found, scopes, now, style), INDENT.length()));
     }
     lines.addAll(others(causes.size() - most, style));
     return lines;
   }
 
-  private static List<String> others(int number, TextStyle style) {
+  static List<String> others(int number, TextStyle style) {
     return number > 0
         ? List.of(style.plain(INDENT + "and " + Phrases.count(number, "more cause")))
         : List.of();
   }
 
-  private static List<String> evidence(Cause cause, TextStyle style) {
-    return style.wrap(style.paint(Tone.MUTED, INDENT + cause.evidence()));
+  static List<String> evidence(Explanation found, TextStyle style) {
+    return style.wrap(
+        style.paint(Tone.MUTED, INDENT + withShortNames(found.cause().evidence(), found)));
   }
 
   /** Returns the cause, with the number of agents that it holds up and for how long. */
   public static String headline(Explanation found, Instant now, TextStyle style) {
+    return headline(found, ShortScopes.NONE, now, style);
+  }
+
+  /** Returns the same with the short name of its job or run. */
+  public static String headline(
+      Explanation found, ShortScopes scopes, Instant now, TextStyle style) {
     Cause cause = found.cause();
-    // The message of a cancellation names its job.
-    String job =
-        isCancellation(cause) ? "" : found.scope().job().map(id -> "job " + id + ": ").orElse("");
-    return style.paint(Tone.of(cause.severity()), mark(cause, style) + " " + job + cause.message())
+    String message = withShortNames(cause.message(), found);
+    boolean named =
+        found.scope().isJob() || scopes.hasSeveral() || !message.equals(cause.message());
+    return style.paint(
+            tone(cause), mark(cause, style) + " " + (named ? place(found, scopes) : "") + message)
         + style.plain(effect(cause, now));
   }
 
-  private static boolean isCancellation(Cause cause) {
+  /** Returns text such as {@code job 7: }. The message of a cancellation names its job itself. */
+  static String place(Explanation found, ShortScopes scopes) {
+    Scope scope = found.scope();
+    return scope.run().isEmpty() || isCancellation(found.cause())
+        ? ""
+        : scope.noun() + " " + scopes.name(scope) + ": ";
+  }
+
+  static String withShortNames(String text, Explanation found) {
+    // A typo is visible only in the whole name.
+    return found.scope().run().isEmpty() || found.cause().kind() == CauseKind.MISSPELT_AGENT
+        ? text
+        : ShortScopes.inText(
+            ShortScopes.inText(text, found.scope(), found.cause().agents()),
+            found.scope(),
+            found.cause().blocked());
+  }
+
+  static Tone tone(Cause cause) {
+    return cause.over() && cause.urgent() ? Tone.PLAIN : Tone.of(cause.severity());
+  }
+
+  static boolean isCancellation(Cause cause) {
     return cause.kind() == CauseKind.ABORTED && !cause.urgent();
   }
 
@@ -97,15 +112,17 @@ public final class CauseLines {
   }
 
   /** Returns the cause with its evidence, the waits that it leads to, and what to do. */
-  static List<String> full(Explanation found, StackLines stacks, Instant now, TextStyle style) {
+  static List<String> full(
+      Explanation found, ShortScopes scopes, StackLines stacks, Instant now, TextStyle style) {
     Cause cause = found.cause();
-    List<String> lines = new ArrayList<>(style.wrap(headline(found, now, style)));
-    lines.addAll(evidence(cause, style));
+    List<String> lines = new ArrayList<>(style.wrap(headline(found, scopes, now, style)));
+    lines.addAll(evidence(found, style));
     lines.addAll(stacks.of(found, style));
     if (!cause.waits().isEmpty()) {
       lines.add("");
       for (String wait : cause.waits()) {
-        lines.addAll(style.wrap(style.plain(INDENT + wait), 2 * INDENT.length()));
+        lines.addAll(
+            style.wrap(style.plain(INDENT + withShortNames(wait, found)), 2 * INDENT.length()));
       }
     }
     lines.add("");
@@ -118,13 +135,14 @@ public final class CauseLines {
     return lines;
   }
 
-  private static String mark(Cause cause, TextStyle style) {
+  static String mark(Cause cause, TextStyle style) {
+    if (cause.over()) {
+      return (cause.urgent() ? SyncPointMark.ERROR : SyncPointMark.CANCELED).symbol(style);
+    }
     if (cause.severity() == Severity.WARNING) {
       return "!";
     }
-    boolean bad = cause.severity() == Severity.ERROR;
-    SyncPointMark calm = cause.over() ? SyncPointMark.CANCELED : SyncPointMark.SYNCING;
-    return (bad ? SyncPointMark.ERROR : calm).symbol(style);
+    return (cause.urgent() ? SyncPointMark.BLOCKED : SyncPointMark.SYNCING).symbol(style);
   }
 
   public static List<String> plain(List<Explanation> causes) {

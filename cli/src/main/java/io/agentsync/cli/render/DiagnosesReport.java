@@ -36,8 +36,6 @@ public record DiagnosesReport(
     boolean verbose)
     implements Report {
 
-  private static final int MOST_HEADLINES = 10;
-
   @Override
   public List<String> table(TextStyle style) {
     if (diagnoses.isEmpty()) {
@@ -45,19 +43,19 @@ public record DiagnosesReport(
     }
     List<String> lines = style.pageOf(store);
     List<WaitStatus> points = diagnoses.stream().map(WaitDiagnosis::point).toList();
-    BusyStore order = new BusyStore(points);
-    List<Explanation> sorted = order.currentFirst(causes);
+    CauseSections sections = new CauseSections(causes, points, now, style);
+    ShortScopes scopes = ShortScopes.of(points, style);
+    boolean manyRuns = new BusyStore(points).hasManyRuns();
+    List<Explanation> sorted = sections.sorted();
+    lines.addAll(sections.allClear());
     int full = Math.min(most, sorted.size());
     for (Explanation cause : sorted.subList(0, full)) {
-      lines.addAll(CauseLines.full(cause, new StackLines(progress, verbose), now, style));
+      lines.addAll(CauseLines.full(cause, scopes, new StackLines(progress, verbose), now, style));
       lines.addAll(ErrorDetails.lines(detailsOf(cause), verbose, style));
       lines.add("");
     }
     if (full < sorted.size()) {
-      List<Explanation> rest = sorted.subList(full, sorted.size());
-      int current = (int) rest.stream().filter(it -> !it.cause().over()).count();
-      int headlines = order.busy() ? current + BusyStore.EXAMPLES : MOST_HEADLINES;
-      lines.addAll(CauseLines.headlines(rest, headlines, now, style));
+      lines.addAll(sections.after(full));
       lines.add("");
       String all = "To see every cause in full: sync-diag --store %s diagnose --all%s";
       lines.addAll(
@@ -69,19 +67,25 @@ public record DiagnosesReport(
     }
     for (WaitDiagnosis diagnosis : diagnoses) {
       if (!Verdict.of(List.of(), List.of(diagnosis)).healthy()) {
-        lines.add(style.paint(Tone.STRONG, diagnosis.point().name().label()));
+        lines.add(style.paint(Tone.STRONG, scopes.label(diagnosis.point().name())));
         lines.addAll(DiagnosisText.notes(diagnosis, style));
         lines.add("");
       }
     }
-    GatherNotes notes = new GatherNotes(store, WaitStatus.gathers(points), now, style);
+    GatherNotes notes = new GatherNotes(store, WaitStatus.gathers(points), now, style, scopes);
     List<String> paragraphs =
-        Stream.concat(notes.inProgress().stream(), notes.lines().stream()).skip(1).toList();
+        manyRuns && most == 1 && style.width().isPresent()
+            ? notes.counts()
+            : Stream.concat(notes.inProgress().stream(), notes.lines().stream()).skip(1).toList();
     if (!paragraphs.isEmpty()) {
       lines.addAll(paragraphs);
       lines.add("");
     }
-    lines.add(style.paint(verdict().tone(), verdict().sentence()));
+    long over = causes.stream().filter(it -> it.cause().over() && it.cause().urgent()).count();
+    lines.add(
+        style.paint(
+            verdict().tone(),
+            verdict().sentence() + (manyRuns && over > 0 ? " (" + over + " already over)" : "")));
     return lines;
   }
 

@@ -98,13 +98,17 @@ public final class DiagnosisText {
             : Math.min(causes.size(), MOST_CAUSES_OF_GATHER);
     for (Explanation cause : causes.subList(0, full)) {
       lines.add("");
-      lines.addAll(CauseLines.full(cause, stacks, now, style));
+      lines.addAll(CauseLines.full(cause, ShortScopes.NONE, stacks, now, style));
     }
     if (full < causes.size()) {
       lines.add("");
       lines.addAll(
           CauseLines.headlines(
-              causes.subList(full, causes.size()), BusyStore.EXAMPLES, now, style));
+              causes.subList(full, causes.size()),
+              BusyStore.EXAMPLES,
+              ShortScopes.NONE,
+              now,
+              style));
     }
     lines.add("");
     lines.addAll(gather.isPresent() ? workers() : participants());

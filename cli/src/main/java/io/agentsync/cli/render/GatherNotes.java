@@ -14,7 +14,9 @@ import io.agentsync.model.text.ShellWord;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Function;
 import java.util.function.Predicate;
 
@@ -22,10 +24,39 @@ import java.util.function.Predicate;
  * What a table of sync points cannot show about its gathers: deliveries that did not count, and
  * deliveries that no lead has collected. Each paragraph starts with an empty line.
  */
-record GatherNotes(String store, List<WaitStatus> gathers, Instant now, TextStyle style) {
+record GatherNotes(
+    String store, List<WaitStatus> gathers, Instant now, TextStyle style, ShortScopes scopes) {
 
   private static final String INDENT = "  ";
   private static final int MOST_NAMES = 4;
+
+  GatherNotes(String store, List<WaitStatus> gathers, Instant now, TextStyle style) {
+    this(store, gathers, now, style, ShortScopes.NONE);
+  }
+
+  /** Counts the gathers that {@link #lines} describes, for a screen that has no room for more. */
+  List<String> counts() {
+    Map<String, Integer> numbers = new LinkedHashMap<>();
+    numbers.put(
+        "uncollected", latest(it -> new GatherPhrases(it).uncollected() && !isReopened(it)).size());
+    numbers.put("reopened", latest(GatherNotes::isReopened).size());
+    numbers.put("with unexpected workers", latest(it -> !it.unexpected().isEmpty()).size());
+    numbers.put("with late workers", late().size());
+    List<String> parts =
+        numbers.entrySet().stream()
+            .filter(it -> it.getValue() > 0)
+            .map(it -> it.getValue() + " " + it.getKey())
+            .toList();
+    return parts.isEmpty()
+        ? List.of()
+        : style.wrap(style.plain("Gathers: " + String.join(", ", parts) + " (see diagnose --all)"));
+  }
+
+  private List<WaitStatus> late() {
+    return latest(it -> !it.late().isEmpty()).stream()
+        .filter(it -> it.standing() == Standing.ORDINARY)
+        .toList();
+  }
 
   /** Returns all notes. */
   List<String> lines() {
@@ -38,9 +69,7 @@ record GatherNotes(String store, List<WaitStatus> gathers, Instant now, TextStyl
     lines.addAll(
         paragraph(
             "Late workers, which delivered after the end:",
-            latest(it -> !it.late().isEmpty()).stream()
-                .filter(it -> it.standing() == Standing.ORDINARY)
-                .toList(),
+            late(),
             it -> Phrases.first(it.late(), MOST_NAMES)));
     lines.addAll(
         paragraph(
@@ -128,9 +157,13 @@ record GatherNotes(String store, List<WaitStatus> gathers, Instant now, TextStyl
     lines.add("");
     lines.add(style.plain(heading));
     for (WaitStatus wait : found.subList(0, Math.min(found.size(), BusyStore.EXAMPLES))) {
-      String name = wait.name().label();
+      String name = scopes.label(wait.name());
       GatherStatus gather = wait.gather().orElseThrow();
-      lines.add(INDENT + style.paint(Tone.STRONG, name) + style.plain(": " + text.apply(gather)));
+      lines.add(
+          INDENT
+              + style.paint(Tone.STRONG, name)
+              + style.plain(
+                  ": " + ShortScopes.inText(text.apply(gather), wait.scope(), gather.leads())));
     }
     if (found.size() > BusyStore.EXAMPLES) {
       String rest = Phrases.count(found.size() - BusyStore.EXAMPLES, "older gather");

@@ -10,6 +10,7 @@ import io.agentsync.model.WorkerFailure.Kind;
 import io.agentsync.model.report.WaitStatus;
 import io.agentsync.model.report.WaitStatus.Standing;
 import io.agentsync.model.text.Phrases;
+import io.agentsync.model.text.Scope;
 import java.util.List;
 import java.util.Optional;
 
@@ -63,10 +64,10 @@ public record GatherPhrases(GatherStatus gather) {
         .filter(any -> gather.point().open());
   }
 
-  Table.Cell leadCell() {
+  Table.Cell leadCell(Scope scope) {
     return gather.leads().isEmpty()
         ? Table.cell(Tone.MUTED, "(none)")
-        : Table.names(gather.leads()).atLeast(8);
+        : Table.names(gather.leads().stream().map(scope::shortName).toList()).atLeast(8);
   }
 
   /** Returns the tally and the lead. */
@@ -99,7 +100,7 @@ public record GatherPhrases(GatherStatus gather) {
 
   /** Returns the start of a failure's message. */
   public static String brief(WorkerFailure failure) {
-    return TextWidth.withoutEnd(failure.message(), MOST_COLUMNS);
+    return TextWidth.withoutEnd(BriefErrors.inOneLine(failure.message()), MOST_COLUMNS);
   }
 
   private long count(Kind kind) {

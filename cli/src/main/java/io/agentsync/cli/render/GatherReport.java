@@ -14,6 +14,7 @@ import io.agentsync.model.Gathered;
 import io.agentsync.model.SyncOutcome;
 import io.agentsync.model.WorkerFailure;
 import io.agentsync.model.text.FreeText;
+import io.agentsync.model.text.Outcomes;
 import io.agentsync.model.text.Phrases;
 import io.agentsync.model.text.Scope;
 import java.time.Instant;
@@ -27,7 +28,7 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * The outcome of a gather: the results that came, and the reason for each other worker.
+ * The outcome of a gather: the results, and why the other workers have none.
  *
  * @param outcome the part that a gather has in common with a sync point; its payloads are the
  *     results
@@ -76,7 +77,9 @@ public record GatherReport(
             + style.plain(outcome.place())
             + (outcome.generation() > 1 ? "  attempt " + outcome.generation() : "")
             + "  "
-            + outcome.outcome(style)
+            + (outcome.success() && Outcomes.isPartial(status)
+                ? SyncPointMark.PARTIAL.painted(status.point(), style)
+                : outcome.outcome(style))
             + (outcome.late() || (outcome.agent().isEmpty() && !outcome.open())
                 ? status
                     .point()
@@ -154,7 +157,8 @@ public record GatherReport(
                     .formatted(
                         failure.kind(),
                         names(workers),
-                        FreeText.truncate(failure.message(), LONGEST_REASON)));
+                        FreeText.truncate(
+                            BriefErrors.inOneLine(failure.message()), LONGEST_REASON)));
           } else {
             others.addAll(workers);
           }

@@ -7,6 +7,7 @@ import io.agentsync.cli.text.TimeText;
 import io.agentsync.cli.text.Tone;
 import io.agentsync.model.SyncStatus;
 import io.agentsync.model.report.WaitStatus;
+import io.agentsync.model.text.Scope;
 import io.agentsync.model.text.WaitKind;
 import java.time.Duration;
 import java.time.Instant;
@@ -23,7 +24,17 @@ import java.util.function.Function;
  *
  * @param points all sync points, including those that have no row on the screen
  */
-public record ListColumns(List<WaitStatus> points, WaitingFor waits, Instant now, TextStyle style) {
+public record ListColumns(
+    List<WaitStatus> points, WaitingFor waits, Instant now, TextStyle style, ShortScopes scopes) {
+  /** Leaves room for the job or run beside the ID and the missing agents. */
+  private static final int BESIDE_A_RUN = 16;
+
+  /** The longest name of a job or run that is never cut in the middle. */
+  private static final int LONGEST_RUN = 26;
+
+  public ListColumns(List<WaitStatus> points, WaitingFor waits, Instant now, TextStyle style) {
+    this(points, waits, now, style, ShortScopes.of(points, style));
+  }
 
   /**
    * A row of the table.
@@ -44,12 +55,12 @@ public record ListColumns(List<WaitStatus> points, WaitingFor waits, Instant now
         new Column<>(
             "STATE",
             row -> SyncPointMark.of(row.first(), waits, now).cell(row.first().status(), style)));
-    columns.add(new Column<>("SYNC POINT", ListColumns::ids));
+    columns.add(new Column<>("SYNC POINT", row -> besideRun(row, ids(row))));
     if (points.stream().anyMatch(point -> point.scope().isJob())) {
-      columns.add(new Column<>("JOB", row -> Table.cell(row.first().scope().job().orElse("-"))));
+      columns.add(new Column<>("JOB", row -> scope(row.first().scope(), true)));
     }
     if (points.stream().anyMatch(point -> run(point).isPresent())) {
-      columns.add(new Column<>("RUN", row -> Table.cell(run(row.first()).orElse("-"))));
+      columns.add(new Column<>("RUN", row -> scope(row.first().scope(), false)));
     }
     if (points.stream().anyMatch(point -> point.status().generation() > 1)) {
       columns.add(column("GEN", point -> Table.cell(Long.toString(point.generation()))));
@@ -58,11 +69,12 @@ public record ListColumns(List<WaitStatus> points, WaitingFor waits, Instant now
       columns.add(new Column<>("LEAD", row -> lead(row.first())));
     }
     columns.add(new Column<>("ARRIVED", row -> arrived(row.first())));
-    columns.add(new Column<>("WAITING FOR", row -> waits.cell(row.first())));
+    columns.add(new Column<>("WAITING FOR", row -> besideRun(row, waits.cell(row.first()))));
     columns.add(column("SINCE", point -> Table.cell(since(point))));
     columns.add(
         new Column<>(
-            "LEFT", row -> Table.cell(row.first().calledOff() ? "-" : left(row.first().status()))));
+            "LEFT",
+            row -> Table.cell(row.first().calledOff() ? "-" : left(row.first().status(), now))));
     return Table.of(columns, rows);
   }
 
@@ -70,12 +82,24 @@ public record ListColumns(List<WaitStatus> points, WaitingFor waits, Instant now
     return new Column<>(header, row -> cell.apply(row.first().status()));
   }
 
+  private Table.Cell scope(Scope scope, boolean ofJobs) {
+    String name = scope.isJob() == ofJobs ? scopes.name(scope) : "-";
+    return name.length() > LONGEST_RUN ? Table.shortened(Tone.PLAIN, name) : Table.cell(name);
+  }
+
+  private static Table.Cell besideRun(Row row, Table.Cell cell) {
+    return row.first().scope().run().isPresent() ? cell.atLeast(BESIDE_A_RUN) : cell;
+  }
+
   private static Optional<String> run(WaitStatus point) {
     return point.scope().isJob() ? Optional.empty() : point.scope().run();
   }
 
   private static Table.Cell lead(WaitStatus point) {
-    return point.gather().map(it -> new GatherPhrases(it).leadCell()).orElse(Table.cell("-"));
+    return point
+        .gather()
+        .map(it -> new GatherPhrases(it).leadCell(point.scope()))
+        .orElse(Table.cell("-"));
   }
 
   private static Table.Cell arrived(WaitStatus point) {
@@ -97,7 +121,7 @@ public record ListColumns(List<WaitStatus> points, WaitingFor waits, Instant now
         .orElse("-");
   }
 
-  private String left(SyncStatus point) {
+  static String left(SyncStatus point, Instant now) {
     return point
         .deadline()
         .filter(deadline -> point.open())

@@ -6,6 +6,7 @@ import io.agentsync.cli.text.TextStyle;
 import io.agentsync.cli.text.TextWidth;
 import io.agentsync.cli.text.Tone;
 import io.agentsync.model.Problem;
+import io.agentsync.model.SyncOutcome;
 import io.agentsync.model.SyncState;
 import io.agentsync.model.SyncStatus;
 import io.agentsync.model.report.Explanation;
@@ -31,6 +32,7 @@ import java.util.Set;
  * @param points the sync points to show, in order
  * @param problems what could not be read
  * @param summarize whether the table may summarize the ended sync points if there are many
+ * @param all the sync points before any filter, among which short names have to be unique
  */
 public record ListReport(
     String store,
@@ -38,10 +40,14 @@ public record ListReport(
     List<Explanation> causes,
     List<WaitStatus> points,
     List<Problem> problems,
-    boolean summarize)
+    boolean summarize,
+    List<WaitStatus> all)
     implements Report {
 
-  private static final int MOST_CAUSES = 3;
+  /** From this width on, the rows of jobs and runs keep their state, their name and their age. */
+  private static final int ORDINARY_WIDTH = 80;
+
+  private static final String[] DISPENSABLE_IN_RUNS = {"LEFT", "LEAD", "GEN", "ARRIVED"};
 
   /** The length of a summary line if the output is not a terminal. */
   private static final int SUMMARY_WIDTH = 120;
@@ -61,7 +67,7 @@ public record ListReport(
       List<Explanation> causes,
       List<WaitStatus> points,
       List<Problem> problems) {
-    this(store, now, causes, points, problems, true);
+    this(store, now, causes, points, problems, true, points);
   }
 
   @Override
@@ -72,36 +78,47 @@ public record ListReport(
     List<String> lines = style.pageOf(store);
     BusyStore order = new BusyStore(points);
     if (!causes.isEmpty()) {
-      lines.addAll(CauseLines.withEvidence(order.currentFirst(causes), MOST_CAUSES, now, style));
+      lines.addAll(new CauseSections(causes, all, now, style).aboveList());
       lines.add("");
     }
     if (!order.busy()) {
-      lines.addAll(rows(style));
+      lines.addAll(rows(summarize ? order.openFirst(points) : points, style));
     } else if (summarize) {
       lines.addAll(summary(order.openFirst(points), style));
     } else {
       lines.addAll(table(points, DISPENSABLE_IN_SUMMARY, style));
     }
     lines.add("");
-    lines.addAll(style.wrap(style.plain(new StateCounts(points).sentence())));
-    lines.addAll(new GatherNotes(store, WaitStatus.gathers(points), now, style).lines());
+    lines.addAll(
+        style.wrap(
+            style.plain(new StateCounts(points).sentence(new WaitingFor(points, causes), now))));
+    GatherNotes notes =
+        new GatherNotes(store, WaitStatus.gathers(points), now, style, ShortScopes.of(all, style));
+    lines.addAll(isBrief(style) ? notes.counts() : notes.lines());
     return lines;
   }
 
+  /**
+   * Returns whether this is the summary of many jobs or runs on a terminal, where rows are scarce.
+   */
+  public boolean isBrief(TextStyle style) {
+    return summarize && style.width().isPresent() && new BusyStore(points).hasManyRuns();
+  }
+
+  private static boolean isCompleted(WaitStatus point) {
+    return point.status().outcome().orElse(null) == SyncOutcome.COMPLETED;
+  }
+
   /** Returns one row per sync point. On a terminal, one line names those that have completed. */
-  private List<String> rows(TextStyle style) {
-    List<WaitStatus> others =
-        points.stream().filter(point -> point.status().state() != SyncState.COMPLETED).toList();
+  private List<String> rows(List<WaitStatus> sorted, TextStyle style) {
+    List<WaitStatus> others = sorted.stream().filter(point -> !isCompleted(point)).toList();
     if (style.width().isEmpty() || others.isEmpty() || others.size() == points.size()) {
-      return table(points, DISPENSABLE, style);
+      return table(sorted, DISPENSABLE, style);
     }
     List<String> lines = new ArrayList<>(table(others, DISPENSABLE, style));
     List<String> completed =
-        points.stream()
-            .filter(point -> point.status().state() == SyncState.COMPLETED)
-            .map(point -> point.status().syncId())
-            .toList();
-    String number = completed.size() + " COMPLETED  ";
+        idsAcrossRuns(points.stream().filter(ListReport::isCompleted).toList());
+    String number = (points.size() - others.size()) + " COMPLETED  ";
     lines.add(
         style.paint(Tone.GOOD, SyncPointMark.COMPLETED.symbol(style) + " " + number)
             + style.plain(
@@ -124,20 +141,29 @@ public record ListReport(
             SyncPointMark.ERROR,
             SyncPointMark.CANCELED,
             SyncPointMark.ABANDONED,
-            SyncPointMark.PARTIAL,
             SyncPointMark.COMPLETED)) {
       List<WaitStatus> rest =
           sorted.stream()
               .skip(shown)
-              .filter(point -> SyncPointMark.of(point, now) == mark)
+              .filter(
+                  point ->
+                      (point.partial() ? SyncPointMark.COMPLETED : SyncPointMark.of(point, now))
+                          == mark)
               .toList();
       if (!rest.isEmpty()) {
         SyncState state = rest.get(0).status().state();
-        String number = rest.size() + (mark == SyncPointMark.ERROR ? " older " : " ") + mark + "  ";
+        String number =
+            new StateCounts(rest)
+                    .words(
+                        new WaitingFor(rest, List.of()),
+                        now,
+                        mark == SyncPointMark.ERROR ? " older " : " ")
+                + "  ";
         int room = style.width().orElse(SUMMARY_WIDTH) - number.length() - 2;
-        lines.add(
-            style.paint(mark.tone(), mark.symbol(style) + " " + number)
-                + style.plain(TextWidth.fitting(idsAcrossRuns(rest), room)));
+        lines.addAll(
+            style.wrap(
+                style.paint(mark.toneInList(), mark.symbol(style) + " " + number)
+                    + style.plain(TextWidth.fitting(idsAcrossRuns(rest), Math.max(room, 12)))));
         options.add("--state " + state.name().toLowerCase(Locale.ROOT));
       }
     }
@@ -201,7 +227,12 @@ public record ListReport(
         alike(shown, waits, style).stream()
             .map(alike -> new ListColumns.Row(alike, Tone.STRONG))
             .toList();
-    Table table = new ListColumns(points, waits, now, style).table(rows);
+    Table table =
+        new ListColumns(points, waits, now, style, ShortScopes.of(all, style)).table(rows);
+    if (style.width().orElse(0) >= ORDINARY_WIDTH
+        && shown.stream().anyMatch(it -> it.scope().run().isPresent())) {
+      return table.lines(style, DISPENSABLE_IN_RUNS);
+    }
     List<String> lines = table.lines(style, dispensable);
     if (lines.get(0).contains("STATE")) {
       return lines;
@@ -213,7 +244,7 @@ public record ListReport(
     lines.set(0, "  " + lines.get(0));
     for (int i = 1; i < lines.size(); i++) {
       SyncPointMark mark = SyncPointMark.of(rows.get(i - 1).first(), waits, now);
-      lines.set(i, style.paint(mark.tone(), mark.symbol(style)) + " " + lines.get(i));
+      lines.set(i, style.paint(mark.toneInList(), mark.symbol(style)) + " " + lines.get(i));
     }
     return lines;
   }

@@ -6,6 +6,7 @@ import io.agentsync.model.SyncRepair;
 import io.agentsync.model.SyncState;
 import io.agentsync.model.SyncStatus;
 import io.agentsync.model.report.WaitRepair;
+import io.agentsync.model.text.Outcomes;
 import io.agentsync.model.text.Phrases;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -160,12 +161,19 @@ record RepairText(SyncRepair repair, boolean dryRun, WaitRepair result, Instant 
   }
 
   private String outcome() {
-    return after().outcome().orElseThrow().name();
+    SyncOutcome outcome = after().outcome().orElseThrow();
+    // A gather that an excuse ends as FORCED has met its minimum.
+    boolean partial =
+        result.found().partial()
+            || (result.gather().isPresent()
+                && result.report().effective()
+                && repair instanceof SyncRepair.Excuse);
+    return outcome == SyncOutcome.FORCED && partial ? Outcomes.PARTIAL : outcome.name();
   }
 
   /** Returns how the generation ended, with the operator and the reason. */
   private String ending() {
-    return after().outcome().map(SyncOutcome::name).orElseThrow()
+    return outcome()
         + after().actor().map(name -> " by " + name).orElse("")
         + after().reason().map(reason -> " (" + reason + ")").orElse("");
   }

@@ -21,7 +21,8 @@ public enum SyncPointMark {
   PARTIAL("✓", "+", Tone.GOOD),
   CANCELED("○", "-", Tone.MUTED),
   ABANDONED("○", "-", Tone.MUTED),
-  ERROR("✗", "x", Tone.BAD);
+  /** A failure that is over, which must not look like something that is wrong now. */
+  ERROR("·", ".", Tone.BAD);
 
   private final String symbol;
   private final String ascii;
@@ -67,7 +68,12 @@ public enum SyncPointMark {
   }
 
   Table.Cell cell(SyncStatus point, TextStyle style) {
-    return Table.cell(tone, text(point, style));
+    return Table.cell(toneInList(), text(point, style));
+  }
+
+  /** Returns the color among other waits, where only what is wrong now is red. */
+  Tone toneInList() {
+    return this == ERROR ? Tone.PLAIN : tone;
   }
 
   String painted(SyncStatus point, TextStyle style) {

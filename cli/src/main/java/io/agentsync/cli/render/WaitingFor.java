@@ -118,10 +118,10 @@ public final class WaitingFor {
     return wait.missing().stream()
         .filter(agent -> culprits.contains(new ScopedName(agent, wait.scope())))
         .filter(agent -> !reason(wait, agent).isEmpty())
-        .map(agent -> agent + " (" + reason(wait, agent) + ")" + others)
+        .map(agent -> wait.scope().shortName(agent) + " (" + reason(wait, agent) + ")" + others)
         .filter(text -> TextWidth.of(text) <= columns)
         .findFirst()
-        .orElseGet(() -> TextWidth.fitting(List.copyOf(wait.missing()), columns));
+        .orElseGet(() -> TextWidth.fitting(shortNames(wait, wait.missing()), columns));
   }
 
   private String reason(WaitStatus wait, String agent) {
@@ -145,9 +145,10 @@ public final class WaitingFor {
     byReason.forEach(
         (reason, agents) ->
             parts.add(
-                Phrases.first(agents, MOST_NAMES) + (reason.isEmpty() ? "" : " (" + reason + ")")));
+                Phrases.first(shortNames(wait, agents), MOST_NAMES)
+                    + (reason.isEmpty() ? "" : " (" + reason + ")")));
     if (!wait.awaitedRetries().isEmpty() && !wait.calledOff()) {
-      parts.add("a retry of " + Phrases.first(wait.awaitedRetries(), MOST_NAMES));
+      parts.add("a retry of " + Phrases.first(shortNames(wait, wait.awaitedRetries()), MOST_NAMES));
     }
     if (wait.unnamed() > 0) {
       wait.gather().flatMap(it -> new GatherPhrases(it).unnamed()).ifPresent(parts::add);
@@ -156,5 +157,13 @@ public final class WaitingFor {
       parts.add("a lead to collect");
     }
     return parts.isEmpty() ? "-" : String.join(", ", parts);
+  }
+
+  private static List<String> shortNames(WaitStatus wait, Collection<String> agents) {
+    List<String> names = new ArrayList<>();
+    for (String agent : agents) {
+      names.add(wait.scope().shortName(agent));
+    }
+    return names;
   }
 }

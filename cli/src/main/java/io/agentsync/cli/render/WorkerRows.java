@@ -106,8 +106,9 @@ final class WorkerRows {
 
   private Table.Cell reason(String worker) {
     WorkerFailure failure = failure(worker);
-    String text = verbose ? failure.message() : GatherPhrases.brief(failure);
-    shortened |= !text.equals(failure.message());
+    String whole = BriefErrors.inOneLine(failure.message());
+    String text = verbose ? whole : GatherPhrases.brief(failure);
+    shortened |= !text.equals(whole);
     return Table.cell(text);
   }
 

@@ -6,6 +6,7 @@ import io.agentsync.cli.render.ProgressMark;
 import io.agentsync.cli.render.Report;
 import io.agentsync.cli.text.JsonFields;
 import io.agentsync.cli.text.TextStyle;
+import io.agentsync.cli.text.Tone;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
@@ -20,8 +21,16 @@ public record OverviewReport(StatsReport stats, ListReport list, ProgressMark pr
     if (lines.isEmpty()) {
       return stats.table(style);
     }
-    lines.add("");
-    lines.addAll(stats.body(style));
+    if (list.isBrief(style)) {
+      lines.addAll(
+          style.wrap(
+              style.paint(
+                  Tone.MUTED,
+                  "Use jobs for a summary by job or run, and stats for the statistics.")));
+    } else {
+      lines.add("");
+      lines.addAll(stats.body(style));
+    }
     return lines;
   }
 

@@ -5,6 +5,7 @@ import static io.agentsync.internal.history.RecordExplainer.Explanation.ignored;
 import static io.agentsync.model.text.Phrases.list;
 import static io.agentsync.model.text.Phrases.time;
 
+import io.agentsync.internal.diagnosis.reason.StoredReasons;
 import io.agentsync.internal.syncpoint.CompletionRule;
 import io.agentsync.internal.syncpoint.Deadline;
 import io.agentsync.internal.syncpoint.Gather;
@@ -241,7 +242,9 @@ record RecordExplainer(SyncPoint point) {
     return ending(
         record,
         generation(record.generation(), record.nonce()),
-        "lost %s: %s".formatted(list(record.agents()), record.reason()),
+        record.agents().stream().allMatch(it -> StoredReasons.namesLossOf(it, record.reason()))
+            ? record.reason()
+            : "lost %s: %s".formatted(list(record.agents()), record.reason()),
         "the agents had already arrived or were not needed");
   }
 

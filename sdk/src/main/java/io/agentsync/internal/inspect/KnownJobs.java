@@ -38,6 +38,12 @@ final class KnownJobs {
     this.covered = covered;
   }
 
+  /** Also covers the cancellations of the jobs in the history. */
+  KnownJobs withHistory() {
+    withHistory = true;
+    return this;
+  }
+
   Collection<String> current() {
     if (current == null) {
       current = JobJournals.current(store);

@@ -191,6 +191,9 @@ public sealed interface AgentRecord {
   record Deregister(String op, String registration, Moment at, Optional<AgentFailure> failure)
       implements Dated {
 
+    /** Starts the operation ID if a cleanup ends the registration of a dead agent (JOB-8). */
+    public static final String BY_CLEANUP = "cleanup-";
+
     /** Creates a record without a failure. */
     public Deregister(String op, String registration, Moment at) {
       this(op, registration, at, Optional.empty());

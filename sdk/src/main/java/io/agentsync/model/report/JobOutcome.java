@@ -33,15 +33,13 @@ public enum JobOutcome {
     if (any(waits, SyncState.SYNCING)) {
       return RUNNING;
     }
-    if (any(waits, SyncState.ERROR)) {
+    if (any(waits, SyncState.ERROR) || agents == Agents.FAILED) {
       return FAILED;
     }
     if (any(waits, Standing.ABANDONED)) {
       return ABANDONED;
     }
-    if (agents == Agents.FAILED) {
-      return FAILED;
-    }
+
     if (agents == Agents.WORKING || any(waits, SyncState.READY)) {
       return RUNNING;
     }

@@ -32,10 +32,10 @@ import picocli.CommandLine.Spec;
         """
         Workers hand in their results with `deliver` or `exec --deliver-to`. The gather ends when
         every worker has delivered, failed or been lost, or at the deadline. Whatever the outcome,
-        it prints the results that came, and the reason for each other worker. With `-o jsonl`,
+        it prints the results, and says why the other workers have none. With `-o jsonl`,
         it prints each result as soon as it arrives.
 
-        Exits with 0 if the outcome is COMPLETED or FORCED, and with 1 otherwise. Interrupting the
+        Exits with 0 if the outcome is COMPLETED, PARTIAL or FORCED, and with 1 otherwise. Interrupting the
         command leaves the gather open.
 
         Give the lead and its workers the same job (--job or $$AGENT_SYNC_JOB). After a failure,
@@ -74,7 +74,8 @@ public final class GatherCommand extends Subcommand<ExitCode> {
       names = "--at-least",
       paramLabel = "N",
       description =
-          "Succeed with FORCED if at least N workers have succeeded. The gather still waits for"
+          "Succeed as PARTIAL (FORCED in JSON and plain output) if at least N workers have"
+              + " succeeded. The gather still waits for"
               + " the other workers until the deadline.")
   Optional<Integer> atLeast = Optional.empty();
 

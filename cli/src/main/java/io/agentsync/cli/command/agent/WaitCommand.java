@@ -39,7 +39,7 @@ import picocli.CommandLine.Parameters;
     description = "Wait for the outcome of a sync point or gather without arriving.",
     footer =
         """
-        Exits with 0 if the outcome is COMPLETED or FORCED, and with 1 for any other outcome.
+        Exits with 0 if the outcome is COMPLETED, PARTIAL or FORCED, and with 1 for any other outcome.
         Exits with 6 if the generation is still open when the timeout expires; you can then wait
         again. Interrupting the command does not affect the agents.
 

@@ -12,6 +12,7 @@ import io.agentsync.model.SyncResult;
 import io.agentsync.model.SyncStatus;
 import io.agentsync.model.report.Explanation;
 import io.agentsync.model.text.FreeText;
+import io.agentsync.model.text.Outcomes;
 import io.agentsync.model.text.Phrases;
 import java.time.Instant;
 import java.util.List;
@@ -135,7 +136,7 @@ public record GatherAnswer(
         .formatted(
             warnings,
             end.syncId(),
-            end.outcome(),
+            Outcomes.word(end.outcome(), gathered.status()),
             end.actor().map(name -> " by " + name).orElse(""),
             end.late() ? age(gathered.status().point(), now) : "",
             reason,

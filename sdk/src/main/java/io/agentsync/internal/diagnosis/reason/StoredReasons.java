@@ -160,6 +160,11 @@ public final class StoredReasons {
         : Died.silently(LastSign.NONE);
   }
 
+  /** Returns whether the proofs in a {@code lost} record say themselves that an agent was lost. */
+  public static boolean namesLossOf(String agent, String proofs) {
+    return proofs.contains(agent + " was lost: ");
+  }
+
   /** Reads one agent's reason from the proofs in a {@code lost} record that has no cause. */
   public static Reason ofLoss(String agent, String proofs) {
     Matcher own =

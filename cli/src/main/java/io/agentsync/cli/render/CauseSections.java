@@ -1,0 +1,128 @@
+package io.agentsync.cli.render;
+
+import io.agentsync.cli.text.TextStyle;
+import io.agentsync.cli.text.TextWidth;
+import io.agentsync.cli.text.Tone;
+import io.agentsync.model.Cause;
+import io.agentsync.model.report.Explanation;
+import io.agentsync.model.report.JobSummary;
+import io.agentsync.model.report.WaitStatus;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Predicate;
+
+/**
+ * Arranges the causes of a whole store: what is going on now, and then what is over. With many jobs
+ * or runs, each reason takes one line, however many of them share it.
+ */
+final class CauseSections {
+  private static final int MOST_CAUSES = 3;
+  private static final int MOST_PAST_ABOVE_LIST = 2;
+  private static final int MOST_HEADLINES = 10;
+
+  private final BusyStore store;
+  private final boolean manyRuns;
+  private final List<Explanation> sorted;
+  private final ShortScopes scopes;
+  private final Instant now;
+  private final TextStyle style;
+
+  CauseSections(List<Explanation> causes, List<WaitStatus> points, Instant now, TextStyle style) {
+    this.store = new BusyStore(points);
+    this.manyRuns = store.hasManyRuns();
+    this.sorted = store.currentFirst(causes);
+    this.scopes = ShortScopes.of(points, style);
+    this.now = now;
+    this.style = style;
+  }
+
+  List<Explanation> sorted() {
+    return sorted;
+  }
+
+  /** Returns the worst causes and counts the rest. Current ones have evidence if there is room. */
+  List<String> aboveList() {
+    List<String> lines = new ArrayList<>();
+    if (manyRuns) {
+      lines.addAll(allClear());
+      lines.addAll(byReason(sorted, MOST_CAUSES, MOST_PAST_ABOVE_LIST));
+      return lines;
+    }
+    for (Explanation found : sorted.subList(0, Math.min(MOST_CAUSES, sorted.size()))) {
+      lines.addAll(style.wrap(CauseLines.headline(found, scopes, now, style)));
+      // The evidence of a cancellation is its reason.
+      if (!found.cause().over() || CauseLines.isCancellation(found.cause())) {
+        lines.addAll(CauseLines.evidence(found, style));
+      }
+    }
+    lines.addAll(CauseLines.others(sorted.size() - MOST_CAUSES, style));
+    return lines;
+  }
+
+  /** Says so if none of the causes of many jobs needs attention now. */
+  List<String> allClear() {
+    return manyRuns
+            && !sorted.isEmpty()
+            && sorted.stream().noneMatch(it -> it.cause().urgent() && !it.cause().over())
+        ? List.of(style.paint(Tone.GOOD, "No wait is stuck now."))
+        : List.of();
+  }
+
+  /** Returns the headlines of the causes that follow those that are shown in full. */
+  List<String> after(int full) {
+    List<Explanation> rest = sorted.subList(full, sorted.size());
+    int current = (int) rest.stream().filter(it -> !it.cause().over()).count();
+    if (manyRuns) {
+      return byReason(rest, current, MOST_CAUSES);
+    }
+    return CauseLines.headlines(
+        rest, store.busy() ? current + BusyStore.EXAMPLES : MOST_HEADLINES, scopes, now, style);
+  }
+
+  private List<String> byReason(List<Explanation> causes, int mostCurrent, int mostPast) {
+    List<String> lines = new ArrayList<>();
+    List<List<Explanation>> current = grouped(causes, it -> !it.over());
+    current.stream().limit(mostCurrent).forEach(same -> lines.add(line(same)));
+    lines.addAll(CauseLines.others(current.size() - mostCurrent, style));
+    List<List<Explanation>> past = grouped(causes, it -> it.over() && it.urgent());
+    if (!past.isEmpty()) {
+      String some =
+          past.size() > mostPast
+              ? " (the latest %d of %d reasons)".formatted(mostPast, past.size())
+              : "";
+      lines.addAll(style.wrap(style.paint(Tone.MUTED, "Failures that are over" + some + ":")));
+      past.stream().limit(mostPast).forEach(same -> lines.add(line(same)));
+    }
+    return lines;
+  }
+
+  private static List<List<Explanation>> grouped(
+      List<Explanation> causes, Predicate<Cause> wanted) {
+    Map<Object, List<Explanation>> groups = new LinkedHashMap<>();
+    for (Explanation found : causes) {
+      if (wanted.test(found.cause())) {
+        Object key =
+            found.scope().run().isEmpty()
+                ? found
+                : List.of(found.cause().severity(), JobSummary.Why.of(found).key());
+        groups.computeIfAbsent(key, any -> new ArrayList<>()).add(found);
+      }
+    }
+    return List.copyOf(groups.values());
+  }
+
+  private String line(List<Explanation> same) {
+    Explanation first = same.get(0);
+    Cause cause = first.cause();
+    String start = CauseLines.mark(cause, style) + " " + CauseLines.place(first, scopes);
+    String more = same.size() > 1 ? " (+" + (same.size() - 1) + " more)" : "";
+    int room = style.width().orElse(Integer.MAX_VALUE) - start.length() - more.length();
+    String text = BriefErrors.fitting(JobSummary.Why.of(first), first.scope(), room);
+    String effect = CauseLines.effect(cause, now);
+    return style.paint(CauseLines.tone(cause), start + text)
+        + style.plain((TextWidth.of(text + effect) <= room ? effect : "") + more);
+  }
+}

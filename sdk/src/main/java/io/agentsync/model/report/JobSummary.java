@@ -1,0 +1,92 @@
+package io.agentsync.model.report;
+
+import io.agentsync.model.Cause;
+import io.agentsync.model.CauseKind;
+import io.agentsync.model.Severity;
+import io.agentsync.model.SyncStatus;
+import io.agentsync.model.text.Scope;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+
+/**
+ * One job or run at a glance.
+ *
+ * @param cleanedUp whether a cleanup has moved it to the history
+ * @param ended the time of its last event; empty while it is running
+ * @param at the wait that it is at, or that has decided its outcome
+ * @param why what it is waiting for, or why it was not good
+ */
+public record JobSummary(
+    Scope scope,
+    JobOutcome outcome,
+    boolean cleanedUp,
+    Instant started,
+    Optional<Instant> ended,
+    Optional<SyncStatus> at,
+    Optional<Why> why) {
+
+  /**
+   * The most important thing to know about a job.
+   *
+   * @param agents the agents responsible, by their registered names
+   * @param error the error of these agents by itself; empty if there is none
+   * @param key an opaque value that is equal for the same reason in another job
+   */
+  public record Why(
+      Severity severity, String message, Set<String> agents, String error, String key) {
+    public static Why of(Explanation found) {
+      Cause cause = found.cause();
+      return new Why(
+          cause.severity(),
+          cause.message(),
+          cause.agents(),
+          cause.kind() == CauseKind.FAILED ? found.gist() : "",
+          SameReason.of(found) + keys(cause.agents(), found.scope()));
+    }
+
+    /** Returns a reason for which the diagnosis has no cause. */
+    public static Why of(Scope scope, Severity severity, String message, Set<String> agents) {
+      String rest = message;
+      for (String agent : agents) {
+        rest = rest.replace(agent, "");
+      }
+      return new Why(
+          severity, message, agents, "", SameReason.ofError(rest, scope) + keys(agents, scope));
+    }
+
+    public Why withError(String text) {
+      return new Why(severity, message, agents, text, key);
+    }
+
+    /** One message stands for a whole group, so its agents may differ only in their numbers. */
+    private static Set<String> keys(Set<String> agents, Scope scope) {
+      Set<String> keys = new TreeSet<>();
+      agents.forEach(it -> keys.add(SameReason.ofAgent(it, scope).replaceAll("\\d+", "#")));
+      return keys;
+    }
+  }
+
+  public String id() {
+    return scope.run().orElseThrow();
+  }
+
+  /** Returns how urgently the job needs attention now. A job that has ended needs none. */
+  public Severity urgency() {
+    return outcome == JobOutcome.RUNNING
+        ? why.map(Why::severity).orElse(Severity.INFO)
+        : Severity.INFO;
+  }
+
+  public boolean needsAttention() {
+    return urgency() != Severity.INFO;
+  }
+
+  /** Returns how long the job took, or has been running. */
+  public Duration duration(Instant now) {
+    Duration time = Duration.between(started, ended.orElse(now));
+    return time.isNegative() ? Duration.ZERO : time;
+  }
+}
