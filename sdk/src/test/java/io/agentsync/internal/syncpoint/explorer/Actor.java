@@ -38,6 +38,7 @@ final class Actor {
   boolean stale;
   boolean registered;
   boolean asked;
+  boolean released;
   String diedIn = "";
   @Nullable Operation<?> operation;
   @Nullable SyncRecord pending;
@@ -68,6 +69,7 @@ final class Actor {
     copy.stale = stale;
     copy.registered = registered;
     copy.asked = asked;
+    copy.released = released;
     copy.diedIn = diedIn;
     copy.operation = operation;
     copy.pending = pending;
@@ -167,6 +169,7 @@ final class Actor {
                   stale ? 1 : 0,
                   registered ? 1 : 0,
                   asked ? 1 : 0,
+                  released ? 1 : 0,
                   ids.of(diedIn),
                   numberedOperation.id(),
                   numberedPending.id()));

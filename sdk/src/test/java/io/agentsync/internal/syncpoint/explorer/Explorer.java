@@ -26,6 +26,13 @@ final class Explorer {
           new EveryWaitEnds(),
           new AllAgentsMeet());
 
+  /** Without the history, late agents miss outcomes. Without the tombstone, numbers start again. */
+  private static final List<Invariant> DESPITE_PRUNING =
+      INVARIANTS.stream()
+          .filter(it -> !(it instanceof NothingIsMissed || it instanceof NumbersOnlyGrow))
+          .toList();
+
+  private final List<Invariant> invariants;
   private final Scenario scenario;
   private final Ids ids = new Ids();
   private final Set<World.Key> seen = new HashSet<>();
@@ -35,6 +42,7 @@ final class Explorer {
 
   private Explorer(Scenario scenario) {
     this.scenario = scenario;
+    this.invariants = scenario.prunes() ? DESPITE_PRUNING : INVARIANTS;
   }
 
   static Exploration explore(Scenario scenario) {
@@ -63,14 +71,14 @@ final class Explorer {
     Moves moves = Moves.of(world);
     if (moves.atRest()) {
       rests++;
-      INVARIANTS.forEach(invariant -> note(invariant, world, invariant.brokenAtRest(world)));
+      invariants.forEach(invariant -> note(invariant, world, invariant.brokenAtRest(world)));
     }
     moves.next().forEach(this::add);
   }
 
   private void add(World world) {
     for (Event event : world.events) {
-      INVARIANTS.forEach(invariant -> note(invariant, world, invariant.broken(world, event)));
+      invariants.forEach(invariant -> note(invariant, world, invariant.broken(world, event)));
       world.history = world.history.with(event);
     }
     if (seen.add(world.key(ids))) {

@@ -43,6 +43,15 @@ final class Moves {
     if (actor.at == Stage.OVER) {
       return;
     }
+    if (actor.part.kind() == Part.Kind.PRUNE) {
+      if (DeleteTombstone.canStep(world, actor)) {
+        add(actor, null, DeleteTombstone::step);
+      }
+      return;
+    }
+    if (DeleteTombstone.canRelease(world, actor)) {
+      add(actor, "states that it does not hold the name", DeleteTombstone::release);
+    }
     if (!cannotBegin(actor)
         && !(pollFindsNothing(actor) && !(world.scenario.fine() && world.scenario.moves()))) {
       atRest &= pollFindsNothing(actor);

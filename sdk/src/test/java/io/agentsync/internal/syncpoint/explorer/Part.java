@@ -32,7 +32,9 @@ record Part(String name, Kind kind, Set<String> view, int times, Optional<Intege
     FORCE,
     ABORT,
     CLEAN,
-    ROTATE
+    ROTATE,
+    /** Deletes the history, and then the tombstone. */
+    PRUNE
   }
 
   private static final String POINT = "point";
@@ -95,7 +97,7 @@ record Part(String name, Kind kind, Set<String> view, int times, Optional<Intege
       case DECLARE -> new DeclareOperation(POINT, "store", spec(view), false, Optional.empty());
       case FORCE -> RepairOperation.of(POINT, STORE, new SyncRepair.Force(Optional.empty()), name);
       case ABORT -> RepairOperation.of(POINT, STORE, new SyncRepair.Abort(Optional.empty()), name);
-      case CLEAN, ROTATE -> throw new IllegalStateException("a removal is no operation");
+      case CLEAN, ROTATE, PRUNE -> throw new IllegalStateException("a removal is no operation");
     };
   }
 

@@ -58,7 +58,7 @@ final class ProcessSteps {
       }
       case DOUBT -> findJournal.leaveIfStale();
       case LOCK, CLOSE, CLOSED, BURY -> new RemoveJournal(world, me).one();
-      case OVER -> throw new IllegalStateException();
+      case ASKED, DELETE, OVER -> throw new IllegalStateException();
     }
   }
 
@@ -118,8 +118,13 @@ final class ProcessSteps {
   }
 
   private void lastCheck() {
+    boolean blank = me.holdsBlank();
     me.seen = shelf.tape(me.held);
-    tellOrLeave();
+    if (blank && !me.holdsBlank() && variant.doubtsWhatWasBlank()) {
+      me.at = Stage.AGAIN;
+    } else {
+      tellOrLeave();
+    }
   }
 
   private void tellOrLeave() {

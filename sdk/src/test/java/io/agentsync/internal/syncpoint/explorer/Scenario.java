@@ -155,4 +155,9 @@ record Scenario(
   boolean mayHit(Actor actor) {
     return victims.isEmpty() || victims.contains(actor.part.name());
   }
+
+  /** Returns whether the history and the tombstone are ever deleted. */
+  boolean prunes() {
+    return parts.stream().anyMatch(part -> part.kind() == Part.Kind.PRUNE);
+  }
 }

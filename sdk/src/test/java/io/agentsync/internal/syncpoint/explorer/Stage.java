@@ -22,6 +22,8 @@ enum Stage {
   CLOSE("appends"),
   CLOSED("reads back"),
   BURY("writes the tombstone"),
+  ASKED("takes the removal lock and checks the statements"),
+  DELETE("deletes the tombstone"),
   OVER("is done");
 
   private final String words;

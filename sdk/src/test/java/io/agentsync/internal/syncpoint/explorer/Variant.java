@@ -28,6 +28,15 @@ enum Variant {
   LEAVES_NOTHING,
   /** A journal leaves a tombstone and is archived, but is not closed before (J-7). */
   DOES_NOT_CLOSE,
+  /** A tombstone is deleted although a session has stated nothing (J-7). */
+  DELETES_UNASKED,
+
+  /** A session releases a tombstone during a call (J-7). */
+  RELEASES_DURING_A_CALL,
+
+  /** A session releases a tombstone, but keeps its journal open (J-7). */
+  RELEASES_WHAT_IT_HOLDS,
+
   /** An arrival counts even if its view does not agree with the spec (SP-2). */
   IGNORES_VIEWS,
   /**
