@@ -1,6 +1,7 @@
 package io.agentsync.testkit;
 
 import io.agentsync.AgentSynchronizer;
+import io.agentsync.SyncJob;
 import io.agentsync.SynchronizerBuilder;
 import io.agentsync.journal.Engines;
 import io.agentsync.journal.Journal;
@@ -13,10 +14,12 @@ import java.io.IOException;
 import java.io.InputStreamReader;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -79,6 +82,9 @@ public final class ClientMain {
         case "probe" -> store.probe(words.get(1)).name();
         case "start" -> start(words.get(1), words.get(2));
         case "gather" -> gather(words.get(1), words.get(2));
+        case "serve" -> serve();
+        case "deliver" ->
+            synchronizer().gathers().deliver(words.get(1), words.get(2), "text").status().name();
         default -> "unknown: " + line;
       };
     } catch (RuntimeException | InterruptedException e) {
@@ -111,6 +117,19 @@ public final class ClientMain {
     return synchronizer()
         .agent("lead")
         .call(me -> me.gather(gather, String.class).from(worker).await().values().toString());
+  }
+
+  /** Finishes a run and a job, and then stays idle, with a clock that no other process shares. */
+  private String serve() throws InterruptedException {
+    ManualTime own = new ManualTime();
+    AgentSynchronizer sync = AgentSynchronizer.builder().store(location).time(own).build();
+    held.add(sync);
+    sync.inRun("run").meet("point", "a", Set.of("a"));
+    try (SyncJob job = sync.job("job")) {
+      job.agent("a").call(me -> "done");
+    }
+    own.advance(Duration.ofMinutes(1));
+    return "idle";
   }
 
   private AgentSynchronizer synchronizer() {

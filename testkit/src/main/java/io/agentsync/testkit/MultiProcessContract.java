@@ -13,14 +13,18 @@ import io.agentsync.journal.JournalStore.Life;
 import io.agentsync.journal.JournalStore.Session;
 import io.agentsync.journal.JournalStore.SessionInfo;
 import io.agentsync.journal.JournalStore.StoreLock;
+import io.agentsync.model.CleanupOptions;
 import io.agentsync.model.Durability;
 import io.agentsync.model.Gathered;
 import io.agentsync.model.SyncOutcome;
+import io.agentsync.model.SyncState;
 import io.agentsync.model.WorkerFailure;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -342,5 +346,63 @@ public interface MultiProcessContract extends StoreOpener {
   private static void startLead(ClientProcess client, AgentSynchronizer observer) {
     client.say("gather g worker");
     assertThat(Eventually.so(() -> observer.gathers().status("g").isPresent())).isTrue();
+  }
+
+  /** A running process tells a cleanup that it no longer needs its tombstones (J-7). */
+  @Test
+  default void processes_releaseTheirTombstonesWhileTheyRun() throws Exception {
+    try (ClientPool clients = new ClientPool(location(), durability(), 1);
+        JournalStore store = open()) {
+      clients.get(0).ask("serve");
+
+      // The first cleanup may itself hold the names that it has removed.
+      deleteEverything();
+      deleteEverything();
+
+      assertThat(store.spaces("syncpoints")).isEmpty();
+      assertThat(store.spaces("jobagents")).isEmpty();
+    }
+  }
+
+  /**
+   * A worker that was suspended during a cleanup cannot deliver into a new use of its gather's ID.
+   */
+  @Test
+  @Tag("slow")
+  default void processes_keepTheirTombstonesWhileTheyAreSuspended() throws Exception {
+    assumeTrue(ClientProcess.hasSignals());
+    try (ClientPool clients = new ClientPool(location(), durability(), 1);
+        JournalStore store = open()) {
+      ClientProcess worker = clients.get(0);
+      worker.ask("start findings slow");
+      String session = store.sessions().get(0).id();
+      try (AgentSynchronizer sync = AgentSynchronizer.builder().store(location()).build()) {
+        sync.gathers().deliver("findings", "quick", "text");
+        sync.gathers().gather("findings", "lead", String.class).expect(1).await();
+        sync.cleanup(CleanupOptions.COMPLETED);
+      }
+
+      assertThat(worker.stop()).isTrue();
+      deleteEverything();
+      assertThat(worker.signal("CONT")).isTrue();
+      deleteEverything();
+
+      assumeTrue(
+          store.onOneMachine() || store.probe(session) == Life.ALIVE,
+          "the server has ended the session");
+      assertThat(worker.ask("deliver findings slow")).isEqualTo("LATE");
+    }
+  }
+
+  private void deleteEverything() {
+    try (AgentSynchronizer sync = AgentSynchronizer.builder().store(location()).build()) {
+      sync.cleanup(
+          new CleanupOptions(
+              Duration.ZERO,
+              Set.of(SyncState.COMPLETED),
+              Optional.empty(),
+              Optional.of(Duration.ZERO),
+              false));
+    }
   }
 }

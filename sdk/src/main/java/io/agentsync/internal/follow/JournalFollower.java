@@ -374,7 +374,7 @@ public final class JournalFollower<R, S extends JournalState<R>> {
         if (kept) {
           return next;
         }
-        finishRemoval(journal, next.closed() ? next.state().successor() : expected);
+        finishRemoval(next);
       } finally {
         opening = null;
         if (!kept) {
@@ -397,9 +397,13 @@ public final class JournalFollower<R, S extends JournalState<R>> {
     return found;
   }
 
-  private void finishRemoval(Journal journal, R next) {
+  private void finishRemoval(FoldedJournal<R, S> left) {
     try (StoreLock lock = store.lock(REMOVAL, maxWait)) {
-      store.remove(journal, kind.encode(next));
+      // Without its tombstone, which a cleanup may have deleted by now, a journal is not stale.
+      R next = left.closed() ? left.state().successor() : expectedHead();
+      if (left.closed() || kind.stale(left.state(), next)) {
+        store.remove(left.journal(), kind.encode(next));
+      }
     }
   }
 

@@ -46,6 +46,7 @@ final class JobCleanup {
   private final CleanupOptions options;
   private final FinishedJobs finished;
   private final JobRemoval removal;
+  private final JobRemains remains;
   private final BiConsumer<JournalName, Generation> keepOpen;
   private final Moment now;
   private final CleanupLog log;
@@ -59,6 +60,7 @@ final class JobCleanup {
       JournalStore store,
       CleanupOptions options,
       UncollectedGathers uncollected,
+      TombstoneNeeds tombstones,
       BiConsumer<JournalName, Generation> keepOpen,
       TimeSource time,
       CleanupLog log) {
@@ -67,6 +69,7 @@ final class JobCleanup {
     this.now = uncollected.now();
     this.finished = new FinishedJobs(options, uncollected, now, log);
     this.removal = new JobRemoval(store, time);
+    this.remains = new JobRemains(store, tombstones, log);
     this.keepOpen = keepOpen;
     this.log = log;
   }
@@ -114,7 +117,7 @@ final class JobCleanup {
       }
     }
     if (!options.dryRun()) {
-      JobContents.groups(removed).forEach(new JobRemains(store, log)::delete);
+      JobContents.groups(removed).forEach(remains::delete);
       past.save(only.isEmpty());
     }
   }

@@ -8,20 +8,16 @@ import io.agentsync.internal.follow.JournalKind;
 import io.agentsync.internal.follow.SyncPointJournals;
 import io.agentsync.internal.inspect.StoreCleanup.CleanupLog;
 import io.agentsync.internal.state.JournalState;
+import io.agentsync.internal.state.JournalState.JournalHead;
 import io.agentsync.internal.view.StoreView;
 import io.agentsync.journal.JournalName;
 import io.agentsync.journal.JournalStore;
-import io.agentsync.journal.JournalStore.Life;
-import io.agentsync.journal.JournalStore.SessionInfo;
-import io.agentsync.journal.JournalStore.StoreLock;
 import io.agentsync.journal.Space;
-import io.agentsync.model.Moment;
 import io.agentsync.model.text.Scope;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 
@@ -29,7 +25,7 @@ import java.util.TreeSet;
  * Deletes what is left of jobs whose journals have been removed: the history, the samples, the
  * tombstones that no running process needs (J-7), and the cancellation last (JOB-8).
  */
-record JobRemains(JournalStore store, CleanupLog log) {
+record JobRemains(JournalStore store, TombstoneNeeds needs, CleanupLog log) {
 
   /** Returns the jobs of which the store holds anything besides a line in the index or a list. */
   static Set<String> allJobs(StoreView view) {
@@ -59,20 +55,14 @@ record JobRemains(JournalStore store, CleanupLog log) {
     if (!withHistory.isEmpty()) {
       store.prune(Duration.ZERO, withHistory::contains, false);
     }
-    try (StoreLock lock = store.lock(JournalFollower.REMOVAL, JournalFollower.LOCK_TIMEOUT)) {
-      deleteTombstones(jobs);
-    }
+    needs.delete(JournalFollower.LOCK_TIMEOUT, pass -> deleteTombstones(jobs, pass));
   }
 
   private static boolean isUnused(StoreView view, String job) {
     return JobContents.journals(view, job).isEmpty() && !JobJournals.isCurrent(view, job);
   }
 
-  private void deleteTombstones(List<String> jobs) {
-    // The lock keeps removals from leaving new tombstones, so a session that begins later has seen
-    // them all.
-    List<SessionInfo> running =
-        store.sessions().stream().filter(it -> it.life() != Life.DEAD).toList();
+  private void deleteTombstones(List<String> jobs, TombstoneNeeds.Pass pass) {
     StoreView view = JobContents.viewFor(store, jobs);
     List<JournalName> tombstones = new ArrayList<>();
     List<JournalName> journals = new ArrayList<>();
@@ -87,7 +77,9 @@ record JobRemains(JournalStore store, CleanupLog log) {
                 JobJournals.spaces(job).stream()
                     .flatMap(it -> view.tombstones(it).stream())
                     .toList();
-            if (its.stream().noneMatch(it -> isNeeded(view, it, running))) {
+            // The pass has to see every tombstone, so that it asks about all of them.
+            List<JournalName> needed = its.stream().filter(it -> isNeeded(view, it, pass)).toList();
+            if (needed.isEmpty()) {
               tombstones.addAll(its);
               journals.add(JobJournals.CANCELED.journal(job));
             }
@@ -97,22 +89,23 @@ record JobRemains(JournalStore store, CleanupLog log) {
     store.deleteJournals(journals);
   }
 
-  private static boolean isNeeded(
-      StoreView view, JournalName tombstone, List<SessionInfo> running) {
+  private static boolean isNeeded(StoreView view, JournalName tombstone, TombstoneNeeds.Pass pass) {
     String kind = tombstone.space().kind();
-    if (running.isEmpty() || kind.equals(ActivityJournals.OF_JOBS)) {
+    if (!pass.anyRunning() || kind.equals(ActivityJournals.OF_JOBS)) {
       return false;
     }
-    Optional<Moment> removal =
+    JournalHead head =
         kind.equals(AgentJournals.OF_JOBS)
-            ? removal(AgentJournals.KIND, view, tombstone)
-            : removal(SyncPointJournals.KIND, view, tombstone);
-    return removal.isEmpty()
-        || running.stream().anyMatch(it -> StoreCleanup.beganBefore(it, removal.get()));
+            ? head(AgentJournals.KIND, view, tombstone)
+            : head(SyncPointJournals.KIND, view, tombstone);
+    // New history is a stale journal, which a session may have opened after its statement.
+    return view.archived(tombstone.space()).isEmpty()
+        ? pass.keeps(tombstone, head)
+        : pass.isWitnessed(head);
   }
 
-  private static <R, S extends JournalState<R>> Optional<Moment> removal(
+  private static <R, S extends JournalState<R>> JournalHead head(
       JournalKind<R, S> kind, StoreView view, JournalName name) {
-    return kind.head(kind.expectedHead(view, name)).at();
+    return kind.head(kind.expectedHead(view, name));
   }
 }

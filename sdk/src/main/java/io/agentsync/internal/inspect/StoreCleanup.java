@@ -2,7 +2,6 @@ package io.agentsync.internal.inspect;
 
 import io.agentsync.internal.follow.AgentJournals;
 import io.agentsync.internal.follow.JobJournals;
-import io.agentsync.internal.follow.JournalFollower;
 import io.agentsync.internal.follow.JournalKind;
 import io.agentsync.internal.follow.JournalReader.Reading;
 import io.agentsync.internal.follow.SyncPointJournals;
@@ -82,6 +81,7 @@ public final class StoreCleanup {
   private final CleanupLog log = new CleanupLog();
   private final Scope scope;
   private final JobCleanup jobs;
+  private final TombstoneNeeds tombstones;
 
   /** Prepares a cleanup that keeps all uncollected gathers. */
   public StoreCleanup(
@@ -120,7 +120,8 @@ public final class StoreCleanup {
     this.options = options;
     this.session = session;
     this.together = new GroupRemoval(store, session);
-    this.jobs = new JobCleanup(store, options, uncollected, this::keep, time, log);
+    this.tombstones = new TombstoneNeeds(store, session);
+    this.jobs = new JobCleanup(store, options, uncollected, tombstones, this::keep, time, log);
   }
 
   /**
@@ -371,30 +372,10 @@ public final class StoreCleanup {
     }
   }
 
-  /**
-   * Removes the tombstones that neither a running process nor the history needs. The lock keeps
-   * removals from leaving new ones. Sessions are read last: a session that begins later has seen
-   * the removal.
-   */
+  /** Removes the tombstones that neither a running process nor the history needs. */
   private void removeTombstones() {
-    try (StoreLock lock = store.lock(JournalFollower.REMOVAL, Duration.ZERO)) {
-      StoreView view = current.whole();
-      Map<JournalName, Moment> removals = new LinkedHashMap<>();
-      for (Space space : spaces) {
-        findRemovals(view, SyncPointJournals.KIND, space, removals);
-        // Without a tombstone, the next generation would get a number that is in the history.
-        view.archived(space).forEach(removals::remove);
-      }
-      findRemovals(view, AgentJournals.KIND, AgentJournals.SPACE, removals);
-      List<SessionInfo> running =
-          store.sessions().stream().filter(trace -> trace.life() != Life.DEAD).toList();
-      removals.values().removeIf(at -> running.stream().anyMatch(trace -> beganBefore(trace, at)));
-      for (List<JournalName> group : current.groups(removals.keySet(), DELETED_AT_ONCE)) {
-        store.deleteTombstones(group);
-        for (JournalName name : group) {
-          log.removed(Kind.LEFTOVER, "tombstone " + name.id(), "no running process needs it");
-        }
-      }
+    try {
+      tombstones.delete(Duration.ZERO, this::removeTombstones);
     } catch (StoreBusyException e) {
       log.skipped(
           Kind.LEFTOVER,
@@ -403,27 +384,46 @@ public final class StoreCleanup {
     }
   }
 
-  private <R, S extends JournalState<R>> void findRemovals(
-      StoreView view, JournalKind<R, S> kind, Space space, Map<JournalName, Moment> removals) {
+  private void removeTombstones(TombstoneNeeds.Pass pass) {
+    StoreView view = current.whole();
+    List<JournalName> unneeded = new ArrayList<>();
+    spaces.forEach(space -> unneeded.addAll(unneeded(view, SyncPointJournals.KIND, space, pass)));
+    unneeded.addAll(unneeded(view, AgentJournals.KIND, AgentJournals.SPACE, pass));
+    for (List<JournalName> group : current.groups(unneeded, DELETED_AT_ONCE)) {
+      store.deleteTombstones(group);
+      for (JournalName name : group) {
+        log.removed(Kind.LEFTOVER, "tombstone " + name.id(), "no running process needs it");
+      }
+    }
+  }
+
+  private <R, S extends JournalState<R>> List<JournalName> unneeded(
+      StoreView view, JournalKind<R, S> kind, Space space, TombstoneNeeds.Pass pass) {
     Set<JournalName> listed = Set.copyOf(view.list(space));
+    Set<JournalName> archived = Set.copyOf(view.archived(space));
+    List<JournalName> unneeded = new ArrayList<>();
     for (JournalName name : view.tombstones(space)) {
       try {
         R head = kind.expectedHead(view, name);
         // After a rotation, and until the next record, only the tombstone has the state.
-        if (!kind.startingAt(head).known() || listed.contains(name)) {
-          removals.put(name, kind.head(head).at().orElse(now));
+        boolean hasState = kind.startingAt(head).known() && !listed.contains(name);
+        // Without a tombstone, the next generation would get a number that is in the history.
+        boolean hasNumbers = archived.contains(name) && !space.equals(AgentJournals.SPACE);
+        if (hasState || hasNumbers) {
+          continue;
+        }
+        boolean kept =
+            listed.contains(name) || archived.contains(name)
+                ? pass.isWitnessed(kind.head(head))
+                : pass.keeps(name, kind.head(head));
+        if (!kept) {
+          unneeded.add(name);
         }
       } catch (StoreException e) {
         log.problem(e);
       }
     }
-  }
-
-  static boolean beganBefore(SessionInfo trace, Moment removal) {
-    return trace
-        .began()
-        .map(began -> !began.comparableWith(removal) || began.nanos() - removal.nanos() <= 0)
-        .orElse(true);
+    return unneeded;
   }
 
   /** Notes what a cleanup did, and which sessions are still in use. */

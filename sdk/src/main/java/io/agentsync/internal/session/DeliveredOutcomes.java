@@ -5,6 +5,9 @@ import io.agentsync.internal.syncpoint.AfterGeneration;
 import io.agentsync.internal.syncpoint.Lookback;
 import io.agentsync.internal.syncpoint.NamedRound;
 import io.agentsync.internal.syncpoint.SinceAgentBegan;
+import io.agentsync.internal.syncpoint.SyncPoint;
+import io.agentsync.internal.syncpoint.UnlessRestarted;
+import io.agentsync.internal.syncpoint.UnlessRestarted.Received;
 import io.agentsync.internal.view.SyncSpaces;
 import io.agentsync.journal.JournalName;
 import io.agentsync.journal.Space;
@@ -17,6 +20,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.WeakHashMap;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -74,6 +78,11 @@ final class DeliveredOutcomes {
   private final Set<Run> recent = new LinkedHashSet<>();
   private final Set<Run> recentWithoutOutcomes = new LinkedHashSet<>();
 
+  /** Counts the occasions on which a cleanup may have deleted tombstones despite this process. */
+  private final AtomicLong doubts = new AtomicLong();
+
+  private volatile String sessionId = "";
+
   DeliveredOutcomes(Moment began) {
     this(began, null);
   }
@@ -116,25 +125,76 @@ final class DeliveredOutcomes {
   static final class Told {
     private final Beginning since;
     private final boolean inRun;
-    private volatile long last;
+    private final AtomicLong doubts;
+    private long last;
 
-    Told(Beginning since, boolean inRun) {
+    /** Identifies that generation, if its nonce is known. */
+    private @Nullable Received received;
+
+    private long doubtsThen;
+
+    Told(Beginning since, boolean inRun, AtomicLong doubts) {
       this.since = since;
       this.inRun = inRun;
+      this.doubts = doubts;
     }
 
     /** Returns which ended generations concern the next call of the agent. */
-    Lookback lookback(SyncOptions options) {
+    synchronized Lookback lookback(SyncOptions options) {
       if (options.after().isPresent()) {
         return new AfterGeneration(options.after());
       }
-      return options.round().isPresent()
-          ? new NamedRound(options.round().get(), last)
-          : new SinceAgentBegan(since.at(), last, inRun);
+      return received == null || doubtsThen == doubts()
+          ? after(last, options)
+          : new UnlessRestarted(received, after(last, options), after(0, options));
     }
 
-    synchronized void tell(long generation) {
-      last = Math.max(last, generation);
+    private Lookback after(long generation, SyncOptions options) {
+      return options.round().isPresent()
+          ? new NamedRound(options.round().get(), generation)
+          : new SinceAgentBegan(since.at(), generation, inRun);
+    }
+
+    long doubts() {
+      return doubts.get();
+    }
+
+    /** Forgets the outcomes if the sync point has started again at generation 1 (J-7). */
+    synchronized void forgetIfRestarted(SyncPoint point) {
+      if (received != null && doubtsThen != doubts() && received.isForeignTo(point)) {
+        last = 0;
+        received = null;
+      }
+    }
+
+    void tell(long generation) {
+      tell(generation, null, doubts());
+    }
+
+    /**
+     * Notes an outcome.
+     *
+     * @param doubtsBefore the value of {@link #doubts()} when the call began
+     */
+    synchronized void tell(long generation, @Nullable String nonce, long doubtsBefore) {
+      if (generation > last) {
+        last = generation;
+        received = nonce == null ? null : new Received(generation, nonce);
+        doubtsThen = doubtsBefore;
+      }
+    }
+  }
+
+  /** Notes that any sync point may start again at generation 1 from now on (J-7). */
+  void doubt() {
+    doubts.incrementAndGet();
+  }
+
+  /** Notes the session's present ID. A session that has expired has kept no tombstones. */
+  void continueIn(String id) {
+    if (!id.equals(sessionId)) {
+      doubt();
+      sessionId = id;
     }
   }
 
@@ -188,7 +248,7 @@ final class DeliveredOutcomes {
   private synchronized Told begin(Run run, AgentAtPoint key, Beginning since) {
     Told known = run.told.get(key);
     if (known == null || known.since != since) {
-      known = new Told(since, key.point().space().run().isPresent());
+      known = new Told(since, key.point().space().run().isPresent(), doubts);
       run.told.put(key, known);
     }
     return known;

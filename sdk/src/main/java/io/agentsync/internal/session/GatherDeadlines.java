@@ -1,19 +1,23 @@
 package io.agentsync.internal.session;
 
 import io.agentsync.internal.thread.Threads;
+import io.agentsync.internal.view.RecentlyUsed;
 import io.agentsync.journal.JournalName;
 import io.agentsync.model.AgentSyncException;
 import io.agentsync.model.SyncStatus;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiPredicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -29,6 +33,11 @@ public final class GatherDeadlines {
   private final Duration firstPause;
   private final Map<JournalName, Watch> watches = new HashMap<>();
   private final ScheduledExecutorService thread = Threads.scheduler("agent-sync-deadlines");
+
+  /** Unlike a watch, an entry outlasts the end of its gather. */
+  private final Set<Started> undelivered = Collections.newSetFromMap(RecentlyUsed.map());
+
+  private record Started(JournalName gather, String worker) {}
 
   private static final class Watch {
     final Set<String> workers = new HashSet<>();
@@ -53,6 +62,7 @@ public final class GatherDeadlines {
       Supplier<Optional<SyncStatus>> reader) {
     Watch watch = watches.computeIfAbsent(gather, any -> new Watch(reader));
     watch.workers.add(worker);
+    undelivered.add(new Started(gather, worker));
     if (deadline.isPresent()) {
       watch.deadline = deadline;
     }
@@ -69,10 +79,21 @@ public final class GatherDeadlines {
 
   /** Notes that a worker has delivered. */
   public synchronized void finished(JournalName gather, String worker) {
+    undelivered.remove(new Started(gather, worker));
     Watch watch = watches.get(gather);
     if (watch != null && watch.workers.remove(worker) && watch.workers.isEmpty()) {
       forget(gather, watch);
     }
+  }
+
+  /**
+   * Returns the gathers, open or not, to which a worker that is still running has yet to deliver.
+   */
+  synchronized List<JournalName> undelivered(BiPredicate<JournalName, String> running) {
+    return undelivered.stream()
+        .filter(it -> running.test(it.gather(), it.worker()))
+        .map(Started::gather)
+        .toList();
   }
 
   /** Returns the deadline as it was last seen. */

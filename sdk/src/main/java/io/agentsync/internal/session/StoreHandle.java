@@ -254,6 +254,13 @@ public final class StoreHandle implements OngoingWork.Owner {
     }
   }
 
+  /** Returns the session that this process has in a store, through any handle. */
+  public static Optional<StoreSession> sessionIn(JournalStore store) {
+    synchronized (BY_STORE) {
+      return Optional.ofNullable(BY_STORE.get(store.location())).map(it -> it.session);
+    }
+  }
+
   private static StoreSession acquire(JournalStore store, TimeSource time, Moment began) {
     synchronized (BY_STORE) {
       SharedSession shared = BY_STORE.get(store.location());

@@ -5,6 +5,7 @@ import io.agentsync.internal.codec.SyncRecordCodec;
 import io.agentsync.internal.evidence.WaitExplainer;
 import io.agentsync.internal.follow.ActivityLog;
 import io.agentsync.internal.follow.AgentJournals;
+import io.agentsync.internal.follow.Statement;
 import io.agentsync.internal.registry.Profile;
 import io.agentsync.internal.session.agents.RegisteredAgents;
 import io.agentsync.internal.session.context.ClockInquiries;
@@ -50,9 +51,11 @@ import io.agentsync.model.TimeSource;
 import io.agentsync.model.text.Scope;
 import io.agentsync.model.text.StoredPayload;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
@@ -87,6 +90,7 @@ public final class StoreSession {
   private final DeadlockScanner deadlocks;
   private final WaitExplainer explainer;
   private final CallContext calls;
+  private final CleanupAnswers answers;
   private final CauseListeners causeListeners = new CauseListeners();
   private final ExecutorService callbacks = Threads.executor("agent-sync-callbacks");
   private final @Nullable SessionClock clock;
@@ -144,6 +148,9 @@ public final class StoreSession {
     Monitors monitors =
         new Monitors(context, lives, deadlocks, inquiries, explainer, causeListeners, inUse::size);
     this.workers = new SyncPointWorkers(context, inUse, mode, monitors, jobs, notifications);
+    this.answers = new CleanupAnswers(context, this::releaseUnused, agents::reserveSlot);
+    notifications.listenFor(Statement.QUESTION, answers::planAnswer);
+    notifications.checkRegularly(answers::poll);
     if (clock != null) {
       // Last, so that a failure above leaves no thread behind.
       clock.start();
@@ -309,6 +316,7 @@ public final class StoreSession {
       Optional<Spec> expected,
       SyncOptions options,
       @Nullable Thread caller) {
+    delivered.continueIn(id());
     DeliveredOutcomes.Told told = delivered.of(worker.point(), agent);
     JoinRequest request =
         request(
@@ -434,6 +442,23 @@ public final class StoreSession {
     }
   }
 
+  /**
+   * Drops the journals that are no longer in use, and returns the names whose tombstones this
+   * session still needs (J-7).
+   */
+  public Set<JournalName> releaseUnused() {
+    delivered.doubt();
+    // Before the journals, because a worker stops working only after it has used its journal.
+    Set<JournalName> held =
+        new HashSet<>(
+            gatherDeadlines.undelivered(
+                (gather, worker) -> agents.isHeld(AgentJournals.at(gather, worker))));
+    held.addAll(agents.inUse());
+    workers.closeUnused();
+    held.addAll(workers.all().keySet());
+    return held;
+  }
+
   private SyncPointWorker enter(JournalName point) {
     if (clock != null) {
       clock.beforeCall();
@@ -468,6 +493,7 @@ public final class StoreSession {
         }
         all.run(jobs::close);
         all.run(notifications::stop);
+        all.run(answers::stop);
         all.run(deadlocks::close);
         all.run(explainer::close);
         all.run(gatherDeadlines::close);

@@ -5,8 +5,10 @@ import io.agentsync.internal.session.OngoingWork.Withdrawable;
 import io.agentsync.internal.session.worker.Notifications;
 import io.agentsync.internal.session.worker.PendingOperation;
 import io.agentsync.internal.session.worker.SyncPointWorker;
+import io.agentsync.internal.syncpoint.Generation;
 import io.agentsync.internal.syncpoint.JoinOperation.FindGeneration;
 import io.agentsync.internal.syncpoint.JoinRequest;
+import io.agentsync.internal.syncpoint.SyncPoint;
 import io.agentsync.journal.JournalName;
 import io.agentsync.model.AgentSyncException;
 import io.agentsync.model.Moment;
@@ -50,6 +52,8 @@ public final class SyncFuture extends AwaitedFuture<SyncResult>
   private final String agent;
   private final JournalName registered;
   private final DeliveredOutcomes.Told told;
+  private final long doubtsBefore;
+  private volatile @Nullable String nonce;
   private final Moment start;
   private final SyncPointWorker worker;
   private final PendingOperation<SyncResult> operation;
@@ -84,6 +88,7 @@ public final class SyncFuture extends AwaitedFuture<SyncResult>
     this.agent = request.agent();
     this.registered = AgentJournals.at(worker.point(), agent);
     this.told = told;
+    this.doubtsBefore = told.doubts();
     this.caller = caller;
     this.operation =
         new PendingOperation<>(
@@ -184,9 +189,16 @@ public final class SyncFuture extends AwaitedFuture<SyncResult>
   }
 
   @Override
+  public void decided(SyncResult result, SyncPoint point) {
+    told.forgetIfRestarted(point);
+    nonce = point.whole(result.generation()).map(Generation::nonce).orElse(null);
+  }
+
+  @Override
   public void done(SyncResult result) {
-    if (result.outcome().ofGeneration()) {
-      told.tell(result.generation());
+    // A canceled job refuses every call, with the number of a generation that need not exist.
+    if (result.outcome().ofGeneration() && !result.canceled()) {
+      told.tell(result.generation(), nonce, doubtsBefore);
     }
     SyncResult outcome = result.withWaited(start.elapsedUntil(context.time().now()));
     if (outcome.outcome() == SyncOutcome.WITHDRAWN && owner.isExiting()) {

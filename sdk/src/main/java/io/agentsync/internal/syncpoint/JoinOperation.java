@@ -45,10 +45,11 @@ public interface JoinOperation extends WaitingOperation<SyncResult> {
 
     @Override
     public Step<SyncResult> next(SyncPoint point, Moment now, String freshOp) {
-      if (point.lacks(request.lookback()::needsHistory, request.lookback()::needsOlder)) {
+      Lookback lookback = request.lookback().in(point);
+      if (point.lacks(lookback::needsHistory, lookback::needsOlder)) {
         return new Step.Recall<>(this);
       }
-      Lookback.Past past = request.lookback().asOf(now).past(point, request);
+      Lookback.Past past = lookback.asOf(now).past(point, request);
       if (past.answer().isPresent()) {
         return late(past.answer().get(), point, past.missed());
       }

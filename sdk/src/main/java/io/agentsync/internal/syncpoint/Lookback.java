@@ -31,6 +31,11 @@ public interface Lookback {
    */
   Past past(SyncPoint point, JoinRequest request);
 
+  /** Returns the lookback that applies, given what is known of the sync point. */
+  default Lookback in(SyncPoint point) {
+    return this;
+  }
+
   /** Returns the same for a decision that is made at the given moment. */
   default Lookback asOf(Moment now) {
     return this;

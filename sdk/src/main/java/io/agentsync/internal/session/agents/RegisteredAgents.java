@@ -45,6 +45,7 @@ import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -53,6 +54,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
@@ -91,6 +93,7 @@ public final class RegisteredAgents {
   private final ActivityLog activityLog;
   private final SampledAgents sampled;
   private final Set<JournalName> executed = ConcurrentHashMap.newKeySet();
+  private final Map<AgentTransaction, JournalName> transactions = new ConcurrentHashMap<>();
   private final ReentrantLock moving = new ReentrantLock();
   private volatile String heldBy;
 
@@ -160,6 +163,13 @@ public final class RegisteredAgents {
   /** Returns whether this session holds an agent, without reading the store. */
   public boolean isHeld(JournalName agent) {
     return heartbeats.held(agent).isPresent();
+  }
+
+  /** Returns the agents that this session holds, or is changing at the moment. */
+  public Set<JournalName> inUse() {
+    Set<JournalName> names = new HashSet<>(transactions.values());
+    names.addAll(heartbeats.heldAgents());
+    return names;
   }
 
   /** Reserves a note slot that no agent's heartbeats will use. */
@@ -512,7 +522,7 @@ public final class RegisteredAgents {
    * @return whether this call did
    */
   public boolean remove(JournalName agent, Predicate<AgentState> wanted) {
-    return transaction(agent).remove(wanted, REMOVAL_TIMEOUT);
+    return inTransaction(agent, it -> it.remove(wanted, REMOVAL_TIMEOUT));
   }
 
   /** Notes that an agent waits at a sync point, so that its heartbeats can report it. */
@@ -624,10 +634,16 @@ public final class RegisteredAgents {
   }
 
   private <T> T run(JournalName agent, AgentOperation<T> operation) {
-    return transaction(agent).run(operation);
+    return inTransaction(agent, it -> it.run(operation));
   }
 
-  private AgentTransaction transaction(JournalName agent) {
-    return new AgentTransaction(store, agent, time, ids, longestJournal);
+  private <T> T inTransaction(JournalName agent, Function<AgentTransaction, T> work) {
+    AgentTransaction transaction = new AgentTransaction(store, agent, time, ids, longestJournal);
+    transactions.put(transaction, agent);
+    try {
+      return work.apply(transaction);
+    } finally {
+      transactions.remove(transaction);
+    }
   }
 }

@@ -47,6 +47,9 @@ public final class Notifications implements Peers, Runnable {
   /** How often {@link #stop} checks whether the leader has left, so that closing is quick. */
   private static final long CLOSING_NANOS = Duration.ofMillis(1).toNanos();
 
+  /** How long an idle process may take to notice the question of a cleanup (J-7). */
+  private static final long BETWEEN_CHECKS = Duration.ofSeconds(2).toNanos();
+
   /** A call for which a thread blocks in {@link #await}. */
   public interface BlockedCall {
     /** Returns whether the call has its result or its failure. */
@@ -77,6 +80,8 @@ public final class Notifications implements Peers, Runnable {
   private volatile @Nullable Notifier notifier;
   private volatile @Nullable Consumer<JournalName> agentListener;
   private volatile @Nullable LongSupplier sweeper;
+  private volatile @Nullable Runnable regularCheck;
+  private long lastCheck;
   private volatile long wakesAt;
   private volatile boolean expectedSooner;
 
@@ -97,6 +102,7 @@ public final class Notifications implements Peers, Runnable {
     this.workers = workers;
     this.mode = mode;
     this.wakesAt = ticker.nanos();
+    this.lastCheck = wakesAt;
   }
 
   /**
@@ -179,6 +185,24 @@ public final class Notifications implements Peers, Runnable {
   void sweepBy(LongSupplier sweepIfDue) {
     sweeper = sweepIfDue;
     LockSupport.unpark(thread);
+  }
+
+  /** Has the background thread run a quick check every two seconds. */
+  public void checkRegularly(Runnable check) {
+    regularCheck = check;
+  }
+
+  /** Returns the nanoseconds until the next check. */
+  private long checkIfDue() {
+    long now = ticker.nanos();
+    if (now - lastCheck >= BETWEEN_CHECKS) {
+      lastCheck = now;
+      Runnable check = regularCheck;
+      if (check != null) {
+        check.run();
+      }
+    }
+    return lastCheck + BETWEEN_CHECKS - now;
   }
 
   @Override
@@ -354,13 +378,12 @@ public final class Notifications implements Peers, Runnable {
   private void listenOrRest() {
     LongSupplier sweep = sweeper;
     long untilSweep = sweep == null ? Long.MAX_VALUE : sweep.getAsLong();
+    long untilCheck = checkIfDue();
     boolean needed = waits.get() > 0 && leader.get() == null && !wakeNextLeader();
     if (!needed && agentListener != null) {
       LockSupport.parkNanos(this, Ticker.TICK.toNanos());
-    } else if (!needed && untilSweep != Long.MAX_VALUE) {
-      LockSupport.parkNanos(this, untilSweep);
     } else if (!needed) {
-      LockSupport.park(this);
+      LockSupport.parkNanos(this, Math.min(untilSweep, untilCheck));
     }
     if (leader.compareAndSet(null, thread)) {
       try {

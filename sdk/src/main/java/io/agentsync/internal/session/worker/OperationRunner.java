@@ -319,7 +319,7 @@ final class OperationRunner implements LocalOperations {
         return record;
       }
       if (step instanceof Step.Done<T> done) {
-        complete(operation, done.result(), now);
+        complete(operation, done.result(), point, now);
       } else {
         operation.waitAt(step);
         waiting.putIfAbsent(operation.waitsFor(), new ArrayList<>());
@@ -338,11 +338,12 @@ final class OperationRunner implements LocalOperations {
   }
 
   @SuppressWarnings("unchecked") // A result is replaced by one of its own type.
-  private <T> void complete(PendingOperation<T> operation, T value, Moment now) {
+  private <T> void complete(PendingOperation<T> operation, T value, SyncPoint point, Moment now) {
     if (operation.operation().needsDurability()) {
       outcomes.makeDurable();
     }
     operation.limit().outcomeKnown();
+    operation.decided(value, point);
     Object explained = value;
     if (value instanceof SyncResult result && operation.operation() instanceof JoinOperation join) {
       explained = causes.explain(result, join.request(), journal.state(), now);
@@ -426,7 +427,7 @@ final class OperationRunner implements LocalOperations {
     try {
       if (operation.operation().next(journal.state(), now, ids.next())
           instanceof Step.Done<T> done) {
-        complete(operation, done.result(), now);
+        complete(operation, done.result(), journal.state(), now);
         return true;
       }
     } catch (StoreException e) {

@@ -34,6 +34,9 @@ public final class PendingOperation<T> implements Runnable {
 
     void failed(AgentSyncException failure);
 
+    /** Shows the state that a result comes from. It is called during the worker's turn. */
+    default void decided(T result, SyncPoint point) {}
+
     /**
      * Takes new results of an open gather. It is called during the worker's turn, so it must not
      * block.
@@ -86,6 +89,10 @@ public final class PendingOperation<T> implements Runnable {
 
   boolean failFast() {
     return failFast;
+  }
+
+  void decided(T value, SyncPoint point) {
+    sink.decided(value, point);
   }
 
   boolean mayReturn(T value) {

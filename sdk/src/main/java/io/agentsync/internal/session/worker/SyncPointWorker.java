@@ -100,8 +100,8 @@ public final class SyncPointWorker {
   private volatile boolean checkCurrent;
 
   // The rest belongs to the thread that has its turn.
-  /** When the journal was last read or appended to. */
-  private Moment now;
+  /** When the journal was last read or appended to. Any thread may read this. */
+  private volatile Moment now;
 
   private boolean justRead;
   private boolean journalClosed = true;
@@ -152,6 +152,10 @@ public final class SyncPointWorker {
 
   public JournalName point() {
     return point;
+  }
+
+  Moment lastRead() {
+    return now;
   }
 
   boolean isInTurn() {

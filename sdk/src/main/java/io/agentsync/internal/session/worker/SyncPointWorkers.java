@@ -6,6 +6,7 @@ import io.agentsync.internal.session.watch.Monitors;
 import io.agentsync.internal.session.watch.SessionJobs;
 import io.agentsync.internal.session.worker.SyncPointWorker.Release;
 import io.agentsync.journal.JournalName;
+import io.agentsync.model.Moment;
 import io.agentsync.model.StoreException;
 import java.util.Collections;
 import java.util.Map;
@@ -17,6 +18,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -138,9 +140,19 @@ public final class SyncPointWorkers {
   public void sweep() {
     Set<JournalName> used = Set.copyOf(usedSinceSweep);
     usedSinceSweep.removeAll(used);
+    closeAll(worker -> !used.contains(worker.point()));
+  }
+
+  /** Closes the journals that have not been read for as long as there is between two sweeps. */
+  public void closeUnused() {
+    Moment now = context.time().now();
+    closeAll(worker -> worker.lastRead().elapsedUntil(now).toNanos() >= betweenSweeps);
+  }
+
+  private void closeAll(Predicate<SyncPointWorker> unused) {
     all.forEach(
         (point, worker) -> {
-          if (!used.contains(point) && close(point, worker) && opened.remove(point)) {
+          if (unused.test(worker) && close(point, worker) && opened.remove(point)) {
             openJournals.decrementAndGet();
           }
         });
