@@ -46,6 +46,8 @@ public final class Diagnosis {
   /** The remarks that add nothing once the sync point has a cause. */
   private static final Set<String> COVERED_BY_ANY_CAUSE = Set.of("ended-badly", "damaged-records");
 
+  static final String UNCOLLECTED = "uncollected-results";
+
   private Diagnosis() {}
 
   /**
@@ -58,6 +60,19 @@ public final class Diagnosis {
       Facts facts,
       WaitStatus point,
       List<Explanation> found,
+      List<Finding> hints,
+      Audience audience) {
+    return of(facts, point, found, List.of(), hints, audience);
+  }
+
+  /**
+   * Does the same with the failure of a {@link LostLead}, which counts even in an abandoned gather.
+   */
+  public static WaitDiagnosis of(
+      Facts facts,
+      WaitStatus point,
+      List<Explanation> found,
+      List<Explanation> lostLead,
       List<Finding> hints,
       Audience audience) {
     boolean abandoned = facts.gather().filter(Gather::abandoned).isPresent();
@@ -88,6 +103,24 @@ public final class Diagnosis {
     if (!causes.isEmpty()) {
       explained.addAll(COVERED_BY_ANY_CAUSE);
       Stream.concat(ofCauses.stream(), ofState.stream()).forEach(it -> explained.add(it.code()));
+    }
+    for (Explanation each : lostLead) {
+      Cause cause = each.cause();
+      Finding failure =
+          new Finding(
+              UNCOLLECTED,
+              cause.severity(),
+              cause.message(),
+              cause.evidence(),
+              audience.text(each.advice()),
+              cause.agents());
+      findings =
+          Stream.concat(
+                  Stream.of(failure),
+                  findings.stream().filter(it -> !it.code().equals(UNCOLLECTED)))
+              .toList();
+      causes = Stream.concat(Stream.of(each.to(audience)), causes.stream()).toList();
+      explained.add(UNCOLLECTED);
     }
     List<Problem> problems = new ArrayList<>(facts.problems());
     List<Participant> participants = facts.participants();

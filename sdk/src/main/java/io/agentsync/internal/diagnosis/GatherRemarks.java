@@ -208,7 +208,7 @@ record GatherRemarks(Facts facts, GatherSnapshot snapshot, GatherStatus gather, 
                 : "the lead is no longer waiting";
     return Optional.of(
         new Finding(
-            "uncollected-results",
+            Diagnosis.UNCOLLECTED,
             Severity.INFO,
             message,
             "the gather holds %s, and loses nothing without a lead"

@@ -18,6 +18,7 @@ import io.agentsync.journal.JournalName;
 import io.agentsync.model.AgentActivity;
 import io.agentsync.model.AgentInfo;
 import io.agentsync.model.ErrorDetail;
+import io.agentsync.model.Liveness;
 import io.agentsync.model.Problem;
 import io.agentsync.model.RegistrySurvey;
 import io.agentsync.model.TimeSource;
@@ -54,6 +55,7 @@ public final class AgentFacts implements Facts.Registry {
   private @Nullable Set<String> names;
   private @Nullable Set<String> listed;
   private boolean namesAreOld;
+  private @Nullable FailuresByRun ends;
 
   // What areUnchanged compares, and what it has read.
   private final Map<String, List<?>> states = new HashMap<>();
@@ -79,6 +81,9 @@ public final class AgentFacts implements Facts.Registry {
     for (AgentInfo agent : survey.agents()) {
       agents.put(agent.agentId(), Optional.of(agent));
       agent.proposal().ifPresent(any -> proposing.add(agent));
+      if (agent.liveness() == Liveness.DEAD) {
+        all.registration(journal(agent.agentId())).ifPresent(held -> ends().addDead(agent, held));
+      }
     }
     names = Set.copyOf(agents.keySet());
     survey.problems().stream().filter(problem -> !problem.unused()).forEach(problems::add);
@@ -87,8 +92,17 @@ public final class AgentFacts implements Facts.Registry {
   void continueFrom(AgentFacts earlier) {
     names = earlier.names;
     namesAreOld = true;
+    ends = earlier.ends;
     proposing.addAll(earlier.proposing);
     problems.addAll(earlier.problems);
+  }
+
+  /** Returns the failures that a read of the whole registry has found. */
+  FailuresByRun ends() {
+    if (ends == null) {
+      ends = new FailuresByRun(scope);
+    }
+    return ends;
   }
 
   void note(Problem problem) {

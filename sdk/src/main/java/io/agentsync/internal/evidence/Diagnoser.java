@@ -6,6 +6,7 @@ import io.agentsync.internal.diagnosis.CanceledJob;
 import io.agentsync.internal.diagnosis.Diagnosis;
 import io.agentsync.internal.diagnosis.FailedWaits;
 import io.agentsync.internal.diagnosis.FailedWaits.Failure;
+import io.agentsync.internal.diagnosis.LostLead;
 import io.agentsync.internal.diagnosis.RootCauses;
 import io.agentsync.internal.diagnosis.SplitGather;
 import io.agentsync.internal.diagnosis.facts.Facts;
@@ -33,6 +34,7 @@ import io.agentsync.model.report.Audience;
 import io.agentsync.model.report.Explanation;
 import io.agentsync.model.report.WaitDiagnosis;
 import io.agentsync.model.report.WaitStatus;
+import io.agentsync.model.text.Scope;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -152,7 +154,42 @@ public final class Diagnoser {
     if (!open.isEmpty()) {
       causes.addAll(new RootCauses(open, sightings(), Instant.MAX).all());
     }
-    return AbandonedGathers.withoutAlarms(causes, abandoned);
+    List<Explanation> all = new ArrayList<>(AbandonedGathers.withoutAlarms(causes, abandoned));
+    for (Subject subject : subjects) {
+      all.addAll(lostLead(subject));
+    }
+    return all;
+  }
+
+  private List<Explanation> lostLead(Subject subject) {
+    return subject.newest().orElse(null) instanceof Gather gather
+            && !gather.collected()
+            && (gather.state() != SyncState.ERROR || gather.abandoned())
+        ? lostLead(subject.name(), gather).stream().toList()
+        : List.of();
+  }
+
+  /**
+   * Returns the failure because of which a gather has not been collected, if there is one (G-15).
+   */
+  public Optional<Explanation> lostLead(JournalName name, Gather gather) {
+    Scope scope = SyncSpaces.scopeOf(name.space());
+    List<RootCause> failures = new ArrayList<>(agents.ends().in(scope));
+    failures.removeIf(it -> isWorker(it, gather) || isTolerated(it));
+    return new LostLead(name.id(), scope, gather)
+        .explain(agents.died(gather), failures, now.wall());
+  }
+
+  /** A gather that has not failed decides for itself whether it can do without a worker. */
+  private boolean isTolerated(RootCause failure) {
+    return subjects.stream()
+        .flatMap(it -> it.newest().flatMap(Generation::asGather).stream())
+        .anyMatch(other -> other.state() != SyncState.ERROR && isWorker(failure, other));
+  }
+
+  private static boolean isWorker(RootCause failure, Gather gather) {
+    return gather.workersSeen().keySet().containsAll(failure.agents())
+        || gather.spec().required().containsAll(failure.agents());
   }
 
   /**
@@ -171,7 +208,8 @@ public final class Diagnoser {
     List<Explanation> own =
         new ArrayList<>(FailedWaits.explain(failure(subject).stream().toList()));
     causes.stream().filter(it -> !it.cause().over()).forEach(own::add);
-    return Diagnosis.of(facts(subject, cleanedUp), point, own, hints(subject), audience);
+    return Diagnosis.of(
+        facts(subject, cleanedUp), point, own, lostLead(subject), hints(subject), audience);
   }
 
   private List<Finding> hints(Subject subject) {

@@ -4,6 +4,7 @@ import io.agentsync.internal.diagnosis.facts.AgentExit;
 import io.agentsync.internal.follow.ActivityJournals;
 import io.agentsync.internal.follow.AgentReader;
 import io.agentsync.internal.follow.SignsOfLifeReader;
+import io.agentsync.internal.registry.AgentState;
 import io.agentsync.internal.registry.Registration;
 import io.agentsync.internal.view.StoreView;
 import io.agentsync.internal.view.SyncSpaces;
@@ -104,7 +105,13 @@ public final class Registries {
             .filter(it -> !facts.containsKey(it))
             .toList();
     if (!unread.isEmpty()) {
-      reader.surveys(unread, registrations::put).forEach((scope, survey) -> in(scope).take(survey));
+      Map<JournalName, AgentState> failed = new HashMap<>();
+      reader
+          .surveys(unread, registrations::put, failed)
+          .forEach((scope, survey) -> in(scope).take(survey));
+      for (Map.Entry<JournalName, AgentState> each : failed.entrySet()) {
+        in(each.getKey().space()).ends().addJournal(each.getKey().id(), each.getValue());
+      }
     }
     return this;
   }

@@ -147,6 +147,14 @@ public final class AgentReader {
    */
   public Map<Scope, RegistrySurvey> surveys(
       Collection<Scope> scopes, BiConsumer<JournalName, Registration> registrations) {
+    return surveys(scopes, registrations, new HashMap<>());
+  }
+
+  /** Does the same, and adds the journals that show a failure to {@code failed}. */
+  public Map<Scope, RegistrySurvey> surveys(
+      Collection<Scope> scopes,
+      BiConsumer<JournalName, Registration> registrations,
+      Map<JournalName, AgentState> failed) {
     record Listed(Scope scope, Collection<JournalName> names, List<Problem> problems) {}
     StoreView all = store.whole();
     List<Listed> registries = new ArrayList<>();
@@ -158,7 +166,8 @@ public final class AgentReader {
     Map<JournalName, Registration> standing = new TreeMap<>();
     for (Listed registry : registries) {
       for (JournalName name : registry.names()) {
-        readNoting(batch, name, registry.problems()).ifPresent(held -> standing.put(name, held));
+        readNoting(batch, name, registry.problems(), failed)
+            .ifPresent(held -> standing.put(name, held));
       }
     }
     standing.forEach(registrations);
@@ -173,10 +182,18 @@ public final class AgentReader {
   }
 
   private static Optional<Registration> readNoting(
-      StoreView from, JournalName agent, List<Problem> problems) {
+      StoreView from,
+      JournalName agent,
+      List<Problem> problems,
+      Map<JournalName, AgentState> failed) {
     try {
       Optional<JournalReader.Reading<AgentState>> reading = read(from, agent);
-      reading.ifPresent(it -> problems.addAll(it.problems()));
+      if (reading.isPresent()) {
+        problems.addAll(reading.get().problems());
+        if (showsFailure(reading.get().state())) {
+          failed.put(agent, reading.get().state());
+        }
+      }
       return reading.flatMap(it -> it.state().registration());
     } catch (StoreException e) {
       problems.add(new Problem(e.place(), e.reason()));
@@ -228,6 +245,16 @@ public final class AgentReader {
         });
     found.putAll(judge(changed, new SignsOfLifeReader(store.fresh())));
     return found;
+  }
+
+  private static boolean showsFailure(AgentState agent) {
+    for (AgentState.Change change : agent.changes()) {
+      Registration held = change.registration().orElse(null);
+      if (change.failure().isPresent() || (held != null && held.status() == AgentStatus.ERROR)) {
+        return true;
+      }
+    }
+    return false;
   }
 
   private static boolean isAlarming(@Nullable AgentInfo agent) {
