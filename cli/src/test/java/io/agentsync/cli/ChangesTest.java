@@ -97,11 +97,7 @@ class ChangesTest {
       points.timedOut("deploy");
       check();
       tool.run("cleanup", "-q", "--state", "error");
-      assertThat(check().lines())
-          .last()
-          .asString()
-          .startsWith("Removed: sync point deploy: ")
-          .endsWith("deploy timed out");
+      assertThat(check()).isEqualTo(NOTHING);
     }
   }
 
@@ -113,7 +109,7 @@ class ChangesTest {
       points.timedOut("deploy");
       assertThat(check().out()).contains("b has failed").doesNotContain("agent b");
       tool.run("cleanup", "-q", "--state", "error");
-      assertThat(check().out()).contains("Removed: sync point deploy", "New: agent b");
+      assertThat(check().out()).contains("New: agent b");
       assertThat(check().out()).isEmpty();
     }
   }

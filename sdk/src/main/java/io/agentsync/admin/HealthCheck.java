@@ -12,6 +12,7 @@ import io.agentsync.model.report.Diagnoses;
 import io.agentsync.model.report.Explanation;
 import io.agentsync.model.report.HealthProblem;
 import io.agentsync.model.report.HealthProblem.Kind;
+import io.agentsync.model.report.SameReason;
 import io.agentsync.model.report.ScopedName;
 import io.agentsync.model.report.WaitDiagnosis;
 import io.agentsync.model.report.WaitStatus;
@@ -21,10 +22,13 @@ import io.agentsync.model.text.Scope;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.HashSet;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BinaryOperator;
 
 /**
  * Decides what a monitoring system should be told about a store.
@@ -34,17 +38,29 @@ import java.util.Set;
  */
 public record HealthCheck(Optional<Duration> warnAfter, Optional<Duration> failAfter, Instant now) {
 
-  /** Finds urgent causes, other findings, and agents that failed or stopped responding. */
+  /** How long a failure counts by default, if a later run has succeeded. */
+  public static final Duration FORGET_AFTER = Duration.ofDays(1);
+
+  /**
+   * Finds urgent causes, other findings, and agents that failed or stopped responding, of any age.
+   */
   public List<HealthProblem> problems(Diagnoses found, List<AgentEntry> agents) {
     List<HealthProblem> problems = new ArrayList<>();
-    Set<ScopedName> named = new HashSet<>();
+    Map<ScopedName, Instant> accountedFor = new HashMap<>(found.accountedFor());
     for (Explanation each : Explanation.stillRelevant(found.explanations(), found.waits())) {
       Cause cause = each.cause();
       if (severity(cause) != Severity.INFO) {
-        problems.add(ofCause(cause, each.scope()));
+        problems.add(ofCause(each, severity(cause)));
         // An agent may have ended since a wait for it failed.
         if (!cause.over() || CauseTraits.of(cause.kind()).is(Trait.ABOUT_THE_AGENT)) {
-          cause.agents().forEach(id -> named.add(ScopedName.ofAgent(id, each.scope())));
+          // A later run may have used the name again.
+          Instant until = cause.since().filter(any -> cause.over()).orElse(Instant.MAX);
+          for (String id : cause.agents()) {
+            accountedFor.merge(
+                ScopedName.ofAgent(id, each.scope()),
+                until,
+                BinaryOperator.maxBy(Comparator.naturalOrder()));
+          }
         }
       }
     }
@@ -56,10 +72,9 @@ public record HealthCheck(Optional<Duration> warnAfter, Optional<Duration> failA
       }
     }
     for (AgentEntry agent : agents) {
-      Instant covered = found.accountedFor().getOrDefault(agent.name(), Instant.MIN);
-      if (isUnhealthy(agent)
-          && !named.contains(agent.name())
-          && agent.info().registeredAt().isAfter(covered)) {
+      Instant covered = accountedFor.getOrDefault(agent.name(), Instant.MIN);
+      if (isUnhealthy(agent) && agent.info().registeredAt().isAfter(covered)) {
+
         problems.add(ofAgent(agent.info(), agent.scope()));
       }
     }
@@ -91,17 +106,19 @@ public record HealthCheck(Optional<Duration> warnAfter, Optional<Duration> failA
         && Duration.between(cause.since().get(), now).compareTo(limit.get()) >= 0;
   }
 
-  private HealthProblem ofCause(Cause cause, Scope scope) {
+  static HealthProblem ofCause(Explanation found, Severity severity) {
+    Cause cause = found.cause();
     String topic = cause.kind() == CauseKind.DAMAGED ? "damaged" : "";
     return new HealthProblem(
         Kind.SYNC_POINT,
         cause.syncId(),
-        scope,
-        severity(cause),
+        found.scope(),
+        severity,
         cause.message(),
         topic,
         cause.agents(),
-        Optional.of(cause));
+        Optional.of(cause),
+        SameReason.of(found));
   }
 
   private static HealthProblem ofFinding(WaitStatus point, Finding finding) {
@@ -113,7 +130,8 @@ public record HealthCheck(Optional<Duration> warnAfter, Optional<Duration> failA
         finding.message(),
         finding.code(),
         finding.agents(),
-        Optional.empty());
+        Optional.empty(),
+        finding.code());
   }
 
   private static HealthProblem ofAgent(AgentInfo agent, Scope scope) {
@@ -125,6 +143,16 @@ public record HealthCheck(Optional<Duration> warnAfter, Optional<Duration> failA
     Severity severity =
         failed || agent.liveness() == Liveness.DEAD ? Severity.ERROR : Severity.WARNING;
     return new HealthProblem(
-        Kind.AGENT, agent.agentId(), scope, severity, message, "", Set.of(), Optional.empty());
+        Kind.AGENT,
+        agent.agentId(),
+        scope,
+        severity,
+        message,
+        "",
+        Set.of(),
+        Optional.empty(),
+        failed
+            ? SameReason.ofError(agent.lastAction().orElse(""), scope)
+            : agent.liveness().name());
   }
 }

@@ -2,10 +2,17 @@ package io.agentsync.cli.command;
 
 import io.agentsync.AgentSynchronizer;
 import io.agentsync.admin.HealthCheck;
+import io.agentsync.admin.HealthReports;
 import io.agentsync.admin.KnownProblems;
 import io.agentsync.admin.KnownProblems.Current;
 import io.agentsync.admin.KnownProblems.Known;
 import io.agentsync.admin.KnownProblems.Patience;
+import io.agentsync.admin.ReportedReasons;
+import io.agentsync.admin.ReportedReasons.Example;
+import io.agentsync.admin.ReportedReasons.News;
+import io.agentsync.admin.ReportedReasons.Reported;
+import io.agentsync.admin.ReportedReasons.State;
+import io.agentsync.admin.StoreAdmin;
 import io.agentsync.cli.invocation.CommandException;
 import io.agentsync.cli.invocation.ExitCode;
 import io.agentsync.cli.invocation.Invocation;
@@ -13,6 +20,7 @@ import io.agentsync.cli.invocation.OutputException;
 import io.agentsync.cli.stats.HealthRow;
 import io.agentsync.cli.text.ScopeOption;
 import io.agentsync.cli.text.TimeText;
+import io.agentsync.model.GatherStatus;
 import io.agentsync.model.Problem;
 import io.agentsync.model.Severity;
 import io.agentsync.model.StoreException;
@@ -22,10 +30,14 @@ import io.agentsync.model.report.AgentEntry;
 import io.agentsync.model.report.Diagnoses;
 import io.agentsync.model.report.HealthProblem;
 import io.agentsync.model.report.HealthProblem.Kind;
+import io.agentsync.model.report.Incident;
 import io.agentsync.model.report.Roster;
+import io.agentsync.model.report.SameReason;
 import io.agentsync.model.report.ScopedName;
 import io.agentsync.model.report.WaitDiagnosis;
 import io.agentsync.model.report.WaitStatus;
+import io.agentsync.model.text.FreeText;
+import io.agentsync.model.text.Phrases;
 import io.agentsync.model.text.Scope;
 import io.agentsync.model.text.ShellWord;
 import java.time.Duration;
@@ -49,12 +61,17 @@ import java.util.stream.Stream;
 final class ChangesCheck {
 
   /**
-   * A job that fails every night is reported every night, but one that fails every minute is
-   * reported only once in 12 hours. A flapping problem is reported twice, and then not again until
-   * it has been gone for an hour.
+   * A flapping problem is reported twice, and then not again until it has been gone for an hour.
    */
   private static final Patience DELAYS =
-      new Patience(Duration.ofHours(12), Duration.ZERO, Duration.ofHours(1));
+      new Patience(ReportedReasons.QUIET, Duration.ZERO, Duration.ofHours(1));
+
+  /** Each check looks back a little beyond the previous one, because clocks differ. */
+  private static final Duration OVERLAP = Duration.ofMinutes(5);
+
+  private static final int MOST_PAST_COMMANDS = 3;
+  private static final int MOST_ERRORS = 3;
+  private static final int LONGEST_ERROR = 200;
 
   /** Keeps an email from cron short enough to read at a glance. */
   private static final int MOST_LINES = 20;
@@ -75,14 +92,24 @@ final class ChangesCheck {
   /** All sync points and agents that can be read, with what became of them. */
   private final Map<String, String> fates = new HashMap<>();
 
-  private ChangesCheck(Invocation call, HealthCheck health, KnownProblems known) {
+  /** The places whose problems were only counted, so that their ends are no news either. */
+  private final Set<String> unnamed = new HashSet<>();
+
+  private final Set<String> named = new HashSet<>();
+  private final Set<String> pastCommands = new LinkedHashSet<>();
+  private final Map<String, Known> before;
+  private Optional<State> state;
+
+  private ChangesCheck(Invocation call, HealthCheck health, ProblemMemory memory) {
     this.call = call;
     this.health = health;
-    this.known = known;
+    this.before = memory.read();
+    this.state = memory.readReasons();
+    this.known = new KnownProblems(DELAYS, before);
   }
 
   /** Runs the check. Each combination of store, run and limits has its own state file. */
-  static ExitCode run(Invocation call, HealthCheck health) {
+  static ExitCode run(Invocation call, HealthCheck health, Duration forgetAfter) {
     if (!call.forPeople()) {
       throw CommandException.usage(
           "--changes supports only the default output format; remove -o or --json");
@@ -91,17 +118,14 @@ final class ChangesCheck {
     Object scope = call.scope().isJob() ? call.scope().arguments() : call.scope().run();
     List<Object> key = List.of(call.location(), scope, health.warnAfter(), health.failAfter());
     try (ProblemMemory memory = ProblemMemory.open(call, key)) {
-      ChangesCheck check = new ChangesCheck(call, health, new KnownProblems(DELAYS, memory.read()));
+      ChangesCheck check = new ChangesCheck(call, health, memory);
       ExitCode code;
       try (AgentSynchronizer synchronizer = call.open()) {
         // A job that has been checked before may have been deleted by a cleanup.
         if (!memory.exists()) {
           call.requireJob(synchronizer);
         }
-        code =
-            check.compare(
-                synchronizer.admin().reports().diagnoseAll(),
-                synchronizer.admin().reports().agents());
+        code = check.compare(synchronizer.admin(), forgetAfter);
       } catch (CommandException | StoreException e) {
         if (e instanceof CommandException && !memory.exists()) {
           if (call.scope().isJob()) {
@@ -115,7 +139,7 @@ final class ChangesCheck {
       }
       check.print();
       // Save last: if the process is killed first, the next check repeats the report.
-      memory.save(check.known.all());
+      memory.save(check.places(), check.state);
       return code;
     }
   }
@@ -126,70 +150,171 @@ final class ChangesCheck {
     return ExitCode.STORE;
   }
 
-  private ExitCode compare(Diagnoses diagnosis, Roster agents) {
-    List<HealthProblem> unhealthy = health.problems(diagnosis, agents.agents());
-    for (HealthProblem each : unhealthy) {
-      if (begin(current(each), HealthRow.of(each, health.now()).sentence())) {
-        if (each.kind() == Kind.AGENT) {
-          otherCommands.add("registry" + ScopeOption.of(ScopedName.registryOf(call.scope())));
-        } else {
-          diagnoses.add(diagnose(each.id(), each.scope()));
-        }
-      }
-    }
-    for (AgentEntry agent : agents.agents()) {
-      fates.put(place(Kind.AGENT, agent.name().label()), agent.canceled() ? " (canceled)" : "");
-    }
+  private ExitCode compare(StoreAdmin admin, Duration forgetAfter) {
+    Diagnoses diagnosis = admin.reports().diagnoseAll();
+    Roster agents = admin.reports().agents();
     Set<Problem> problems = new LinkedHashSet<>(diagnosis.problems());
     problems.addAll(agents.problems());
+    HealthReports reports = HealthReports.of(admin);
+    List<Incident> present = reports.incidents(health, diagnosis, agents);
+    boolean healthy = reports.current(present, diagnosis, forgetAfter).isEmpty();
+    State last = state.orElse(State.startingAt(health.now().minus(HealthCheck.FORGET_AFTER)));
+    List<Incident> vanished =
+        reports.vanishedSince(last.checked().minus(OVERLAP), diagnosis, problems);
+
+    ReportedReasons reasons = new ReportedReasons(last, health.now());
+    reportNews(present, vanished, reasons);
+    reasons.noteEnded(agents.agents());
+    state = Optional.of(reasons.finish(problems.isEmpty()));
     for (Problem each : problems) {
       unreadable(each.path(), each.reason(), each.path() + ": " + each.reason());
+    }
+    reportEnds(diagnosis, agents, problems.isEmpty());
+    return !problems.isEmpty() ? ExitCode.STORE : healthy ? ExitCode.DONE : ExitCode.FINDINGS;
+  }
+
+  private void reportNews(
+      List<Incident> present, List<Incident> vanished, ReportedReasons reasons) {
+    List<Incident> fresh = new ArrayList<>();
+    for (Incident each : present) {
+      Current problem = current(each.problem());
+      boolean newHere = known.add(problem, health.now());
+      boolean newFailure = reasons.isNewFailure(each);
+      boolean over = each.endedAt().isPresent();
+      // The state file of an older version knows only places.
+      boolean isNew = over && state.isPresent() ? newFailure : newHere;
+      Known earlier = before.get(problem.place());
+      boolean reported = earlier != null && !earlier.message().isEmpty();
+      boolean relapse = earlier != null && reported && earlier.ended();
+      if (!reported) {
+        unnamed.addAll(problem.places());
+      }
+      if (isNew && each.run().run().isEmpty() && (!over || relapse)) {
+        report(new News(each, 1), false);
+      } else if (isNew) {
+        fresh.add(each);
+      }
+    }
+    Set<Incident> gone = new HashSet<>(vanished);
+    for (Incident each : vanished) {
+      // A first check does not go through the past of a sync point that is used again and again.
+      if (reasons.isNewFailure(each)
+          && (state.isPresent() || (before.isEmpty() && each.run().run().isPresent()))) {
+        fresh.add(each);
+      }
+    }
+    for (News news : reasons.add(fresh, ChangesCheck::example)) {
+      report(news, gone.contains(news.incident()));
+    }
+    for (Reported each : reasons.takeRepeats()) {
+      lines.add(
+          "Again (%s since the last report): %s"
+              .formatted(Phrases.count(each.repeats(), "time"), each.latest().text()));
+      pastCommands.add(each.latest().command());
+    }
+  }
+
+  private void report(News news, boolean vanished) {
+    HealthProblem problem = news.incident().problem();
+    lines.add(
+        "New: "
+            + HealthRow.of(problem, health.now()).sentence()
+            + errors(news.incident())
+            + (vanished ? " (since retried or cleaned up)" : "")
+            + (news.times() > 1
+                ? " (the latest of %d with this reason)".formatted(news.times())
+                : ""));
+    if (vanished) {
+      pastCommands.add(example(news.incident()).command());
+      return;
+    }
+    named.addAll(current(problem).places());
+    if (problem.kind() == Kind.AGENT) {
+      otherCommands.add("registry" + ScopeOption.of(ScopedName.registryOf(call.scope())));
+    } else {
+      diagnoses.add(diagnose(problem.id(), problem.scope()));
+    }
+  }
+
+  private static String errors(Incident incident) {
+    Set<String> shown = new HashSet<>();
+    return incident.errors().entrySet().stream()
+        .filter(it -> shown.add(SameReason.ofError(it.getValue(), incident.run())))
+        .limit(MOST_ERRORS)
+        .map(
+            it ->
+                "; %s: %s"
+                    .formatted(
+                        it.getKey(),
+                        FreeText.truncate(it.getValue(), LONGEST_ERROR).replaceAll("\\s+", " ")))
+        .collect(Collectors.joining());
+  }
+
+  private static Example example(Incident incident) {
+    HealthProblem problem = incident.problem();
+    return new Example(
+        place(problem.kind(), problem.name()) + TOPIC + problem.message(),
+        (problem.kind() == Kind.AGENT ? "registry" : "explain " + problem.id())
+            + ScopeOption.of(problem.scope()));
+  }
+
+  private Map<String, Known> places() {
+    Map<String, Known> places = new HashMap<>(known.all());
+    places.replaceAll(
+        (place, it) ->
+            unnamed.contains(place) && !named.contains(place)
+                ? new Known(
+                    it.severity(), it.agents(), it.told(), it.seen(), it.ended(), it.relapsed(), "")
+                : it);
+    return places;
+  }
+
+  private void reportEnds(Diagnoses diagnosis, Roster agents, boolean complete) {
+    for (AgentEntry agent : agents.agents()) {
+      fates.put(place(Kind.AGENT, agent.name().label()), agent.canceled() ? " (canceled)" : "");
     }
     Set<String> undecided = new HashSet<>();
     for (WaitDiagnosis each : diagnosis.points()) {
       SyncStatus point = each.status();
       String place = place(Kind.SYNC_POINT, each.point().name().label());
       fates.put(place, fate(each.point()));
-      if (point.state() != SyncState.COMPLETED && !each.point().calledOff()) {
+      boolean collected = each.point().gather().map(GatherStatus::collected).orElse(true);
+      if ((point.state() != SyncState.COMPLETED || !collected) && !each.point().calledOff()) {
         // Agents may meet there again, but have not yet.
         undecided.add(place);
       }
     }
     known.keep(
-        place -> undecided.contains(place) || (!problems.isEmpty() && isGone(place)), health.now());
+        place -> undecided.contains(place) || (!complete && mayBeHidden(place)), health.now());
     known.finish(health.now()).forEach(this::end);
-    return !problems.isEmpty()
-        ? ExitCode.STORE
-        : unhealthy.isEmpty() ? ExitCode.DONE : ExitCode.FINDINGS;
+  }
+
+  /** One damaged file must not keep the problems of all later runs in the state for good. */
+  private boolean mayBeHidden(String place) {
+    Known earlier = before.get(place);
+    return isGone(place)
+        && earlier != null
+        && earlier.told().plus(ReportedReasons.LONGEST_DOUBT).isAfter(health.now());
   }
 
   private void unreadable(String place, String reason, String sentence) {
     Current problem =
         new Current(place, Set.of(place), Severity.ERROR, Set.of(), Optional.empty(), reason);
-    if (begin(problem, sentence)) {
+    if (known.add(problem, health.now())) {
+      lines.add("New: " + sentence);
       otherCommands.add("doctor");
     }
   }
 
-  /** Reports a problem if it is new, and returns whether it is. */
-  private boolean begin(Current problem, String sentence) {
-    boolean isNew = known.add(problem, health.now());
-    if (isNew) {
-      lines.add("New: " + sentence);
-    }
-    return isNew;
-  }
-
+  /** What a cleanup has removed has not been resolved, and is no news. */
   private void end(String place, Known problem) {
-    if (!problem.message().isEmpty()) {
+    if (!problem.message().isEmpty() && !isGone(place)) {
       lines.add(
-          "%s: %s%s%s%s"
-              .formatted(
-                  isGone(place) ? "Removed" : "Resolved",
-                  subject(place),
-                  TOPIC,
-                  problem.message(),
-                  fates.getOrDefault(place, "")));
+          "Resolved: "
+              + subject(place)
+              + TOPIC
+              + problem.message()
+              + fates.getOrDefault(place, ""));
     }
   }
 
@@ -224,7 +349,10 @@ final class ChangesCheck {
   private List<String> nextSteps() {
     Stream<String> first =
         diagnoses.size() < 2 ? diagnoses.stream() : Stream.of(diagnose("--all", call.scope()));
-    return Stream.concat(first, otherCommands.stream()).toList();
+    return Stream.of(first, otherCommands.stream(), pastCommands.stream().limit(MOST_PAST_COMMANDS))
+        .flatMap(it -> it)
+        .distinct()
+        .toList();
   }
 
   private static String diagnose(String what, Scope scope) {
@@ -243,7 +371,7 @@ final class ChangesCheck {
     }
     SyncStatus point = wait.status();
     String when = point.endedAt().map(end -> " " + TimeText.ago(end, health.now())).orElse("");
-    return point.outcome().map(outcome -> " (%s%s)".formatted(outcome, when)).orElse("");
+    return point.outcome().map(outcome -> " (%s%s)".formatted(wait.word(), when)).orElse("");
   }
 
   private static Current current(HealthProblem problem) {

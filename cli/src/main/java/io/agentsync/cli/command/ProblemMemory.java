@@ -1,6 +1,7 @@
 package io.agentsync.cli.command;
 
 import io.agentsync.admin.KnownProblems.Known;
+import io.agentsync.admin.ReportedReasons;
 import io.agentsync.cli.invocation.CommandException;
 import io.agentsync.cli.invocation.ExitCode;
 import io.agentsync.cli.invocation.Invocation;
@@ -19,6 +20,7 @@ import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.UUID;
 
 /**
@@ -33,7 +35,10 @@ final class ProblemMemory implements AutoCloseable {
   private static final Duration LOCK_TIMEOUT = Duration.ofMinutes(1);
 
   /** The content of the file. */
-  record Saved(int version, Map<String, Known> problems) {}
+  record Saved(int version, Map<String, Known> problems, ReportedReasons.State reasons) {}
+
+  /** The part of the file that every version writes. */
+  record Places(int version, Map<String, Known> problems) {}
 
   private final Path file;
   private final FileChannel lock;
@@ -126,10 +131,20 @@ final class ProblemMemory implements AutoCloseable {
   /** Returns the saved problems, or none if the file is damaged, so that all are reported again. */
   Map<String, Known> read() {
     try {
-      Saved saved = JsonText.read(Files.readString(file), Saved.class);
+      Places saved = JsonText.read(Files.readString(file), Places.class);
       return saved.version() == VERSION ? saved.problems() : Map.of();
     } catch (IOException | IllegalArgumentException e) {
       return Map.of();
+    }
+  }
+
+  /** Returns the saved reasons, unless the file is damaged or was written by an older version. */
+  Optional<ReportedReasons.State> readReasons() {
+    try {
+      Saved saved = JsonText.read(Files.readString(file), Saved.class);
+      return saved.version() == VERSION ? Optional.of(saved.reasons()) : Optional.empty();
+    } catch (IOException | IllegalArgumentException e) {
+      return Optional.empty();
     }
   }
 
@@ -138,8 +153,12 @@ final class ProblemMemory implements AutoCloseable {
    *
    * @throws CommandException if the file cannot be written; the next check then reports them again
    */
-  void save(Map<String, Known> problems) {
-    String text = JsonText.write(new Saved(VERSION, problems));
+  void save(Map<String, Known> problems, Optional<ReportedReasons.State> reasons) {
+    String text =
+        JsonText.write(
+            reasons.isPresent()
+                ? new Saved(VERSION, problems, reasons.get())
+                : new Places(VERSION, problems));
     OutputFile.replace(file, List.of(text.getBytes(StandardCharsets.UTF_8)));
   }
 

@@ -2,6 +2,7 @@ package io.agentsync.cli.command;
 
 import io.agentsync.AgentSynchronizer;
 import io.agentsync.admin.HealthCheck;
+import io.agentsync.admin.HealthReports;
 import io.agentsync.cli.invocation.CommandException;
 import io.agentsync.cli.invocation.DurationConverter;
 import io.agentsync.cli.invocation.ExitCode;
@@ -39,12 +40,13 @@ import picocli.CommandLine.Option;
 @Command(
     name = "stats",
     aliases = "--stats",
-    description = "Show statistics, or check the health of the store.",
+    description = "Show which agents fail or cost most, or check the store's health.",
     footer =
         """
-        The statistics show how generations ended, how long they took, which agents arrived last,
-        and which causes cost the most time. The tables group agents that have the same role.
-
+        The statistics begin with how generations ended, which agent costs the most waiting time,
+        and which workers fail most, with their most common errors. A gather that only met its
+        minimum counts as PARTIAL, not as a success. Names are shown without their job or run, and
+        the later tables group agents that have the same role.
         With -o nagios, `stats` always runs the health check and uses the Nagios exit codes.
         """)
 final class StatsCommand extends Subcommand<Object> {
@@ -74,10 +76,19 @@ final class StatsCommand extends Subcommand<Object> {
   Optional<Duration> failAfter = Optional.empty();
 
   @Option(
+      names = "--forget-after",
+      paramLabel = "DURATION",
+      converter = DurationConverter.Age.class,
+      description =
+          "Stop counting a failure after DURATION (default: 1d), if the same ID has succeeded in"
+              + " a later job or run. Implies --check.")
+  Optional<Duration> forgetAfter = Optional.empty();
+
+  @Option(
       names = "--changes",
       description =
           "Print only the problems that have appeared or been resolved since the last check"
-              + " with this option. Implies --check.")
+              + " with this option, and each reason only once in 12 hours. Implies --check.")
   boolean changes;
 
   StatsCommand(Invocation call) {
@@ -88,18 +99,19 @@ final class StatsCommand extends Subcommand<Object> {
   @Override
   public Object call() {
     if (changes) {
-      return ChangesCheck.run(call, health());
+      return ChangesCheck.run(call, health(), forgetAfter.orElse(HealthCheck.FORGET_AFTER));
     }
     if (call.format() == Format.NAGIOS) {
       return nagios();
     }
-    boolean checks = check || warnAfter.isPresent() || failAfter.isPresent();
-    try (AgentSynchronizer synchronizer = call.open()) {
-      call.requireJob(synchronizer);
+    boolean checks =
+        check || warnAfter.isPresent() || failAfter.isPresent() || forgetAfter.isPresent();
+    try (AgentSynchronizer synchronizer = checks ? call.openExactly() : call.openForReport()) {
       Roster agents = synchronizer.admin().reports().agents();
       Optional<Diagnoses> diagnosis =
           checks ? Optional.of(synchronizer.admin().reports().diagnoseAll()) : Optional.empty();
-      Optional<List<HealthProblem>> checked = diagnosis.map(found -> unhealthy(found, agents));
+      Optional<List<HealthProblem>> checked =
+          diagnosis.map(found -> unhealthy(synchronizer, found, agents));
       List<Explanation> causes;
       List<WaitStatus> points;
       if (diagnosis.isPresent()) {
@@ -122,8 +134,13 @@ final class StatsCommand extends Subcommand<Object> {
     }
   }
 
-  private List<HealthProblem> unhealthy(Diagnoses diagnosis, Roster agents) {
-    return health().problems(diagnosis, agents.agents());
+  private List<HealthProblem> unhealthy(
+      AgentSynchronizer synchronizer, Diagnoses diagnosis, Roster agents) {
+    HealthReports reports = HealthReports.of(synchronizer.admin());
+    return reports.current(
+        reports.incidents(health(), diagnosis, agents),
+        diagnosis,
+        forgetAfter.orElse(HealthCheck.FORGET_AFTER));
   }
 
   private HealthCheck health() {
@@ -146,13 +163,13 @@ final class StatsCommand extends Subcommand<Object> {
 
   private int nagios() {
     NagiosLine line;
-    try (AgentSynchronizer synchronizer = call.open()) {
-      call.requireJob(synchronizer);
+    try (AgentSynchronizer synchronizer = call.openExactly()) {
       Diagnoses diagnosis = synchronizer.admin().reports().diagnoseAll();
       Roster agents = synchronizer.admin().reports().agents();
       line =
           diagnosis.problems().isEmpty()
-              ? NagiosLine.of(unhealthy(diagnosis, agents), diagnosis.explanations(), call.now())
+              ? NagiosLine.of(
+                  unhealthy(synchronizer, diagnosis, agents), diagnosis.explanations(), call.now())
               : NagiosLine.unknown(diagnosis.problems().get(0).path() + " cannot be read");
     } catch (AgentSyncException | CommandException e) {
       line = NagiosLine.unknown(String.valueOf(e.getMessage()));

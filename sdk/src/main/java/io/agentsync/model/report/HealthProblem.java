@@ -15,6 +15,7 @@ import java.util.Set;
  *     its wait
  * @param agents the agents that cause the problem of a sync point
  * @param cause present if the problem is the cause of a wait
+ * @param reason equal for problems with the {@link SameReason}
  */
 public record HealthProblem(
     Kind kind,
@@ -24,7 +25,8 @@ public record HealthProblem(
     String message,
     String topic,
     Set<String> agents,
-    Optional<Cause> cause) {
+    Optional<Cause> cause,
+    String reason) {
 
   /** What is unhealthy. */
   public enum Kind {

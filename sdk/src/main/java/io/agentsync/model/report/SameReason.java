@@ -24,19 +24,20 @@ public final class SameReason {
           Pattern.compile(
               "(?i)\\breq[_-](?!id)\\w+|\\b(req|request|trace|correlation)[ _-]?id\\W{1,4}[\\w-]+"),
           Pattern.compile(
-              "(?i)\\b(req|request|requested|used|id|pid|process|port|line|row|after)[ =#]{1,2}(?=[\\w-]*\\d)[\\w.-]+"),
-          // Quantities, times and addresses.
+              "(?i)\\b(req|request|requested|used|id|pid|process|port|line|row)[ =#]{1,2}(?=[\\w-]*\\d)[\\w.-]+"),
+          // Times, quantities and addresses.
+          Pattern.compile("\\d{4}-\\d\\d-\\d\\d[T ][\\d:.,]+Z?"),
           Pattern.compile(
               "(?i)\\b(\\d[\\d.]*+ ?([nµum]?s|m|h|(milli)?sec(ond)?s?|min(ute)?s?|[kmg]i?b|bytes|tokens)(?![a-z]))++"),
           Pattern.compile("\\d++([.:,]\\d++)++"),
           // Random IDs and temporary files. A class such as Http2Exception is neither.
           Pattern.compile(
-              "\\btmp[.\\w]{6,}|\\b(?=\\d*[a-f])[0-9a-f]{6,}\\b|\\b(?=\\d*[A-Za-z])(?=\\w*\\d)\\w{8,}+(?<!Exception|Error)"));
+              "\\btmp[.\\w]{6,}|\\b(?=\\d*[a-f])[0-9a-f]{6,}\\b|\\b(?=\\d*[A-Za-z])(?![A-Za-z_]+[45]\\d\\d\\b)(?=\\w*\\d)\\w{8,}+(?<!Exception|Error)"));
 
   /** The group matches the numbers that name an error. */
   private static final Pattern NUMBER =
       Pattern.compile(
-          "((?:(?i:code|status|errno|error|signal|http|sqlstate)\\W{0,3}|\\b[A-Z]{2,}-)\\d+|\\b[45]\\d\\d\\b)|\\d+");
+          "((?:(?i:code|status|errno|error|signal|http|sqlstate)[\\W_]{0,3}|\\b[A-Z]{2,}-)\\d+|\\b[45]\\d\\d\\b)|\\d+");
 
   private SameReason() {}
 
@@ -71,6 +72,9 @@ public final class SameReason {
 
   /** Returns the key of the ID of a sync point or gather. */
   public static String ofId(String id, Scope scope) {
-    return SERIAL.matcher(UUID.matcher(scope.shortName(id)).replaceAll("#")).replaceAll("#");
+    // Tables keep a very short run in a name, since it may be there by chance.
+    String suffix = scope.run().map("-"::concat).orElse("");
+    String plain = id.endsWith(suffix) ? id.substring(0, id.length() - suffix.length()) : id;
+    return SERIAL.matcher(UUID.matcher(scope.shortName(plain)).replaceAll("#")).replaceAll("#");
   }
 }

@@ -1,0 +1,43 @@
+package io.agentsync.model.report;
+
+import io.agentsync.model.text.Scope;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+
+/**
+ * A health problem, with what it takes to recognize it in the next check, and its like in other
+ * runs.
+ *
+ * @param run where it happened, even for an agent that all runs share
+ * @param marks identify the generations or the registration that it concerns
+ * @param endedAt when it happened, if it is over
+ * @param errors further errors by agent, which the problem's message does not show
+ */
+public record Incident(
+    HealthProblem problem,
+    Scope run,
+    Set<String> marks,
+    Optional<Instant> endedAt,
+    Map<String, String> errors) {
+
+  /** Returns a key that is equal if the same thing goes wrong at the same ID in another run. */
+  public String reason() {
+    String id =
+        problem.kind() == HealthProblem.Kind.AGENT
+            ? SameReason.ofAgent(problem.id(), run)
+            : SameReason.ofId(problem.id(), run);
+    return List.of(problem.kind(), problem.severity(), id, problem.reason()).toString();
+  }
+
+  /** Returns keys for the agents and further errors. A new one is news, even for a known reason. */
+  public Set<String> details() {
+    Set<String> keys = new TreeSet<>();
+    problem.agents().forEach(it -> keys.add("agent " + SameReason.ofAgent(it, run)));
+    errors.values().forEach(it -> keys.add("error " + SameReason.ofError(it, run)));
+    return keys;
+  }
+}
