@@ -1,6 +1,7 @@
 package io.agentsync.spring;
 
 import io.agentsync.AgentSynchronizer;
+import java.time.Duration;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
@@ -10,6 +11,7 @@ import org.springframework.boot.health.contributor.Health;
 import org.springframework.boot.health.contributor.HealthIndicator;
 import org.springframework.boot.health.contributor.Status;
 import org.springframework.context.annotation.Bean;
+import org.springframework.core.env.Environment;
 
 /** Reports the health of the store in Spring Boot 4. */
 @AutoConfiguration(after = AgentSyncAutoConfiguration.class)
@@ -20,9 +22,10 @@ class Boot4HealthAutoConfiguration {
 
   @Bean
   HealthIndicator agentSyncHealthIndicator(
-      AgentSynchronizer synchronizer, ObjectProvider<AgentRunner> runner) {
+      AgentSynchronizer synchronizer, ObjectProvider<AgentRunner> runner, Environment environment) {
+    Duration forgetAfter = HealthProperty.forgetAfter(environment);
     return () -> {
-      StoreCondition store = StoreCondition.of(synchronizer, runner.getIfAvailable());
+      StoreCondition store = StoreCondition.of(synchronizer, runner.getIfAvailable(), forgetAfter);
       return new Health.Builder(store.readable() ? Status.UP : Status.DOWN, store.details())
           .build();
     };

@@ -9,8 +9,8 @@ import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
 
 /**
- * Keeps the properties that {@link StoreLogin} and {@link JobProperty} read from being reported as
- * unknown.
+ * Keeps the properties that {@link StoreLogin}, {@link JobProperty} and {@link HealthProperty} read
+ * from being reported as unknown.
  */
 final class LoginBinding extends AbstractBindHandler {
 
@@ -27,7 +27,9 @@ final class LoginBinding extends AbstractBindHandler {
       throws Exception {
     if (target.getType().toClass() == AgentSyncProperties.class) {
       for (String property :
-          Stream.concat(StoreLogin.PROPERTIES.stream(), Stream.of(JobProperty.NAME)).toList()) {
+          Stream.concat(
+                  StoreLogin.PROPERTIES.stream(), Stream.of(JobProperty.NAME, HealthProperty.NAME))
+              .toList()) {
         onSuccess(ConfigurationPropertyName.of(property), Bindable.of(String.class), context, "");
       }
     }

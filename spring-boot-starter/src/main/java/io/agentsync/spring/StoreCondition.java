@@ -1,8 +1,10 @@
 package io.agentsync.spring;
 
 import io.agentsync.AgentSynchronizer;
+import io.agentsync.admin.HealthReports;
 import io.agentsync.model.AgentSyncException;
 import io.agentsync.model.Cause;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -23,13 +25,14 @@ record StoreCondition(boolean readable, Map<String, Object> details) {
    *
    * @param runner executes the agents of the application; null if it has none
    */
-  static StoreCondition of(AgentSynchronizer synchronizer, @Nullable AgentRunner runner) {
+  static StoreCondition of(
+      AgentSynchronizer synchronizer, @Nullable AgentRunner runner, Duration forgetAfter) {
     String location = synchronizer.location();
     try {
-      List<Cause> all = synchronizer.causes();
+      List<Cause> all = HealthReports.currentCauses(synchronizer.admin(), forgetAfter);
       List<String> failures =
           all.stream()
-              .filter(Cause::over)
+              .filter(cause -> cause.over() && cause.urgent())
               .limit(MOST_FAILURES)
               .map(cause -> String.join(" ", cause.summary()))
               .toList();

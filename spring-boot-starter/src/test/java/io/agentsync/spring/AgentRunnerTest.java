@@ -86,7 +86,7 @@ class AgentRunnerTest {
   @SuppressWarnings("unchecked")
   private Map<String, String> details(AgentRunner runner) {
     return (Map<String, String>)
-        StoreCondition.of(synchronizer, runner).details().get("notRunning");
+        StoreCondition.of(synchronizer, runner, Duration.ZERO).details().get("notRunning");
   }
 
   private static final class Worker extends SynchronizedAgent {

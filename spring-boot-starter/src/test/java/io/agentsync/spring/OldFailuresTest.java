@@ -1,0 +1,63 @@
+package io.agentsync.spring;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.agentsync.AgentSynchronizer;
+import io.agentsync.model.SyncFailedException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.springframework.boot.WebApplicationType;
+import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.boot.builder.SpringApplicationBuilder;
+import org.springframework.context.ConfigurableApplicationContext;
+
+/** How long the health details show a failure. */
+class OldFailuresTest {
+  @TempDir private Path store;
+
+  @EnableAutoConfiguration
+  static class Application {}
+
+  private ConfigurableApplicationContext start(String age) {
+    return new SpringApplicationBuilder(Application.class)
+        .web(WebApplicationType.NONE)
+        .run("--agent-sync.store=" + store, "--agent-sync.health.forget-after=" + age);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"'', true", "PT1H, true", "0s, false"})
+  void thePropertySaysWhenAFailureIsForgotten(String age, boolean shown) throws Exception {
+    try (ConfigurableApplicationContext context = start(age)) {
+      AgentSynchronizer sync = context.getBean(AgentSynchronizer.class);
+      assertThatThrownBy(
+              () ->
+                  sync.inRun("old")
+                      .agent("a")
+                      .with("b")
+                      .run(me -> me.at("p").within(Duration.ofMillis(1)).meet()))
+          .isInstanceOf(SyncFailedException.class);
+      Instant failed = Instant.now();
+      while (!Instant.now().isAfter(failed.plusMillis(1))) {
+        Thread.onSpinWait();
+      }
+      sync.inRun("new").meet("p", "a", Set.of("a"));
+
+      StoreCondition health =
+          StoreCondition.of(sync, null, HealthProperty.forgetAfter(context.getEnvironment()));
+
+      assertThat(health.details().toString().contains("timed out")).isEqualTo(shown);
+    }
+  }
+
+  @Test
+  void anAgeWithoutAUnitStopsTheStart() {
+    assertThatThrownBy(() -> start("7")).hasStackTraceContaining("forget-after is \"7\"");
+  }
+}
