@@ -1,12 +1,14 @@
 package io.agentsync.cli.html;
 
 import io.agentsync.cli.html.TimelineEntry.Style;
+import io.agentsync.cli.render.AgentLabels;
 import io.agentsync.cli.render.AgentRoles;
 import io.agentsync.cli.text.TimeText;
 import io.agentsync.model.Cause;
 import io.agentsync.model.CauseKind;
 import io.agentsync.model.Remedy;
 import io.agentsync.model.report.Explanation;
+import io.agentsync.model.report.SameReason;
 import io.agentsync.model.report.WaitHistory;
 import io.agentsync.model.report.WaitHistory.Failed;
 import io.agentsync.model.text.Phrases;
@@ -78,9 +80,15 @@ record TimelineCauses(
       Cause cause = failure.generation().cause();
       // The reason of an abort is in its evidence.
       String reason = cause.kind() == CauseKind.ABORTED ? cause.evidence() : "";
+      String gist =
+          failure.scope().run().isEmpty()
+              ? cause.message()
+              : SameReason.ofError(cause.message(), failure.scope());
       alike
           .computeIfAbsent(
-              List.of(cause.agents(), cause.message(), reason), any -> new ArrayList<>())
+              List.of(
+                  cause.agents().stream().map(failure.scope()::shortName).toList(), gist, reason),
+              any -> new ArrayList<>())
           .add(failure);
     }
     return alike.values().stream()
@@ -164,7 +172,7 @@ record TimelineCauses(
 
   private Html stragglers() {
     return Html.folded(
-        roles.group(history.statistics().stragglers()),
+        AgentLabels.of(history, roles).stragglers(history.agents().delays()),
         SHOWN,
         "agent",
         last ->

@@ -1,6 +1,9 @@
 package io.agentsync.cli.html;
 
 import io.agentsync.cli.html.TimelineEntry.Style;
+import io.agentsync.model.report.CommonNames;
+import io.agentsync.model.report.ScopedName;
+import io.agentsync.model.report.WaitHistory;
 import io.agentsync.model.text.Phrases;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -11,6 +14,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.Function;
 
@@ -24,6 +28,11 @@ final class TimelineChart {
 
   private final List<TimelineEntry> entries;
   private final TimeAxis axis;
+  private final CommonNames ids;
+  private final CommonNames names;
+
+  /** The generations of each row, of which the entries may be only a sample. */
+  private final Map<String, WaitHistory.Count> totals = new HashMap<>();
 
   private record Mark(TimelineEntry entry, Instant from, Style style, String text) {}
 
@@ -38,7 +47,12 @@ final class TimelineChart {
   }
 
   /** Takes one entry or more. */
-  TimelineChart(List<TimelineEntry> entries) {
+  TimelineChart(List<TimelineEntry> entries, WaitHistory history) {
+    this.ids = new CommonNames(history.byWait().keySet());
+    this.names = new CommonNames(history.agents().participants());
+    history
+        .byWait()
+        .forEach((wait, count) -> totals.merge(ids.of(wait), count, WaitHistory.Count::plus));
     this.entries = entries;
     this.axis = new TimeAxis(entries);
   }
@@ -48,11 +62,16 @@ final class TimelineChart {
     Map<String, Row> agents = new TreeMap<>();
     for (TimelineEntry entry : entries) {
       points
-          .computeIfAbsent(entry.times().syncId(), Row::new)
+          .computeIfAbsent(ids.of(new ScopedName(entry.times().syncId(), entry.scope())), Row::new)
           .marks()
           .add(new Mark(entry, entry.from(), entry.style(), entry.result()));
       marksOfAgents(entry)
-          .forEach((agent, mark) -> agents.computeIfAbsent(agent, Row::new).marks().add(mark));
+          .forEach(
+              (agent, mark) ->
+                  agents
+                      .computeIfAbsent(names.of(new ScopedName(agent, entry.scope())), Row::new)
+                      .marks()
+                      .add(mark));
     }
     return Html.of(
         "%s%s",
@@ -134,14 +153,15 @@ final class TimelineChart {
 
   private Html syncPoint(Row row) {
     boolean few = entries.size() <= FEW;
-    long failed = row.count(Style.FAILED);
+    WaitHistory.Count total = Objects.requireNonNull(totals.get(row.name()));
+    long failed = total.failed();
     return Html.of(
         "<details%s><summary class='row'><span><b>%s</b> <small>%s</small></span>%s</summary>%s</details>",
         few ? " open" : "",
         row.name(),
         failed == 0
-            ? Phrases.count(row.marks().size(), "generation")
-            : failed + " of " + row.marks().size() + " failed",
+            ? Phrases.count(total.all(), "generation")
+            : failed + " of " + total.all() + " failed",
         track(row),
         Html.each(row.marks(), mark -> mark.entry().html()));
   }

@@ -5,6 +5,7 @@ import io.agentsync.model.Cause;
 import io.agentsync.model.GenerationTimes;
 import io.agentsync.model.report.ScopedName;
 import io.agentsync.model.report.WaitStatus.Standing;
+import io.agentsync.model.text.Outcomes;
 import io.agentsync.model.text.Phrases;
 import io.agentsync.model.text.Scope;
 import java.time.Duration;
@@ -25,6 +26,7 @@ record TimelineEntry(
     GenerationTimes times,
     Scope scope,
     Standing standing,
+    boolean partial,
     List<Cause> causes,
     Instant now) {
 
@@ -89,13 +91,13 @@ record TimelineEntry(
     }
     return times
             .outcome()
-            .map(outcome -> outcome + " after ")
+            .map(outcome -> (partial ? Outcomes.PARTIAL : outcome.name()) + " after ")
             .orElse(to().isBefore(now) ? "overdue after " : "waiting for ")
         + waitedSince(from())
         + causes.stream()
             .findFirst()
             .map(Cause::message)
-            .or(() -> times.last().map(agent -> agent + " arrived last"))
+            .or(() -> times.last().map(agent -> scope.shortName(agent) + " arrived last"))
             .map(why -> "; " + why)
             .orElse("");
   }
@@ -143,6 +145,6 @@ record TimelineEntry(
     long whole = Math.max(1, Duration.between(from(), to()).toMillis());
     return Html.of(
         "<span>%s</span><i style='width:%d%%'></i><span>%s</span>",
-        arrival.getKey(), 100 * waited / whole, waitedSince(arrival.getValue()));
+        scope.shortName(arrival.getKey()), 100 * waited / whole, waitedSince(arrival.getValue()));
   }
 }

@@ -8,6 +8,7 @@ import io.agentsync.model.WorkerFailure;
 import io.agentsync.model.report.WaitStatus;
 import io.agentsync.model.report.WaitStatus.Standing;
 import io.agentsync.model.text.Phrases;
+import io.agentsync.model.text.Scope;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
@@ -66,12 +67,12 @@ record TimelineGathers(List<WaitStatus> gathers, Instant now) {
             SyncPointMark.of(wait, now).word(point)
                 + (text.uncollected() ? "; no lead has collected the deliveries" : "")),
         awaits ? item("Awaited", GatherPhrases.missing(gather, point, SHOWN)) : Html.NONE,
-        failures(gather),
+        failures(gather, wait.scope()),
         names("Unexpected", gather.unexpected()),
         names("Late", gather.late()));
   }
 
-  private static Html failures(GatherStatus gather) {
+  private static Html failures(GatherStatus gather, Scope scope) {
     int others = gather.failures().size() - MOST;
     List<Html> each =
         WorkerFailure.worstFirst(gather.failures()).entrySet().stream()
@@ -80,7 +81,7 @@ record TimelineGathers(List<WaitStatus> gathers, Instant now) {
                 it ->
                     Html.of(
                         "<p><b>%s</b> (%s): %s</p>",
-                        it.getKey(),
+                        scope.shortName(it.getKey()),
                         it.getValue().kind().name().toLowerCase(Locale.ROOT),
                         GatherPhrases.brief(it.getValue())))
             .toList();

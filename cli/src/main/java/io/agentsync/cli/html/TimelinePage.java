@@ -57,6 +57,7 @@ public record TimelinePage(
               each.times(),
               each.scope(),
               each.standing(),
+              each.partial(),
               causes(each.times(), each.scope()),
               now));
     }
@@ -81,7 +82,7 @@ public record TimelinePage(
             "{agents}",
             new TimelineAgents(agents, progress, now).html(),
             "{chart}",
-            entries.isEmpty() ? Html.NONE : new TimelineChart(entries).html());
+            entries.isEmpty() ? Html.NONE : new TimelineChart(entries, timeline).html());
     StringBuilder page = new StringBuilder();
     // A name in braces may also be part of what is filled in, such as a path.
     for (String piece : template.split("(?=\\{[a-z]+})", -1)) {
@@ -142,7 +143,10 @@ public record TimelinePage(
     SyncStatistics all = timeline.statistics();
     Map<String, Object> numbers = new LinkedHashMap<>();
     numbers.put(all.total() == 1 ? "generation" : "generations", all.total());
-    numbers.put("completed", all.in(SyncState.COMPLETED));
+    numbers.put("completed", all.in(SyncState.COMPLETED) - timeline.partial());
+    if (timeline.partial() > 0) {
+      numbers.put("partial", timeline.partial());
+    }
     numbers.put("failed", all.in(SyncState.ERROR));
     numbers.put("waiting", all.in(SyncState.SYNCING));
     if (timeline.canceled() > 0) {

@@ -13,6 +13,8 @@ import io.agentsync.model.SyncOutcome;
 import io.agentsync.model.SyncState;
 import io.agentsync.model.SyncStatistics;
 import io.agentsync.model.report.AgentEntry;
+import io.agentsync.model.report.AgentFigures;
+import io.agentsync.model.report.AgentPlaces;
 import io.agentsync.model.report.Explanation;
 import io.agentsync.model.report.ScopedName;
 import io.agentsync.model.report.WaitStatus;
@@ -28,6 +30,8 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 
@@ -47,7 +51,10 @@ public final class Metrics {
   /** The labels of all samples, since one directory may collect the files of several stores. */
   private final Map<String, String> origin = new LinkedHashMap<>();
 
+  private final Scope scope;
+
   public Metrics(String store, Scope scope) {
+    this.scope = scope;
     origin.put("store", store);
     scope.run().ifPresent(name -> origin.put("run", name));
     scope.job().ifPresent(id -> origin.put(JOB, id));
@@ -60,37 +67,33 @@ public final class Metrics {
       long number = points.stream().filter(point -> point.countsAs(state)).count();
       counts.sample(number, "state", label(state));
     }
+    List<WaitSeries> series = WaitSeries.of(points, scope);
     gauge("generation", "The latest generation number of the sync point.")
-        .samples(points, point -> point.status().generation());
+        .samples(series, point -> point.status().generation());
     gauge("required_agents", "Number of agents that the sync point requires.")
         .samples(
-            points,
+            series,
             point ->
                 point
                     .gather()
                     .flatMap(GatherStatus::expected)
                     .orElse(point.status().required().size()));
     gauge("missing_agents", "Number of required agents that have not arrived.")
-        .samples(points, point -> point.missing().size() + point.unnamed());
+        .samples(series, point -> point.missing().size() + point.unnamed());
     gauge("failed", "1 if the latest generation failed, 0 otherwise.")
-        .samples(points, point -> point.countsAs(SyncState.ERROR) ? 1 : 0);
-    gauge("overdue", "1 if the deadline has passed, 0 otherwise.")
-        .samples(points, point -> SyncPointMark.overdue(point, now) ? 1 : 0);
+        .samples(series, point -> point.countsAs(SyncState.ERROR) ? 1 : 0);
+    Family overdue = gauge("overdue", "1 if the deadline has passed, 0 otherwise.");
+    series.forEach(it -> overdue.sample(it.overdue(now) ? 1 : 0, labels(it.name())));
     Family waiting =
         gauge("waiting_seconds", "Seconds since the first arrival in the open generation.");
-    points.stream()
-        .filter(
-            point ->
-                !point.calledOff()
-                    && point.status().open()
-                    && point.status().startedAt().isPresent())
-        .forEach(
-            point ->
-                waiting.sample(
-                    JsonFields.seconds(point.status().waited()), labels("id", point.name())));
+    for (WaitSeries each : series) {
+      each.longestWait()
+          .ifPresent(time -> waiting.sample(JsonFields.seconds(time), labels(each.name())));
+    }
     gauge("unreadable_sync_points", "Number of sync point files and records that cannot be read.")
         .sample(problems.size());
-    List<WaitStatus> gathers = WaitStatus.gathers(points);
+    List<WaitSeries> gathers =
+        series.stream().map(WaitSeries::gathers).filter(it -> !it.waits().isEmpty()).toList();
     if (!gathers.isEmpty()) {
       gauge("gather_results", "Number of workers whose results count.")
           .samples(gathers, it -> it.gather().orElseThrow().succeeded().size());
@@ -139,8 +142,28 @@ public final class Metrics {
     return this;
   }
 
-  /** Adds the time of last progress. Agents that have a reason to pause must not trigger alerts. */
-  public Metrics withProgress(List<AgentEntry> agents, ProgressMark progress) {
+  /**
+   * Adds the metrics that name agents. Agents of the same name in different jobs share a series.
+   */
+  public Metrics withAgents(AgentFigures history, List<AgentEntry> agents, ProgressMark progress) {
+    Set<ScopedName> uses = new HashSet<>(history.participants());
+    AgentPlaces places = new AgentPlaces(history.participants());
+    agents.forEach(agent -> uses.add(places.of(agent)));
+    SeriesNames names = new SeriesNames(uses, scope);
+    Map<String, Long> times = new TreeMap<>();
+    history.delays().forEach(it -> times.merge(names.of(it.agent()), it.times(), Long::sum));
+    Family last = gauge("times_last", "Number of generations in which the agent arrived last.");
+    times.forEach((agent, number) -> last.sample(number, "agent", agent));
+    addProgress(agents, progress, agent -> names.of(places.of(agent)));
+    return this;
+  }
+
+  /**
+   * Agents that have a reason to pause must not trigger alerts, and a busy one must not hide one.
+   */
+  private void addProgress(
+      List<AgentEntry> agents, ProgressMark progress, Function<AgentEntry, String> names) {
+    Map<String, Long> oldest = new TreeMap<>();
     Family times =
         gauge(
             "last_progress_timestamp_seconds",
@@ -151,9 +174,9 @@ public final class Metrics {
           .filter(any -> own.expectsProgress(agent.info()))
           .ifPresent(
               it ->
-                  times.sample(it.lastProgress().getEpochSecond(), labels("agent", agent.name())));
+                  oldest.merge(names.apply(agent), it.lastProgress().getEpochSecond(), Math::min));
     }
-    return this;
+    oldest.forEach((agent, time) -> times.sample(time, "agent", agent));
   }
 
   /** Returns the text, line by line. */
@@ -186,8 +209,6 @@ public final class Metrics {
                     .sample(JsonFields.seconds(waits.median()), "quantile", "0.5")
                     .sample(JsonFields.seconds(waits.p95()), "quantile", "0.95")
                     .sample(JsonFields.seconds(waits.longest()), "quantile", "1"));
-    Family last = gauge("times_last", "Number of generations in which the agent arrived last.");
-    generations.stragglers().forEach(each -> last.sample(each.timesLast(), "agent", each.agent()));
   }
 
   private void addCauses(List<Explanation> causes) {
@@ -235,8 +256,8 @@ public final class Metrics {
     return TextEscaper.text(text).replace("\\", "\\\\").replace("\"", "\\\"");
   }
 
-  private static String[] labels(String label, ScopedName name) {
-    List<String> labels = new ArrayList<>(List.of(label, name.id()));
+  private static String[] labels(ScopedName name) {
+    List<String> labels = new ArrayList<>(List.of("id", name.id()));
     name.scope().run().ifPresent(run -> labels.addAll(List.of("run", run)));
     name.scope().job().ifPresent(job -> labels.addAll(List.of(JOB, job)));
     return labels.toArray(String[]::new);
@@ -269,8 +290,8 @@ public final class Metrics {
       return sample(BigDecimal.valueOf(value), labels);
     }
 
-    void samples(List<WaitStatus> points, ToLongFunction<WaitStatus> value) {
-      points.forEach(point -> sample(value.applyAsLong(point), labels("id", point.name())));
+    void samples(List<WaitSeries> series, ToLongFunction<WaitStatus> value) {
+      series.forEach(it -> sample(value.applyAsLong(it.latest()), labels(it.name())));
     }
   }
 }

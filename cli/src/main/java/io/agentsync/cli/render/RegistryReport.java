@@ -61,7 +61,10 @@ public record RegistryReport(
             .map(
                 it ->
                     new AgentEntry(
-                        progress.around(it).withWait(it.info()), it.scope(), it.canceled()))
+                        progress.around(it).withWait(it.info()),
+                        it.scope(),
+                        it.canceled(),
+                        it.worksIn()))
             .sorted(PROBLEMS_FIRST)
             .toList();
   }

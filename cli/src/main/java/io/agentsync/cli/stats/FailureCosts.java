@@ -1,6 +1,5 @@
 package io.agentsync.cli.stats;
 
-import io.agentsync.cli.render.AgentRoles;
 import io.agentsync.cli.text.JsonFields;
 import io.agentsync.cli.text.PlainLine;
 import io.agentsync.cli.text.Table;
@@ -8,6 +7,8 @@ import io.agentsync.cli.text.TextStyle;
 import io.agentsync.cli.text.TimeText;
 import io.agentsync.cli.text.Tone;
 import io.agentsync.model.FailedGeneration;
+import io.agentsync.model.report.ScopedName;
+import io.agentsync.model.report.WaitHistory;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -16,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** The time that agents lost in failed generations, by kind of cause and by agent. */
@@ -25,7 +27,6 @@ final class FailureCosts {
 
   private final Map<String, Sum> kinds = new TreeMap<>();
   private final Map<String, Sum> agents = new TreeMap<>();
-  private final boolean grouped;
 
   private record Sum(String name, long failures, Duration cost) {
     Sum plus(Sum other) {
@@ -33,26 +34,25 @@ final class FailureCosts {
     }
   }
 
-  FailureCosts(List<FailedGeneration> failures, AgentRoles roles) {
-    Map<String, String> labels =
-        roles.labels(failures.stream().flatMap(it -> it.cause().agents().stream()).toList());
-    grouped = !labels.isEmpty();
-    for (FailedGeneration failure : failures) {
+  FailureCosts(List<WaitHistory.Failed> failures, Function<ScopedName, String> labels) {
+    for (WaitHistory.Failed failed : failures) {
+      FailedGeneration failure = failed.generation();
       String kind = failure.cause().kind().name();
       kinds.merge(kind, new Sum(kind, 1, failure.cost()), Sum::plus);
       Set<String> counted = new HashSet<>();
-      for (String agent : failure.cause().agents()) {
-        Duration share = failure.cost().dividedBy(failure.cause().agents().size());
-        String label = labels.getOrDefault(agent, agent);
+      for (String agent : failed.charged()) {
+        Duration share = failure.cost().dividedBy(failed.charged().size());
+        String label = labels.apply(new ScopedName(agent, failed.scope()));
         // A failure counts once for a role, however many of its agents caused it.
         agents.merge(label, new Sum(label, counted.add(label) ? 1 : 0, share), Sum::plus);
       }
     }
   }
 
-  /** Returns whether any agents share a row because of their role. */
-  boolean grouped() {
-    return grouped;
+  static List<ScopedName> charged(List<WaitHistory.Failed> failures) {
+    return failures.stream()
+        .flatMap(it -> it.charged().stream().map(agent -> new ScopedName(agent, it.scope())))
+        .toList();
   }
 
   List<String> lines(TextStyle style) {

@@ -1,5 +1,6 @@
 package io.agentsync.cli.stats;
 
+import io.agentsync.cli.render.AgentLabels;
 import io.agentsync.cli.render.AgentRoles;
 import io.agentsync.cli.text.JsonFields;
 import io.agentsync.cli.text.PlainLine;
@@ -11,6 +12,8 @@ import io.agentsync.model.Straggler;
 import io.agentsync.model.SyncState;
 import io.agentsync.model.SyncStatistics;
 import io.agentsync.model.WaitTimes;
+import io.agentsync.model.report.AgentFigures;
+import io.agentsync.model.report.ScopedName;
 import io.agentsync.model.report.WaitHistory;
 import io.agentsync.model.text.Phrases;
 import java.math.BigDecimal;
@@ -23,7 +26,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /** Statistics of generations: counts, wait times, and the agents that arrived last. */
-record GenerationNumbers(SyncStatistics numbers, Map<String, Long> calledOff) {
+record GenerationNumbers(WaitHistory history, SyncStatistics numbers, Map<String, Long> calledOff) {
 
   private static final int STRAGGLERS_SHOWN = 10;
 
@@ -32,11 +35,11 @@ record GenerationNumbers(SyncStatistics numbers, Map<String, Long> calledOff) {
     calledOff.put("canceled", history.canceled());
     calledOff.put("abandoned", history.abandoned());
     calledOff.values().removeIf(number -> number == 0);
-    return new GenerationNumbers(history.statistics(), calledOff);
+    return new GenerationNumbers(history, history.statistics(), calledOff);
   }
 
   List<String> lines(TextStyle style, Instant now, AgentRoles roles) {
-    List<String> lines = new ArrayList<>(counts().lines(style));
+    List<String> lines = new ArrayList<>(counts().lines(style, "READY"));
     if (!calledOff.isEmpty()) {
       lines.add(
           style.plain(
@@ -58,9 +61,13 @@ record GenerationNumbers(SyncStatistics numbers, Map<String, Long> calledOff) {
         .waitingSince()
         .ifPresent(
             since -> lines.add(style.plain("Longest current wait: " + TimeText.since(since, now))));
-    FailureCosts costs = new FailureCosts(numbers.failures(), roles);
-    lines.addAll(costs.lines(style));
-    List<Straggler> stragglers = roles.group(numbers.stragglers());
+    AgentLabels labels = AgentLabels.of(history, roles);
+    lines.addAll(CostliestAgent.lines(history, labels, style));
+    lines.addAll(workers().lines(style, labels));
+    List<ScopedName> charged = FailureCosts.charged(history.failures());
+    lines.addAll(new FailureCosts(history.failures(), labels.byRole(charged)).lines(style));
+    List<AgentFigures.Delay> delays = history.agents().delays();
+    List<Straggler> stragglers = labels.stragglers(delays);
     if (!stragglers.isEmpty()) {
       lines.add("");
       lines.addAll(stragglers(stragglers).lines(style));
@@ -69,7 +76,8 @@ record GenerationNumbers(SyncStatistics numbers, Map<String, Long> calledOff) {
         lines.add(style.paint(Tone.MUTED, "and %d more".formatted(more)));
       }
     }
-    if (costs.grouped() || stragglers.size() < numbers.stragglers().size()) {
+    if (labels.groupsByRole(charged)
+        || labels.groupsByRole(delays.stream().map(AgentFigures.Delay::agent).toList())) {
       String note = "Agents are grouped by role (use -o plain to see each agent)";
       lines.addAll(style.wrap(style.paint(Tone.MUTED, note)));
     }
@@ -82,6 +90,9 @@ record GenerationNumbers(SyncStatistics numbers, Map<String, Long> calledOff) {
       lines.add(PlainLine.of("count", state, numbers.in(state)));
     }
     calledOff.forEach((word, number) -> lines.add(PlainLine.of(word, number)));
+    if (history.partial() > 0) {
+      lines.add(PlainLine.of("partial", history.partial()));
+    }
     lines.add(PlainLine.of("successRate", successRate()));
     Optional<WaitTimes> waits = numbers.waits();
     lines.add(PlainLine.of("wait", "p50", waits.map(WaitTimes::median).map(JsonFields::decimal)));
@@ -96,7 +107,8 @@ record GenerationNumbers(SyncStatistics numbers, Map<String, Long> calledOff) {
               straggler.timesLast(),
               JsonFields.decimal(straggler.cost())));
     }
-    lines.addAll(new FailureCosts(numbers.failures(), AgentRoles.NONE).plain());
+    lines.addAll(new FailureCosts(history.failures(), ScopedName::id).plain());
+    lines.addAll(workers().plain());
     return lines;
   }
 
@@ -110,6 +122,9 @@ record GenerationNumbers(SyncStatistics numbers, Map<String, Long> calledOff) {
             .put("successRate", successRate())
             .put("byOutcome", byOutcome);
     calledOff.forEach(points::put);
+    if (history.partial() > 0) {
+      points.put("partial", history.partial());
+    }
     Optional<WaitTimes> waits = numbers.waits();
     JsonFields wait =
         new JsonFields()
@@ -121,18 +136,30 @@ record GenerationNumbers(SyncStatistics numbers, Map<String, Long> calledOff) {
         .put("syncPoints", points)
         .put("wait", wait)
         .put("stragglers", numbers.stragglers().stream().map(GenerationNumbers::straggler).toList())
-        .all(new FailureCosts(numbers.failures(), AgentRoles.NONE).json());
+        .all(new FailureCosts(history.failures(), ScopedName::id).json())
+        .all(workers().json());
   }
 
+  private WorkerNumbers workers() {
+    return new WorkerNumbers(history.agents().tasks());
+  }
+
+  /** For people, a partial gather is neither completed nor a success. */
   private Table counts() {
-    Table table = new Table("GENERATIONS", "READY", "SYNCING", "COMPLETED", "ERROR", "SUCCESS");
+    Table table =
+        new Table("GENERATIONS", "READY", "SYNCING", "COMPLETED", "PARTIAL", "ERROR", "SUCCESS");
+    if (history.partial() == 0) {
+      table.hide("PARTIAL");
+    }
+    long whole = numbers.in(SyncState.COMPLETED) - history.partial();
     return table.row(
         Table.cell(Tone.STRONG, Long.toString(numbers.total())),
-        number(SyncState.READY, Tone.PLAIN),
-        number(SyncState.SYNCING, Tone.WAITING),
-        number(SyncState.COMPLETED, Tone.GOOD),
-        number(SyncState.ERROR, Tone.BAD),
-        Table.cell(successRate().map(GenerationNumbers::percent).orElse("-")));
+        number(numbers.in(SyncState.READY), Tone.PLAIN),
+        number(numbers.in(SyncState.SYNCING), Tone.WAITING),
+        number(whole, Tone.GOOD),
+        number(history.partial(), Tone.WAITING),
+        number(numbers.in(SyncState.ERROR), Tone.BAD),
+        Table.cell(shareOfEnded(whole).map(GenerationNumbers::percent).orElse("-")));
   }
 
   private static Table stragglers(List<Straggler> stragglers) {
@@ -146,18 +173,22 @@ record GenerationNumbers(SyncStatistics numbers, Map<String, Long> calledOff) {
     return table;
   }
 
-  private Table.Cell number(SyncState state, Tone tone) {
-    long number = numbers.in(state);
+  private static Table.Cell number(long number, Tone tone) {
     return Table.cell(number == 0 ? Tone.PLAIN : tone, Long.toString(number));
   }
 
   private Optional<BigDecimal> successRate() {
-    return numbers.successRate().isEmpty()
+    return shareOfEnded(numbers.in(SyncState.COMPLETED));
+  }
+
+  private Optional<BigDecimal> shareOfEnded(long number) {
+    long ended = numbers.in(SyncState.COMPLETED) + numbers.in(SyncState.ERROR);
+    return ended == 0
         ? Optional.empty()
         : Optional.of(
             JsonFields.tidy(
-                BigDecimal.valueOf(numbers.successRate().getAsDouble())
-                    .setScale(4, RoundingMode.HALF_UP)));
+                BigDecimal.valueOf(number)
+                    .divide(BigDecimal.valueOf(ended), 4, RoundingMode.HALF_UP)));
   }
 
   private static JsonFields straggler(Straggler straggler) {

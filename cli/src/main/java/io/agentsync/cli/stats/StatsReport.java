@@ -93,7 +93,7 @@ public record StatsReport(
             problems,
             unhealthy.map(List::size),
             now)
-        .withProgress(agents.agents(), progress)
+        .withAgents(generations.agents(), agents.agents(), progress)
         .withGathers(gathers);
   }
 

@@ -1,6 +1,8 @@
 package io.agentsync.internal.history;
 
 import io.agentsync.internal.syncpoint.End;
+import io.agentsync.internal.syncpoint.Gather;
+import io.agentsync.internal.syncpoint.GatherSnapshot;
 import io.agentsync.internal.syncpoint.Generation;
 import io.agentsync.internal.syncpoint.SyncPoint;
 import io.agentsync.model.FailedGeneration;
@@ -11,10 +13,16 @@ import io.agentsync.model.SyncOutcome;
 import io.agentsync.model.SyncState;
 import io.agentsync.model.SyncStatistics;
 import io.agentsync.model.WaitTimes;
+import io.agentsync.model.report.AgentFigures;
+import io.agentsync.model.report.ScopedName;
+import io.agentsync.model.report.WaitHistory;
 import io.agentsync.model.report.WaitStatus.Standing;
+import io.agentsync.model.text.Outcomes;
+import io.agentsync.model.text.Scope;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.HashMap;
@@ -45,21 +53,32 @@ public final class Statistics {
   private final Map<Standing, Long> byStanding = new EnumMap<>(Standing.class);
   private final List<Duration> waits = new ArrayList<>();
   private final TreeSet<Instant> openSince = new TreeSet<>();
-  private final Map<String, Straggler> stragglers = new HashMap<>();
+  private final Map<ScopedName, Straggler> stragglers = new HashMap<>();
   private final Set<String> seen = new HashSet<>();
+  private final Set<String> partial = new HashSet<>();
+  private final Set<ScopedName> participants = new HashSet<>();
+  private final List<AgentFigures.Task> tasks = new ArrayList<>();
+  private final Map<ScopedName, WaitHistory.Count> byWait = new HashMap<>();
 
   /** Adds all generations of a journal. Those that were called off count only in {@link #with}. */
-  public void accept(SyncPoint journal, Function<Generation, Standing> standings) {
+  public void accept(ScopedName name, SyncPoint journal, Function<Generation, Standing> standings) {
     for (Generation generation : journal.generations()) {
       if (!seen.add(generation.nonce())) {
         continue;
       }
       Standing standing = standings.apply(generation);
       byStanding.merge(standing, 1L, Long::sum);
+      boolean failed = !standing.calledOff() && generation.state() == SyncState.ERROR;
+      byWait.merge(name, new WaitHistory.Count(1, failed ? 1 : 0), WaitHistory.Count::plus);
+      for (Set<String> agents :
+          List.of(generation.arrived(), generation.missing(), generation.waiting())) {
+        agents.forEach(agent -> participants.add(new ScopedName(agent, name.scope())));
+      }
       if (!standing.calledOff()) {
+        generation.asGather().ifPresent(gather -> countWorkers(name, gather));
         byState.merge(generation.state(), 1L, Long::sum);
         if (generation.end().isPresent()) {
-          count(generation, generation.end().get());
+          count(name.scope(), generation, generation.end().get());
         } else if (!generation.claims().isEmpty()) {
           // A gather stays open after its leads have gone, but then no one is waiting.
           generation.first().ifPresent(first -> openSince.add(first.at().wall()));
@@ -78,22 +97,50 @@ public final class Statistics {
     return byStanding.getOrDefault(standing, 0L);
   }
 
+  /** Returns the nonces of the gathers that have only met their minimum. */
+  public Set<String> partial() {
+    return Collections.unmodifiableSet(partial);
+  }
+
+  public Map<ScopedName, WaitHistory.Count> byWait() {
+    return Collections.unmodifiableMap(byWait);
+  }
+
+  public AgentFigures agents() {
+    List<AgentFigures.Delay> delays = new ArrayList<>();
+    stragglers.forEach(
+        (agent, it) -> delays.add(new AgentFigures.Delay(agent, it.timesLast(), it.cost())));
+    return new AgentFigures(Collections.unmodifiableSet(participants), delays, List.copyOf(tasks));
+  }
+
   /** Returns the numbers for all journals added so far. */
   public SyncStatistics result(
       StoreHealth store, List<Problem> problems, List<FailedGeneration> failures) {
-    List<Straggler> worstFirst = stragglers.values().stream().sorted(WORST_FIRST).toList();
+    Map<String, Straggler> byName = new HashMap<>();
+    stragglers.values().forEach(it -> byName.merge(it.agent(), it, Statistics::sum));
+    List<Straggler> worstFirst = byName.values().stream().sorted(WORST_FIRST).toList();
     Optional<Instant> waitingSince = openSince.stream().findFirst();
     return new SyncStatistics(
         byState, byOutcome, waitTimes(), waitingSince, worstFirst, store, problems, failures);
   }
 
-  private void count(Generation generation, End end) {
+  private void countWorkers(ScopedName name, Gather gather) {
+    GatherSnapshot snapshot =
+        GatherSnapshot.of(name.id(), name.scope().run(), gather, gather.changedAt());
+    tasks.addAll(WorkerTasks.of(name.scope(), gather, snapshot));
+    if (Outcomes.isPartial(snapshot.status())) {
+      partial.add(gather.nonce());
+    }
+  }
+
+  private void count(Scope scope, Generation generation, End end) {
     byOutcome.merge(end.outcome(), 1L, Long::sum);
     generation.first().ifPresent(first -> waits.add(first.at().elapsedUntil(end.at())));
     if (end.outcome() == SyncOutcome.COMPLETED) {
       generation
           .straggler()
-          .ifPresent(last -> stragglers.merge(last.agent(), last, Statistics::sum));
+          .ifPresent(
+              last -> stragglers.merge(new ScopedName(last.agent(), scope), last, Statistics::sum));
     }
   }
 

@@ -2,10 +2,14 @@ package io.agentsync.internal.inspect;
 
 import io.agentsync.internal.evidence.Registries;
 import io.agentsync.internal.follow.ActivityReader;
+import io.agentsync.internal.follow.AgentJournals;
 import io.agentsync.internal.follow.AgentReader;
+import io.agentsync.internal.registry.Assignment;
 import io.agentsync.internal.view.StoreView;
 import io.agentsync.internal.view.SyncSpaces;
+import io.agentsync.journal.JournalName;
 import io.agentsync.model.AgentActivity;
+import io.agentsync.model.AgentInfo;
 import io.agentsync.model.Problem;
 import io.agentsync.model.RegistrySurvey;
 import io.agentsync.model.TimeSource;
@@ -30,16 +34,25 @@ public record AgentInspector(StoreView store, TimeSource time) {
     if (covered.run().isEmpty()) {
       jobs.current().stream().sorted().map(Scope::ofJob).forEach(registries::add);
     }
+    Map<JournalName, Scope> runs = new HashMap<>();
     Map<Scope, RegistrySurvey> surveys =
-        new AgentReader(store, time).surveys(registries, (name, held) -> {});
+        new AgentReader(store, time)
+            .surveys(
+                registries,
+                (name, held) ->
+                    runs.put(
+                        name, Scope.ofRun(held.profile().assignment().flatMap(Assignment::run))));
     List<AgentEntry> agents = new ArrayList<>();
     List<Problem> problems = new ArrayList<>();
     for (Scope scope : registries) {
       RegistrySurvey survey = Objects.requireNonNull(surveys.get(scope));
-      survey
-          .agents()
-          .forEach(
-              it -> agents.add(new AgentEntry(it, scope, jobs.cancellation(scope).isPresent())));
+      for (AgentInfo agent : survey.agents()) {
+        Scope worksIn =
+            scope.isJob()
+                ? scope
+                : runs.getOrDefault(AgentJournals.of(scope, agent.agentId()), scope);
+        agents.add(new AgentEntry(agent, scope, jobs.cancellation(scope).isPresent(), worksIn));
+      }
       problems.addAll(survey.problems());
     }
     return new Roster(agents, problems);

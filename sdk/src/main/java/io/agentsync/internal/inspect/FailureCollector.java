@@ -8,12 +8,16 @@ import io.agentsync.internal.evidence.Registries;
 import io.agentsync.internal.evidence.Subject;
 import io.agentsync.internal.evidence.Surroundings;
 import io.agentsync.internal.follow.JournalReader.Reading;
+import io.agentsync.internal.syncpoint.Barrier;
+import io.agentsync.internal.syncpoint.Gather;
+import io.agentsync.internal.syncpoint.GatherSnapshot;
 import io.agentsync.internal.syncpoint.Generation;
 import io.agentsync.internal.syncpoint.SyncPoint;
 import io.agentsync.internal.view.StoreView;
 import io.agentsync.internal.view.SyncSpaces;
 import io.agentsync.journal.JournalName;
 import io.agentsync.journal.Space;
+import io.agentsync.model.ArrivalStatus;
 import io.agentsync.model.Cause;
 import io.agentsync.model.FailedGeneration;
 import io.agentsync.model.SyncOutcome;
@@ -28,6 +32,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -109,7 +115,38 @@ final class FailureCollector {
     Cause cause = failure.explanation().to(audience).cause();
     failures.put(
         ended.nonce(),
-        new WaitHistory.Failed(new FailedGeneration(ended.number(), cause, cost), failure.scope()));
+        new WaitHistory.Failed(
+            new FailedGeneration(ended.number(), cause, cost),
+            failure.scope(),
+            charged(name, ended, cause)));
+  }
+
+  /** A cause names the agents of only one reason. If it names none, no agent is to blame. */
+  private static Set<String> charged(JournalName name, Generation ended, Cause cause) {
+    Set<String> agents = new TreeSet<>(cause.agents());
+    if (agents.isEmpty()) {
+      return agents;
+    }
+    if (ended instanceof Gather gather) {
+      GatherSnapshot snapshot =
+          GatherSnapshot.of(name.id(), name.space().run(), gather, gather.changedAt());
+      JournalCauses.failedWorkers(snapshot, any -> true).forEach(it -> agents.addAll(it.agents()));
+      if (ended.end().orElseThrow().outcome() == SyncOutcome.TIMED_OUT) {
+        for (String worker : gather.missing()) {
+          JournalCauses.evidence(snapshot, worker).ifPresent(it -> agents.addAll(it.agents()));
+        }
+      }
+    } else if (ended instanceof Barrier barrier) {
+      Set<String> failed = new TreeSet<>(barrier.lostAgents());
+      barrier.claims().stream()
+          .filter(it -> it.status() == ArrivalStatus.FAILED)
+          .forEach(it -> failed.add(it.agent()));
+      // Otherwise, they have only passed on the failure of another agent.
+      if (failed.containsAll(agents)) {
+        agents.addAll(failed);
+      }
+    }
+    return agents;
   }
 
   private Diagnoser diagnoser(JournalName name, SyncPoint journal) {

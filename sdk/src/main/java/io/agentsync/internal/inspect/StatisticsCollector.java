@@ -20,6 +20,7 @@ import io.agentsync.model.Problem;
 import io.agentsync.model.StoreException;
 import io.agentsync.model.StoreHealth;
 import io.agentsync.model.SyncStatistics;
+import io.agentsync.model.report.ScopedName;
 import io.agentsync.model.report.WaitHistory;
 import io.agentsync.model.report.WaitHistory.Timed;
 import io.agentsync.model.report.WaitStatus.Standing;
@@ -74,6 +75,9 @@ public final class StatisticsCollector {
         all,
         statistics.with(Standing.CANCELED),
         statistics.with(Standing.ABANDONED),
+        statistics.partial().size(),
+        statistics.agents(),
+        statistics.byWait(),
         failures.withScopes(),
         timeline);
   }
@@ -134,7 +138,10 @@ public final class StatisticsCollector {
   }
 
   private void count(JournalName name, Reading<SyncPoint> reading) {
-    statistics.accept(reading.state(), it -> jobs.standingOf(name, it));
+    statistics.accept(
+        new ScopedName(name.id(), SyncSpaces.scopeOf(name.space())),
+        reading.state(),
+        it -> jobs.standingOf(name, it));
     reading.problems().stream().filter(problem -> !problem.unused()).forEach(problems::add);
   }
 
@@ -177,7 +184,8 @@ public final class StatisticsCollector {
             new Timed(
                 times(name, generation),
                 SyncSpaces.scopeOf(name.space()),
-                jobs.standingOf(name, generation)));
+                jobs.standingOf(name, generation),
+                statistics.partial().contains(generation.nonce())));
       }
     }
   }

@@ -7,11 +7,15 @@ import io.agentsync.model.SyncStatistics;
 import io.agentsync.model.report.WaitStatus.Standing;
 import io.agentsync.model.text.Scope;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 
 /**
  * The generations of a store, a run or a job, including archived ones.
  *
  * @param statistics the numbers, which leave out canceled and abandoned generations
+ * @param partial the completed gathers that have only met their minimum
+ * @param byWait the generations of each sync point, including those that the timeline omits
  * @param failures the failures in the statistics, with their scopes
  * @param timeline the generations of a {@link StoreTimeline}; empty unless they were asked for
  */
@@ -19,14 +23,28 @@ public record WaitHistory(
     SyncStatistics statistics,
     long canceled,
     long abandoned,
+    long partial,
+    AgentFigures agents,
+    Map<ScopedName, Count> byWait,
     List<Failed> failures,
     List<Timed> timeline) {
 
-  /** A failed generation. */
-  public record Failed(FailedGeneration generation, Scope scope) {}
+  /** A number of generations, and how many of them have failed. */
+  public record Count(long all, long failed) {
+    public Count plus(Count other) {
+      return new Count(all + other.all, failed + other.failed);
+    }
+  }
+
+  /**
+   * A failed generation.
+   *
+   * @param charged the agents of its cause, and those that failed there for other reasons
+   */
+  public record Failed(FailedGeneration generation, Scope scope, Set<String> charged) {}
 
   /** A generation on the timeline. */
-  public record Timed(GenerationTimes times, Scope scope, Standing standing) {}
+  public record Timed(GenerationTimes times, Scope scope, Standing standing, boolean partial) {}
 
   public StoreTimeline toStoreTimeline() {
     return new StoreTimeline(timeline.stream().map(Timed::times).toList(), statistics);

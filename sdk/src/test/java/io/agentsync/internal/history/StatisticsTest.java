@@ -22,7 +22,9 @@ import io.agentsync.model.SyncOutcome;
 import io.agentsync.model.SyncState;
 import io.agentsync.model.SyncStatistics;
 import io.agentsync.model.WaitTimes;
+import io.agentsync.model.report.ScopedName;
 import io.agentsync.model.report.WaitStatus.Standing;
+import io.agentsync.model.text.Scope;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -243,7 +245,9 @@ class StatisticsTest {
 
   private static SyncStatistics count(SyncPoint... journals) {
     Statistics statistics = new Statistics();
-    List.of(journals).forEach(it -> statistics.accept(it, any -> Standing.ORDINARY));
+    List.of(journals)
+        .forEach(
+            it -> statistics.accept(new ScopedName("p", Scope.NONE), it, any -> Standing.ORDINARY));
     return statistics.result(HEALTH, List.of(), List.of());
   }
 

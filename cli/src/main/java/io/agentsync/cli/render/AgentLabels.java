@@ -1,0 +1,83 @@
+package io.agentsync.cli.render;
+
+import io.agentsync.model.Straggler;
+import io.agentsync.model.report.AgentFigures;
+import io.agentsync.model.report.CommonNames;
+import io.agentsync.model.report.ScopedName;
+import io.agentsync.model.report.WaitHistory;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Function;
+
+/** Decides which agents share a row in the statistics for people, and what the row is called. */
+public record AgentLabels(CommonNames names, AgentRoles roles) {
+
+  /** The row of the agents whose names are new in each job or run. */
+  public static final String ONE_OFFS = "(names used once)";
+
+  private static final int MOST_ONE_OFFS = 5;
+
+  public static AgentLabels of(WaitHistory history, AgentRoles roles) {
+    return new AgentLabels(new CommonNames(history.agents().participants()), roles);
+  }
+
+  /** Labels agents by name. If a table has many names that were used once, they share a row. */
+  public Function<ScopedName, String> byName(Collection<ScopedName> table) {
+    boolean many = table.stream().filter(names::isOneOff).distinct().count() > MOST_ONE_OFFS;
+    return agent -> many && names.isOneOff(agent) ? ONE_OFFS : names.of(agent);
+  }
+
+  /** Does the same, but different names with one role become {@code researcher (40 agents)}. */
+  public Function<ScopedName, String> byRole(Collection<ScopedName> table) {
+    Map<String, Set<String>> shared = sharedRoles(table);
+    Function<ScopedName, String> byName = byName(table);
+    return agent -> {
+      Set<String> members = shared.get(role(agent));
+      return members == null
+          ? byName.apply(agent)
+          : role(agent) + " (" + members.size() + " agents)";
+    };
+  }
+
+  /** Returns whether any agents of a table share a row because of their role. */
+  public boolean groupsByRole(Collection<ScopedName> table) {
+    return !sharedRoles(table).isEmpty();
+  }
+
+  private Map<String, Set<String>> sharedRoles(Collection<ScopedName> table) {
+    Map<String, Set<String>> members = new HashMap<>();
+    table.forEach(
+        agent -> members.computeIfAbsent(role(agent), any -> new HashSet<>()).add(names.of(agent)));
+    members.remove("");
+    members.values().removeIf(it -> it.size() < 2);
+    return members;
+  }
+
+  private String role(ScopedName agent) {
+    return roles.byAgent().getOrDefault(agent.id(), "");
+  }
+
+  /** Adds up the delays of each row, and returns the costliest first. */
+  public List<Straggler> stragglers(List<AgentFigures.Delay> delays) {
+    Function<ScopedName, String> labels =
+        byRole(delays.stream().map(AgentFigures.Delay::agent).toList());
+    Map<String, Straggler> rows = new TreeMap<>();
+    for (AgentFigures.Delay each : delays) {
+      String label = labels.apply(each.agent());
+      rows.merge(
+          label,
+          new Straggler(label, each.times(), each.cost()),
+          (a, b) -> new Straggler(label, a.timesLast() + b.timesLast(), a.cost().plus(b.cost())));
+    }
+    return rows.values().stream()
+        .sorted(
+            Comparator.comparing(Straggler::cost).thenComparing(Straggler::timesLast).reversed())
+        .toList();
+  }
+}

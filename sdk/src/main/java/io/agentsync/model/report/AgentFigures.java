@@ -1,0 +1,27 @@
+package io.agentsync.model.report;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * What each agent has done in the generations of a {@link WaitHistory}. Each name has the job or
+ * run of the wait.
+ *
+ * @param participants the agents that any generation has required or seen
+ */
+public record AgentFigures(Set<ScopedName> participants, List<Delay> delays, List<Task> tasks) {
+
+  /** How often an agent was the last to arrive in one job or run. */
+  public record Delay(ScopedName agent, long times, Duration cost) {}
+
+  /**
+   * The part of one worker in one attempt of a gather.
+   *
+   * @param error why there is no result; empty after a success
+   * @param delay how long the leads of a partial gather waited for this worker after the others
+   */
+  public record Task(ScopedName worker, Optional<String> error, Instant at, Duration delay) {}
+}
