@@ -13,13 +13,11 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
-import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Calls listeners with results, and with new causes, which it finds by polling the store. */
 final class ListenerThread implements AutoCloseable, BiConsumer<String, SyncResult> {
 
-  private static final Logger LOG = LoggerFactory.getLogger(ListenerThread.class);
   private static final String NAME = "agent-sync-listener";
 
   /** Each poll surveys the whole run or store, so polling more often would load a large store. */
@@ -38,8 +36,9 @@ final class ListenerThread implements AutoCloseable, BiConsumer<String, SyncResu
     this.listeners = listeners;
     thread.setRejectedExecutionHandler(
         (work, closed) ->
-            LOG.warn(
-                "A result was not delivered to the listeners because the synchronizer is closed."));
+            LoggerFactory.getLogger(ListenerThread.class)
+                .warn(
+                    "A result was not delivered to the listeners because the synchronizer is closed."));
   }
 
   /** Returns a thread for the listeners, or empty if there are none. */
@@ -68,9 +67,10 @@ final class ListenerThread implements AutoCloseable, BiConsumer<String, SyncResu
       failed = false;
     } catch (RuntimeException e) {
       if (!failed && !thread.isShutdown()) {
-        LOG.warn(
-            "Could not read the store. Listeners will not be notified of causes until it is readable again.",
-            e);
+        LoggerFactory.getLogger(ListenerThread.class)
+            .warn(
+                "Could not read the store. Listeners will not be notified of causes until it is readable again.",
+                e);
       }
       failed = true;
     }
@@ -83,7 +83,7 @@ final class ListenerThread implements AutoCloseable, BiConsumer<String, SyncResu
         notifying = true;
         call.accept(listener);
       } catch (RuntimeException | Error e) {
-        LOG.warn("A listener threw an exception.", e);
+        LoggerFactory.getLogger(ListenerThread.class).warn("A listener threw an exception.", e);
       } finally {
         notifying = false;
       }
@@ -103,8 +103,9 @@ final class ListenerThread implements AutoCloseable, BiConsumer<String, SyncResu
       // queued.
       if (!thread.awaitTermination(CLOSE_TIMEOUT_SECONDS, TimeUnit.SECONDS)
           && (notifying || !thread.getQueue().isEmpty())) {
-        LOG.warn(
-            "A listener is still running. The synchronizer is closing without waiting for it.");
+        LoggerFactory.getLogger(ListenerThread.class)
+            .warn(
+                "A listener is still running. The synchronizer is closing without waiting for it.");
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();

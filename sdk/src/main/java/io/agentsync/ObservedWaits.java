@@ -12,13 +12,10 @@ import java.util.concurrent.CompletionException;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Reports the waits of one synchronizer or view to the {@link WaitObserver}s. */
 final class ObservedWaits {
-
-  private static final Logger LOG = LoggerFactory.getLogger(ObservedWaits.class);
 
   private final List<WaitObserver> observers;
   private final Optional<String> run;
@@ -109,7 +106,7 @@ final class ObservedWaits {
     try {
       call.run();
     } catch (RuntimeException | Error e) {
-      LOG.warn("A wait observer threw an exception.", e);
+      LoggerFactory.getLogger(ObservedWaits.class).warn("A wait observer threw an exception.", e);
     }
   }
 }

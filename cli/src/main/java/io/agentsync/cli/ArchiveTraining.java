@@ -14,7 +14,11 @@ final class ArchiveTraining {
           "sync warm --agent up --with up",
           "arrive open --agent up --with up,other",
           "sync late --agent up --with other --timeout 10ms",
-          "heartbeat up",
+          "register other",
+          "heartbeat other",
+          "deliver found --job j --agent up --payload 1",
+          "gather found --job j --agent lead --from up",
+          "arrive new --agent a --with b",
           "list",
           "list --json",
           "list --color always");
@@ -31,5 +35,7 @@ final class ArchiveTraining {
     for (String call : CALLS) {
       Main.run(console, ("--store " + args[0] + " " + call).split(" "));
     }
+    // The real entry point loads classes of its own. It ends the JVM, so it comes last.
+    Main.main(new String[] {"--store", args[0], "list"});
   }
 }

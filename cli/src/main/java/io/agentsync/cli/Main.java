@@ -60,6 +60,9 @@ public final class Main {
     }
     System.getProperties().putIfAbsent("org.slf4j.simpleLogger.log.io.agentsync.Gathering", "off");
     System.getProperties().putIfAbsent("org.slf4j.simpleLogger.log.io.agentsync.Gathers", "off");
+    // Keeps picocli from loading converters that no option needs, and from searching for Groovy.
+    System.setProperty("picocli.converters.excludes", "java\\.(sql|time)\\..*");
+    System.setProperty("picocli.disable.closures", "true");
     Console console = Console.ofProcess();
     List<String> arguments = List.of(args);
     if (UserShell.ofPlatform() == UserShell.CMD) {

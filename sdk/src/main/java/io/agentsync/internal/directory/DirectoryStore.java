@@ -35,7 +35,6 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
-import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
@@ -47,8 +46,6 @@ import org.slf4j.LoggerFactory;
  * SocketNotifier}). {@link DirectoryLayout} defines the paths.
  */
 final class DirectoryStore implements JournalStore, StoreCheckup {
-
-  private static final Logger LOG = LoggerFactory.getLogger(DirectoryStore.class);
 
   /** With this many journals, checking them in parallel is worth the overhead. */
   private static final int MANY = 1_000;
@@ -266,7 +263,8 @@ final class DirectoryStore implements JournalStore, StoreCheckup {
               layout.space(space), file -> DirectoryLayout.strayJournal(file).isPresent())
           || !layout.strayRuns(space).isEmpty();
     } catch (StoreException e) {
-      LOG.debug("The journals in {} cannot be listed.", space, e);
+      LoggerFactory.getLogger(DirectoryStore.class)
+          .debug("The journals in {} cannot be listed.", space, e);
       return true;
     }
   }
@@ -292,7 +290,8 @@ final class DirectoryStore implements JournalStore, StoreCheckup {
     try {
       archive.add(journal, tombstone, durable);
     } catch (NotDurableException e) {
-      LOG.warn("A journal could not be written to disk. It is being replaced with a copy.", e);
+      LoggerFactory.getLogger(DirectoryStore.class)
+          .warn("A journal could not be written to disk. It is being replaced with a copy.", e);
       try (DirectoryJournal copy = ((DirectoryJournal) journal).replacedByCopy()) {
         archive.add(copy, tombstone, durable);
       }

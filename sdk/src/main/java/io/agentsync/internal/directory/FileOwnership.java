@@ -16,7 +16,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
@@ -27,7 +26,6 @@ import org.slf4j.LoggerFactory;
  */
 final class FileOwnership {
 
-  private static final Logger LOG = LoggerFactory.getLogger(FileOwnership.class);
   static final boolean BY_ROOT = ProcessOwner.isRoot();
 
   /** The directories of the stores that this process has opened. */
@@ -103,10 +101,11 @@ final class FileOwnership {
     } catch (NoSuchFileException e) {
       // The store has no settings yet, or a cleanup has already deleted the file.
     } catch (IOException e) {
-      LOG.warn(
-          "The owner of the store may be unable to use {}, because its owner or permissions could not be changed: {}.",
-          Passwords.mask(created.toString()),
-          FileErrors.reason(e));
+      LoggerFactory.getLogger(FileOwnership.class)
+          .warn(
+              "The owner of the store may be unable to use {}, because its owner or permissions could not be changed: {}.",
+              Passwords.mask(created.toString()),
+              FileErrors.reason(e));
     }
   }
 
@@ -184,7 +183,8 @@ final class FileOwnership {
             : "%s is owned by %s, but you are %s. Run all agents as the same user, or choose your own store with AGENT_SYNC_STORE or --store"
                 .formatted(path, owner.getName(), me.getName());
       } catch (IOException e) {
-        LOG.debug("The owner of {} cannot be determined.", path, e);
+        LoggerFactory.getLogger(FileOwnership.class)
+            .debug("The owner of {} cannot be determined.", path, e);
       }
     }
     return "";

@@ -10,13 +10,11 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
-import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Refuses file systems on which appends and locks do not work between processes. */
 final class FileSystems {
 
-  private static final Logger LOG = LoggerFactory.getLogger(FileSystems.class);
   static final Set<String> REFUSED =
       Set.of(
           "nfs",
@@ -64,11 +62,12 @@ final class FileSystems {
     String type = typeOf(root).orElse("");
     check(root, type);
     if (volumes.isUnsafe(type)) {
-      LOG.warn(
-          "The store {} is on a file system of type {}, which has no hard links and can be damaged"
-              + " by a crash. Use a directory on the system's own disk.",
-          Passwords.mask(root.toString()),
-          type);
+      LoggerFactory.getLogger(FileSystems.class)
+          .warn(
+              "The store {} is on a file system of type {}, which has no hard links and can be damaged"
+                  + " by a crash. Use a directory on the system's own disk.",
+              Passwords.mask(root.toString()),
+              type);
     }
   }
 
@@ -79,7 +78,8 @@ final class FileSystems {
     try {
       return Optional.of(Files.getFileStore(existing(root)).type().toLowerCase(Locale.ROOT));
     } catch (IOException e) {
-      LOG.debug("The file system type of {} cannot be determined.", root, e);
+      LoggerFactory.getLogger(FileSystems.class)
+          .debug("The file system type of {} cannot be determined.", root, e);
       return Optional.empty();
     }
   }
@@ -106,10 +106,11 @@ final class FileSystems {
           null);
     }
     if (type.equals("overlay")) {
-      LOG.warn(
-          "The store {} is on this container's own file system, where other containers cannot see it."
-              + " Use a volume or a bind mount.",
-          Passwords.mask(root.toString()));
+      LoggerFactory.getLogger(FileSystems.class)
+          .warn(
+              "The store {} is on this container's own file system, where other containers cannot see it."
+                  + " Use a volume or a bind mount.",
+              Passwords.mask(root.toString()));
     }
   }
 }

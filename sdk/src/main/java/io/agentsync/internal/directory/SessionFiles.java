@@ -11,7 +11,6 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.UUID;
 import java.util.function.Supplier;
-import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
@@ -27,7 +26,6 @@ record SessionFiles(Path directory, Optional<String> boot) {
   static final String KERNEL = "kernel";
 
   private static final int MAX_DESCRIPTION_BYTES = 64 * 1024;
-  private static final Logger LOG = LoggerFactory.getLogger(SessionFiles.class);
 
   static final String LOCK = ".lock";
   static final String PROPERTIES = ".properties";
@@ -129,7 +127,8 @@ record SessionFiles(Path directory, Optional<String> boot) {
     try {
       return read.get();
     } catch (StoreException e) {
-      LOG.debug("The files of session {} cannot be read.", id, e);
+      LoggerFactory.getLogger(SessionFiles.class)
+          .debug("The files of session {} cannot be read.", id, e);
       return unreadable;
     }
   }

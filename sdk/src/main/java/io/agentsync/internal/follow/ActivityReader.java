@@ -27,7 +27,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
@@ -36,8 +35,6 @@ import org.slf4j.LoggerFactory;
  * thread-safe.
  */
 public final class ActivityReader {
-
-  private static final Logger LOG = LoggerFactory.getLogger(ActivityReader.class);
 
   /** Most agents have no journal. Beyond this many, one listing costs less than trying each. */
   private static final int FEW = 8;
@@ -213,7 +210,8 @@ public final class ActivityReader {
   }
 
   private void skip(String agent, StoreException reason) {
-    LOG.debug("Agent {} cannot be read, so its activity is unknown.", agent, reason);
+    LoggerFactory.getLogger(ActivityReader.class)
+        .debug("Agent {} cannot be read, so its activity is unknown.", agent, reason);
     registrations.put(agent, Optional.empty());
   }
 
@@ -235,7 +233,8 @@ public final class ActivityReader {
     try {
       return reading.get();
     } catch (StoreException e) {
-      LOG.debug("The activity journal of agent {} cannot be read.", agent, e);
+      LoggerFactory.getLogger(ActivityReader.class)
+          .debug("The activity journal of agent {} cannot be read.", agent, e);
       return List.of();
     }
   }

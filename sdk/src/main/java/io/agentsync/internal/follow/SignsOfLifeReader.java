@@ -25,7 +25,6 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
@@ -33,8 +32,6 @@ import org.slf4j.LoggerFactory;
  * once, however many agents it holds. To be created after the journals of the agents were read.
  */
 public final class SignsOfLifeReader {
-
-  private static final Logger LOG = LoggerFactory.getLogger(SignsOfLifeReader.class);
 
   private final StoreView store;
   private final Map<String, SessionLife> lives = new HashMap<>();
@@ -67,7 +64,8 @@ public final class SignsOfLifeReader {
     } catch (StoreUnreachableException e) {
       throw e;
     } catch (StoreException e) {
-      LOG.debug("The sessions cannot be read together, so they are read one by one.", e);
+      LoggerFactory.getLogger(SignsOfLifeReader.class)
+          .debug("The sessions cannot be read together, so they are read one by one.", e);
     }
   }
 

@@ -31,7 +31,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
@@ -42,8 +41,6 @@ import org.slf4j.LoggerFactory;
  * rejection. Recording never fails a call, and never creates a store or a session.
  */
 public final class ArrivalLog {
-
-  private static final Logger LOG = LoggerFactory.getLogger(ArrivalLog.class);
 
   /** A shorter wait is recorded only when it ends, which keeps the write out of its way. */
   private static final Duration LONG_WAIT = Duration.ofSeconds(1);
@@ -200,7 +197,8 @@ public final class ArrivalLog {
           .map(held -> log().append(journalOf(agent), record.apply(held.since().wall())))
           .orElse(false);
     } catch (RuntimeException e) {
-      LOG.debug("The arrival of agent {} could not be recorded as its activity.", agent, e);
+      LoggerFactory.getLogger(ArrivalLog.class)
+          .debug("The arrival of agent {} could not be recorded as its activity.", agent, e);
       return false;
     }
   }
