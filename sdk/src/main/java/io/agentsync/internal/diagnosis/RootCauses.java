@@ -182,6 +182,9 @@ public final class RootCauses {
         .filter(root -> root.severity() == Severity.INFO)
         .filter(root -> outlook(root).compareTo(least) >= 0)
         .filter(root -> root.cause().reason().work().progress().filter(began::isAfter).isPresent())
+        // A measured standstill says more than a wait that may hide progress.
+        .sorted(
+            Comparator.comparing(root -> !root.cause().reason().work().activity().isStandstill()))
         .limit(MOST_NEWS)
         .map(this::cause)
         .toList();

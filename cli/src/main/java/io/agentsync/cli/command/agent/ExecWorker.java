@@ -235,6 +235,7 @@ final class ExecWorker {
     return "exited with code "
         + exitCode
         + switch (exitCode) {
+          case 124 -> " (usually from timeout)";
           case 126 -> " (the command could not be run)";
           case 127 -> " (command not found)";
           case 130 -> " (killed by SIGINT)";
