@@ -58,7 +58,8 @@ record JobRemoval(JournalStore store, TimeSource time) {
         new JournalFollower<>(AgentJournals.KIND, store, name);
     try {
       journal.readOn();
-      journal.appendAndRead(List.of(new Deregister(newOp(), dead.op(), time.now())));
+      journal.appendAndRead(
+          List.of(new Deregister(Deregister.BY_CLEANUP + newOp(), dead.op(), time.now())));
       if (store.durability() == Durability.POWER) {
         journal.sync();
       }
