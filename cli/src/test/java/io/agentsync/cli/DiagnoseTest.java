@@ -70,9 +70,9 @@ class DiagnoseTest {
     assertThat(ran.code()).isEqualTo(1);
     assertThat(ran.lines().get(0)).isEqualTo("Store: " + directory);
     assertThat(ran.out())
-        .contains("p  generation 1  ✗ TIMED_OUT\n")
+        .contains("p  generation 1  · TIMED_OUT\n")
         .contains(
-            "✗ b was never seen in this store: p timed out, ",
+            "· b was never seen in this store: p timed out, ",
             "there was no record of b in the registry or at any other sync point")
         .contains("  Start b with this store ")
         .containsPattern("AGENT  ARRIVAL\na      arrived \\d+s ago\nb      missing\n");
@@ -287,7 +287,7 @@ class DiagnoseTest {
     Ran ran = tool.run("diagnose");
     assertThat(ran.out())
         .containsSubsequence(
-            "✗ b was never seen in this store: late timed out",
+            "· b was never seen in this store: late timed out",
             "Start b",
             "◐ b has not been seen yet: 1 agent waiting")
         .doesNotContain("a is waiting at p");

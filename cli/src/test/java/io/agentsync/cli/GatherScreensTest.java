@@ -248,7 +248,7 @@ class GatherScreensTest {
           force findings           | 0 | Ended the gather findings as FORCED: the wait of boss succeeds, and 3 results are kept; missing: w5.
           abort findings --dry-run | 0 | Would end the gather findings as ABORTED: the wait of boss fails, and 3 results are kept
           abort early              | 0 | no lead is waiting, and 2 results are kept. The ID cannot be used again.
-          excuse findings w5       | 0 | Excused w5, which ends the gather findings as FORCED
+          excuse findings w5       | 0 | Excused w5, which ends the gather findings as PARTIAL
           excuse shards pod-c      | 0 | Excused pod-c from the gather shards; still missing: 2 unnamed workers
           excuse findings w1       | 1 | w1 has already delivered to the gather findings
           excuse findings w4       | 1 | w4 has already failed in the gather findings

@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -106,6 +107,7 @@ class JobsCommandTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"job", "run"})
+  @Tag("slow")
   void fiftyStuckJobsDoNotHideAnotherReason(String kind) {
     for (int i = 0; i < 50; i++) {
       stuck(kind, id(i), "writer");

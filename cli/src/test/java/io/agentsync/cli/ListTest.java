@@ -56,11 +56,12 @@ class ListTest {
     assertThat(ran.lines().get(0)).isEqualTo("Store: " + directory);
     assertThat(ran.out())
         .containsPattern("STATE +SYNC POINT +ARRIVED +WAITING FOR +SINCE +LEFT\n")
-        .containsPattern("✗ TIMED_OUT +late +1/2 +b +\\d+s ago +-\n")
+        .containsPattern("· TIMED_OUT +late +1/2 +b +\\d+s ago +-\n")
         .containsPattern("◐ SYNCING +stuck +1/2 +b +\\d+s +9m\\d+s\n")
         .containsPattern("○ READY +declared +0/2 +a, b +- +-\n")
         .containsPattern("✓ COMPLETED +done +2/2 +- +\\d+s ago +-\n");
-    assertThat(ran.lastLine()).isEqualTo("4 sync points: 1 ERROR, 1 SYNCING, 1 READY, 1 COMPLETED");
+    assertThat(ran.lastLine())
+        .isEqualTo("4 sync points: 1 SYNCING, 1 READY, 1 TIMED_OUT, 1 COMPLETED");
     assertThat(ran.err()).isEmpty();
     assertThat(ran.code()).isZero();
   }

@@ -91,7 +91,7 @@ class ManyJobsTest {
   void listSumsUpTheOthersByIdAndSaysHowToSeeThem() {
     assertThat(tool.run("list").lines())
         .containsSequence(
-            "✗ 20 older ERROR  findings (20 runs)",
+            "· 20 older TIMED_OUT  findings (20 runs)",
             "✓ 30 COMPLETED  findings (30 runs)",
             "To see them all, use list with --state error or --state completed.");
   }
@@ -125,7 +125,7 @@ class ManyJobsTest {
     for (int i = 1; i <= OPEN; i++) {
       assertThat(beforeFailures).containsPattern("\\bb" + i + "\\b");
     }
-    assertThat(out).contains("and 20 more causes");
+    assertThat(out).contains("findings timed out (+24 more)");
   }
 
   @Test

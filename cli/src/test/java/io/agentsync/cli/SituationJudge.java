@@ -93,7 +93,7 @@ final class SituationJudge {
       fields.remove("activities");
     }
     String text = maker.tool().run(command).out();
-    String headline = text.lines().filter(line -> line.matches("[✗!◐] .*")).findFirst().orElse("");
+    String headline = text.lines().filter(line -> line.matches("[✗·!◐] .*")).findFirst().orElse("");
     require(
         form,
         situation.isCausedBy(cause)

@@ -85,11 +85,6 @@ class JobListRoundTripsTest {
 
     JobList list = store.far().admin().jobs().since(Instant.EPOCH);
 
-    System.out.println(
-        "TRIPS "
-            + store.link.roundTrips()
-            + " "
-            + store.link.bytesReceived() / BYTES_PER_ROUND_TRIP);
     assertThat(store.link.roundTrips())
         .as("round trips, including those for connecting")
         .isLessThanOrEqualTo(50 + store.link.bytesReceived() / BYTES_PER_ROUND_TRIP);

@@ -67,7 +67,7 @@ final class CauseSections {
     return manyRuns
             && !sorted.isEmpty()
             && sorted.stream().noneMatch(it -> it.cause().urgent() && !it.cause().over())
-        ? List.of(style.paint(Tone.GOOD, "No wait is stuck now."))
+        ? List.of(style.paint(Tone.GOOD, "Nothing is known to be stuck now."))
         : List.of();
   }
 

@@ -70,7 +70,7 @@ class BusyScreensTest {
   @Test
   void fiftyEndedSyncPointsAreAllListed() {
     assertThat(new ListReport("/s", NOW, List.of(), points(50), List.of()).table(STYLE))
-        .filteredOn(line -> line.contains("TIMED_OUT"))
+        .filteredOn(line -> line.startsWith("· TIMED_OUT"))
         .hasSize(50);
   }
 
@@ -79,7 +79,7 @@ class BusyScreensTest {
     assertThat(new ListReport("/s", NOW, List.of(), points(2000), List.of()).table(STYLE))
         .hasSizeLessThan(24)
         .allMatch(line -> line.length() <= 80)
-        .anyMatch(line -> line.startsWith("✗ 1995 older ERROR  old-6, old-7"));
+        .anyMatch(line -> line.startsWith("· 1995 older TIMED_OUT  old-6, old-7"));
   }
 
   @Test

@@ -119,7 +119,7 @@ class RenderTest {
             "! OVERDUE  overdue     2    1/2      b            10s    overdue",
             "~ SYNCING  older       2    1/2      b            1m     3s",
             "",
-            "2 sync points: 2 SYNCING");
+            "2 sync points: 1 OVERDUE, 1 SYNCING");
   }
 
   @Test
