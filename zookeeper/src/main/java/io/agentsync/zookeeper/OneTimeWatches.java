@@ -40,6 +40,7 @@ final class OneTimeWatches implements Watcher {
     switch (event.getType()) {
       case NodeChildrenChanged -> findChildren(event.getPath());
       case NodeCreated, NodeDataChanged -> watch(event.getPath());
+      case NodeDeleted -> reported.remove(event.getPath());
       default -> {}
     }
   }

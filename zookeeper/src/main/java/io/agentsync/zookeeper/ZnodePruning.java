@@ -11,8 +11,10 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -138,6 +140,42 @@ final class ZnodePruning {
     Set<String> used = runsWith("/journals", runs);
     used.addAll(runsWith("/tombstones", runs));
     deleteRuns(runs.stream().filter(run -> !used.contains(run)).toList());
+  }
+
+  /**
+   * A session has a znode for each name that it was ever notified of. This deletes them for the
+   * names that are gone. The next notification would create its znode again.
+   */
+  void deleteOldNotifications() {
+    List<String> bells =
+        znodes.children(paths.sessions()).stream().map(paths::sessionNotifications).toList();
+    Map<String, JournalName> names = new HashMap<>();
+    for (String path : znodes.childPathsOfAll(bells)) {
+      ZooKeeperNotifier.journalIn(path.substring(path.lastIndexOf('/') + 1))
+          .ifPresent(name -> names.put(path, name));
+    }
+    ReadBatch found =
+        znodes.readAll(
+            names.values().stream()
+                .flatMap(
+                    it ->
+                        Stream.of(
+                            paths.currentJournal(it),
+                            paths.tombstone(it),
+                            paths.currentJournals(it.space())))
+                .distinct()
+                .toList());
+    names.values().removeIf(name -> isInUse(name, found));
+    znodes.deleteEach(List.copyOf(names.keySet()));
+  }
+
+  private boolean isInUse(JournalName name, ReadBatch found) {
+    // A name of a kind that has never had a journal is a signal, and there are only a few of them.
+    boolean signal =
+        name.space().run().isEmpty() && found.data(paths.currentJournals(name.space())).isEmpty();
+    return signal
+        || found.data(paths.currentJournal(name)).isPresent()
+        || found.data(paths.tombstone(name)).isPresent();
   }
 
   private Set<String> runsWith(String part, List<String> runs) {

@@ -188,7 +188,7 @@ final class ZooKeeperNotifier extends QueuedNotifier {
     return space.kind() + run + "==" + ZnodePaths.encode(journal.id());
   }
 
-  private static Optional<JournalName> journalIn(String znode) {
+  static Optional<JournalName> journalIn(String znode) {
     Matcher parts = ZNODE.matcher(znode);
     if (!parts.matches()) {
       return Optional.empty();

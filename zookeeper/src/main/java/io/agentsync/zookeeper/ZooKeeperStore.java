@@ -267,10 +267,11 @@ final class ZooKeeperStore implements JournalStore, StoreCheckup {
         : new PrunedHistory(List.of(), List.of());
   }
 
-  /** Deletes empty runs only: what dead processes left is ephemeral. */
+  /** Deletes empty runs and old notifications. What dead processes left is ephemeral. */
   @Override
   public List<String> deleteLeftovers(Duration age) {
     pruning.deleteEmptyRuns();
+    pruning.deleteOldNotifications();
     return List.of();
   }
 
