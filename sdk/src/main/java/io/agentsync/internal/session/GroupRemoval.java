@@ -14,6 +14,7 @@ import io.agentsync.journal.JournalStore;
 import io.agentsync.journal.JournalStore.StoreLock;
 import io.agentsync.model.Moment;
 import io.agentsync.model.StoreException;
+import io.agentsync.model.TimeSource;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -37,7 +38,10 @@ public final class GroupRemoval {
   private static final Logger LOG = LoggerFactory.getLogger(GroupRemoval.class);
 
   private final JournalStore store;
-  private final Supplier<StoreSession> session;
+  private final Supplier<Writer> writer;
+
+  /** Supplies the IDs and times of the closing records. */
+  private record Writer(Supplier<String> ids, TimeSource time) {}
 
   /** Makes the record that closes a journal. */
   private interface Closing<R, S> {
@@ -51,7 +55,17 @@ public final class GroupRemoval {
    */
   public GroupRemoval(JournalStore store, Supplier<StoreSession> session) {
     this.store = store;
-    this.session = session;
+    this.writer =
+        () -> {
+          StoreSession own = session.get();
+          return new Writer(own::newOperationId, own.time());
+        };
+  }
+
+  /** Prepares removals that need no session. */
+  public GroupRemoval(JournalStore store, Supplier<String> ids, TimeSource time) {
+    this.store = store;
+    this.writer = () -> new Writer(ids, time);
   }
 
   /**
@@ -100,7 +114,7 @@ public final class GroupRemoval {
     Map<JournalName, RemovableJournal<R, S>> opened = new LinkedHashMap<>();
     Set<JournalName> removed = new HashSet<>();
     try {
-      StoreSession own = session.get();
+      Writer own = writer.get();
       seen.forEach(
           (name, before) ->
               RemovableJournal.open(kind, store, name, state -> same.test(before, state))
@@ -109,7 +123,7 @@ public final class GroupRemoval {
         try (StoreLock lock = store.lock(JournalFollower.REMOVAL, JournalFollower.LOCK_TIMEOUT)) {
           opened.forEach(
               (name, journal) -> {
-                String op = own.newOperationId();
+                String op = own.ids().get();
                 Optional<? extends R> record = closing.of(journal.state(), op, own.time().now());
                 try {
                   record.ifPresent(it -> journal.remove(it, op));
