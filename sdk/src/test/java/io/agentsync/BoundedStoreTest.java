@@ -2,6 +2,7 @@ package io.agentsync;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.agentsync.internal.follow.AgentJournals;
 import io.agentsync.internal.follow.SyncPointJournals;
 import io.agentsync.internal.view.SyncSpaces;
 import io.agentsync.journal.Journal;
@@ -184,6 +185,22 @@ class BoundedStoreTest {
         .arrive("p", "x", Set.of("x", "y"), SyncOptions.none());
 
     assertThat(store.store.tombstones(POINTS)).isEmpty();
+  }
+
+  @Test
+  void aDeadLeadStaysExactlyAsLongAsTheUncollectedGatherOfItsRun() {
+    leave(
+        new Scope(Optional.of("r"), false),
+        it -> {
+          it.registry().registerAgent("lead", "lead", List.of());
+          it.gathers().deliver("g", "a", "A");
+        });
+
+    service.cleanup(EVERYTHING);
+    assertThat(store.store.list(AgentJournals.SPACE)).hasSize(1);
+
+    service.cleanup(EVERYTHING, Duration.ZERO);
+    assertThat(store.store.list(AgentJournals.SPACE)).isEmpty();
   }
 
   private SyncResult meet() throws InterruptedException {

@@ -4,9 +4,11 @@ import io.agentsync.internal.follow.AgentJournals;
 import io.agentsync.internal.follow.JournalReader;
 import io.agentsync.internal.follow.SignsOfLifeReader;
 import io.agentsync.internal.inspect.StoreCleanup.CleanupLog;
+import io.agentsync.internal.registry.AgentFailure;
 import io.agentsync.internal.registry.AgentRecord;
 import io.agentsync.internal.registry.AgentRecord.Deregister;
 import io.agentsync.internal.registry.AgentState;
+import io.agentsync.internal.registry.Assignment;
 import io.agentsync.internal.registry.Registration;
 import io.agentsync.internal.registry.SignsOfLife;
 import io.agentsync.internal.registry.SignsOfLife.SessionLife;
@@ -27,6 +29,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * Removes agents that have not been seen for long. An agent stays while its session may be alive or
@@ -152,7 +155,9 @@ public final class AgentCleanup {
     states.forEach(
         (name, agent) -> {
           try {
-            if (wanted(name, agent, signs) && !keptForAGather(name)) {
+            if (wanted(name, agent, signs)
+                && !keptForAGather(name)
+                && !keptAsEvidence(name, agent)) {
               stale.put(name, agent);
             } else {
               session(agent).ifPresent(log.sessionsInUse::add);
@@ -173,6 +178,19 @@ public final class AgentCleanup {
                 agent.id(),
                 "it has started in the open gather " + open.id() + StoreCleanup.inRun(open)));
     return gather.isPresent();
+  }
+
+  /** Without the agent, a gather that has lost its lead would look healthy (G-15). */
+  private boolean keptAsEvidence(JournalName name, AgentState agent) {
+    Optional<String> diedIn =
+        agent.registration().flatMap(it -> it.profile().assignment()).flatMap(Assignment::run);
+    Stream<String> failedIn =
+        agent.changes().stream().flatMap(it -> it.failure().flatMap(AgentFailure::run).stream());
+    Optional<String> run =
+        Stream.concat(diedIn.stream(), failedIn).filter(started::hasUncollectedGather).findFirst();
+    run.ifPresent(
+        it -> log.skipped(Kind.AGENT, name.id(), "it may explain an uncollected gather in " + it));
+    return run.isPresent();
   }
 
   private void remove(Map<JournalName, AgentState> stale) {

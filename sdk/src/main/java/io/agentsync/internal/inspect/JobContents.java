@@ -138,8 +138,12 @@ record JobContents(
 
   /** Returns the sessions that the job refers to. */
   Stream<String> sessions() {
+    // The session of a dead lead shows why a gather is not collected (G-15).
     return Stream.concat(
-        waitingSessions(),
+        newest()
+            .filter(it -> it.open() || (it instanceof Gather gather && !gather.collected()))
+            .flatMap(it -> it.claims().stream())
+            .flatMap(it -> it.session().stream()),
         agents.values().stream()
             .flatMap(it -> it.registration().flatMap(Registration::session).stream()));
   }

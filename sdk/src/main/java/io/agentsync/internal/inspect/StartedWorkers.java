@@ -8,9 +8,11 @@ import io.agentsync.journal.JournalName;
 import io.agentsync.model.StoreException;
 import io.agentsync.model.text.Scope;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -24,6 +26,7 @@ final class StartedWorkers {
   private final StoreView store;
   private final Scope scope;
   private final Consumer<StoreException> unreadable;
+  private final Set<String> uncollectedRuns = new HashSet<>();
   private @Nullable Map<String, JournalName> gathers;
 
   StartedWorkers(StoreView store, Scope scope, Consumer<StoreException> unreadable) {
@@ -34,10 +37,20 @@ final class StartedWorkers {
 
   /** Returns one of the open gathers in which an agent has started. */
   Optional<JournalName> gatherOf(String agent) {
+    return Optional.ofNullable(readOnce().get(agent));
+  }
+
+  /** Returns whether a run has a gather that no lead has collected. */
+  boolean hasUncollectedGather(String run) {
+    readOnce();
+    return uncollectedRuns.contains(run);
+  }
+
+  private Map<String, JournalName> readOnce() {
     if (gathers == null) {
       gathers = read();
     }
-    return Optional.ofNullable(gathers.get(agent));
+    return gathers;
   }
 
   private Map<String, JournalName> read() {
@@ -52,9 +65,11 @@ final class StartedWorkers {
     Map<String, JournalName> found = new HashMap<>();
     for (JournalName name : names) {
       try {
-        reader
-            .read(name)
-            .flatMap(reading -> reading.state().gather())
+        Optional<Gather> gather = reader.read(name).flatMap(reading -> reading.state().gather());
+        if (gather.isPresent() && !gather.get().collected()) {
+          name.space().run().ifPresent(uncollectedRuns::add);
+        }
+        gather
             .filter(Gather::open)
             .ifPresent(
                 open ->

@@ -276,9 +276,7 @@ public final class StoreCleanup {
   }
 
   private void keepSessions(Generation generation) {
-    if (generation.open()) {
-      generation.claims().forEach(claim -> claim.session().ifPresent(log.sessionsInUse::add));
-    }
+    generation.claims().forEach(claim -> claim.session().ifPresent(log.sessionsInUse::add));
   }
 
   /** Keeps an open generation, but ends it if it is overdue or from an earlier boot. */
