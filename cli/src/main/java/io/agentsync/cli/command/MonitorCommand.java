@@ -96,7 +96,7 @@ final class MonitorCommand extends Subcommand<ExitCode> {
     if (duration.filter(Duration::isZero).isPresent()) {
       throw CommandException.usage("--monitor-duration must be greater than zero");
     }
-    try (AgentSynchronizer synchronizer = openKnown();
+    try (AgentSynchronizer synchronizer = call.openToWatch();
         PollingThread polling =
             PollingThread.start(
                 new StorePoller(
@@ -105,17 +105,6 @@ final class MonitorCommand extends Subcommand<ExitCode> {
       return code(run(polling, synchronizer.location()));
     } finally {
       afterScreen.forEach(call::printError);
-    }
-  }
-
-  private AgentSynchronizer openKnown() {
-    AgentSynchronizer synchronizer = call.open();
-    try {
-      call.requireJob(synchronizer);
-      return synchronizer;
-    } catch (RuntimeException e) {
-      synchronizer.close();
-      throw e;
     }
   }
 

@@ -7,13 +7,19 @@ import io.agentsync.cli.invocation.ExitCode;
 import io.agentsync.cli.invocation.Invocation;
 import io.agentsync.cli.invocation.Subcommand;
 import io.agentsync.cli.live.ProgressReader;
+import io.agentsync.cli.render.BusyStore;
 import io.agentsync.cli.render.ProgressMark;
 import io.agentsync.cli.render.RegistryReport;
+import io.agentsync.cli.render.ScopeLabels;
 import io.agentsync.model.AgentInfo;
 import io.agentsync.model.AgentStatus;
 import io.agentsync.model.report.AgentEntry;
+import io.agentsync.model.report.AgentPlaces;
+import io.agentsync.model.report.PastAgents;
 import io.agentsync.model.report.Roster;
 import io.agentsync.model.report.ScopedName;
+import io.agentsync.model.report.WaitStatus;
+import io.agentsync.model.text.Phrases;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -25,7 +31,13 @@ import picocli.CommandLine.Option;
 @Command(
     name = "registry",
     aliases = "--registry",
-    description = "List the registered agents and show whether they are alive.")
+    description = "List the registered agents and show whether they are alive.",
+    footer =
+        """
+        Problems come first. Agents that have ended in a job or run without an open wait come last.
+        In a run, `registry` shows the agents that were registered in it, are named after it, or
+        are part of its waits.
+        """)
 final class RegistryCommand extends Subcommand<ExitCode> {
 
   @Option(
@@ -54,30 +66,59 @@ final class RegistryCommand extends Subcommand<ExitCode> {
 
   @Override
   public ExitCode call() {
-    try (AgentSynchronizer synchronizer = call.open()) {
-      call.requireJob(synchronizer);
+    try (AgentSynchronizer synchronizer = call.openToWatch()) {
       Roster survey = synchronizer.admin().reports().agents();
-      List<AgentEntry> shown = survey.agents().stream().filter(it -> wanted(it.info())).toList();
+      boolean inRun = call.scope().run().isPresent() && !call.scope().isJob();
+      List<WaitStatus> waits =
+          !survey.agents().isEmpty() && (inRun || call.forPeople())
+              ? synchronizer.admin().reports().survey().points()
+              : List.of();
+      List<AgentEntry> own = AgentPlaces.in(waits).select(survey.agents(), call.scope());
+      if (inRun && own.isEmpty()) {
+        // A run may have agents before its first wait. Without any, it may be unknown.
+        call.openForReport().close();
+      }
+      List<AgentEntry> shown = own.stream().filter(it -> wanted(it.info())).toList();
       ProgressMark progress = new ProgressReader(synchronizer.admin(), call.now()).ofAgents(shown);
+      Set<ScopedName> past = PastAgents.among(shown, waits);
       call.print(
           new RegistryReport(
-              synchronizer.location(), call.now(), shown, progress, staleAfter, survey.problems()));
+              synchronizer.location(),
+              call.now(),
+              shown,
+              progress,
+              staleAfter,
+              survey.problems(),
+              past,
+              ScopeLabels.of(waits, own, call.style())));
       if (shown.isEmpty()) {
         call.printNote(
             "No %sagents in %s%s"
                 .formatted(
-                    survey.agents().isEmpty() ? "" : "matching ",
-                    call.scope().job().map("job %s of "::formatted).orElse(""),
+                    own.isEmpty() ? "" : "matching ",
+                    call.scope()
+                        .run()
+                        .map(name -> call.scope().noun() + " " + name + " of ")
+                        .orElse(""),
                     synchronizer.location()));
       }
-      adviseOn(shown);
+      if (own.size() < survey.agents().size()) {
+        call.printNote(
+            "Not shown: %s outside this run"
+                .formatted(Phrases.count(survey.agents().size() - own.size(), "agent")));
+      }
+      adviseOn(shown, past);
       return call.printProblems(survey.problems());
     }
   }
 
   /** Says what to do about the agents that {@code stats --check} reports. */
-  private void adviseOn(List<AgentEntry> agents) {
+  private void adviseOn(List<AgentEntry> agents, Set<ScopedName> past) {
     List<AgentEntry> unhealthy = agents.stream().filter(HealthCheck::isUnhealthy).toList();
+    // A few may be what the user is looking for, but no one restarts the agents of many old jobs.
+    if (past.size() > BusyStore.EXAMPLES) {
+      unhealthy = unhealthy.stream().filter(it -> !past.contains(it.name())).toList();
+    }
     if (!unhealthy.isEmpty()) {
       ScopedName agent = unhealthy.get(0).name();
       call.printNote(

@@ -8,6 +8,7 @@ import io.agentsync.model.Problem;
 import io.agentsync.model.StoreException;
 import io.agentsync.model.TimeSource;
 import io.agentsync.model.report.AgentEntry;
+import io.agentsync.model.report.AgentPlaces;
 import io.agentsync.model.report.ScopedName;
 import io.agentsync.model.report.Survey;
 import io.agentsync.model.report.WaitDiagnosis;
@@ -59,7 +60,7 @@ public final class StorePoller {
       }
       existed = exists;
       Optional<WaitDiagnosis> diagnosis = focus.flatMap(this::diagnose);
-      List<AgentEntry> agents = synchronizer.admin().reports().agents().agents();
+      List<AgentEntry> agents = agents(survey);
       ProgressMark progress =
           new ProgressReader(synchronizer.admin(), time.now().wall()).ofAgents(agents);
       return new PollResult.Snapshot(time.now().wall(), survey, agents, progress, diagnosis);
@@ -68,6 +69,23 @@ public final class StorePoller {
     } catch (AgentSyncException e) {
       return failed(String.valueOf(e.getMessage()));
     }
+  }
+
+  /** Leaves out the agents of other runs. An agent outside all runs may still join this one. */
+  private List<AgentEntry> agents(Survey survey) {
+    List<AgentEntry> all = synchronizer.admin().reports().agents().agents();
+    if (all.isEmpty()) {
+      return all;
+    }
+    AgentPlaces places = AgentPlaces.in(survey.points());
+    Scope scope = synchronizer.admin().scope();
+    return places.select(all, Scope.NONE).stream()
+        .filter(
+            it ->
+                scope.run().isEmpty()
+                    || it.worksIn().run().isEmpty()
+                    || places.belongsTo(it, scope))
+        .toList();
   }
 
   private PollResult failed(String reason) {

@@ -2,6 +2,7 @@ package io.agentsync.cli.monitor;
 
 import io.agentsync.cli.render.LivenessMark;
 import io.agentsync.cli.render.ProgressMark;
+import io.agentsync.cli.render.ScopeLabels;
 import io.agentsync.cli.render.SyncPointMark;
 import io.agentsync.cli.text.TextStyle;
 import io.agentsync.cli.text.TimeText;
@@ -9,20 +10,52 @@ import io.agentsync.cli.text.Tone;
 import io.agentsync.model.AgentStatus;
 import io.agentsync.model.Liveness;
 import io.agentsync.model.report.AgentEntry;
+import io.agentsync.model.report.Explanation;
+import io.agentsync.model.report.PastAgents;
+import io.agentsync.model.report.ScopedName;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /** The registered agents and what they are doing. Those that need attention come first. */
 record AgentsView(
-    List<AgentEntry> agents, ProgressMark progress, Instant now, ScreenSize size, TextStyle style) {
+    List<AgentEntry> agents,
+    Set<ScopedName> past,
+    Set<ScopedName> blamed,
+    ScopeLabels labels,
+    ProgressMark progress,
+    Instant now,
+    ScreenSize size,
+    TextStyle style) {
 
   private static final int COLUMN = 38;
+  private static final int COLUMN_WITH_JOB = 56;
 
   /** A longer name is not aligned with the others, so that it does not take their room. */
   private static final int ALIGNED_NAME = 12;
+
+  static AgentsView of(
+      MonitorState state, ScopeLabels labels, Instant now, ScreenSize size, TextStyle style) {
+    Set<ScopedName> blamed = new HashSet<>();
+    for (Explanation found : state.causes()) {
+      if (found.cause().urgent() && !found.cause().over()) {
+        found.cause().agents().forEach(id -> blamed.add(ScopedName.ofAgent(id, found.scope())));
+      }
+    }
+    return new AgentsView(
+        state.agents(),
+        PastAgents.among(state.agents(), state.points()),
+        blamed,
+        labels,
+        state.progress(),
+        now,
+        size,
+        style);
+  }
 
   /** Returns an empty line, a title and the agents; nothing if there is no room for one. */
   List<String> lines(int height) {
@@ -31,10 +64,13 @@ record AgentsView(
     }
     // Fewer columns leave more room for what the agents are doing.
     int needed = (agents.size() - 1) / (height - 2) + 1;
-    int columns = Math.max(1, Math.min(needed, size.columns() / COLUMN));
+    boolean withJobs =
+        agents.stream().anyMatch(it -> !labels.label(it).equals(it.info().agentId()));
+    int columns =
+        Math.max(1, Math.min(needed, size.columns() / (withJobs ? COLUMN_WITH_JOB : COLUMN)));
     int room = columns * (height - 2);
     List<AgentEntry> shown = agents.stream().sorted(urgentFirst()).limit(room).toList();
-    int names = shown.stream().mapToInt(agent -> agent.name().label().length()).max().orElseThrow();
+    int names = shown.stream().mapToInt(agent -> labels.label(agent).length()).max().orElseThrow();
     int nameWidth = columns == 1 ? Math.min(names, ALIGNED_NAME) : 1;
     List<String> lines = new ArrayList<>();
     lines.add("");
@@ -54,7 +90,9 @@ record AgentsView(
   }
 
   private Comparator<AgentEntry> urgentFirst() {
-    return Comparator.comparing(AgentsView::calm)
+    return Comparator.comparing(this::isPast)
+        .thenComparing(AgentsView::calm)
+        .thenComparing(agent -> !blamed.contains(agent.name()))
         .thenComparing(agent -> !progress.stalled(agent))
         .thenComparing(agent -> agent.info().agentId());
   }
@@ -69,7 +107,33 @@ record AgentsView(
         && agent.info().needs().isEmpty();
   }
 
+  private boolean isPast(AgentEntry agent) {
+    return past.contains(agent.name());
+  }
+
+  /** A hung agent is alive too, so being alive is not enough for a check mark. */
+  private String symbol(AgentEntry agent) {
+    if (agent.canceled()) {
+      return SyncPointMark.CANCELED.symbol(style);
+    }
+    if (isPast(agent)) {
+      return SyncPointMark.ERROR.symbol(style);
+    }
+    if (agent.info().liveness() == Liveness.ALIVE) {
+      if (!calm(agent) || blamed.contains(agent.name())) {
+        return "!";
+      }
+      if (progress.stalled(agent)) {
+        return LivenessMark.LATE.symbol(style);
+      }
+    }
+    return LivenessMark.of(agent.info().liveness()).symbol(style);
+  }
+
   private Tone tone(AgentEntry agent) {
+    if (isPast(agent)) {
+      return Tone.MUTED;
+    }
     return calm(agent)
         ? progress.around(agent).tone(agent.info())
         : agent.info().liveness() == Liveness.SUSPECT ? Tone.WAITING : Tone.BAD;
@@ -77,14 +141,8 @@ record AgentsView(
 
   private String text(AgentEntry agent, int nameWidth) {
     String name =
-        agent.name().label() + " ".repeat(Math.max(0, nameWidth - agent.name().label().length()));
-    return "%s %s  %s"
-        .formatted(
-            agent.canceled()
-                ? SyncPointMark.CANCELED.symbol(style)
-                : LivenessMark.of(agent.info().liveness()).symbol(style),
-            name,
-            does(agent));
+        labels.label(agent) + " ".repeat(Math.max(0, nameWidth - labels.label(agent).length()));
+    return "%s %s  %s".formatted(symbol(agent), name, does(agent));
   }
 
   private String does(AgentEntry agent) {
@@ -99,7 +157,7 @@ record AgentsView(
     }
     Optional<String> syncId = progress.around(agent).waitingAt(agent.info());
     if (syncId.isPresent()) {
-      return "waiting at " + syncId.get();
+      return "waiting at " + agent.worksIn().shortName(syncId.get());
     }
     if (agent.info().liveness() == Liveness.SUSPECT) {
       return "no heartbeat, last seen " + TimeText.ago(agent.info().lastSeen(), now);

@@ -2,6 +2,7 @@ package io.agentsync.cli.monitor;
 
 import io.agentsync.cli.render.BusyStore;
 import io.agentsync.cli.render.CauseLines;
+import io.agentsync.cli.render.ScopeLabels;
 import io.agentsync.cli.render.StateCounts;
 import io.agentsync.cli.render.SyncPointMark;
 import io.agentsync.cli.render.SyncPointOrder;
@@ -19,6 +20,7 @@ import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.OptionalInt;
@@ -30,6 +32,7 @@ import java.util.OptionalInt;
  */
 record HeaderView(
     MonitorState state,
+    ScopeLabels labels,
     ViewControls controls,
     int matching,
     Instant now,
@@ -116,10 +119,14 @@ record HeaderView(
   /** Returns the line below the header: empty, unless some causes did not fit. */
   private String furtherCauses() {
     int hidden = state.causes().size() - causesShown();
+    long past = Math.min(hidden, state.causes().stream().filter(it -> it.cause().over()).count());
+    String ofPast = past == hidden ? " in the past" : ", " + past + " of them in the past";
     return hidden <= 0
         ? ""
         : new ScreenRow(size, style)
-            .put(Tone.MUTED, "  and " + Phrases.count(hidden, "more cause"))
+            .put(
+                Tone.MUTED,
+                "  and " + Phrases.count(hidden, "more cause") + (past == 0 ? "" : ofPast))
             .text();
   }
 
@@ -131,12 +138,17 @@ record HeaderView(
         controls.page() == ViewControls.Page.LIST && size.rows() >= MIN_ROWS_FOR_EVIDENCE;
     int spare = shown ? size.rows() / ROWS_PER_EVIDENCE_LINE : 0;
     boolean crowded = state.points().size() > size.rows() / 3;
-    List<Explanation> causes = new BusyStore(state.points()).currentFirst(state.causes());
+    List<Explanation> causes =
+        new ArrayList<>(new BusyStore(state.points()).currentFirst(state.causes()));
+    causes.sort(Comparator.comparing(it -> it.cause().over()));
     for (Explanation found : causes.stream().limit(causesShown()).toList()) {
       Cause cause = found.cause();
-      lines.add(line(Tone.of(cause.severity()), CauseLines.headline(found, now, plain())));
+      lines.add(
+          line(
+              cause.over() ? Tone.PLAIN : Tone.of(cause.severity()),
+              CauseLines.headline(found, labels.scopes(), now, plain())));
       if (!cause.over() && spare > 0) {
-        List<String> evidence = evidence(cause, spare);
+        List<String> evidence = evidence(found, spare);
         lines.addAll(evidence);
         spare = crowded ? 0 : spare - evidence.size();
       }
@@ -144,8 +156,9 @@ record HeaderView(
     return lines;
   }
 
-  private List<String> evidence(Cause cause, int most) {
-    List<String> wrapped = TextWrapper.of("  " + style.shown(cause.evidence()), size.columns());
+  private List<String> evidence(Explanation found, int most) {
+    List<String> wrapped =
+        TextWrapper.of("  " + style.shown(ScopeLabels.evidence(found)), size.columns());
     List<String> lines = new ArrayList<>(wrapped.subList(0, Math.min(most, wrapped.size())));
     if (wrapped.size() > most) {
       // Too long for its row, so that it is visibly cut.

@@ -1,12 +1,13 @@
 package io.agentsync.cli.monitor;
 
+import io.agentsync.cli.render.ScopeLabels;
 import io.agentsync.cli.text.TextStyle;
 import io.agentsync.cli.text.Tone;
 import java.util.ArrayList;
 import java.util.List;
 
 /** The latest changes, the newest at the bottom. */
-record LogView(List<StoreChange> log, ScreenSize size, TextStyle style) {
+record LogView(List<StoreChange> log, ScopeLabels labels, ScreenSize size, TextStyle style) {
 
   private static final int LONGEST_ID = 32;
 
@@ -21,7 +22,7 @@ record LogView(List<StoreChange> log, ScreenSize size, TextStyle style) {
     int id =
         Math.min(
             Math.min(LONGEST_ID, size.columns() / 3),
-            shown.stream().mapToInt(change -> change.label().length()).max().orElse(0));
+            shown.stream().mapToInt(change -> label(change).length()).max().orElse(0));
     int number = shown.stream().mapToInt(change -> number(change).length()).max().orElse(0);
     shown.forEach(change -> lines.add(line(change, id, number)));
     return lines;
@@ -40,12 +41,14 @@ record LogView(List<StoreChange> log, ScreenSize size, TextStyle style) {
     ScreenRow row = new ScreenRow(size, style);
     row.put(Tone.MUTED, HeaderView.clock(change.at())).gap(ScreenRow.GAP);
     if (change.point().isPresent()) {
-      row.cell(Tone.PLAIN, change.label(), id).gap(ScreenRow.GAP);
+      row.cell(Tone.PLAIN, label(change), id).gap(ScreenRow.GAP);
       if (size.columns() >= 60) {
         row.cell(Tone.MUTED, number(change), number).gap(ScreenRow.GAP);
       }
     }
-    return row.cell(change.tone(), change.words(), row.room()).text();
+    String words =
+        change.about().map(wait -> ScopeLabels.inText(change.words(), wait)).orElse(change.words());
+    return row.cell(change.tone(), words, row.room()).text();
   }
 
   private static String number(StoreChange change) {
@@ -54,5 +57,9 @@ record LogView(List<StoreChange> log, ScreenSize size, TextStyle style) {
         .filter(any -> change.gather().isEmpty())
         .map(point -> "#" + point.generation())
         .orElse("");
+  }
+
+  private String label(StoreChange change) {
+    return change.id().map(labels::label).orElse("-");
   }
 }

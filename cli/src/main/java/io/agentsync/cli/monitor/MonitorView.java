@@ -4,6 +4,7 @@ import io.agentsync.cli.render.BusyStore;
 import io.agentsync.cli.render.DiagnosisReport;
 import io.agentsync.cli.render.DiagnosisText;
 import io.agentsync.cli.render.ListColumns;
+import io.agentsync.cli.render.ScopeLabels;
 import io.agentsync.cli.render.SyncPointMark;
 import io.agentsync.cli.render.SyncPointOrder;
 import io.agentsync.cli.render.WaitingFor;
@@ -31,7 +32,7 @@ public final class MonitorView {
   private static final int MIN_COLUMNS_FOR_WAITING = 36;
 
   /** The columns that a narrow screen drops, in order. A live view keeps LEFT longer than SINCE. */
-  private static final String[] DISPENSABLE = {"SINCE", "GEN", "LEFT", "RUN", "LEAD", "JOB"};
+  private static final String[] DISPENSABLE = {"SINCE", "GEN", "LEAD", "LEFT", "RUN", "JOB"};
 
   private final MonitorState state;
   private final ViewControls controls;
@@ -39,6 +40,7 @@ public final class MonitorView {
   private final String pace;
   private final ScreenSize size;
   private final TextStyle style;
+  private final ScopeLabels labels;
   private @Nullable List<WaitStatus> sorted;
 
   /**
@@ -59,6 +61,7 @@ public final class MonitorView {
     this.pace = pace;
     this.size = size;
     this.style = style;
+    this.labels = ScopeLabels.of(state.points(), state.agents(), style.within(size.columns()));
   }
 
   /** Returns one line per row, none wider than the screen. */
@@ -110,8 +113,7 @@ public final class MonitorView {
   private List<String> list(int height) {
     List<WaitStatus> points = points();
     int forAgents = Math.max(height / 4, height - height / 3 - points.size() - 2);
-    List<String> agents =
-        new AgentsView(state.agents(), state.progress(), now, size, style).lines(forAgents);
+    List<String> agents = AgentsView.of(state, labels, now, size, style).lines(forAgents);
     // The log gives way to sync points that would otherwise be hidden, down to its minimum.
     int spare = Math.min(height / 3, height - agents.size() - points.size() - 2);
     int log = height < 12 ? 0 : Math.min(Math.max(MIN_LOG, spare), log().size() + 2);
@@ -124,7 +126,7 @@ public final class MonitorView {
     lines.addAll(agents);
     if (log > 0) {
       lines.add("");
-      lines.addAll(new LogView(log(), size, style).lines(height - lines.size()));
+      lines.addAll(new LogView(log(), labels, size, style).lines(height - lines.size()));
     }
     return lines;
   }
@@ -148,7 +150,8 @@ public final class MonitorView {
       rows.add(new ListColumns.Row(List.of(point), tone));
       margins.add(margin(selected, SyncPointMark.of(point, waits, now)));
     }
-    List<String> table = fitted(new ListColumns(points, waits, now, style).table(rows));
+    List<String> table =
+        fitted(new ListColumns(points, waits, now, style, labels.scopes()).table(rows));
     List<String> lines = new ArrayList<>();
     for (int i = header ? 0 : 1; i < table.size(); i++) {
       lines.add(margins.get(i) + table.get(i));
@@ -261,7 +264,7 @@ public final class MonitorView {
   }
 
   private List<String> head() {
-    return new HeaderView(state, controls, points().size(), now, pace, size, style).lines();
+    return new HeaderView(state, labels, controls, points().size(), now, pace, size, style).lines();
   }
 
   private int bodyHeight() {

@@ -11,13 +11,16 @@ import io.agentsync.model.AgentStatus;
 import io.agentsync.model.Liveness;
 import io.agentsync.model.Problem;
 import io.agentsync.model.report.AgentEntry;
+import io.agentsync.model.report.ScopedName;
 import io.agentsync.model.text.Phrases;
+import io.agentsync.model.text.Scope;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -29,6 +32,7 @@ import java.util.stream.Stream;
  * @param progress what those agents are doing
  * @param staleAfter time without a heartbeat after which an agent is marked as stale
  * @param problems what could not be read
+ * @param past the agents that finished jobs and runs have left behind
  */
 public record RegistryReport(
     String store,
@@ -36,7 +40,9 @@ public record RegistryReport(
     List<AgentEntry> agents,
     ProgressMark progress,
     Optional<Duration> staleAfter,
-    List<Problem> problems)
+    List<Problem> problems,
+    Set<ScopedName> past,
+    ScopeLabels labels)
     implements Report {
 
   private static final Comparator<AgentEntry> PROBLEMS_FIRST =
@@ -44,6 +50,9 @@ public record RegistryReport(
           .thenComparingInt(agent -> agent.info().status() == AgentStatus.ERROR ? 0 : 1)
           .thenComparing(agent -> LivenessMark.of(agent.info().liveness()))
           .thenComparing(agent -> agent.info().agentId());
+
+  private static final Comparator<AgentEntry> LATEST_FIRST =
+      Comparator.comparing((AgentEntry agent) -> agent.info().lastSeen()).reversed();
 
   /** A name up to this width is never shortened while a column can be dropped instead. */
   private static final int WHOLE_NAME = 48;
@@ -53,6 +62,28 @@ public record RegistryReport(
 
   /** Keeps the evidence below the table from pushing the table off the screen. */
   private static final int MOST_EXPLAINED = 3;
+
+  /** So many rows fit on a screen of 24 lines, with the notes below them. */
+  private static final int ONE_SCREEN = 15;
+
+  /** Creates a report that ignores runs, for readers who need the registered names. */
+  public RegistryReport(
+      String store,
+      Instant now,
+      List<AgentEntry> agents,
+      ProgressMark progress,
+      Optional<Duration> staleAfter,
+      List<Problem> problems) {
+    this(
+        store,
+        now,
+        agents.stream().map(it -> new AgentEntry(it.info(), it.scope(), it.canceled())).toList(),
+        progress,
+        staleAfter,
+        problems,
+        Set.of(),
+        ScopeLabels.WHOLE);
+  }
 
   /** Sorts the agents: those with problems come first. */
   public RegistryReport {
@@ -76,18 +107,30 @@ public record RegistryReport(
     }
     List<String> lines = style.pageOf(store);
     List<Column<AgentEntry>> columns = columns(style);
-    List<AgentEntry> finished = agents.stream().filter(RegistryReport::finished).toList();
+    List<AgentEntry> current =
+        agents.stream()
+            .filter(it -> !isPast(it))
+            .sorted(Comparator.comparing(this::urgency))
+            .toList();
+    List<AgentEntry> finished = current.stream().filter(RegistryReport::finished).toList();
     boolean summary = finished.size() > BusyStore.MOST_LISTED;
-    List<String> table =
-        Table.of(columns, summary ? runningAndRecent(finished) : agents)
-            .lines(style, dispensable());
-    lines.addAll(table);
+    List<AgentEntry> rows =
+        new ArrayList<>(summary ? runningAndRecent(current, finished) : current);
+    int firstPast = 1 + rows.size();
+    agents.stream()
+        .filter(this::isPast)
+        .sorted(LATEST_FIRST)
+        .limit(agents.size() > ONE_SCREEN ? BusyStore.EXAMPLES : ONE_SCREEN)
+        .forEach(rows::add);
+    List<String> table = Table.of(columns, rows).lines(style, dispensable());
+    lines.addAll(table.subList(0, firstPast));
     if (summary) {
       String note = "and %d more agents that are no longer running (use -o plain to see all)";
       lines.addAll(
           style.wrap(
               style.paint(Tone.MUTED, note.formatted(finished.size() - BusyStore.EXAMPLES))));
     }
+    lines.addAll(pastSection(table.subList(firstPast, table.size()), style));
     lines.add("");
     lines.addAll(evidence(style));
     List<String> dropped =
@@ -101,6 +144,38 @@ public record RegistryReport(
     return lines;
   }
 
+  private boolean isPast(AgentEntry agent) {
+    return past.contains(agent.name());
+  }
+
+  /** Keeps a stalled agent from being lost among the healthy agents of many jobs. */
+  private int urgency(AgentEntry agent) {
+    if (!agent.canceled()
+        && (agent.info().status() == AgentStatus.ERROR
+            || LivenessMark.of(agent.info().liveness()).tone() == Tone.BAD)) {
+      return 0;
+    }
+    return progress.stalled(agent) ? 1 : 2;
+  }
+
+  private List<String> pastSection(List<String> rows, TextStyle style) {
+    if (rows.isEmpty()) {
+      return rows;
+    }
+    List<String> lines =
+        new ArrayList<>(
+            style.wrap(style.paint(Tone.MUTED, "Ended, with no open wait in their job or run:")));
+    lines.addAll(rows);
+    if (rows.size() < past.size()) {
+      lines.addAll(
+          style.wrap(
+              style.paint(
+                  Tone.MUTED,
+                  "and %d more (use -o plain to see all)".formatted(past.size() - rows.size()))));
+    }
+    return lines;
+  }
+
   /** Returns whether an agent has died, or has reported its end and is not known to be running. */
   private static boolean finished(AgentEntry agent) {
     boolean ended =
@@ -111,13 +186,11 @@ public record RegistryReport(
   }
 
   /** Returns all agents that may be running, followed by the finished ones that were seen last. */
-  private List<AgentEntry> runningAndRecent(List<AgentEntry> finished) {
+  private static List<AgentEntry> runningAndRecent(
+      List<AgentEntry> current, List<AgentEntry> finished) {
     return Stream.concat(
-            agents.stream().filter(agent -> !finished(agent)),
-            finished.stream()
-                .sorted(
-                    Comparator.comparing((AgentEntry agent) -> agent.info().lastSeen()).reversed())
-                .limit(BusyStore.EXAMPLES))
+            current.stream().filter(agent -> !finished(agent)),
+            finished.stream().sorted(LATEST_FIRST).limit(BusyStore.EXAMPLES))
         .toList();
   }
 
@@ -131,7 +204,7 @@ public record RegistryReport(
                     progress
                         .around(agent)
                         .evidence(agent.info())
-                        .map(it -> agent.name().label() + ": " + it)
+                        .map(it -> labels.label(agent) + ": " + it)
                         .stream())
             .toList();
     List<String> lines = new ArrayList<>();
@@ -202,9 +275,17 @@ public record RegistryReport(
   private List<Column<AgentEntry>> columns(TextStyle style) {
     List<Column<AgentEntry>> columns = new ArrayList<>();
     columns.add(new Column<>("LIVENESS", agent -> liveness(agent, style)));
-    columns.add(new Column<>("AGENT", agent -> name(Tone.STRONG, agent.info().agentId())));
+    columns.add(
+        new Column<>(
+            "AGENT",
+            agent -> name(Tone.STRONG, agent.worksIn().shortName(agent.info().agentId()))));
     if (agents.stream().anyMatch(agent -> agent.scope().isJob())) {
-      columns.add(new Column<>("JOB", agent -> Table.cell(agent.scope().job().orElse("-"))));
+      columns.add(new Column<>("JOB", agent -> scope(agent.scope())));
+    }
+    if (agents.stream().anyMatch(ScopeLabels::isNamedAfterRun)) {
+      columns.add(
+          new Column<>(
+              "RUN", agent -> scope(agent.scope().isJob() ? Scope.NONE : agent.worksIn())));
     }
     columns.add(new Column<>("STATUS", RegistryReport::status));
     columns.add(new Column<>("LAST SEEN", this::lastSeen));
@@ -212,7 +293,11 @@ public record RegistryReport(
     if (any(AgentInfo::waitingAt)) {
       columns.add(
           new Column<>(
-              "WAITING AT", agent -> name(Tone.PLAIN, agent.info().waitingAt().orElse("-"))));
+              "WAITING AT",
+              agent ->
+                  name(
+                      Tone.PLAIN,
+                      agent.info().waitingAt().map(agent.worksIn()::shortName).orElse("-"))));
     }
     if (any(AgentInfo::needs)) {
       columns.add(new Column<>("NEEDS", agent -> text(agent.info().needs())));
@@ -242,8 +327,15 @@ public record RegistryReport(
     return stale(agent).orElse(false) ? Table.cell(Tone.BAD, ago + " (stale)") : Table.cell(ago);
   }
 
-  private static Table.Cell liveness(AgentEntry agent, TextStyle style) {
+  private Table.Cell scope(Scope scope) {
+    return Table.shortened(Tone.PLAIN, labels.scopes().name(scope));
+  }
+
+  private Table.Cell liveness(AgentEntry agent, TextStyle style) {
     Liveness liveness = agent.info().liveness();
+    if (isPast(agent) && !agent.canceled()) {
+      return Table.cell(SyncPointMark.ERROR.symbol(style) + " " + liveness);
+    }
     return agent.canceled()
         ? Table.cell(Tone.MUTED, SyncPointMark.CANCELED.symbol(style) + " " + liveness)
         : LivenessMark.of(liveness).cell(style);

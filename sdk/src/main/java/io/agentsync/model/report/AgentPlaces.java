@@ -56,7 +56,26 @@ public final class AgentPlaces {
   }
 
   /** Returns the runs whose waits include an agent of the shared registry. */
-  public Set<Scope> usedIn(AgentEntry agent) {
+  Set<Scope> usedIn(AgentEntry agent) {
     return agent.scope().isJob() ? Set.of() : runs.getOrDefault(agent.info().agentId(), Set.of());
+  }
+
+  /**
+   * Returns the agents that belong to a job or run, or else all of them. An agent that is only
+   * named after its run is placed there too.
+   */
+  public List<AgentEntry> select(List<AgentEntry> agents, Scope covered) {
+    List<AgentEntry> selected = new ArrayList<>();
+    for (AgentEntry agent : agents) {
+      if (covered.run().isEmpty() || belongsTo(agent, covered)) {
+        ScopedName place = of(agent);
+        boolean named = !place.scope().shortName(place.id()).equals(place.id());
+        selected.add(
+            named
+                ? new AgentEntry(agent.info(), agent.scope(), agent.canceled(), place.scope())
+                : agent);
+      }
+    }
+    return selected;
   }
 }

@@ -1,0 +1,57 @@
+package io.agentsync.cli.render;
+
+import io.agentsync.cli.text.TextStyle;
+import io.agentsync.model.report.AgentEntry;
+import io.agentsync.model.report.Explanation;
+import io.agentsync.model.report.ScopedName;
+import io.agentsync.model.report.WaitStatus;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** Names agents and waits briefly, on screens that show several jobs and runs. */
+public record ScopeLabels(ShortScopes scopes) {
+
+  public static final ScopeLabels WHOLE = new ScopeLabels(ShortScopes.NONE);
+
+  /** Covers jobs that have agents but no wait yet. Runs stay whole unless the width is limited. */
+  public static ScopeLabels of(List<WaitStatus> waits, List<AgentEntry> agents, TextStyle style) {
+    return style.width().isEmpty()
+        ? WHOLE
+        : new ScopeLabels(
+            new ShortScopes(
+                Stream.concat(
+                        waits.stream().map(WaitStatus::scope),
+                        agents.stream().map(AgentEntry::worksIn))
+                    .toList()));
+  }
+
+  /** Returns text such as {@code draft (job 7d1c0b52)}. */
+  public String label(ScopedName name) {
+    return scopes.label(new ScopedName(name.scope().shortName(name.id()), name.scope()));
+  }
+
+  /** Names the run of an agent only in place of the run in its name. */
+  public String label(AgentEntry agent) {
+    return label(
+        isNamedAfterRun(agent)
+            ? new ScopedName(agent.info().agentId(), agent.worksIn())
+            : agent.name());
+  }
+
+  static boolean isNamedAfterRun(AgentEntry agent) {
+    return !agent.scope().isJob()
+        && !agent.worksIn().shortName(agent.info().agentId()).equals(agent.info().agentId());
+  }
+
+  /** Shortens the names of a wait's agents in a text about it. */
+  public static String inText(String text, WaitStatus wait) {
+    return ShortScopes.inText(
+        ShortScopes.inText(text, wait.scope(), wait.status().required()),
+        wait.scope(),
+        wait.waiting());
+  }
+
+  public static String evidence(Explanation found) {
+    return CauseLines.withShortNames(found.cause().evidence(), found);
+  }
+}
