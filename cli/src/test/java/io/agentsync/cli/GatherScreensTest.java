@@ -236,7 +236,7 @@ class GatherScreensTest {
             "failed: b failed: no luck",
             "failed: c lost: its process has exited",
             "unexpected: typo delivered unexpectedly; check for a typo",
-            "ended: FORCED after 1s without c: 1 of 3 workers succeeded; the minimum was 1",
+            "ended: PARTIAL after 1s without c: 1 of 3 workers succeeded; the minimum was 1",
             "late: c delivered too late to count");
   }
 

@@ -93,7 +93,7 @@ class ManyJobsTest {
         .containsSequence(
             "· 20 older TIMED_OUT  findings (20 runs)",
             "✓ 30 COMPLETED  findings (30 runs)",
-            "To see them all, use list with --state error or --state completed.");
+            "To see them all, use list with --state error,completed.");
   }
 
   @Test

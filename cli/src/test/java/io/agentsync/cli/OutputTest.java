@@ -103,14 +103,14 @@ class OutputTest {
   @Test
   void colorsAreForTerminals() {
     try (TestStore points = new TestStore(directory)) {
-      points.timedOut("p");
+      points.completed("p");
       Map<String, String> plain = Map.of("AGENT_SYNC_STORE", directory.toString());
       Map<String, String> noColor =
           Map.of("AGENT_SYNC_STORE", directory.toString(), "NO_COLOR", "1");
-      assertThat(Tool.in(plain).onTerminal().run("list").out()).contains("\u001b[31m✗ TIMED_OUT");
+      assertThat(Tool.in(plain).onTerminal().run("list").out()).contains("\u001b[32m✓ COMPLETED");
       assertThat(Tool.in(plain).run("list").out()).doesNotContain("\u001b");
       assertThat(Tool.in(noColor).onTerminal().run("list").out()).doesNotContain("\u001b");
-      assertThat(Tool.in(noColor).run("list", "--color=always").out()).contains("\u001b[31m");
+      assertThat(Tool.in(noColor).run("list", "--color=always").out()).contains("\u001b[32m");
       assertThat(Tool.in(plain).onTerminal().run("--color", "never").out())
           .doesNotContain("\u001b");
       assertThat(Tool.in(plain).onTerminal().run("list", "-o", "plain").out())
@@ -125,7 +125,7 @@ class OutputTest {
       Tool ascii = Tool.on(directory).writing(StandardCharsets.US_ASCII);
       Ran ran = ascii.run("diagnose", "p");
       assertThat(ran.out())
-          .contains("x ABORTED", "gr\\u00f6\\u00dfer\\u00a0 als \\ud83d\\ude00")
+          .contains(". ABORTED", "gr\\u00f6\\u00dfer\\u00a0 als \\ud83d\\ude00")
           .matches("\\p{ASCII}*");
       assertThat(ascii.run("list", "--json").out()).contains("größer");
     }

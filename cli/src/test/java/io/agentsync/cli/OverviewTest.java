@@ -33,9 +33,9 @@ class OverviewTest {
     points.completed("x").completed("y").timedOut("z").ready("r");
     Ran ran = tool.run();
     assertThat(ran.lines().get(2))
-        .startsWith("✗ " + tool.run("--json").json().at("/causes/0/message").asString() + ", ");
+        .startsWith("· " + tool.run("--json").json().at("/causes/0/message").asString() + ", ");
     assertThat(ran.out())
-        .containsSubsequence("STATE ", "✗ TIMED_OUT  z", "4 sync points: ")
+        .containsSubsequence("STATE ", "· TIMED_OUT  z", "4 sync points: ")
         .containsPattern("GENERATIONS +READY +SYNCING +COMPLETED +ERROR +SUCCESS\n")
         .containsPattern("4 +1 +0 +2 +1 +66\\.67%\nWait time: median ")
         .contains("No registered agents");

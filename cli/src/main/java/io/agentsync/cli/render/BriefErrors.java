@@ -11,8 +11,7 @@ final class BriefErrors {
   private static final Pattern PACKAGE =
       Pattern.compile("\\b(?:[a-z]\\w*\\.){1,12}(?=(?:[A-Z][\\w$]*)?(?:Exception|Error)\\b)");
 
-  private static final Pattern CLASS =
-      Pattern.compile("^(?:threw )?[\\w$]*(?:Exception|Error): (?=\\S)");
+  private static final Pattern CLASS = Pattern.compile("^[\\w$]*(?:Exception|Error): (?=\\S)");
 
   private BriefErrors() {}
 
@@ -21,7 +20,7 @@ final class BriefErrors {
     String text = withoutPackages(ShortScopes.inText(why.message(), scope, why.agents()));
     if (TextWidth.of(text) > columns && !why.error().isEmpty() && !why.agents().isEmpty()) {
       String agents = Phrases.first(why.agents().stream().map(scope::shortName).toList(), 1) + ": ";
-      String error = withoutPackages(why.error());
+      String error = withoutPackages(why.error()).replaceFirst("^threw ", "");
       text =
           agents
               + (TextWidth.of(agents + error) > columns

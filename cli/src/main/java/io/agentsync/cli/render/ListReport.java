@@ -18,6 +18,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -128,30 +129,44 @@ public record ListReport(
 
   /** Returns rows for all open sync points and the latest failures, and sums up the others. */
   private List<String> summary(List<WaitStatus> sorted, TextStyle style) {
-    StateCounts counts = new StateCounts(sorted);
-    long open = sorted.stream().filter(point -> point.status().open()).count();
-    int shown = (int) (open + Math.min(counts.of(SyncState.ERROR), BusyStore.EXAMPLES));
+    Set<ScopedName> failed = new HashSet<>();
+    causes.stream()
+        .filter(Explanation::isFailure)
+        .forEach(it -> failed.add(new ScopedName(it.cause().syncId(), it.scope())));
+    List<WaitStatus> shown = new ArrayList<>();
+    List<WaitStatus> others = new ArrayList<>();
+    int failures = 0;
+    for (WaitStatus point : sorted) {
+      // A gather stays open after its lead has failed or left, but it is over all the same.
+      boolean over =
+          point.calledOff() || (point.countsAs(SyncState.READY) && failed.contains(point.name()));
+      boolean hasRow =
+          point.status().open()
+              ? !over
+              : point.countsAs(SyncState.ERROR) && failures++ < BusyStore.EXAMPLES;
+      (hasRow ? shown : others).add(point);
+    }
     List<String> lines = new ArrayList<>();
-    if (shown > 0) {
-      lines.addAll(table(sorted.subList(0, shown), DISPENSABLE_IN_SUMMARY, style));
+    if (!shown.isEmpty()) {
+      lines.addAll(table(shown, DISPENSABLE_IN_SUMMARY, style));
     }
     Set<String> options = new LinkedHashSet<>();
     for (SyncPointMark mark :
         List.of(
             SyncPointMark.ERROR,
+            SyncPointMark.READY,
             SyncPointMark.CANCELED,
             SyncPointMark.ABANDONED,
             SyncPointMark.COMPLETED)) {
       List<WaitStatus> rest =
-          sorted.stream()
-              .skip(shown)
+          others.stream()
               .filter(
                   point ->
                       (point.partial() ? SyncPointMark.COMPLETED : SyncPointMark.of(point, now))
                           == mark)
               .toList();
       if (!rest.isEmpty()) {
-        SyncState state = rest.get(0).status().state();
+
         String number =
             new StateCounts(rest)
                     .words(
@@ -164,10 +179,10 @@ public record ListReport(
             style.wrap(
                 style.paint(mark.toneInList(), mark.symbol(style) + " " + number)
                     + style.plain(TextWidth.fitting(idsAcrossRuns(rest), Math.max(room, 12)))));
-        options.add("--state " + state.name().toLowerCase(Locale.ROOT));
+        rest.forEach(it -> options.add(it.status().state().name().toLowerCase(Locale.ROOT)));
       }
     }
-    String hint = "To see them all, use list with " + String.join(" or ", options) + ".";
+    String hint = "To see them all, use list with --state " + String.join(",", options) + ".";
     lines.addAll(style.wrap(style.paint(Tone.MUTED, hint)));
     return lines;
   }

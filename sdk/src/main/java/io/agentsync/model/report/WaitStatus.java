@@ -3,7 +3,6 @@ package io.agentsync.model.report;
 import io.agentsync.model.GatherStatus;
 import io.agentsync.model.SyncState;
 import io.agentsync.model.SyncStatus;
-import io.agentsync.model.text.Outcomes;
 import io.agentsync.model.text.Scope;
 import io.agentsync.model.text.WaitKind;
 import java.util.List;
