@@ -1,0 +1,143 @@
+package io.agentsync.cli;
+
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.agentsync.Agent;
+import io.agentsync.AgentSynchronizer;
+import io.agentsync.model.Durability;
+import io.agentsync.model.GatherFailedException;
+import io.agentsync.model.ManualTime;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.Future;
+
+/** A service with an injected clock, whose requests end as the test says. */
+final class ResearchService implements AutoCloseable {
+  final ManualTime time = new ManualTime();
+  final AgentSynchronizer sync;
+  private final Tool tool;
+  private int requests;
+
+  /** What each request gets. */
+  enum Unit {
+    JOB,
+    RUN
+  }
+
+  ResearchService(String store, Path state) {
+    time.setWall(Instant.now().truncatedTo(ChronoUnit.MILLIS));
+    sync =
+        AgentSynchronizer.builder()
+            .environment(Map.of())
+            .store(store)
+            .durability(Durability.PROCESS)
+            .time(time)
+            .build();
+    tool = Tool.in(Map.of("AGENT_SYNC_STORE", store, "XDG_STATE_HOME", state.toString())).by(time);
+  }
+
+  Tool.Ran run(String line) {
+    return tool.run(line.split(" "));
+  }
+
+  void after(Duration pause) {
+    time.advance(pause);
+  }
+
+  /** Starts a request. They are named task1, task2 and so on. */
+  Request next(Unit unit) {
+    return request(unit, "task" + ++requests);
+  }
+
+  Request request(Unit unit, String id) {
+    time.advance(Duration.ofSeconds(1));
+    return unit == Unit.JOB
+        ? new Request(sync.job(id).synchronizer(), "wind", "lead")
+        : new Request(sync.inRun(id), "wind-" + id, "lead-" + id);
+  }
+
+  @Override
+  public void close() {
+    sync.close();
+  }
+
+  record Request(AgentSynchronizer view, String worker, String lead) {
+    void succeeds() throws Exception {
+      try (view) {
+        deliver();
+        gather();
+      }
+    }
+
+    void fails(String error) {
+      try (view) {
+        assertThatThrownBy(
+                () ->
+                    view.agent(worker)
+                        .deliver(
+                            "findings",
+                            me -> {
+                              throw new IOException(error + " (request " + UUID.randomUUID() + ")");
+                            }))
+            .isInstanceOf(IOException.class);
+        assertThatThrownBy(this::gather).isInstanceOf(GatherFailedException.class);
+      }
+    }
+
+    void losesItsLead() throws Exception {
+      try (view) {
+        deliver();
+        assertThatThrownBy(
+                () ->
+                    view.agent(lead)
+                        .run(
+                            me -> {
+                              throw new IllegalStateException("planning failed");
+                            }))
+            .hasMessage("planning failed");
+      }
+    }
+
+    void isNeverLed() throws Exception {
+      try (view) {
+        deliver();
+      }
+    }
+
+    void isCanceled() throws Exception {
+      try (view) {
+        deliver();
+        view.admin().job().cancelOwn(Optional.of("the user left"));
+      }
+    }
+
+    void isAbandoned() throws Exception {
+      try (view;
+          Agent agent = view.agent(lead).join()) {
+        deliver();
+        Future<?> wait = agent.gather("findings", String.class).from(worker, "other").awaitAsync();
+        SituationMaker.until("the lead is waiting", this::isLed);
+        wait.cancel(true);
+        SituationMaker.until("the lead has left", () -> !isLed());
+      }
+    }
+
+    private boolean isLed() {
+      return !view.gathers().status("findings").orElseThrow().leads().isEmpty();
+    }
+
+    private void deliver() throws Exception {
+      view.agent(worker).deliver("findings", me -> "text");
+    }
+
+    private void gather() throws Exception {
+      view.agent(lead).run(me -> me.gather("findings", String.class).from(worker).await());
+    }
+  }
+}
