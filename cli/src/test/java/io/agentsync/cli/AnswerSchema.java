@@ -25,7 +25,16 @@ record AnswerSchema(String name) {
 
   /** The fields that only gathers and jobs have. */
   private static final Set<String> OPTIONAL =
-      Set.of("errorDetails", "gather", "job", "jobs", "attempt", "canceled", "abandoned");
+      Set.of(
+          "errorDetails",
+          "gather",
+          "job",
+          "jobs",
+          "attempt",
+          "canceled",
+          "abandoned",
+          "partial",
+          "failingWorkers");
 
   private static final SchemaRegistry REGISTRY =
       SchemaRegistry.withDefaultDialect(

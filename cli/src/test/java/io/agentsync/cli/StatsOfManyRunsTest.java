@@ -61,6 +61,7 @@ class StatsOfManyRunsTest {
   void jsonKeepsRegisteredNamesAndTheSuccessRate() {
     windFails("run", "one", "expired");
     var json = run("stats --json").json();
+    new AnswerSchema("stats").assertDescribes(json);
     assertThat(json.at("/failingWorkers/0/agent").asString()).isEqualTo("wind-one");
     assertThat(json.at("/syncPoints/successRate").asInt()).isOne();
     assertThat(json.at("/syncPoints/partial").asInt()).isOne();
@@ -160,5 +161,14 @@ class StatsOfManyRunsTest {
       timeOut(sync, "p", "");
     }
     assertThat(run("explain -o html").out()).contains("<small>1 of 511 failed");
+  }
+
+  @Test
+  void theMonitorSaysPartialOnlyToPeople() {
+    windFails("run", "one", "expired");
+    assertThat(run("monitor --count 1").out()).contains("PARTIAL");
+    assertThat(run("monitor --count 1 -o plain").out())
+        .contains("\tFORCED")
+        .doesNotContain("PARTIAL");
   }
 }

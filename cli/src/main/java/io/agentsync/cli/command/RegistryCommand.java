@@ -69,8 +69,12 @@ final class RegistryCommand extends Subcommand<ExitCode> {
     try (AgentSynchronizer synchronizer = call.openToWatch()) {
       Roster survey = synchronizer.admin().reports().agents();
       boolean inRun = call.scope().run().isPresent() && !call.scope().isJob();
+      // Reading all waits is slow, and says nothing new about a running agent of a job.
+      boolean needsWaits =
+          survey.agents().stream()
+              .anyMatch(it -> !it.scope().isJob() || PastAgents.hasEnded(it.info()));
       List<WaitStatus> waits =
-          !survey.agents().isEmpty() && (inRun || call.forPeople())
+          needsWaits && (inRun || call.forPeople())
               ? synchronizer.admin().reports().survey().points()
               : List.of();
       List<AgentEntry> own = AgentPlaces.in(waits).select(survey.agents(), call.scope());

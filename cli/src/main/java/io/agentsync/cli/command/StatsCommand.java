@@ -200,7 +200,9 @@ final class StatsCommand extends Subcommand<Object> {
         call.now(),
         history,
         agents,
-        call.forPeople() ? roles(synchronizer, generations) : AgentRoles.NONE,
+        call.forPeople()
+            ? new AgentRoles(synchronizer.admin().roles(AgentRoles.namedIn(history)))
+            : AgentRoles.NONE,
         call.format() == Format.PROMETHEUS
             ? new ProgressReader(synchronizer.admin(), call.now()).ofAgents(agents.agents())
             : ProgressMark.NONE,

@@ -6,6 +6,7 @@ import io.agentsync.cli.render.ScopeLabels;
 import io.agentsync.cli.render.StateCounts;
 import io.agentsync.cli.render.SyncPointMark;
 import io.agentsync.cli.render.SyncPointOrder;
+import io.agentsync.cli.render.WaitingFor;
 import io.agentsync.cli.text.TextStyle;
 import io.agentsync.cli.text.TextWidth;
 import io.agentsync.cli.text.TextWrapper;
@@ -92,7 +93,8 @@ record HeaderView(
         row.put(Tone.BAD, overdue() + " overdue").put(Tone.PLAIN, " of ");
       }
       int room = row.room() - (modes.isEmpty() ? 0 : TextWidth.of(modes) + ScreenRow.GAP);
-      row.cell(Tone.PLAIN, counts(), Math.min(room, TextWidth.of(counts())));
+      String counts = counts();
+      row.cell(Tone.PLAIN, counts, Math.min(room, TextWidth.of(counts)));
     }
     return row.right(controls.paused() ? Tone.WAITING : Tone.MUTED, modes).text();
   }
@@ -188,7 +190,10 @@ record HeaderView(
       // An unreadable journal may belong to a sync point.
       return state.troubled() ? "no readable sync points" : "no sync points yet";
     }
-    return new StateCounts(points).sentence();
+    // Runs leave old failures behind, which must not push the open waits out of this line.
+    return points.stream().anyMatch(it -> it.scope().run().isPresent() || it.partial())
+        ? new StateCounts(points).sentence(new WaitingFor(points, state.causes()), now)
+        : new StateCounts(points).sentence();
   }
 
   private long overdue() {

@@ -8,6 +8,7 @@ import io.agentsync.cli.text.TextStyle;
 import io.agentsync.cli.text.Tone;
 import io.agentsync.model.GatherStatus;
 import io.agentsync.model.Problem;
+import io.agentsync.model.SyncOutcome;
 import io.agentsync.model.SyncStatus;
 import io.agentsync.model.report.AgentEntry;
 import io.agentsync.model.report.ScopedName;
@@ -147,7 +148,7 @@ public record StoreChange(
             point().map(SyncStatus::syncId),
             point().map(SyncStatus::generation),
             agents,
-            words,
+            wordsForPrograms(),
             point().flatMap(SyncStatus::run)));
   }
 
@@ -161,8 +162,16 @@ public record StoreChange(
         .all(ModelFields.job(scope))
         .put("generation", point().map(SyncStatus::generation))
         .names("agents", agents)
-        .put("message", words)
+        .put("message", wordsForPrograms())
         .put("syncPoint", about.map(ModelFields::json))
         .put("problem", problem.map(ModelFields::json));
+  }
+
+  /** These two kinds start with the outcome, which programs know as {@code FORCED}. */
+  private String wordsForPrograms() {
+    return (kind == Kind.FOUND || kind == Kind.ENDED)
+            && about.filter(WaitStatus::partial).isPresent()
+        ? SyncOutcome.FORCED + words.substring(SyncPointMark.PARTIAL.name().length())
+        : words;
   }
 }

@@ -180,7 +180,7 @@ class MonitorViewTest {
                 .shown())
         .extracting(ScopedName::id)
         .containsExactly(
-            "nightly-merge", "deploy", "build", "review", "embed/batch-7", "phase1", "phase0");
+            "nightly-merge", "build", "review", "embed/batch-7", "phase1", "deploy", "phase0");
   }
 
   @ParameterizedTest

@@ -40,7 +40,7 @@ public final class PastAgents {
   }
 
   /** Returns whether an agent has died, or has reported its failure or its end. */
-  private static boolean hasEnded(AgentInfo agent) {
+  public static boolean hasEnded(AgentInfo agent) {
     return agent.waitingAt().isEmpty()
         && (agent.liveness() == Liveness.DEAD
             || agent.status() == AgentStatus.ERROR
