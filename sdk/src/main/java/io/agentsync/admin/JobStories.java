@@ -1,24 +1,36 @@
 package io.agentsync.admin;
 
+import io.agentsync.internal.inspect.JobStoryReader;
 import io.agentsync.internal.inspect.RunNames;
 import io.agentsync.internal.inspect.StoreInspector;
 import io.agentsync.internal.view.StoreView;
 import io.agentsync.model.NearNames;
 import io.agentsync.model.TimeSource;
+import io.agentsync.model.report.JobStory;
 import io.agentsync.model.text.Scope;
 import java.util.List;
 
 /** Finds a job or a run by its name, and reads what happened in it. This class is thread-safe. */
 public final class JobStories {
+  private final StoreView store;
+  private final TimeSource time;
   private final RunNames names;
 
   JobStories(StoreView store, TimeSource time, StoreInspector inspector) {
+    this.store = store;
+    this.time = time;
     this.names = new RunNames(store);
   }
 
   /** Returns whether the store or its history has a job or run of exactly this name. */
   public boolean exists(Scope scope) {
-    return names.exists(scope);
+    return names.exists(scope)
+        || (!scope.isJob() && new JobStoryReader(store, time, scope).hasAgents());
+  }
+
+  /** Reads the story of a job or run that {@link #exists}. */
+  public JobStory read(Scope scope) {
+    return new JobStoryReader(store, time, scope).read();
   }
 
   public boolean hasArchivedWaits(Scope scope) {

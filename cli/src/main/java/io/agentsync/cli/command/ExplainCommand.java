@@ -2,6 +2,7 @@ package io.agentsync.cli.command;
 
 import io.agentsync.AgentSynchronizer;
 import io.agentsync.cli.html.TimelinePage;
+import io.agentsync.cli.html.WaterfallPage;
 import io.agentsync.cli.invocation.CommandException;
 import io.agentsync.cli.invocation.ExitCode;
 import io.agentsync.cli.invocation.Format;
@@ -9,11 +10,14 @@ import io.agentsync.cli.invocation.GenerationId;
 import io.agentsync.cli.invocation.Invocation;
 import io.agentsync.cli.invocation.Subcommand;
 import io.agentsync.cli.live.ProgressReader;
+import io.agentsync.cli.render.JobStoryReport;
 import io.agentsync.cli.render.ProgressMark;
 import io.agentsync.cli.render.StoryReport;
 import io.agentsync.model.SyncStory;
 import io.agentsync.model.report.AgentEntry;
 import io.agentsync.model.report.Explanation;
+import io.agentsync.model.report.JobOutcome;
+import io.agentsync.model.report.JobStory;
 import io.agentsync.model.report.ScopedName;
 import io.agentsync.model.report.Story;
 import io.agentsync.model.report.Survey;
@@ -28,19 +32,24 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Shows the history of one sync point. */
+/** Shows the story of a job or run, or the history of one sync point. */
 @Command(
     name = "explain",
     aliases = "--explain",
-    description = "Show the history of a sync point, event by event.",
+    description = "Show what happened in a job, or at one sync point.",
     footer =
         """
-        The history remains available after `cleanup` has removed the sync point, until the
-        history itself is deleted.
+        With --job or --run and no ID, shows the job's waits, errors and results, and
+        the step that took the most time. The beginning of its name is enough, except
+        in formats for programs. With -v, nothing is left out to fit the screen, and
+        -o html draws a waterfall. With an ID, shows that sync point event by event.
 
-        Exits with 1 if the latest generation failed or a record is damaged.
+        The history remains available after `cleanup`, until the history itself is
+        deleted. Exits with 1 if the job or the latest generation failed, or if a
+        record of the sync point is damaged.
         """)
 final class ExplainCommand extends Subcommand<ExitCode> {
 
@@ -49,9 +58,17 @@ final class ExplainCommand extends Subcommand<ExitCode> {
       paramLabel = "ID",
       converter = GenerationId.Converter.class,
       description =
-          "Sync point, or ID#N for one generation. Optional with -o html, which then"
-              + " reports on all sync points.")
+          "Sync point, or ID#N for one generation. Omit it for a whole job or run or, with"
+              + " -o html, for all sync points.")
   Optional<GenerationId> id = Optional.empty();
+
+  @Option(
+      names = "--agent",
+      paramLabel = "AGENT",
+      description =
+          "Show what one agent of the job has delivered, with its errors and steps."
+              + " The beginning of its name is enough.")
+  Optional<String> agent = Optional.empty();
 
   ExplainCommand(Invocation call) {
     super(call);
@@ -59,6 +76,14 @@ final class ExplainCommand extends Subcommand<ExitCode> {
 
   @Override
   public ExitCode call() {
+    boolean wholeJob = id.isEmpty() && call.scope().run().isPresent();
+    if (agent.isPresent() && (!wholeJob || call.format() == Format.HTML)) {
+      throw CommandException.usage(
+          "--agent needs --job or --run, and works with neither an ID nor -o html");
+    }
+    if (wholeJob) {
+      return job();
+    }
     if (call.format() == Format.HTML) {
       return page();
     }
@@ -66,9 +91,8 @@ final class ExplainCommand extends Subcommand<ExitCode> {
         id.orElseThrow(
             () ->
                 CommandException.usage(
-                    "explain needs the ID of a sync point; use -o html for a report on all sync points"));
-    try (AgentSynchronizer synchronizer = call.open()) {
-      call.requireJob(synchronizer);
+                    "explain needs the ID of a sync point, --job or --run; use -o html for a report on all sync points"));
+    try (AgentSynchronizer synchronizer = call.openToWatch()) {
       String syncId = call.fullId(synchronizer, wanted.syncId());
       Story all =
           call.ask(synchronizer, syncId, () -> synchronizer.admin().reports().story(syncId));
@@ -86,14 +110,38 @@ final class ExplainCommand extends Subcommand<ExitCode> {
     }
   }
 
+  private ExitCode job() {
+    try (AgentSynchronizer synchronizer = call.openForReport()) {
+      if (call.format() == Format.HTML && !synchronizer.admin().stories().exists(call.scope())) {
+        // A script whose run has not begun gets an empty page.
+        return page();
+      }
+      call.requireKnown(synchronizer);
+      JobStory story = synchronizer.admin().stories().read(call.scope());
+      if (call.format() == Format.HTML) {
+        call.write(new WaterfallPage(story).text(resource("waterfall.css")));
+        return call.printProblems(story.problems());
+      }
+      call.print(
+          new JobStoryReport(
+              synchronizer.location(),
+              story,
+              agent.map(it -> new TypedAgent(story, it).find(call.forPeople())),
+              call.verbose()));
+      ExitCode code = call.printProblems(story.problems());
+      return code == ExitCode.DONE && story.outcome() == JobOutcome.FAILED
+          ? ExitCode.FINDINGS
+          : code;
+    }
+  }
+
   private ExitCode page() {
     if (id.filter(GenerationId::named).isPresent()) {
       throw CommandException.usage(
           "-o html always shows every generation; use %s instead of %s"
               .formatted(id.orElseThrow().syncId(), id.orElseThrow()));
     }
-    try (AgentSynchronizer synchronizer = call.open()) {
-      call.requireJob(synchronizer);
+    try (AgentSynchronizer synchronizer = call.openToWatch()) {
       Optional<String> syncId = id.map(GenerationId::syncId);
       syncId.ifPresent(one -> call.ask(synchronizer, one, () -> synchronizer.admin().story(one)));
       WaitHistory timeline = synchronizer.admin().reports().timeline(syncId);
@@ -113,7 +161,7 @@ final class ExplainCommand extends Subcommand<ExitCode> {
       ProgressMark progress = new ProgressReader(synchronizer.admin(), call.now()).ofAgents(agents);
       call.write(
           new TimelinePage(
-                  template(),
+                  resource("timeline.html"),
                   syncId.orElse(synchronizer.location()),
                   call.now(),
                   timeline,
@@ -150,8 +198,8 @@ final class ExplainCommand extends Subcommand<ExitCode> {
         .toList();
   }
 
-  private static String template() {
-    try (InputStream file = ExplainCommand.class.getResourceAsStream("timeline.html")) {
+  private static String resource(String name) {
+    try (InputStream file = ExplainCommand.class.getResourceAsStream(name)) {
       return new String(
           Optional.ofNullable(file).orElseThrow().readAllBytes(), StandardCharsets.UTF_8);
     } catch (IOException e) {

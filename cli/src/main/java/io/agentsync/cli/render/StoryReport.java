@@ -14,6 +14,7 @@ import io.agentsync.model.StoryLine;
 import io.agentsync.model.SyncOutcome;
 import io.agentsync.model.SyncStory;
 import io.agentsync.model.report.WaitStatus.Standing;
+import io.agentsync.model.text.Outcomes;
 import io.agentsync.model.text.Phrases;
 import io.agentsync.model.text.Scope;
 import java.time.Duration;
@@ -55,7 +56,7 @@ public record StoryReport(
           Table.cell(line.offset().map(StoryReport::offset).orElse("-")),
           Table.cell(tone(line), line.what()),
           Table.cell(Tone.STRONG, line.who().orElse("-")),
-          Table.cell(line.counts() ? Tone.PLAIN : Tone.MUTED, line.meaning()));
+          Table.cell(line.counts() ? Tone.PLAIN : Tone.MUTED, meaning(line)));
     }
     lines.addAll(table.wrapped(style));
     lines.add("");
@@ -145,12 +146,36 @@ public record StoryReport(
                 .orElse("latest generation"),
             standing.calledOff()
                 ? "was " + standing.name().toLowerCase(Locale.ROOT)
-                : story.outcome().map(outcome -> "ended with " + outcome).orElse("is still open"),
+                : story
+                    .outcome()
+                    .map(
+                        outcome ->
+                            "ended with "
+                                + gather
+                                    .map(it -> Outcomes.word(outcome, it))
+                                    .orElse(outcome.name()))
+                    .orElse("is still open"),
             gather.map(it -> "; " + new GatherPhrases(it).summary()).orElse(""),
             ignored == 0 ? "" : "; %s ignored".formatted(Phrases.count(ignored, "record")),
             story.damaged().isEmpty()
                 ? ""
                 : "; %s damaged".formatted(Phrases.count(story.damaged().size(), "record")));
+  }
+
+  /** The line of an outcome begins with the name that programs get. */
+  private String meaning(StoryLine line) {
+    boolean partial =
+        line.what().equals("outcome")
+            && gather
+                .filter(
+                    it ->
+                        it.point().generation() == line.generation()
+                            ? Outcomes.isPartial(it)
+                            : line.who().isEmpty())
+                .isPresent();
+    return partial
+        ? line.meaning().replaceFirst("^" + SyncOutcome.FORCED, Outcomes.PARTIAL)
+        : line.meaning();
   }
 
   private Tone tone(StoryLine line) {

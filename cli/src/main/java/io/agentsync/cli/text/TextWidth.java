@@ -58,7 +58,7 @@ public final class TextWidth {
   }
 
   /** Returns a text without its middle if it does not fit. */
-  static String withoutMiddle(String text, int columns) {
+  public static String withoutMiddle(String text, int columns) {
     if (of(text) <= columns) {
       return text;
     }

@@ -1,0 +1,68 @@
+package io.agentsync.cli.command;
+
+import io.agentsync.cli.invocation.CommandException;
+import io.agentsync.cli.invocation.ExitCode;
+import io.agentsync.cli.text.TextWidth;
+import io.agentsync.model.NearNames;
+import io.agentsync.model.report.JobStory;
+import io.agentsync.model.report.JobStory.Member;
+import io.agentsync.model.text.Phrases;
+import java.util.List;
+import java.util.function.Predicate;
+
+/** Finds the agent of a job that the user has named. */
+record TypedAgent(JobStory story, String typed) {
+  private static final int MOST_CANDIDATES = 5;
+
+  /** Returns the agent. Only people may shorten its name. */
+  Member find(boolean forPeople) {
+    List<Member> found = matching();
+    if (found.size() == 1 && (forPeople || found.get(0).name().equals(typed))) {
+      return found.get(0);
+    }
+    String job = story.scope().noun() + " " + story.scope().run().orElseThrow();
+    if (found.isEmpty()) {
+      List<String> all =
+          story.agents().stream().map(it -> story.scope().shortName(it.name())).toList();
+      List<String> near = NearNames.of(typed, all);
+      throw unknown(
+          "no agent named \"%s\" in %s%s"
+              .formatted(
+                  typed,
+                  job,
+                  near.isEmpty() && !all.isEmpty()
+                      ? "; its agents are " + Phrases.some(all)
+                      : NearNames.question(near)));
+    }
+    String names =
+        Phrases.first(found.stream().map(Member::name).sorted().toList(), MOST_CANDIDATES);
+    throw unknown(
+        forPeople
+            ? "\"%s\" matches %d agents of %s: %s. Type more of the name."
+                .formatted(typed, found.size(), job, names)
+            : "no agent named \"%s\" in %s; this format needs the full name: %s"
+                .formatted(typed, job, names));
+  }
+
+  /** Whole words come first, so that {@code page-1} is not confused with {@code page-10}. */
+  private List<Member> matching() {
+    List<Predicate<String>> closestFirst =
+        List.of(
+            typed::equals,
+            it -> story.scope().shortName(it).equals(typed),
+            it -> it.startsWith(typed + "-"),
+            it -> it.startsWith(typed),
+            it ->
+                typed.contains(TextWidth.GAP)
+                    && TextWidth.shortens(typed, story.scope().shortName(it)));
+    return closestFirst.stream()
+        .map(rule -> story.agents().stream().filter(it -> rule.test(it.name())).toList())
+        .filter(it -> !it.isEmpty())
+        .findFirst()
+        .orElse(List.of());
+  }
+
+  private static CommandException unknown(String message) {
+    return new CommandException(ExitCode.UNKNOWN, message);
+  }
+}

@@ -1,0 +1,142 @@
+package io.agentsync.cli.html;
+
+import io.agentsync.cli.render.StoryWords;
+import io.agentsync.cli.text.TimeText;
+import io.agentsync.model.report.JobStory;
+import io.agentsync.model.report.JobStory.Fault;
+import io.agentsync.model.report.JobStory.Member;
+import io.agentsync.model.report.JobStory.Span;
+import io.agentsync.model.report.JobStory.Wait;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+
+/** The chart of a job: a row for each sync point and each agent, on one linear time axis. */
+final class WaterfallChart {
+  /** With more agents than this, the ordinary ones get thin rows. */
+  private static final int MANY = 30;
+
+  private static final int MOST_TICKS = 8;
+  private static final long[] TICK_MILLIS = {
+    1, 2, 5, 10, 20, 50, 100, 200, 500, 1_000, 2_000, 5_000, 10_000, 30_000, 60_000, 120_000,
+    300_000, 600_000, 1_800_000, 3_600_000
+  };
+
+  /** A narrower bar, in percent, has no room for a label. */
+  private static final double LABELED = 5;
+
+  private final JobStory story;
+  private final StoryWords words;
+  private final long millis;
+  private final Map<String, List<Span>> path;
+  private final Map<String, List<Fault>> faults;
+
+  WaterfallChart(JobStory story, Map<String, List<Fault>> faults) {
+    this.story = story;
+    this.words = new StoryWords(story);
+    this.faults = faults;
+    this.millis = Math.max(1, story.took().toMillis());
+    this.path = story.path().stream().collect(Collectors.groupingBy(Span::agent));
+  }
+
+  Html html() {
+    long step = tickMillis();
+    List<Duration> ticks =
+        LongStream.iterate(0, it -> it < millis * 0.96, it -> it + step)
+            .mapToObj(Duration::ofMillis)
+            .toList();
+    Map<String, List<Wait>> waits =
+        story.waits().stream()
+            .collect(Collectors.groupingBy(Wait::id, LinkedHashMap::new, Collectors.toList()));
+    Html toggle =
+        story.agents().size() > MANY
+            ? Html.of(
+                "<input type='checkbox' id='all'><label for='all'>Show the names of all agents</label>")
+            : Html.NONE;
+    return Html.of(
+        "%s<div class='chart' style='--tick:%.3f%%'><div class='row axis'><b></b><div>%s</div></div>%s<hr>%s</div>",
+        toggle,
+        percent(Duration.ofMillis(step)),
+        Html.each(
+            ticks,
+            it -> Html.of("<time style='left:%.3f%%'>%s</time>", percent(it), TimeText.exact(it))),
+        Html.each(waits.values(), this::waitRow),
+        Html.each(story.agents(), this::agentRow));
+  }
+
+  private long tickMillis() {
+    long hour = Duration.ofHours(1).toMillis();
+    return LongStream.of(TICK_MILLIS)
+        .filter(it -> it * MOST_TICKS >= millis)
+        .findFirst()
+        .orElse((millis / MOST_TICKS / hour + 1) * hour);
+  }
+
+  private Html waitRow(List<Wait> generations) {
+    return row(
+        "point",
+        words.name(generations.get(0).id()),
+        Html.each(
+            generations,
+            it ->
+                bar(
+                    words.mark(it).tone().name(),
+                    it.from(),
+                    it.took(),
+                    "%s %s, %s"
+                        .formatted(
+                            StoryWords.count(it), words.state(it), StoryWords.time(it.took())))));
+  }
+
+  private Html agentRow(Member agent) {
+    List<Span> deciding = path.getOrDefault(agent.name(), List.of());
+    List<Fault> errors = faults.getOrDefault(agent.name(), List.of());
+    boolean notable =
+        !errors.isEmpty()
+            || Stream.concat(
+                    deciding.stream(),
+                    agent.spans().stream().filter(it -> it.kind() == Span.Kind.WAIT))
+                .anyMatch(it -> percent(it.took()) >= LABELED);
+    return row(
+        notable || story.agents().size() <= MANY ? "agent" : "agent thin",
+        words.name(agent.name()),
+        Html.of(
+            "%s%s%s",
+            Html.each(
+                agent.spans(), it -> bar(it.kind().name(), it.from(), it.took(), words.span(it))),
+            Html.each(
+                deciding,
+                it -> bar("path " + it.kind().name(), it.from(), it.took(), words.span(it))),
+            Html.each(
+                errors,
+                it ->
+                    Html.of(
+                        "<em style='left:%.3f%%' title='%s'>&times;</em>",
+                        percent(story.offset(it.at())), StoryWords.error(it)))));
+  }
+
+  private static Html row(String kind, String name, Html bars) {
+    return Html.of(
+        "<div class='row %s'><b title='%s'>%s</b><div>%s</div></div>", kind, name, name, bars);
+  }
+
+  private Html bar(String kind, Instant from, Duration took, String text) {
+    return Html.of(
+        "<span class='%s' style='left:%.3f%%;width:%.3f%%' title='%s %s'>%s</span>",
+        kind,
+        percent(story.offset(from)),
+        percent(took),
+        words.offset(from),
+        text,
+        percent(took) < LABELED ? "" : text);
+  }
+
+  private double percent(Duration time) {
+    return Math.min(100, 100.0 * time.toMillis() / millis);
+  }
+}

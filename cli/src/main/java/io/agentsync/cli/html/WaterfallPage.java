@@ -1,0 +1,127 @@
+package io.agentsync.cli.html;
+
+import io.agentsync.cli.render.StoryWords;
+import io.agentsync.cli.text.JsonText;
+import io.agentsync.cli.text.TextWidth;
+import io.agentsync.model.report.JobStory;
+import io.agentsync.model.report.JobStory.Fault;
+import io.agentsync.model.report.JobStory.Wait;
+import io.agentsync.model.report.JobStory.Work;
+import io.agentsync.model.text.Phrases;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+
+/** The story of one job as a web page that needs no other file and runs no script. */
+public final class WaterfallPage {
+  private static final int MOST_NOTES = 4;
+  private static final int MOST_RESULTS = 10;
+  private static final int LONGEST_TEXT = 500;
+
+  private final JobStory story;
+  private final StoryWords words;
+  private final Map<String, List<Fault>> faults = new LinkedHashMap<>();
+
+  public WaterfallPage(JobStory story) {
+    this.story = story;
+    this.words = new StoryWords(story);
+    story.agents().forEach(it -> faults.put(it.name(), new ArrayList<>(it.faults())));
+    for (Wait wait : story.waits()) {
+      for (Work work : wait.work()) {
+        work.fault().ifPresent(faults.computeIfAbsent(work.agent(), any -> new ArrayList<>())::add);
+      }
+    }
+  }
+
+  /** Returns the page, with the given style sheet in it. */
+  public String text(String styleSheet) {
+    return Html.of(
+            """
+        <!doctype html>
+        <html lang="en">
+        <head>
+        <meta charset="utf-8">
+        <meta name="viewport" content="width=device-width, initial-scale=1">
+        <title>%s: %s</title>
+        <style>%s</style>
+        </head>
+        <body>
+        <h1>%s <span class='%s'>%s</span></h1>
+        <p class='note'>%s</p>
+        %s
+        <p class='legend'><i class='path'></i>decided the total time <i class='WORK'></i>working
+        <i class='WAIT'></i>waiting <em>&times;</em> error</p>
+        %s
+        %s
+        </body>
+        </html>
+        """,
+            words.title(),
+            words.verdict(),
+            new Html(styleSheet),
+            words.title(),
+            story.outcome().name(),
+            words.verdict(),
+            words.began(),
+            Html.folded(notes(), MOST_NOTES, "event", it -> it),
+            new WaterfallChart(story, faults).html(),
+            results())
+        .markup();
+  }
+
+  private List<Html> notes() {
+    List<Html> notes = new ArrayList<>();
+    Consumer<String> note = it -> notes.add(Html.of("<p>%s</p>", it));
+    story.problems().forEach(it -> note.accept(it.path() + ": " + it.reason()));
+    words.cancellation().ifPresent(note);
+    words.slowest().ifPresent(note);
+    Map<String, List<Map.Entry<String, Fault>>> alike = new LinkedHashMap<>();
+    faults.forEach(
+        (agent, its) ->
+            its.forEach(
+                it ->
+                    alike
+                        .computeIfAbsent(StoryWords.likeness(it), any -> new ArrayList<>())
+                        .add(Map.entry(agent, it))));
+    alike.values().forEach(it -> notes.add(error(it)));
+    for (Wait wait : story.waits()) {
+      words.cause(wait).ifPresent(it -> note.accept(words.name(wait) + ": " + it));
+      wait.repairs().forEach(it -> note.accept(words.name(wait) + ": " + words.repair(it)));
+    }
+    return notes;
+  }
+
+  private Html error(List<Map.Entry<String, Fault>> alike) {
+    Fault first = alike.get(0).getValue();
+    List<String> lines = new ArrayList<>(first.message().lines().toList());
+    first.detail().frames().forEach(it -> lines.add("  at " + it));
+    first.detail().stderr().ifPresent(it -> lines.addAll(it.lines().toList()));
+    return Html.of(
+        "<details><summary class='FAILED'>%s: %s</summary><pre>%s</pre></details>",
+        Phrases.first(alike.stream().map(it -> words.name(it.getKey())).distinct().toList(), 2),
+        TextWidth.withoutEnd(StoryWords.error(first), LONGEST_TEXT),
+        Html.each(lines, it -> Html.of("%s", it.replace("\t", "    "))));
+  }
+
+  private Html results() {
+    List<Html> rows = new ArrayList<>();
+    for (Wait wait : story.waits()) {
+      for (Work work : wait.work()) {
+        if (work.result().isPresent() && work.state() != Work.State.KEPT) {
+          rows.add(
+              Html.of(
+                  "<p class='result'><b>%s at %s</b><code>%s</code></p>",
+                  words.name(work.agent()),
+                  words.name(wait),
+                  TextWidth.withoutEnd(JsonText.write(work.result().get()), LONGEST_TEXT)));
+        }
+      }
+    }
+    return Html.section(
+        "Results",
+        "Long results are shortened. To see a whole one, use explain with --agent.",
+        Html.folded(rows, MOST_RESULTS, "result", it -> it));
+  }
+}

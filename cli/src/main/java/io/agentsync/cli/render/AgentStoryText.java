@@ -1,0 +1,75 @@
+package io.agentsync.cli.render;
+
+import io.agentsync.cli.text.JsonText;
+import io.agentsync.cli.text.TextStyle;
+import io.agentsync.cli.text.Tone;
+import io.agentsync.model.report.JobStory;
+import io.agentsync.model.report.JobStory.Fault;
+import io.agentsync.model.report.JobStory.Member;
+import io.agentsync.model.report.JobStory.Span;
+import io.agentsync.model.report.JobStory.Stay;
+import io.agentsync.model.report.JobStory.Wait;
+import io.agentsync.model.report.JobStory.Work;
+import io.agentsync.model.text.StoredPayload;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+
+/** One agent's part in a job: its whole results, its errors and its steps. */
+record AgentStoryText(JobStory story, Member agent, TextStyle style) {
+
+  List<String> lines() {
+    StoryWords words = new StoryWords(story);
+    List<String> lines =
+        new ArrayList<>(style.wrap(style.paint(Tone.STRONG, "Agent " + agent.name())));
+    for (Wait wait : story.waits()) {
+      for (Work work : wait.work()) {
+        if (work.agent().equals(agent.name())) {
+          String after = work.started() ? " after " + StoryWords.time(work.took()) : "";
+          lines.addAll(
+              paragraph(
+                  "%s: %s%s"
+                      .formatted(words.name(wait), StoryWords.lower(work.state().name()), after)));
+          work.result()
+              .filter(any -> work.state() != Work.State.KEPT)
+              .ifPresent(it -> lines.add(whole(it)));
+          work.fault().ifPresent(it -> lines.addAll(error(it)));
+        }
+      }
+      for (Stay stay : wait.stays()) {
+        if (stay.agent().equals(agent.name()) && stay.payload().isPresent()) {
+          lines.addAll(paragraph(words.name(wait) + ": arrived with a payload"));
+          lines.add(whole(stay.payload().get()));
+        }
+      }
+    }
+    for (Fault fault : agent.faults()) {
+      lines.addAll(paragraph("Error at " + words.offset(fault.at()) + ":"));
+      lines.addAll(error(fault));
+    }
+    lines.addAll(paragraph(agent.spans().isEmpty() ? "No steps were recorded." : "Steps:"));
+    for (Span span : agent.spans()) {
+      lines.addAll(
+          style.wrap(
+              style.plain("%-7s %s".formatted(words.offset(span.from()), words.span(span))), 8));
+    }
+    return lines;
+  }
+
+  private List<String> paragraph(String heading) {
+    return style.wrap(List.of("", style.plain(heading)));
+  }
+
+  /** A result is not wrapped, so that it stays valid JSON when it is copied. */
+  private String whole(StoredPayload result) {
+    return style.plain(JsonText.write(result));
+  }
+
+  private List<String> error(Fault fault) {
+    List<String> lines = new ArrayList<>(style.wrap(style.paint(Tone.BAD, fault.message())));
+    lines.addAll(
+        ErrorDetails.lines(
+            Map.of(story.scope().shortName(agent.name()), fault.detail()), true, style));
+    return lines;
+  }
+}

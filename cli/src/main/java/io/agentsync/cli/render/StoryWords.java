@@ -1,0 +1,184 @@
+package io.agentsync.cli.render;
+
+import io.agentsync.cli.text.TimeText;
+import io.agentsync.model.Cause;
+import io.agentsync.model.Severity;
+import io.agentsync.model.SyncStatus;
+import io.agentsync.model.report.JobStory;
+import io.agentsync.model.report.JobStory.Fault;
+import io.agentsync.model.report.JobStory.Repair;
+import io.agentsync.model.report.JobStory.Span;
+import io.agentsync.model.report.JobStory.Wait;
+import io.agentsync.model.report.JobStory.Work;
+import io.agentsync.model.text.Phrases;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/** The phrases that the text and the waterfall of a job have in common. None is escaped. */
+public record StoryWords(JobStory story) {
+  private static final Pattern PACKAGE =
+      Pattern.compile("\\b(?:[a-z][a-z0-9_]*+\\.){1,12}+(?=[A-Z][\\w$]*(?:Exception|Error)\\b)");
+
+  /** Returns a time with tenths of a second below a minute, such as {@code 14.3s}. */
+  public static String time(Duration time) {
+    long tenths = time.toMillis() / 100;
+    return tenths == 0 || time.toMinutes() > 0
+        ? TimeText.length(time)
+        : tenths / 10 + "." + tenths % 10 + "s";
+  }
+
+  public String offset(Instant at) {
+    Duration offset = story.offset(at);
+    return offset.toMillis() < 100 ? "+0.0s" : "+" + time(offset);
+  }
+
+  public String title() {
+    return (story.scope().isJob() ? "Job " : "Run ") + story.scope().run().orElseThrow();
+  }
+
+  public String verdict() {
+    String outcome =
+        switch (story.outcome()) {
+          case RUNNING -> "running for ";
+          case GOOD -> "completed in ";
+          case PARTIAL, FAILED, CANCELED, ABANDONED -> story.outcome() + " after ";
+        };
+    return outcome
+        + time(story.took())
+        + story.usual().map(it -> " (usually " + time(it.took()) + ")").orElse("");
+  }
+
+  public String began() {
+    return "Began %s UTC, with %s"
+        .formatted(TimeText.date(story.from()), Phrases.count(story.agents().size(), "agent"));
+  }
+
+  public Optional<String> cancellation() {
+    return story
+        .cancellation()
+        .map(
+            it ->
+                "Canceled by %s at %s%s"
+                    .formatted(
+                        it.actor(), offset(it.at()), it.reason().map(": "::concat).orElse("")));
+  }
+
+  /** Names the longest part of the path, and says so if the rest took longer. */
+  public Optional<String> slowest() {
+    Span span = story.slowest().orElse(null);
+    if (span == null) {
+      return Optional.empty();
+    }
+    String rank =
+        span.took().multipliedBy(2).compareTo(story.took()) < 0
+            ? "Longest of %s in a row".formatted(Phrases.count(story.path().size(), "step"))
+            : "Most time";
+    return Optional.of("%s: %s, %s".formatted(rank, name(span.agent()), span(span)));
+  }
+
+  /** Within one job, a failure stands out even though it is over. */
+  public SyncPointMark mark(Wait wait) {
+    SyncPointMark mark = SyncPointMark.of(wait.point(), story.to());
+    return mark == SyncPointMark.ERROR
+            || wait.cause().filter(it -> it.severity() == Severity.ERROR).isPresent()
+        ? SyncPointMark.BLOCKED
+        : mark;
+  }
+
+  public String name(String agent) {
+    return story.scope().shortName(agent);
+  }
+
+  /** Returns the name of a wait, with its number unless it is the first. */
+  public String name(Wait wait) {
+    long number = wait.point().status().generation();
+    return name(wait.id()) + (number > 1 ? "#" + number : "");
+  }
+
+  /** Returns how many of a wait's agents have arrived or succeeded, such as {@code 2/3}. */
+  public static String count(Wait wait) {
+    SyncStatus status = wait.point().status();
+    return wait.point()
+        .gather()
+        .map(it -> it.succeeded().size() + "/" + it.expected().map(String::valueOf).orElse("?"))
+        .orElse(status.arrived().size() + "/" + status.required().size());
+  }
+
+  /** Returns the state of a wait, such as {@code timed out}. */
+  public String state(Wait wait) {
+    SyncPointMark mark = SyncPointMark.of(wait.point(), story.to());
+    SyncStatus status = wait.point().status();
+    if (!wait.point().calledOff()
+        && wait.point().gather().filter(it -> it.expected().isEmpty()).isPresent()) {
+      return "no lead has gathered";
+    }
+    return mark == SyncPointMark.SYNCING ? "open" : lower(mark.word(status));
+  }
+
+  static String lower(String constant) {
+    return constant.toLowerCase(Locale.ROOT).replace('_', ' ');
+  }
+
+  public String span(Span span) {
+    String what =
+        switch (span.kind()) {
+          case WORK -> span.label().map(it -> '"' + it + '"').orElse("working");
+          case WAIT -> "waiting at " + name(span.label().orElse(""));
+          case GAP -> "nothing recorded for";
+        };
+    return what + " " + time(span.took()) + span.place().map(", in "::concat).orElse("");
+  }
+
+  public String repair(Repair repair) {
+    return "%s %s at %s%s"
+        .formatted(
+            repair.actor(),
+            repair.action(),
+            offset(repair.at()),
+            repair.reason().map(": "::concat).orElse(""));
+  }
+
+  /** Returns an error on one line, without the packages of exceptions. */
+  public static String error(Fault fault) {
+    String printed =
+        fault
+            .detail()
+            .errorLine()
+            .filter(it -> fault.detail().rootException().isEmpty() && !fault.message().contains(it))
+            .map(": "::concat)
+            .orElse("");
+    return PACKAGE.matcher((fault.message() + printed).replaceAll("\\s+", " ")).replaceAll("");
+  }
+
+  /** Returns the cause of a wait, unless the errors of its workers say the same. */
+  public Optional<String> cause(Wait wait) {
+    Set<String> failed =
+        wait.work().stream()
+            .filter(it -> it.state() == Work.State.FAILED && !it.retried())
+            .map(Work::agent)
+            .collect(Collectors.toSet());
+    return wait.cause()
+        .filter(it -> it.agents().isEmpty() || !failed.containsAll(it.agents()))
+        .map(this::withShortNames);
+  }
+
+  private String withShortNames(Cause cause) {
+    String text = cause.message();
+    for (String agent : cause.agents()) {
+      text = text.replace(agent, name(agent));
+    }
+    return text;
+  }
+
+  /**
+   * Returns what the errors with one reason have in common, whatever IDs their messages contain.
+   */
+  public static String likeness(Fault fault) {
+    return error(fault).replaceAll("[0-9a-f-]{8,}|\\d{4,}", "#") + fault.detail().brief().frames();
+  }
+}
