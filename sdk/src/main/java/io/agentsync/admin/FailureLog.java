@@ -2,8 +2,6 @@ package io.agentsync.admin;
 
 import io.agentsync.model.text.Secrets;
 import io.agentsync.model.text.Throwables;
-import java.io.PrintWriter;
-import java.io.StringWriter;
 import java.util.Collections;
 import java.util.Set;
 import java.util.WeakHashMap;
@@ -27,13 +25,12 @@ public final class FailureLog {
   public static void log(String gatherId, String worker, Throwable thrown) {
     LOGGED.add(thrown);
     try {
-      StringWriter trace = new StringWriter();
-      thrown.printStackTrace(new PrintWriter(trace));
-      String masked = Secrets.mask(trace.toString());
-      if (masked.contentEquals(trace.getBuffer())) {
+      String trace = Throwables.trace(thrown);
+      String masked = Secrets.mask(trace);
+      if (masked.equals(trace)) {
         LOG.warn("Worker {} of the gather \"{}\" failed.", worker, gatherId, thrown);
       } else {
-        LOG.warn("Worker {} of the gather \"{}\" failed.\n{}", worker, gatherId, masked.strip());
+        LOG.warn("Worker {} of the gather \"{}\" failed.\n{}", worker, gatherId, masked);
       }
     } catch (RuntimeException | LinkageError | StackOverflowError unprintable) {
       LOG.warn(

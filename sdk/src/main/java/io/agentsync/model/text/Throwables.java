@@ -64,6 +64,19 @@ public final class Throwables {
     return frames == null ? List.of() : List.of(frames);
   }
 
+  /** Returns the stack traces of an exception and its causes as text. */
+  public static String trace(Throwable thrown) {
+    StringBuilder text = new StringBuilder();
+    for (Throwable each : chain(thrown)) {
+      text.append(text.isEmpty() ? "" : "\nCaused by: ").append(describe(each));
+      stack(each).forEach(frame -> text.append("\n\tat ").append(frame));
+      for (Throwable suppressed : each.getSuppressed()) {
+        text.append("\n\tSuppressed: ").append(withRoot(suppressed));
+      }
+    }
+    return text.toString();
+  }
+
   private static <T> @Nullable T ask(Supplier<@Nullable T> method) {
     try {
       return method.get();
