@@ -205,4 +205,15 @@ class CurrentHealthTest {
     service.run("cleanup --older-than=7d --stale-agents");
     assertThat(service.run("stats -o nagios").code()).isEqualTo(2);
   }
+
+  @ParameterizedTest
+  @EnumSource
+  void g15_aLostLeadIsMailedAlthoughItHasBeenCleanedUp(Unit unit) throws Exception {
+    service.next(unit).succeeds();
+    mail();
+    service.next(unit).losesItsLead();
+    service.after(Duration.ofDays(8));
+    service.run(CLEANUP);
+    assertThat(mail()).contains("planning failed", "cleaned up");
+  }
 }

@@ -3,9 +3,12 @@ package io.agentsync.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -30,6 +33,30 @@ class EndedAgentsHealthTest {
 
   private void given(String option, String... steps) throws Exception {
     maker.makeInLockstep(Stream.of(steps).map(it -> it.replace("IN", option)).toList());
+  }
+
+  @Test
+  void g15_aKilledLeadIsStillKnownInTheHistoryOfItsJob() throws Exception {
+    given(
+        "--job",
+        "start lead IN old",
+        "deliver g --agent w --payload 1 IN old",
+        "kill lead",
+        "later 200h",
+        "cleanup --state completed,error --uncollected-older-than 7d");
+    Tool tool =
+        Tool.in(
+            Map.of(
+                "AGENT_SYNC_STORE",
+                maker.store().toString(),
+                "XDG_STATE_HOME",
+                directory.toString()));
+    // This check looks back to the time of the death.
+    assertThat(
+            tool.at(maker.now().wall().minus(Duration.ofHours(199)))
+                .run("stats", "--changes")
+                .out())
+        .contains("lead died", "cleaned up");
   }
 
   private String check() {

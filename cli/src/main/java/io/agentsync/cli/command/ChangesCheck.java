@@ -245,7 +245,7 @@ final class ChangesCheck {
             it ->
                 "; %s: %s"
                     .formatted(
-                        it.getKey(),
+                        incident.run().shortName(it.getKey()),
                         FreeText.truncate(it.getValue(), LONGEST_ERROR).replaceAll("\\s+", " ")))
         .collect(Collectors.joining());
   }

@@ -46,8 +46,6 @@ public final class Diagnosis {
   /** The remarks that add nothing once the sync point has a cause. */
   private static final Set<String> COVERED_BY_ANY_CAUSE = Set.of("ended-badly", "damaged-records");
 
-  static final String UNCOLLECTED = "uncollected-results";
-
   private Diagnosis() {}
 
   /**
@@ -108,7 +106,7 @@ public final class Diagnosis {
       Cause cause = each.cause();
       Finding failure =
           new Finding(
-              UNCOLLECTED,
+              GatherRemarks.UNCOLLECTED,
               cause.severity(),
               cause.message(),
               cause.evidence(),
@@ -117,10 +115,10 @@ public final class Diagnosis {
       findings =
           Stream.concat(
                   Stream.of(failure),
-                  findings.stream().filter(it -> !it.code().equals(UNCOLLECTED)))
+                  findings.stream().filter(it -> !it.code().equals(GatherRemarks.UNCOLLECTED)))
               .toList();
       causes = Stream.concat(Stream.of(each.to(audience)), causes.stream()).toList();
-      explained.add(UNCOLLECTED);
+      explained.add(GatherRemarks.UNCOLLECTED);
     }
     List<Problem> problems = new ArrayList<>(facts.problems());
     List<Participant> participants = facts.participants();

@@ -34,6 +34,8 @@ record GatherRemarks(Facts facts, GatherSnapshot snapshot, GatherStatus gather, 
 
   private static final int LONGEST_MESSAGE = 200;
 
+  static final String UNCOLLECTED = "uncollected-results";
+
   static Stream<Finding> on(Facts facts, Audience audience) {
     SyncStatus point = facts.status();
     return facts.gather().stream()
@@ -208,7 +210,7 @@ record GatherRemarks(Facts facts, GatherSnapshot snapshot, GatherStatus gather, 
                 : "the lead is no longer waiting";
     return Optional.of(
         new Finding(
-            Diagnosis.UNCOLLECTED,
+            UNCOLLECTED,
             Severity.INFO,
             message,
             "the gather holds %s, and loses nothing without a lead"

@@ -1,20 +1,26 @@
 package io.agentsync.internal.evidence;
 
+import io.agentsync.internal.codec.DamagedRecordException;
+import io.agentsync.internal.codec.UnknownFormatException;
 import io.agentsync.internal.diagnosis.facts.AgentExit;
 import io.agentsync.internal.diagnosis.facts.Facts;
 import io.agentsync.internal.diagnosis.facts.Facts.AgentEnd;
 import io.agentsync.internal.follow.ActivityReader;
 import io.agentsync.internal.follow.AgentJournals;
 import io.agentsync.internal.follow.AgentReader;
+import io.agentsync.internal.follow.JournalReader;
 import io.agentsync.internal.follow.SignsOfLifeReader;
 import io.agentsync.internal.machine.ProcessTable;
 import io.agentsync.internal.registry.ActivityRecord.Sampled;
+import io.agentsync.internal.registry.AgentRecord;
+import io.agentsync.internal.registry.AgentState;
 import io.agentsync.internal.registry.Assignment;
 import io.agentsync.internal.registry.Registration;
 import io.agentsync.internal.syncpoint.Generation;
 import io.agentsync.internal.syncpoint.SyncRecord.Arrive;
 import io.agentsync.internal.view.StoreView;
 import io.agentsync.journal.JournalName;
+import io.agentsync.journal.Space;
 import io.agentsync.model.AgentActivity;
 import io.agentsync.model.AgentInfo;
 import io.agentsync.model.ErrorDetail;
@@ -103,6 +109,29 @@ public final class AgentFacts implements Facts.Registry {
       ends = new FailuresByRun(scope);
     }
     return ends;
+  }
+
+  /** Adds the failures of the agents that cleanups have removed since a time. */
+  public void recallRemovedSince(Instant since) {
+    List<JournalName> removed = new ArrayList<>();
+    Space space = AgentJournals.in(scope);
+    store
+        .readTombstones(space, store.tombstones(space))
+        .forEach(
+            (name, tombstone) -> {
+              try {
+                if (AgentJournals.KIND.decode(tombstone) instanceof AgentRecord.Head head
+                    && head.at().filter(at -> at.wall().isBefore(since)).isEmpty()) {
+                  removed.add(name);
+                }
+              } catch (DamagedRecordException | UnknownFormatException e) {
+                // The survey of the registry has reported it.
+              }
+            });
+    JournalReader<AgentRecord, AgentState> journals =
+        new JournalReader<>(AgentJournals.KIND, store.prefetchWithHistory(removed));
+    removed.forEach(
+        name -> journals.readAll(name, past -> ends().addJournal(name.id(), past.state())));
   }
 
   void note(Problem problem) {

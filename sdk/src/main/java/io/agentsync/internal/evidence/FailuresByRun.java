@@ -7,6 +7,7 @@ import io.agentsync.internal.diagnosis.reason.RootCause;
 import io.agentsync.internal.diagnosis.reason.StoredReasons;
 import io.agentsync.internal.diagnosis.rules.FailedBlockRules;
 import io.agentsync.internal.registry.AgentFailure;
+import io.agentsync.internal.registry.AgentRecord;
 import io.agentsync.internal.registry.AgentState;
 import io.agentsync.internal.registry.Assignment;
 import io.agentsync.internal.registry.Registration;
@@ -39,7 +40,10 @@ final class FailuresByRun {
     runOf(held).ifPresent(run -> agentsOf(run).putIfAbsent(agent.agentId(), death));
   }
 
-  /** Adds exceptions and exit codes. Several runs may have used the name, one after another. */
+  /**
+   * Adds exceptions, exit codes and the deaths that a cleanup has found. Several runs may have used
+   * the name, one after another.
+   */
   void addJournal(String agent, AgentState journal) {
     Map<String, RootCause> last = new HashMap<>();
     for (AgentState.Change change : journal.changes()) {
@@ -54,6 +58,18 @@ final class FailuresByRun {
         last.remove(run);
         exit(held, at).ifPresent(it -> last.put(run, RootCause.of(it, Set.of(agent))));
       }
+    }
+    boolean stale =
+        journal.removed().filter(it -> !it.rotated()).isPresent()
+            && journal.registration().flatMap(Registration::session).isPresent();
+    if (stale
+        || journal
+            .deregistered()
+            .filter(it -> it.op().startsWith(AgentRecord.Deregister.BY_CLEANUP))
+            .isPresent()) {
+      Registration dead = journal.newest().orElseThrow();
+      Died death = Died.silently(LastSign.NONE.withTime(dead.lastSeen().wall()));
+      runOf(dead).ifPresent(run -> last.putIfAbsent(run, RootCause.of(death, Set.of(agent))));
     }
     last.forEach((run, cause) -> agentsOf(run).put(agent, cause));
   }

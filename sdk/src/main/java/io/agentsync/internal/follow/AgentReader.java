@@ -254,7 +254,8 @@ public final class AgentReader {
         return true;
       }
     }
-    return false;
+    return agent.deregistered().isPresent()
+        && agent.deregistered().get().op().startsWith(AgentRecord.Deregister.BY_CLEANUP);
   }
 
   private static boolean isAlarming(@Nullable AgentInfo agent) {

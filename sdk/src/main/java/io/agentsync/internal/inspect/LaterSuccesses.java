@@ -149,7 +149,13 @@ public final class LaterSuccesses {
     Registration last = agent.newest().orElse(null);
     if (last == null
         || last.status() == AgentStatus.ERROR
-        || agent.deregistered().filter(it -> it.failure().isEmpty()).isEmpty()) {
+        || agent
+            .deregistered()
+            .filter(
+                it ->
+                    it.failure().isEmpty()
+                        && !it.op().startsWith(AgentRecord.Deregister.BY_CLEANUP))
+            .isEmpty()) {
       return Optional.empty();
     }
     Scope run =

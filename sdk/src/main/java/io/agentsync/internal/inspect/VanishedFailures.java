@@ -96,6 +96,11 @@ public final class VanishedFailures {
     Registries agents =
         new Registries(store, time)
             .withAllOf(suspects.keySet().stream().map(JournalName::space).toList());
+    suspects.keySet().stream()
+        .map(JournalName::space)
+        .filter(it -> !it.inJob() && it.run().isPresent())
+        .findAny()
+        .ifPresent(run -> agents.in(run).recallRemovedSince(since));
     List<Found> found = new ArrayList<>();
     suspects.forEach(
         (name, generations) -> {
