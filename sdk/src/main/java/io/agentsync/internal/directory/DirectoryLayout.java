@@ -8,6 +8,8 @@ import io.agentsync.model.Problem;
 import java.math.BigInteger;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -50,11 +52,10 @@ record DirectoryLayout(Path root) {
    * Rules a space out with one listing, because trying its missing directories is slow in thousands
    * of jobs.
    */
-  boolean isAbsentFromItsRun(Space space) {
-    List<String> places = List.of(space.kind(), "tombstones", "history");
-    return space.run().isPresent()
-        && StateFiles.list(base(space)).stream()
-            .noneMatch(entry -> places.stream().anyMatch(entry::endsWith));
+  static boolean mayHold(Path run, String kind) {
+    String[] entries = run.toFile().list();
+    return entries == null
+        || !Collections.disjoint(Arrays.asList(entries), List.of(kind, "tombstones", "history"));
   }
 
   Path journal(JournalName name) {

@@ -241,6 +241,7 @@ final class DirectoryStore implements JournalStore, StoreCheckup {
   public List<Space> spaces(String kind) {
     Stream<Space> inRuns =
         StateFiles.directories(layout.runs()).stream()
+            .filter(directory -> DirectoryLayout.mayHold(directory, kind))
             .flatMap(directory -> DirectoryLayout.runIn(directory).stream())
             .map(run -> new Space(kind, Optional.of(run)));
     return Stream.concat(Stream.of(Space.of(kind)), inRuns)
@@ -252,9 +253,7 @@ final class DirectoryStore implements JournalStore, StoreCheckup {
   /** Includes a space that cannot be listed: listing it reports the reason. */
   private boolean holdsAnything(Space space) {
     try {
-      if (layout.isAbsentFromItsRun(space)) {
-        return false;
-      }
+
       return StateFiles.holds(
               layout.space(space), file -> DirectoryLayout.journalIn(space, file).isPresent())
           || !archived(space).isEmpty()
