@@ -8,6 +8,7 @@ import io.agentsync.internal.registry.AgentRecord;
 import io.agentsync.internal.registry.AgentRecord.Deregister;
 import io.agentsync.internal.registry.AgentState;
 import io.agentsync.internal.registry.Registration;
+import io.agentsync.internal.session.GroupRemoval;
 import io.agentsync.internal.state.JournalState;
 import io.agentsync.internal.syncpoint.CompletionRule;
 import io.agentsync.internal.syncpoint.Gather;
@@ -19,17 +20,23 @@ import io.agentsync.internal.syncpoint.SyncRecord;
 import io.agentsync.internal.syncpoint.SyncRecord.Abort;
 import io.agentsync.internal.syncpoint.SyncRecord.Declare;
 import io.agentsync.internal.syncpoint.SyncRecord.Removed;
+import io.agentsync.internal.view.StoreView;
 import io.agentsync.journal.JournalName;
 import io.agentsync.journal.JournalStore;
 import io.agentsync.model.Durability;
 import io.agentsync.model.TimeSource;
 import java.time.Duration;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.BiPredicate;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.Function;
 
 /**
  * Writes a cleanup's records into the journals of jobs. Each record is ignored if an agent has come
@@ -73,8 +80,33 @@ record JobRemoval(JournalStore store, TimeSource time) {
    * changed.
    */
   boolean remove(JobContents job) {
-    return job.agents().entrySet().stream().allMatch(it -> removeAgent(it.getKey(), it.getValue()))
-        && job.waits().entrySet().stream().allMatch(it -> removeWait(it.getKey(), it.getValue()));
+    GroupRemoval together = new GroupRemoval(store, JobRemoval::newOp, time);
+    return removeAll(job.agents(), together::removeAgents, this::removeAgent)
+        && removeAll(
+            job.waits(), waits -> together.removeSyncPoints(ended(waits)), this::removeWait);
+  }
+
+  private <S> boolean removeAll(
+      Map<JournalName, S> seen,
+      Function<Map<JournalName, S>, Set<JournalName>> together,
+      BiPredicate<JournalName, S> alone) {
+    for (List<JournalName> names : StoreView.of(store).groups(seen.keySet(), GroupRemoval.SIZE)) {
+      Map<JournalName, S> group = new LinkedHashMap<>();
+      names.forEach(name -> group.put(name, Objects.requireNonNull(seen.get(name))));
+      group.keySet().removeAll(together.apply(group));
+      if (!group.entrySet().stream().allMatch(it -> alone.test(it.getKey(), it.getValue()))) {
+        return false;
+      }
+    }
+    return true;
+  }
+
+  private static Map<JournalName, Generation> ended(Map<JournalName, SyncPoint> waits) {
+    Map<JournalName, Generation> ended = new LinkedHashMap<>();
+    waits.forEach(
+        (name, point) ->
+            point.newest().filter(it -> !it.open()).ifPresent(it -> ended.put(name, it)));
+    return ended;
   }
 
   private boolean removeAgent(JournalName name, AgentState seen) {
