@@ -152,7 +152,9 @@ class GatherCommandTest {
 
     Ran ran = run("gather job --agent lead --from a,b -o " + format);
 
-    assertThat(ran.out()).containsIgnoringCase("x\\u001b[31m%s").contains("[31m%s\\");
+    assertThat(ran.out())
+        .containsIgnoringCase("x\\u001b[31m%s")
+        .contains(format.equals("table") ? "[31m%s z" : "[31m%s\\");
     assertThat(ran.out() + ran.err()).doesNotContain("\u001b", "\nz");
   }
 

@@ -49,6 +49,12 @@ final class HelpExamples {
       sync-diag diagnose
       Find out why the sync point build is stuck
       sync-diag diagnose build
+      Show what has happened in the job whose ID starts with 92dc
+      sync-diag explain --job 92dc
+      Show what its worker wind has done and delivered
+      sync-diag explain --job 92dc --agent wind
+      Draw the job as a waterfall
+      sync-diag explain --job 92dc -o html --outfile job.html
       Show what has happened at the sync point build
       sync-diag explain build
       Show only its third generation
