@@ -4,12 +4,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.agentsync.AgentSynchronizer;
+import io.agentsync.SyncJob;
 import io.agentsync.model.Durability;
 import io.agentsync.model.ManualTime;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -223,5 +227,35 @@ class JobStoryTest {
     assertThat(run("explain --job x -o html").out())
         .contains("&#39;&gt;&lt;script&gt;%s")
         .doesNotContain("<script", "src=", "href=");
+  }
+
+  @Test
+  void aQueuedWorkerWorksOnlyFromItsStartToItsDelivery() throws Exception {
+    ExecutorService thread = Executors.newSingleThreadExecutor();
+    try (SyncJob job = sync.job("x")) {
+      job.fanOut(
+              "g",
+              List.of("a", "b", "c"),
+              String.class,
+              (me, input) -> {
+                me.doing("reading");
+                time.advance(Duration.ofSeconds(1));
+                return input;
+              })
+          .on(thread)
+          .await();
+    } finally {
+      thread.shutdown();
+    }
+    assertThat(run("explain --job x --agent b").out())
+        .contains("+1.0s   \"reading\" 1.0s")
+        .doesNotContain("working");
+  }
+
+  @Test
+  void timeGoesToTheMissingAgentEvenIfNoOneIsBlocked() {
+    run("arrive p --agent a --with b --job x");
+    time.advance(Duration.ofSeconds(10));
+    assertThat(run("explain --job x").out()).contains("Most time: b, nothing recorded for 10.0s");
   }
 }

@@ -16,6 +16,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,15 +31,31 @@ public final class CriticalPath {
 
   public CriticalPath(List<Member> agents, List<Wait> all) {
     for (Member agent : agents) {
+      // Going from one step to the next frees nothing that another agent could be waiting for.
+      Set<Instant> continued =
+          agent.spans().stream()
+              .filter(it -> it.kind() == Span.Kind.WORK && !it.took().isZero())
+              .map(Span::from)
+              .collect(Collectors.toSet());
       for (Span span : agent.spans()) {
         if (!span.took().isZero()) {
           lanes.computeIfAbsent(agent.name(), any -> new TreeMap<>()).put(span.from(), span);
-          byEnd.merge(
-              span.to(), span, (one, other) -> other.kind() == Span.Kind.WAIT ? other : one);
+          if (span.kind() == Span.Kind.WAIT || !continued.contains(span.to())) {
+            byEnd.merge(
+                span.to(), span, (one, other) -> other.kind() == Span.Kind.WAIT ? other : one);
+          }
         }
       }
     }
-    all.forEach(it -> waits.computeIfAbsent(it.id(), any -> new TreeMap<>()).put(it.from(), it));
+    for (Wait wait : all) {
+      waits.computeIfAbsent(wait.id(), any -> new TreeMap<>()).put(wait.from(), wait);
+      // A wait takes time even if its agents have arrived without blocking.
+      wait.last()
+          .ifPresent(
+              it ->
+                  byEnd.putIfAbsent(
+                      wait.to(), Span.unlabeled(it, Span.Kind.GAP, wait.to(), wait.to())));
+    }
   }
 
   /** Returns the path, in order, for a job that began at the given time. */

@@ -7,6 +7,7 @@ import io.agentsync.internal.registry.AgentState;
 import io.agentsync.internal.registry.AgentState.Change;
 import io.agentsync.internal.registry.Assignment;
 import io.agentsync.internal.registry.Registration;
+import io.agentsync.model.AgentInfo;
 import io.agentsync.model.AgentStatus;
 import io.agentsync.model.report.JobStory.Fault;
 import io.agentsync.model.report.JobStory.Span;
@@ -114,7 +115,10 @@ public record Stint(List<Change> changes, Optional<Change> end, boolean current)
     for (Change change : changes) {
       Registration held = change.registration().orElseThrow();
       Instant at = change.at().wall();
-      boolean works = held.status() != AgentStatus.INACTIVE && held.status() != AgentStatus.ERROR;
+      boolean queued =
+          held.action().isEmpty() && held.profile().metadata().containsKey(AgentInfo.QUEUED);
+      boolean works =
+          !queued && held.status() != AgentStatus.INACTIVE && held.status() != AgentStatus.ERROR;
       Optional<String> label = held.action().filter(it -> !it.isEmpty());
       if (step != null
           && (!works

@@ -168,7 +168,7 @@ public final class JobStoryReader {
       members.add(
           new Member(
               agent.name(),
-              lane.spans(agent.steps(from, to), agent.samples()),
+              lane.spans(agent.steps(from, to, tries), agent.samples()),
               agent.faults(tries)));
     }
     members.sort(Comparator.comparing(it -> it.spans().isEmpty() ? to : it.spans().get(0).from()));

@@ -4,6 +4,7 @@ import io.agentsync.internal.history.Instants;
 import io.agentsync.internal.history.Stint;
 import io.agentsync.internal.registry.ActivityRecord.Sampled;
 import io.agentsync.internal.registry.AgentFailure;
+import io.agentsync.internal.registry.Assignment;
 import io.agentsync.internal.registry.Registration;
 import io.agentsync.model.AgentInfo;
 import io.agentsync.model.ErrorDetail;
@@ -14,6 +15,7 @@ import io.agentsync.model.report.JobStory.Work;
 import io.agentsync.model.text.Scope;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -134,11 +136,28 @@ record StoryAgent(
   }
 
   /** Returns its steps between the beginning and the end of the job. */
-  List<Span> steps(Instant from, Instant to) {
+  List<Span> steps(Instant from, Instant to, List<Work> tries) {
     return Stream.concat(shared.stream(), own.stream())
-        .flatMap(it -> it.steps(name, runs(it) ? to : lastSign(it)).stream())
+        .flatMap(it -> it.steps(name, endOfWork(it, runs(it) ? to : lastSign(it), tries)).stream())
         .filter(it -> !it.to().isBefore(from) && !it.from().isAfter(to))
         .map(it -> it.during(Instants.later(from, it.from()), Instants.earlier(to, it.to())))
         .toList();
+  }
+
+  /** A worker is done when it delivers, although a fan-out deregisters it later, in a batch. */
+  private static Instant endOfWork(Stint stint, Instant end, List<Work> tries) {
+    if (stint.last().profile().assignment().flatMap(Assignment::gather).isEmpty()) {
+      return end;
+    }
+    return tries.stream()
+        .filter(
+            it ->
+                it.result().isPresent()
+                    || it.state() == Work.State.DELIVERED
+                    || it.state() == Work.State.FAILED)
+        .map(Work::to)
+        .filter(it -> it.isAfter(stint.from()) && !it.isAfter(end))
+        .max(Comparator.naturalOrder())
+        .orElse(end);
   }
 }
