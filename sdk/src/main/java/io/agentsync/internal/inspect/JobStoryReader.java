@@ -142,8 +142,9 @@ public final class JobStoryReader {
     JobOutcome.Agents standing = JobOutcome.Agents.ENDED;
     if (current && needed.stream().anyMatch(StoryAgent::working)) {
       standing = JobOutcome.Agents.WORKING;
-    } else if (needed.stream().anyMatch(StoryAgent::failed)
-        && waits.newest().stream().noneMatch(JobFacts::isAbandoned)) {
+    } else if (waits.hasDeadLead(store, time.now())
+        || (needed.stream().anyMatch(StoryAgent::failed)
+            && waits.newest().stream().noneMatch(JobFacts::isAbandoned))) {
       standing = JobOutcome.Agents.FAILED;
     }
     JobOutcome outcome = JobOutcome.of(waits.statuses(canceled, time.now()), canceled, standing);

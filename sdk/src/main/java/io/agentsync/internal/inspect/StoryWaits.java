@@ -1,5 +1,6 @@
 package io.agentsync.internal.inspect;
 
+import io.agentsync.internal.diagnosis.LostLead;
 import io.agentsync.internal.diagnosis.facts.TrackRecord;
 import io.agentsync.internal.evidence.Diagnoser;
 import io.agentsync.internal.evidence.Registries;
@@ -13,6 +14,7 @@ import io.agentsync.internal.syncpoint.SyncStatuses;
 import io.agentsync.internal.view.StoreView;
 import io.agentsync.internal.view.SyncSpaces;
 import io.agentsync.journal.JournalName;
+import io.agentsync.journal.JournalStore;
 import io.agentsync.journal.Space;
 import io.agentsync.model.Cause;
 import io.agentsync.model.Moment;
@@ -127,7 +129,8 @@ record StoryWaits(
             // A wait that had failed before the cancellation keeps its outcome.
             WaitStatus point =
                 describe(name, generation, canceled && generation.open(), time.now());
-            Optional<Cause> cause = Optional.empty();
+            Optional<Cause> cause =
+                canceled ? Optional.empty() : deadLead(store, name, generation, time.now());
             if (point.countsAs(SyncState.ERROR)) {
               cause =
                   diagnoser
@@ -148,7 +151,17 @@ record StoryWaits(
     if (newest.stream().noneMatch(it -> it.status().state() == SyncState.SYNCING)) {
       return List.of();
     }
-    List<Cause> causes = Explanation.causes(diagnoser.causes());
+    // Diagnosing a whole run would search the registry that all runs share.
+    List<Cause> causes = new ArrayList<>();
+    for (Subject it : newest) {
+      if (it.status().state() == SyncState.SYNCING) {
+        causes.addAll(
+            Explanation.causes(
+                diagnoser
+                    .around(it.name(), it.newest().orElseThrow(), it.past(), Optional.empty())
+                    .all()));
+      }
+    }
     WaitEvidence before = WaitEvidence.of(newest);
     WaitEvidence after = WaitEvidence.fresh(store.fresh(), SyncSpaces.syncPoints(scope));
     return causes.stream()
@@ -164,5 +177,29 @@ record StoryWaits(
     return new Subject(
             name, status, Optional.of(generation), TrackRecord.NONE, Map.of(), List.of(), List.of())
         .describe(canceled, now, Audience.ANYONE);
+  }
+
+  boolean hasDeadLead(StoreView store, Moment now) {
+    return newest.stream()
+        .anyMatch(
+            it -> it.newest().flatMap(wait -> deadLead(store, it.name(), wait, now)).isPresent());
+  }
+
+  /** A lead need not be registered, so its death may show only in its session (G-15). */
+  private Optional<Cause> deadLead(StoreView store, JournalName name, Generation wait, Moment now) {
+    if (!(wait instanceof Gather gather)
+        || !gather.completed()
+        || gather.collected()
+        || !gather.claims().stream()
+            .allMatch(
+                it ->
+                    it.session()
+                        .filter(id -> store.probe(id) == JournalStore.Life.DEAD)
+                        .isPresent())) {
+      return Optional.empty();
+    }
+    return new LostLead(name.id(), scope, gather)
+        .explain(gather.waiting(), List.of(), now.wall())
+        .map(Explanation::cause);
   }
 }
