@@ -57,6 +57,27 @@ class JobCleanupRoundTripsTest {
     }
   }
 
+  @Test
+  void anExpiredJournalTakesAboutFiveRoundTrips() throws Exception {
+    assertThat(roundTripsToExpire(44) - roundTripsToExpire(4)).isLessThan(40 * 6);
+  }
+
+  private long roundTripsToExpire(int agents) throws Exception {
+    try (AgentSynchronizer sync = open(store.location);
+        SyncJob job = sync.job("of" + agents)) {
+      for (int i = 0; i < agents; i++) {
+        job.agent("a" + i).call(me -> "A");
+      }
+    }
+    try (AgentSynchronizer far = open(store.link.through(store.location))) {
+      return store.roundTripsOf(
+          () ->
+              assertThat(far.cleanup(EVERYTHING).removed())
+                  .filteredOn(it -> it.id().equals("job of" + agents))
+                  .hasSize(2));
+    }
+  }
+
   private long roundTripsToMove(String prefix, int jobs) throws Exception {
     runJobs(prefix, jobs);
     try (AgentSynchronizer far = open(store.link.through(store.location))) {
