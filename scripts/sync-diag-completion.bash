@@ -13,12 +13,13 @@ _sync_diag_options() {
     doctor) echo "--color --help --job --json --no-input --outfile --output --quiet --run --sql --store --strict --verbose --version" ;;
     excuse) echo "--color --dry-run --help --job --json --no-input --outfile --output --quiet --reason --run --store --verbose --version" ;;
     exec) echo "--color --deliver-to --help --job --json --keep-stderr --kill-after --no-input --no-keep-stderr --outfile --output --payload --quiet --role --run --stdout --stop-when-ended --store --text-file --verbose --version" ;;
-    explain) echo "--color --help --job --json --no-input --outfile --output --quiet --run --store --verbose --version" ;;
+    explain) echo "--agent --color --help --job --json --no-input --outfile --output --quiet --run --store --verbose --version" ;;
     extend) echo "--color --dry-run --help --job --json --no-input --outfile --output --quiet --reason --run --store --verbose --version" ;;
     force) echo "--color --dry-run --help --job --json --no-input --outfile --output --quiet --reason --run --store --verbose --version" ;;
     gather) echo "--agent --at-least --color --expect --fail-fast --from --help --job --json --loss-grace --no-input --outfile --output --quiet --quorum --results-dir --retry-grace --run --store --timeout --verbose --version" ;;
     heartbeat) echo "--color --help --job --json --no-input --outfile --output --quiet --run --store --verbose --version" ;;
     help) echo "--all --color --help --job --json --no-input --outfile --output --quiet --run --store --verbose --version" ;;
+    jobs) echo "--all --color --help --job --json --no-input --outcome --outfile --output --quiet --run --since --store --verbose --version" ;;
     list) echo "--agent --color --help --job --json --limit --no-input --outfile --output --quiet --run --sort --state --store --verbose --version" ;;
     mcp) echo "--color --help --job --json --no-input --outfile --output --quiet --run --store --verbose --version" ;;
     monitor) echo "--color --count --help --interval --job --json --monitor-duration --no-input --notify --outfile --output --quiet --run --store --verbose --version" ;;
@@ -26,7 +27,7 @@ _sync_diag_options() {
     registry) echo "--capability --color --help --job --json --no-input --outfile --output --quiet --run --stale-after --status --store --verbose --version" ;;
     reopen) echo "--color --dry-run --help --job --json --no-input --outfile --output --quiet --run --store --verbose --version" ;;
     setup) echo "--allow --color --dry-run --help --job --json --no-input --outfile --output --quiet --remove --run --store --user --verbose --version" ;;
-    stats) echo "--changes --check --color --fail-after --help --job --json --no-input --outfile --output --quiet --run --store --verbose --version --warn-after" ;;
+    stats) echo "--changes --check --color --fail-after --forget-after --help --job --json --no-input --outfile --output --quiet --run --store --verbose --version --warn-after" ;;
     status) echo "--action --color --expect --help --job --json --no-input --outfile --output --quiet --run --store --verbose --version" ;;
     sync) echo "--agent --at-least --color --fail-fast --help --job --json --loss-grace --no-input --outfile --output --payload --quiet --quorum --round --run --status --store --timeout --verbose --version --with" ;;
     wait) echo "--color --help --job --json --no-input --outfile --output --quiet --results-dir --run --store --timeout --verbose --version" ;;
@@ -48,6 +49,7 @@ _sync_diag_values() {
     --expect) echo "?" ;;
     --fail) echo "?" ;;
     --fail-after) echo "?" ;;
+    --forget-after) echo "?" ;;
     --from) echo "?" ;;
     --history-older-than) echo "?" ;;
     --interval) echo "?" ;;
@@ -59,6 +61,7 @@ _sync_diag_values() {
     --monitor-duration) echo "?" ;;
     --notify) echo "?" ;;
     --older-than) echo "?" ;;
+    --outcome) echo "abandoned canceled failed good partial running" ;;
     --outfile) echo "?" ;;
     --output) echo "html json jsonl nagios plain prometheus table" ;;
     --payload) echo "?" ;;
@@ -69,6 +72,7 @@ _sync_diag_values() {
     --role) echo "?" ;;
     --round) echo "?" ;;
     --run) echo "?" ;;
+    --since) echo "?" ;;
     --sort) echo "age deadline id problems state" ;;
     --stale-after) echo "?" ;;
     --stale-agents) echo "?" ;;
@@ -127,13 +131,13 @@ _sync_diag() {
       --store | --job | --run) place+=("${words[i]}" "${words[i+1]/#~\//$HOME/}") ;;
       --store=* | --job=* | --run=*) place+=("${words[i]}") ;;
     esac
-    [[ -z $subcommand && " abort arrive cancel cleanup deliver deregister diagnose doctor excuse exec explain extend force gather heartbeat help list mcp monitor register registry reopen setup stats status sync wait withdraw " == *" ${words[i]#--} "* ]] && subcommand=${words[i]#--}
+    [[ -z $subcommand && " abort arrive cancel cleanup deliver deregister diagnose doctor excuse exec explain extend force gather heartbeat help jobs list mcp monitor register registry reopen setup stats status sync wait withdraw " == *" ${words[i]#--} "* ]] && subcommand=${words[i]#--}
   done
   case $cur in
     --*=*)
       prev=${cur%%=*}
       cur=${cur#*=}
-      [[ -z $subcommand && " abort arrive cancel cleanup deliver deregister diagnose doctor excuse exec explain extend force gather heartbeat help list mcp monitor register registry reopen setup stats status sync wait withdraw " == *" ${prev#--} "* ]] && subcommand=${prev#--}
+      [[ -z $subcommand && " abort arrive cancel cleanup deliver deregister diagnose doctor excuse exec explain extend force gather heartbeat help jobs list mcp monitor register registry reopen setup stats status sync wait withdraw " == *" ${prev#--} "* ]] && subcommand=${prev#--}
       ;;
   esac
   local values
@@ -152,7 +156,7 @@ _sync_diag() {
   elif [[ $cur == -* ]]; then
     _sync_diag_offer "$(_sync_diag_options "$subcommand")" "$cur"
   elif [[ -z $subcommand ]]; then
-    _sync_diag_offer "abort arrive cancel cleanup deliver deregister diagnose doctor excuse exec explain extend force gather heartbeat help list mcp monitor register registry reopen setup stats status sync wait withdraw" "$cur"
+    _sync_diag_offer "abort arrive cancel cleanup deliver deregister diagnose doctor excuse exec explain extend force gather heartbeat help jobs list mcp monitor register registry reopen setup stats status sync wait withdraw" "$cur"
   elif [[ " abort arrive deliver diagnose excuse explain extend force gather reopen sync wait " == *" $subcommand "* && ${prev#--} == "$subcommand" ]]; then
     _sync_diag_offer "$("${words[0]}" "${place[@]}" __complete 2>/dev/null)" "$cur"
   fi

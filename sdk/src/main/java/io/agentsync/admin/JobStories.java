@@ -2,7 +2,6 @@ package io.agentsync.admin;
 
 import io.agentsync.internal.inspect.JobStoryReader;
 import io.agentsync.internal.inspect.RunNames;
-import io.agentsync.internal.inspect.StoreInspector;
 import io.agentsync.internal.view.StoreView;
 import io.agentsync.model.NearNames;
 import io.agentsync.model.TimeSource;
@@ -16,7 +15,7 @@ public final class JobStories {
   private final TimeSource time;
   private final RunNames names;
 
-  JobStories(StoreView store, TimeSource time, StoreInspector inspector) {
+  JobStories(StoreView store, TimeSource time) {
     this.store = store;
     this.time = time;
     this.names = new RunNames(store);

@@ -530,6 +530,6 @@ public final class StoreAdmin {
 
   /** Finds jobs and runs, and reads their stories, for the tool. */
   public JobStories stories() {
-    return new JobStories(combined, time, inspector);
+    return new JobStories(combined, time);
   }
 }
