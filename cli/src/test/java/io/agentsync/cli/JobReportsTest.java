@@ -82,7 +82,7 @@ class JobReportsTest {
   void aListKeepsAJobApartFromARunOfTheSameName() throws Exception {
     twoJobsWithOneDeadWriter();
     given("arrive p --agent lead --with writer --run two");
-    assertThat(run("list").lines()).filteredOn(line -> line.contains("BLOCKED")).hasSize(1);
+    assertThat(run("list").lines()).filteredOn(line -> line.contains("✗ BLOCKED")).hasSize(1);
   }
 
   @Test
@@ -287,7 +287,7 @@ class JobReportsTest {
         "monitor --count 1"
       })
   void anUnknownJobIsAnError(String command) throws Exception {
-    given("arrive p --agent a --with b --run x");
+    given("arrive p --agent a --with b --job other");
     Tool.Ran ran = run(command + " --job x");
     assertThat(ran.code()).isEqualTo(3);
     assertThat(ran.err()).contains("There is no job \"x\"");

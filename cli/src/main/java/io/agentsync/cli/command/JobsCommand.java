@@ -40,7 +40,7 @@ final class JobsCommand extends Subcommand<ExitCode> {
   @Option(
       names = "--since",
       paramLabel = "DURATION",
-      converter = DurationConverter.Age.class,
+      converter = DurationConverter.class,
       description = "Include the jobs that have ended within DURATION (default: 24h).")
   Optional<Duration> since = Optional.empty();
 
