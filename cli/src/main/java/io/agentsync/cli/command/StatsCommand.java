@@ -78,7 +78,7 @@ final class StatsCommand extends Subcommand<Object> {
   @Option(
       names = "--forget-after",
       paramLabel = "DURATION",
-      converter = DurationConverter.Age.class,
+      converter = DurationConverter.class,
       description =
           "Stop counting a failure after DURATION (default: 1d), if the same ID has succeeded in"
               + " a later job or run. Implies --check.")

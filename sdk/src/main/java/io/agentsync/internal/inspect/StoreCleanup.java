@@ -411,7 +411,7 @@ public final class StoreCleanup {
           continue;
         }
         boolean kept =
-            listed.contains(name) || archived.contains(name)
+            (listed.contains(name) || archived.contains(name))
                 ? pass.isWitnessed(kind.head(head))
                 : pass.keeps(name, kind.head(head));
         if (!kept) {

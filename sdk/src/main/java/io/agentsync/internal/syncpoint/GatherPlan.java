@@ -12,7 +12,7 @@ import java.util.Set;
  *
  * @param workers the names of the workers, sorted; empty if only their number is known
  * @param size the number of workers
- * @param atLeast the number of results that is enough; empty if all are needed
+ * @param atLeast the minimum number of results; empty if all are needed
  */
 public record GatherPlan(
     Set<String> workers, int size, Optional<Integer> atLeast, Duration timeout, EndRules endRules) {
