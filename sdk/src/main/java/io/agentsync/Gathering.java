@@ -49,7 +49,7 @@ import org.slf4j.LoggerFactory;
  *   Gathered<String> found =
  *       job.agent("lead").call(me -> me.gather("findings", String.class).from("researcher").await());
  *   found.values();   // the results, by worker
- *   found.failures(); // why each other worker has none
+ *   found.failures(); // why the other workers have none
  * }
  * }</pre>
  *
@@ -234,7 +234,7 @@ public final class Gathering<T> {
   /**
    * Blocks until the gather ends, and returns the results if there are enough of them.
    *
-   * @throws GatherFailedException if there are not. It carries the results that did come.
+   * @throws GatherFailedException if there are not. It carries the delivered results.
    * @throws InvalidRequestException if no workers are given or the ID has been used: by this agent
    *     in a job, or by anyone outside a run
    * @throws InterruptedException if the thread is interrupted, which leaves the gather open

@@ -11,7 +11,7 @@ import java.util.TreeMap;
 
 /**
  * What a lead gets from a gather: the results of the workers that succeeded, and the reason for
- * each other worker.
+ * each worker that has none.
  *
  * @param <T> the type of the results
  */
