@@ -26,6 +26,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Predicate;
 
@@ -111,6 +112,16 @@ record JobFacts(
     return wait.newest().flatMap(Generation::asGather).filter(Gather::abandoned).isPresent();
   }
 
+  /**
+   * A cleanup aborts the open gathers of a run in order to remove them, which is no new failure.
+   */
+  static WaitStatus afterCleanup(WaitStatus wait, BooleanSupplier archived) {
+    return (wait.status().open() || wait.status().actor().equals(Optional.of("cleanup")))
+            && archived.getAsBoolean()
+        ? new WaitStatus(wait.status(), wait.gather(), wait.scope(), Standing.ABANDONED, Set.of())
+        : wait;
+  }
+
   private boolean isNeededAndWorking(Member agent) {
     return agent.isWorking() && !isDealtWith(agent);
   }
@@ -187,7 +198,11 @@ record JobFacts(
    * Returns whether a wait has taken note of an agent's failure, or has ended without the agent.
    */
   private boolean isDealtWith(Member agent) {
-    String name = agent.name();
+    return isDealtWith(agent.name(), agent.isWorking(), subjects, waits);
+  }
+
+  static boolean isDealtWith(
+      String name, boolean working, List<Subject> subjects, List<WaitStatus> waits) {
     for (WaitStatus wait : waits) {
       SyncStatus point = wait.status();
       if (point.excused().contains(name)
@@ -198,8 +213,7 @@ record JobFacts(
         return true;
       }
     }
-    return !agent.isWorking()
-        && subjects.stream().anyMatch(it -> it.accountsFor().containsKey(name));
+    return !working && subjects.stream().anyMatch(it -> it.accountsFor().containsKey(name));
   }
 
   private Optional<Note> first(Predicate<Note> wanted) {

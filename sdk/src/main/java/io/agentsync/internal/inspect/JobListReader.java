@@ -26,7 +26,6 @@ import io.agentsync.model.report.JobList;
 import io.agentsync.model.report.JobSummary;
 import io.agentsync.model.report.JobSummary.Why;
 import io.agentsync.model.report.WaitStatus;
-import io.agentsync.model.report.WaitStatus.Standing;
 import io.agentsync.model.text.Scope;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -259,15 +258,9 @@ public final class JobListReader {
         .ifPresent(found::add);
   }
 
-  /**
-   * A cleanup aborts the open gathers of a run in order to remove them, which is no new failure.
-   */
   private WaitStatus describe(Subject subject) {
     WaitStatus wait =
         subject.describe(jobs.cancellation(subject.scope()).isPresent(), time.now(), audience);
-    return archived.contains(subject.name())
-            && (wait.status().open() || wait.status().actor().equals(Optional.of("cleanup")))
-        ? new WaitStatus(wait.status(), wait.gather(), wait.scope(), Standing.ABANDONED, Set.of())
-        : wait;
+    return JobFacts.afterCleanup(wait, () -> archived.contains(subject.name()));
   }
 }

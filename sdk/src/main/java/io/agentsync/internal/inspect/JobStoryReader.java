@@ -21,6 +21,7 @@ import io.agentsync.model.report.JobStory;
 import io.agentsync.model.report.JobStory.Member;
 import io.agentsync.model.report.JobStory.Wait;
 import io.agentsync.model.report.JobStory.Work;
+import io.agentsync.model.report.WaitStatus;
 import io.agentsync.model.text.Scope;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -135,9 +136,11 @@ public final class JobStoryReader {
   }
 
   private JobOutcome outcome(StoryWaits waits, List<StoryAgent> agents, boolean canceled) {
-    Set<String> accountedFor = waits.accountedFor();
+    List<WaitStatus> statuses = waits.statuses(store, canceled, time.now());
     List<StoryAgent> needed =
-        agents.stream().filter(it -> !accountedFor.contains(it.name())).toList();
+        agents.stream()
+            .filter(it -> !JobFacts.isDealtWith(it.name(), it.working(), waits.newest(), statuses))
+            .toList();
     boolean current = scope.job().map(id -> JobJournals.isCurrent(store, id)).orElse(true);
     JobOutcome.Agents standing = JobOutcome.Agents.ENDED;
     if (current && needed.stream().anyMatch(StoryAgent::working)) {
@@ -147,7 +150,7 @@ public final class JobStoryReader {
             && waits.newest().stream().noneMatch(JobFacts::isAbandoned))) {
       standing = JobOutcome.Agents.FAILED;
     }
-    JobOutcome outcome = JobOutcome.of(waits.statuses(canceled, time.now()), canceled, standing);
+    JobOutcome outcome = JobOutcome.of(statuses, canceled, standing);
     return !current && outcome == JobOutcome.RUNNING ? JobOutcome.ABANDONED : outcome;
   }
 

@@ -74,11 +74,18 @@ record StoryAgent(
   }
 
   boolean working() {
-    return latest().filter(this::runs).isPresent() && (is(Liveness.ALIVE) || is(Liveness.LATE));
+    return latest()
+        .filter(this::runs)
+        .filter(it -> it.fault().isEmpty() || is(Liveness.ALIVE))
+        .isPresent();
   }
 
   boolean failed() {
-    return !working() && latest().flatMap(this::fault).isPresent();
+    return !working() && latest().filter(it -> !passedOn(it)).flatMap(this::fault).isPresent();
+  }
+
+  private static boolean passedOn(Stint stint) {
+    return stint.failure().flatMap(AgentFailure::passedOn).isPresent();
   }
 
   private Optional<Fault> fault(Stint stint) {
@@ -100,7 +107,7 @@ record StoryAgent(
   /** Returns its errors, except those that only repeat a failed wait or one of its failed tries. */
   List<Fault> faults(List<Work> tries) {
     return own.stream()
-        .filter(it -> it.failure().flatMap(AgentFailure::passedOn).isEmpty())
+        .filter(it -> !passedOn(it))
         .filter(
             it ->
                 tries.stream()

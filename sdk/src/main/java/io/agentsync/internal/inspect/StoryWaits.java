@@ -92,8 +92,15 @@ record StoryWaits(
         .collect(Collectors.toCollection(TreeSet::new));
   }
 
-  List<WaitStatus> statuses(boolean canceled, Moment now) {
-    return newest.stream().map(it -> it.describe(canceled, now, Audience.ANYONE)).toList();
+  List<WaitStatus> statuses(StoreView store, boolean canceled, Moment now) {
+    return newest.stream()
+        .map(it -> afterCleanup(store, it.name(), it.describe(canceled, now, Audience.ANYONE)))
+        .toList();
+  }
+
+  private WaitStatus afterCleanup(StoreView store, JournalName name, WaitStatus wait) {
+    return JobFacts.afterCleanup(
+        wait, () -> !scope.isJob() && !store.list(name.space()).contains(name));
   }
 
   /** Returns the agents whose failure is for a wait to judge. */
@@ -128,7 +135,10 @@ record StoryWaits(
             Generation generation = replay.generation();
             // A wait that had failed before the cancellation keeps its outcome.
             WaitStatus point =
-                describe(name, generation, canceled && generation.open(), time.now());
+                afterCleanup(
+                    store,
+                    name,
+                    describe(name, generation, canceled && generation.open(), time.now()));
             Optional<Cause> cause =
                 canceled ? Optional.empty() : deadLead(store, name, generation, time.now());
             if (point.countsAs(SyncState.ERROR)) {
