@@ -189,7 +189,7 @@ public final class Table {
     return rows.stream()
         .map(row -> row.get(column))
         .filter(cell -> cell.shorter() != null)
-        .mapToInt(Cell::least)
+        .mapToInt(cell -> Math.max(cell.least(), header(column).length()))
         .max()
         .orElse(Integer.MAX_VALUE);
   }
@@ -205,7 +205,10 @@ public final class Table {
     for (; width > room; width--) {
       flexible.stream()
           .filter(column -> widths[column] > 1)
-          .max(Comparator.comparingInt(column -> widths[column] - least[column]))
+          // A header is never cut, so a narrower column would not line up with it.
+          .max(
+              Comparator.comparing((Integer column) -> widths[column] > header(column).length())
+                  .thenComparingInt(column -> widths[column] - least[column]))
           .ifPresent(column -> widths[column]--);
     }
   }
