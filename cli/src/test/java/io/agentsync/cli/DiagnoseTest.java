@@ -205,7 +205,8 @@ class DiagnoseTest {
     points.completed("fine").timedOut("late").timedOut("later");
     Ran ran = tool.run("diagnose", "--all");
     assertThat(ran.code()).isEqualTo(1);
-    assertThat(ran.lastLine()).isEqualTo("UNHEALTHY: 1 error");
+    assertThat(ran.lastLine())
+        .isEqualTo("UNHEALTHY: 1 error (already over; nothing is known to be stuck now)");
     JsonNode answer = tool.run("diagnose", "--all", "--json").json();
     assertThat(answer.propertyNames())
         .containsExactly("schemaVersion", "store", "diagnoses", "blockers", "causes", "problems");

@@ -15,12 +15,15 @@ import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 
@@ -259,5 +262,78 @@ class JobsCommandTest {
   @Test
   void aFailureWithSeveralLinesIsShownInOne() {
     assertThat(gather("job", "x", 2).out()).contains("HTTP 429 (request");
+  }
+
+  static Stream<Arguments> histories() {
+    return Stream.of(
+            "arrive p --agent a --with b",
+            "arrive p --agent a --with b; arrive p --agent b",
+            "arrive p --agent a --with b; abort p",
+            "arrive p --agent a --with b; force p",
+            "deliver g --agent a",
+            "deliver g --agent a --fail oops; gather g --agent lead --from a",
+            "deliver g --agent a; deliver g --agent b --fail oops; gather g --agent lead --from a,b --at-least 1")
+        .flatMap(it -> Stream.of(Arguments.of("job", it), Arguments.of("run", it)));
+  }
+
+  private void assertTheStoryAgrees(String kind) {
+    assertThat(run("explain --json --" + kind + " " + ID).json().get("outcome"))
+        .isEqualTo(onlyJob(" --since 9d").get("outcome"));
+  }
+
+  private void assertTheStoryAgreesUntilAfterACleanup(String kind) {
+    assertTheStoryAgrees(kind);
+    time.advance(Duration.ofDays(8));
+    assertTheStoryAgrees(kind);
+    run(
+        "cleanup --older-than=7d --state=completed,error --stale-agents --uncollected-older-than=7d");
+    assertTheStoryAgrees(kind);
+  }
+
+  @ParameterizedTest
+  @MethodSource("histories")
+  void theStoryHasTheSameOutcome(String kind, String commands) {
+    for (String command : commands.split("; ", -1)) {
+      assertThat(run(command + " --" + kind + " " + ID).code()).isNotEqualTo(2);
+    }
+    assertTheStoryAgreesUntilAfterACleanup(kind);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"job", "run"})
+  void theStoryHasTheSameOutcomeIfTheLeadHasDied(String kind) {
+    try (AgentSynchronizer sync = open(kind, ID)) {
+      sync.registry().registerAgent("lead", "", List.of());
+      sync.gathers().deliver("findings", "solar", 1);
+    }
+    assertTheStoryAgreesUntilAfterACleanup(kind);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"job", "run"})
+  void theStoryHasTheSameOutcomeIfAnAgentIsSilent(String kind) {
+    gather(kind, ID, 1);
+    assertThat(run("register writer --" + kind + " " + ID).code()).isZero();
+    assertTheStoryAgreesUntilAfterACleanup(kind);
+  }
+
+  @Test
+  void aDiagnosisSaysIfEveryFailureIsOver() {
+    gather("job", ID, 2);
+    Tool.Ran ran = run("diagnose");
+    assertThat(ran.lastLine()).startsWith("UNHEALTHY").contains("already over");
+    assertThat(ran.code()).isEqualTo(1);
+  }
+
+  @Test
+  void theReasonOfASingleJobIsNotCut() throws Exception {
+    try (AgentSynchronizer sync = open("job", ID)) {
+      sync.agent("wind")
+          .run(
+              me -> {
+                me.doing("asking the model about the future of turbines");
+                assertThat(run("jobs").out()).contains("turbines)");
+              });
+    }
   }
 }

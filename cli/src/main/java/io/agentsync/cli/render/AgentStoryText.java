@@ -25,7 +25,11 @@ record AgentStoryText(JobStory story, Member agent, TextStyle style) {
     for (Wait wait : story.waits()) {
       for (Work work : wait.work()) {
         if (work.agent().equals(agent.name())) {
-          String after = work.started() ? " after " + StoryWords.time(work.took()) : "";
+          String after =
+              work.started()
+                  ? " after %s (counted from %s)"
+                      .formatted(StoryWords.time(work.took()), words.offset(work.from()))
+                  : "";
           lines.addAll(
               paragraph(
                   "%s: %s%s"

@@ -81,11 +81,8 @@ public record DiagnosesReport(
       lines.addAll(paragraphs);
       lines.add("");
     }
-    long over = causes.stream().filter(it -> it.cause().over() && it.cause().urgent()).count();
-    lines.add(
-        style.paint(
-            verdict().tone(),
-            verdict().sentence() + (manyRuns && over > 0 ? " (" + over + " already over)" : "")));
+    lines.addAll(
+        style.wrap(style.paint(verdict().tone(), verdict().sentence() + alreadyOver(manyRuns))));
     return lines;
   }
 
@@ -121,6 +118,18 @@ public record DiagnosesReport(
       details.keySet().retainAll(found.cause().agents());
     }
     return details;
+  }
+
+  /** Old failures count until they are cleaned up, although a health check may ignore them. */
+  private String alreadyOver(boolean manyRuns) {
+    long over = causes.stream().filter(it -> it.cause().over() && it.cause().urgent()).count();
+    if (over == 0) {
+      return "";
+    }
+    if (over == verdict().errors() + verdict().warnings()) {
+      return " (already over; nothing is known to be stuck now)";
+    }
+    return manyRuns ? " (" + over + " already over)" : "";
   }
 
   private Verdict verdict() {

@@ -27,6 +27,8 @@ record JobsText(JobList list, ShortScopes ids, Instant now, TextStyle style) {
   private static final int MOST_HEALTHY = 3;
   private static final int MOST_REASONS = 4;
   private static final int SLOWEST = 3;
+  private static final int MOST_WRAPPED = 3;
+  private static final int WIDTH_TO_WRAP = 80;
 
   /** Keeps a long error from filling a file or a mail. */
   private static final int WIDTH_OF_PIPE = 200;
@@ -134,7 +136,18 @@ record JobsText(JobList list, ShortScopes ids, Instant now, TextStyle style) {
           Table.cell(job.at().map(it -> ListColumns.left(it, now)).orElse("-")),
           whyCell(same.size() > 1 ? same.size() + times() : "", job).atLeast(30));
     }
-    return table.lines(style, "LEFT", "AT", "FOR");
+    // An error has a brief form. Any other reason ends with the agent's step, which a cut would
+    // lose.
+    boolean wraps =
+        rows.size() <= MOST_WRAPPED
+            && width() >= WIDTH_TO_WRAP
+            && rows.stream().map(same -> same.get(0)).allMatch(this::isShortProse);
+    return wraps ? table.wrapped(style) : table.lines(style, "LEFT", "AT", "FOR");
+  }
+
+  private boolean isShortProse(JobSummary job) {
+    return job.why().map(it -> it.error().isEmpty()).orElse(true)
+        && TextWidth.of(why(job, WIDTH_OF_PIPE)) < width();
   }
 
   /** The most frequent reason for a partial outcome is shown even if there are many failures. */
