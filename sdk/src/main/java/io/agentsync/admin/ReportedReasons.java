@@ -37,7 +37,7 @@ public final class ReportedReasons {
   /**
    * What one check passes on to the next. The component names are part of a file format.
    *
-   * @param checked when the store was last read
+   * @param checked when the whole store was last read
    * @param counted the marks of the failures that have been counted, each with the time when it was
    *     last seen
    */
@@ -162,6 +162,8 @@ public final class ReportedReasons {
                 }
               });
     }
-    return new State(now, counted, reasons);
+    // What could not be read may hold a failure, so the next check covers this period again.
+    boolean again = !complete && before.checked().plus(LONGEST_DOUBT).isAfter(now);
+    return new State(again ? before.checked() : now, counted, reasons);
   }
 }
