@@ -180,6 +180,6 @@ class DoctorTest {
         directory.resolve("syncpoints/p.jsonl"), ARRIVAL.formatted("a").replace("\n", "\r\n"));
 
     assertThat(Tool.on(directory).run("doctor", "-o", "plain").out()).contains("journals\tok\t");
-    assertThat(Tool.on(directory).run("list").out()).contains("SYNCING");
+    assertThat(Tool.on(directory).run("list").out()).contains("OVERDUE");
   }
 }

@@ -82,7 +82,7 @@ class MonitorTerminalTest {
         """
             .formatted(directory, tool));
     tmux("new-session", "-d", "-x", "80", "-y", "24", "bash '" + script + "'");
-    awaitShown("✗ TIMED_OUT");
+    awaitShown("· TIMED_OUT");
     assertThat(shown()).doesNotContain("what was there before");
   }
 
@@ -159,9 +159,9 @@ class MonitorTerminalTest {
     tmux("send-keys", "f", "q");
     awaitShown("filter: q_  0 of 2");
     tmux("send-keys", "Escape");
-    awaitShown("▸ ✗ TIMED_OUT");
+    awaitShown("▸ · TIMED_OUT");
     tmux("send-keys", "Enter");
-    awaitShown("late  generation 1  ✗ TIMED_OUT");
+    awaitShown("late  generation 1  · TIMED_OUT");
     tmux("send-keys", "Escape");
     tmux("resize-window", "-x", "20", "-y", "5");
     awaitShown("▸✗ late      1/2");

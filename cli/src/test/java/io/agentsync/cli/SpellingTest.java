@@ -19,6 +19,7 @@ class SpellingTest {
   @ParameterizedTest
   @CsvSource({
     "list, --list",
+    "jobs, --jobs",
     "list --json, --json --list",
     "list -o plain --state error, --state error --list -o plain",
     "list --limit 1 -q, -q --limit=1 --list",

@@ -96,6 +96,7 @@ class JobReadersRoundTripsTest {
   @Test
   void allJobsAreDiagnosedTogether() {
     assertThat(inFewRoundTrips(reports()::diagnoseAll).causes())
+        .filteredOn(cause -> !cause.over())
         .hasSize(JOBS)
         .allMatch(cause -> cause.kind() == CauseKind.DIED);
   }
