@@ -23,6 +23,7 @@ class LocationTest {
       Map.ofEntries(
           Map.entry("", 0),
           Map.entry("list", 0),
+          Map.entry("jobs", 0),
           Map.entry("stats", 0),
           Map.entry("monitor --count 1", 0),
           Map.entry("diagnose p", 3),

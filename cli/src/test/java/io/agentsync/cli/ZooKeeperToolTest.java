@@ -44,6 +44,7 @@ class ZooKeeperToolTest {
           Map.entry("gather g --agent lead --from a,c", 0),
           Map.entry("wait g", 0),
           Map.entry("list", 0),
+          Map.entry("jobs", 0),
           Map.entry("stats", 0),
           Map.entry("stats --check", 1),
           Map.entry("registry", 0),
