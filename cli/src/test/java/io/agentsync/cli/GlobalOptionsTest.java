@@ -74,7 +74,7 @@ class GlobalOptionsTest {
         "--color always",
         "--color=never",
         "--no-input",
-        "--run nightly",
+        "--run nightly -o plain",
         "-h",
         "-V"
       })

@@ -99,6 +99,7 @@ class JsonAnswersTest {
     "excuse stuck b, repair",
     "extend stuck 5m --reason slow, repair",
     "extend declared 5m, repair",
+    "explain --job j, explain-job",
     "cancel --job j --reason why, cancel",
     "reopen --job j, reopen",
     "deliver g --job j --agent b, deliver",
