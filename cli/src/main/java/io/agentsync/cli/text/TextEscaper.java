@@ -28,7 +28,7 @@ public final class TextEscaper {
   static boolean isPlain(String text, boolean orMarks) {
     for (int i = 0; i < text.length(); i++) {
       char c = text.charAt(i);
-      if ((c < ' ' || c > '~') && !(orMarks && c >= 0x2500 && c < 0x27c0)) {
+      if ((c < ' ' || c > '~') && !(orMarks && (c == '·' || (c >= 0x2500 && c < 0x27c0)))) {
         return false;
       }
     }
