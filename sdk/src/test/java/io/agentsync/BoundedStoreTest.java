@@ -107,9 +107,12 @@ class BoundedStoreTest {
     assertThat(directory.resolve("runs")).isEmptyDirectory();
   }
 
-  @Test
-  void aWorkerThatIsStillWorkingKeepsTheIdOfItsGatherSpent() throws Exception {
-    service.registry().registerAgent("slow", "worker", List.of());
+  @ParameterizedTest
+  @CsvSource({"true", "false"})
+  void aWorkerThatIsStillWorkingKeepsTheIdOfItsGatherSpent(boolean registered) throws Exception {
+    if (registered) {
+      service.registry().registerAgent("slow", "worker", List.of());
+    }
     service.gathers().start("g", "slow");
     service.gathers().deliver("g", "a", "A");
     service.gathers().gather("g", "lead", String.class).expect(1).await();
@@ -118,6 +121,19 @@ class BoundedStoreTest {
 
     assertThat(service.gathers().deliver("g", "slow", "S").status())
         .isEqualTo(Delivery.Status.LATE);
+  }
+
+  @Test
+  void aWorkerThatHasLeftWithoutDeliveringKeepsNothing() throws Exception {
+    service.registry().registerAgent("slow", "worker", List.of());
+    service.gathers().start("g", "slow");
+    service.gathers().deliver("g", "a", "A");
+    service.gathers().gather("g", "lead", String.class).expect(1).await();
+    service.registry().deregisterAgent("slow");
+
+    expire();
+
+    assertThat(store.files()).isEmpty();
   }
 
   @Test

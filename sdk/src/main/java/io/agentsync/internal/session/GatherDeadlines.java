@@ -7,7 +7,6 @@ import io.agentsync.model.AgentSyncException;
 import io.agentsync.model.SyncStatus;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -31,11 +30,15 @@ import org.jspecify.annotations.Nullable;
 public final class GatherDeadlines {
 
   private final Duration firstPause;
+  private final BiPredicate<JournalName, String> registered;
   private final Map<JournalName, Watch> watches = new HashMap<>();
   private final ScheduledExecutorService thread = Threads.scheduler("agent-sync-deadlines");
 
-  /** Unlike a watch, an entry outlasts the end of its gather. */
-  private final Set<Started> undelivered = Collections.newSetFromMap(RecentlyUsed.map());
+  /**
+   * Whether each worker was registered when it started. Unlike a watch, an entry outlasts the end
+   * of its gather. The size is limited, because a worker may never deliver.
+   */
+  private final Map<Started, Boolean> undelivered = RecentlyUsed.map();
 
   private record Started(JournalName gather, String worker) {}
 
@@ -50,7 +53,8 @@ public final class GatherDeadlines {
     }
   }
 
-  GatherDeadlines(Duration firstPause) {
+  GatherDeadlines(Duration firstPause, BiPredicate<JournalName, String> registered) {
+    this.registered = registered;
     this.firstPause = firstPause;
   }
 
@@ -62,7 +66,7 @@ public final class GatherDeadlines {
       Supplier<Optional<SyncStatus>> reader) {
     Watch watch = watches.computeIfAbsent(gather, any -> new Watch(reader));
     watch.workers.add(worker);
-    undelivered.add(new Started(gather, worker));
+    undelivered.put(new Started(gather, worker), registered.test(gather, worker));
     if (deadline.isPresent()) {
       watch.deadline = deadline;
     }
@@ -87,12 +91,13 @@ public final class GatherDeadlines {
   }
 
   /**
-   * Returns the gathers, open or not, to which a worker that is still running has yet to deliver.
+   * Returns the gathers, open or not, to which a worker may still deliver. Only the end of a
+   * registration shows that a worker has stopped.
    */
-  synchronized List<JournalName> undelivered(BiPredicate<JournalName, String> running) {
-    return undelivered.stream()
-        .filter(it -> running.test(it.gather(), it.worker()))
-        .map(Started::gather)
+  synchronized List<JournalName> undelivered() {
+    return undelivered.entrySet().stream()
+        .filter(it -> !it.getValue() || registered.test(it.getKey().gather(), it.getKey().worker()))
+        .map(it -> it.getKey().gather())
         .toList();
   }
 

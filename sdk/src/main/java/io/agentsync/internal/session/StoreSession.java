@@ -95,7 +95,7 @@ public final class StoreSession {
   private final ExecutorService callbacks = Threads.executor("agent-sync-callbacks");
   private final @Nullable SessionClock clock;
   private final ReentrantLock closing = new ReentrantLock();
-  private final GatherDeadlines gatherDeadlines = new GatherDeadlines(Duration.ofSeconds(10));
+  private final GatherDeadlines gatherDeadlines;
   private boolean closed;
 
   /** Opens a session, and begins to listen for notifications. */
@@ -136,6 +136,10 @@ public final class StoreSession {
     this.activityLog = new ActivityLog(context.store(), time);
     this.agents = new RegisteredAgents(store, context, notifications, activityLog);
     lives.recognizeOwn(agents::isHeld);
+    this.gatherDeadlines =
+        new GatherDeadlines(
+            Duration.ofSeconds(10),
+            (gather, worker) -> agents.isHeld(AgentJournals.at(gather, worker)));
     this.work = new OngoingWork(ticker);
     this.calls = new CallContext(time, work, notifications, agents, callbacks);
 
@@ -449,10 +453,7 @@ public final class StoreSession {
   public Set<JournalName> releaseUnused() {
     delivered.doubt();
     // Before the journals, because a worker stops working only after it has used its journal.
-    Set<JournalName> held =
-        new HashSet<>(
-            gatherDeadlines.undelivered(
-                (gather, worker) -> agents.isHeld(AgentJournals.at(gather, worker))));
+    Set<JournalName> held = new HashSet<>(gatherDeadlines.undelivered());
     held.addAll(agents.inUse());
     workers.closeUnused();
     held.addAll(workers.all().keySet());

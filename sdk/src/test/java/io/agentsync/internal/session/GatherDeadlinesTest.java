@@ -20,7 +20,7 @@ class GatherDeadlinesTest {
 
   @Test
   void sp12_theDeadlineOfALaterLeadIsKnownDuringAnOutage() throws InterruptedException {
-    GatherDeadlines deadlines = new GatherDeadlines(Duration.ofMillis(1));
+    GatherDeadlines deadlines = new GatherDeadlines(Duration.ofMillis(1), (gather, worker) -> true);
     try (AgentSynchronizer sync = AgentSynchronizer.builder().store("memory://deadlines").build()) {
       sync.gathers()
           .gather("g", "lead", Object.class)
